@@ -70,7 +70,7 @@ export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } 
   const plain = answer instanceof Uint8Array ? Buffer.from(answer).toString() : answer;
   if (typeof plain === 'bigint') return valueOf(String(plain), f);
   if (typeof plain === 'string' && /^-?\d{1,15}$/.test(plain)) return { value: Number(plain) };
-  const text = plain instanceof Response || isNoNumber(plain) ? undefined : jsonOf(plain);
+  const text = isResponse(plain) || isNoNumber(plain) ? undefined : jsonOf(plain);
   if (text === undefined) throw new ResultError(`${f} returned ${describeResult(answer)}, which is no value`);
   return { value: JSON.parse(text) as Json };
 }
@@ -81,7 +81,7 @@ export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } 
  */
 export async function valueOfReply(answer: unknown, f: string): Promise<{ readonly value?: Json }> {
   if (answer === false) throw new (answersNo.has(f) ? NoError : RefusedError)(`${f} returned false`);
-  if (answer instanceof Response) {
+  if (isResponse(answer)) {
     // Read to the end, so that the connection can be reused.
     if (!answer.bodyUsed) await answer.arrayBuffer();
     if (!answer.ok) throw new RefusedError(`${f}: HTTP ${answer.status}`, answer.status);
@@ -94,9 +94,14 @@ export async function valueOfReply(answer: unknown, f: string): Promise<{ readon
 
 /** A function's result, for a message. */
 export function describeResult(answer: unknown): string {
-  if (answer instanceof Response) return 'a Response';
+  if (isResponse(answer)) return 'a Response';
   if (typeof answer === 'function' || typeof answer === 'symbol') return `a ${typeof answer}`;
   return (typeof answer === 'object' ? jsonOf(answer) : undefined) ?? String(answer);
+}
+
+/** Of Node's `fetch`, or of a package such as undici or node-fetch, which has its own class. */
+function isResponse(answer: unknown): answer is Response {
+  return Object.prototype.toString.call(answer) === '[object Response]';
 }
 
 /** JSON would turn these into `null`. */

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
+import { Response as PackageResponse } from 'undici';
 import { describe, expect, it } from 'vitest';
 import type { Call } from '../../../checkers/history/operation.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
@@ -55,6 +56,9 @@ describe("what a store's functions return and throw", () => {
     expect(await outcome(write, () => undefined)).toEqual({ type: 'ok' });
     expect(await outcome(write, () => new Response(null, { status: 204 }))).toEqual({ type: 'ok' });
     expect(await outcome(write, () => new Response('', { status: 503 }))).toMatchObject({ type: 'info' });
+    expect(await outcome(write, () => new PackageResponse('', { status: 503 }))).toMatchObject({
+      type: 'info',
+    });
     expect(await outcome(write, () => false)).toMatchObject({ type: 'info' });
   });
 
