@@ -2,9 +2,19 @@
 // the request may have reached the node.
 
 import { type Socket, connect as tcpConnect } from 'node:net';
-import { buildConnector, type Dispatcher, Client as HttpClient } from 'undici';
+import type { Dispatcher, Client as HttpClient } from 'undici';
 import type { Address } from '../../harness/core/environment.ts';
 import type { Attempt, HttpChannel, HttpRequest, HttpTransport } from '../../harness/core/http-transport.ts';
+
+type Undici = Pick<typeof import('undici'), 'Client' | 'buildConnector'>;
+
+let loaded: Promise<Undici> | undefined;
+
+/** At the first connection: tests of other stores than the register need none of it. */
+function loadUndici(): Promise<Undici> {
+  loaded ??= import('undici');
+  return loaded;
+}
 
 export const socketTransport: HttpTransport = {
   open: (endpoint, signal) => HttpConnection.open(endpoint, signal),
@@ -13,10 +23,10 @@ export const socketTransport: HttpTransport = {
 export class HttpConnection implements HttpChannel {
   readonly #http: HttpClient;
 
-  private constructor({ host, port }: Address, firstSocket: Socket) {
-    const reconnect = buildConnector({});
+  private constructor(undici: Undici, { host, port }: Address, firstSocket: Socket) {
+    const reconnect = undici.buildConnector({});
     let unused: Socket | undefined = firstSocket;
-    this.#http = new HttpClient(`http://${host}:${port}`, {
+    this.#http = new undici.Client(`http://${host}:${port}`, {
       pipelining: 1,
       // The caller's signal limits the time, not undici.
       headersTimeout: 0,
@@ -32,7 +42,7 @@ export class HttpConnection implements HttpChannel {
   }
 
   static async open(endpoint: Address, signal: AbortSignal): Promise<HttpConnection> {
-    return new HttpConnection(endpoint, await openSocket(endpoint, signal));
+    return new HttpConnection(await loadUndici(), endpoint, await openSocket(endpoint, signal));
   }
 
   attempt(request: HttpRequest, signal: AbortSignal): Promise<Attempt> {
