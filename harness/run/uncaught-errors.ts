@@ -95,7 +95,9 @@ export class UncaughtErrors implements Disposable {
   add(error: unknown, event: Event = 'uncaughtException'): void {
     const places = placesOf(error);
     const origin = clientCode.getStore();
-    if (isOurs(places, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
+    // In calls of clients, errors from the bundle are the reasons of signals, which the clients have not handled.
+    const folders = origin === undefined ? [...ownFolders, 'bundle'] : ownFolders;
+    if (isOurs(places, folders, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
     const message = errorText(error);
     const where = whereInClientCode(places, origin);
     // Numbers in messages may differ each time.
@@ -134,9 +136,9 @@ function atExit(code: number): void {
 }
 
 /** Packages are skipped: the code that called them decides. */
-function isOurs(places: readonly SourceLine[], hasUserCode: boolean): boolean {
-  const caller = places.find((place) => isOwnFile(place) || !isInPackage(place));
-  return caller === undefined ? !hasUserCode : isOwnFile(caller);
+function isOurs(places: readonly SourceLine[], folders: readonly string[], hasUserCode: boolean): boolean {
+  const caller = places.find((place) => isIn(folders, place) || !isInPackage(place));
+  return caller === undefined ? !hasUserCode : isIn(folders, caller);
 }
 
 /** The line in user code that threw; otherwise the line in a package, with the function that started the work. */
@@ -148,9 +150,9 @@ function whereInClientCode(places: readonly SourceLine[], origin: string | undef
   return `${line ?? ''}${own !== undefined || origin === undefined ? '' : `, begun by ${origin}`}`;
 }
 
-function isOwnFile({ file }: SourceLine): boolean {
+function isIn(folders: readonly string[], { file }: SourceLine): boolean {
   const [folder = '', ...rest] = relative(root, file).split(sep);
-  return rest.length > 0 && ownFolders.includes(folder) && !rest.includes('testdata');
+  return rest.length > 0 && folders.includes(folder) && !rest.includes('testdata');
 }
 
 function isInPackage({ file }: SourceLine): boolean {

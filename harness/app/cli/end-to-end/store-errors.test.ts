@@ -72,12 +72,13 @@ describe("a user's store", { timeout: 120_000 }, () => {
   });
 
   it('does not hide an internal error of the harness, which leaves no process running', async () => {
-    const ours = pathToFileURL(programPath('harness/run/interpreter/interpreter.ts')).href;
+    const ours = pathToFileURL(programPath('bundle/command-line.ts')).href;
     const { exitCode, stderr } = await run(
       storeText({
-        read: `read(at, key) { if (++calls === 5) setTimeout(() => {
-          throw Object.assign(new Error('ours'), { stack: 'Error: ours\\n    at f (${ours}:1:1)' }); });
-          return data.get(key); },`,
+        // The timer begins outside of any call.
+        read: `[(setInterval(() => { if (calls > 5)
+          throw Object.assign(new Error('ours'), { stack: 'Error: ours\\n    at f (${ours}:1:1)' }); }, 20), 'read')]
+          (at, key) { calls++; return data.get(key); },`,
       }),
     );
     expect(stderr).toContain('this is a bug in Faultline, please report it\nError: ours');
