@@ -263,6 +263,7 @@ void handleCall(Thread *thread) {
   thread->stopsAtExit = false;
   thread->hasOwnMask = false;
   thread->written = 0;
+  thread->loopTime = 0;
   passTime(COST_OF_CALL);
   callCount++;
   const long number = (long)thread->call.orig_rax;

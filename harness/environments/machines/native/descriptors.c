@@ -246,5 +246,6 @@ void callEpollWait(Thread *thread) {
     return;
   }
   waitForEpoll(thread, answerEpoll);
-  if (poll(thread->watched, 1, 0) > 0) callNow(thread, 1);
+  // Otherwise the descriptors of all threads are polled next.
+  if (canAnyRun() && poll(thread->watched, 1, 0) > 0) callNow(thread, 1);
 }

@@ -88,6 +88,7 @@ describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s',
     ['pipes', ['enough reads 1', 'writer 0']],
     ['readers', ['sum 6']],
     ['clockLoops', ['in time 1', 'in time 1']],
+    ['goMonitor', ['often in another language 1', 'seldom while idle 1', 'often beside a call 1']],
     ['readiness', ['poll 0', 'took 7', 'epoll 1', 'took 5', 'timer 1', 'select 1']],
     [
       'signalDescriptor',
@@ -232,6 +233,7 @@ describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s',
 
   it.each([
     ['unsimulated', 'faultline-machines: calls calls msgrcv, which is not simulated'],
+    ['endlessLoop', expect.stringContaining('the code of the clients has not yielded for 3 s')],
     ['deadlock', 'faultline-machines: all programs wait for each other, and nothing will ever happen'],
   ])('the run ends with a sentence: %s', async (program, errors) => {
     expect(await run(program)).toMatchObject({ errors, code: 125 });

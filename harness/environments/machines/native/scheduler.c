@@ -82,6 +82,14 @@ static bool isTooLong(const Watch *watch) {
   return watch->spent > (unsigned long)longestLoop * TICKS_PER_SECOND;
 }
 
+/** Other programs may hang, which a test is to find. Without the first one, the run would never end. */
+static void refuseEndlessLoop(Thread *thread, const Watch *watch) {
+  const int longest = 3 * longestLoop;
+  thread->loopTime += watch->spent;
+  if (thread->process->number != 0 || thread->loopTime < (unsigned long)longest * TICKS_PER_SECOND) return;
+  fail("the code of the clients has not yielded for %d s; with --env local, the line of the loop is named", longest);
+}
+
 static void checkLoop(const Thread *thread, Watch *watch) {
   char path[64], text[1024], state;
   unsigned long user, system;
@@ -109,10 +117,12 @@ static bool endsTurn(Thread *thread, Watch *watch, int *status) {
   const int interruption = *status;
   if (outsideSignal != 0) return true;
   if (!thread->stopsAtExit && !watch->isNoWait && reachEndOfTurn(thread, status)) {
+    refuseEndlessLoop(thread, watch);
     lookEvery(SHORT_PAUSE);
     return true;
   }
   if (*status == interruption && isTooLong(watch)) {
+    refuseEndlessLoop(thread, watch);
     interruptions++;
     return true;
   }
@@ -256,6 +266,12 @@ static bool canRun(const Thread *thread) {
   return thread->state == RUNNABLE && !isHeld(thread);
 }
 
+bool canAnyRun(void) {
+  for (int i = 0; i < threadCount; i++)
+    if (canRun(threads[i])) return true;
+  return false;
+}
+
 static bool isWaiting(const Thread *thread) {
   return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL && !isHeld(thread);
 }
@@ -290,8 +306,7 @@ static Thread *choose(Thread *last) {
 static void skipTime(void) {
   collectMessages();
   checkDescriptors();
-  for (int i = 0; i < threadCount; i++)
-    if (canRun(threads[i])) return;
+  if (canAnyRun()) return;
   const u64 next = findNextMoment();
   if (next == FOREVER) fail("all programs wait for each other, and nothing will ever happen");
   if (next > now()) passTime(next - now());

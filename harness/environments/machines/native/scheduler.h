@@ -19,6 +19,7 @@ extern bool wasSignalledFromOutside;
 /** Seconds of processor time after which such a loop is interrupted. */
 extern int longestLoop;
 
+bool canAnyRun(void);
 /** Runs everything until the first process of `lab` has ended; returns its state as `waitpid` gives it. */
 int runUntilEnd(Process *first);
 

@@ -8,6 +8,7 @@
 
 #include "fail.h"
 #include "futex.h"
+#include "go-monitor.h"
 #include "signals.h"
 #include "trace.h"
 #include "tracee.h"
@@ -81,6 +82,7 @@ void park(Thread *thread, State state, u64 deadline, void (*atDeadline)(Thread *
   thread->atDeadline = atDeadline;
   thread->waitOrder = ++waits;
   expectMoment(deadline);
+  alertMonitor(thread);
 }
 
 void wake(Thread *thread, long result) {

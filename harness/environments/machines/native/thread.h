@@ -85,6 +85,7 @@ struct Thread {
   bool hasOwnMask;
   int signal; // is delivered when it goes on
   bool yields, mayEnd;
+  unsigned long loopTime; // processor time of its interrupted turns since its last call
   u64 clearTid; // an address that the kernel clears, and whose waiters wake, when the thread ends
 };
 

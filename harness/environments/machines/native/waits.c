@@ -11,6 +11,7 @@
 #include <time.h>
 
 #include "disk.h"
+#include "go-monitor.h"
 #include "scheduler.h"
 #include "tracee.h"
 #include "triggers.h"
@@ -48,6 +49,7 @@ static void sleepIsOver(Thread *thread) {
 }
 
 void callNanosleep(Thread *thread) {
+  if (restMonitor(thread)) return;
   const u64 deadline = deadlineOf(thread, CLOCK_MONOTONIC, false, thread->call.rdi), least = now() + SHORTEST_SLEEP;
   park(thread, ASLEEP, deadline < least ? least : deadline, sleepIsOver);
 }

@@ -244,6 +244,34 @@ static void clockLoops(void) {
   }
 }
 
+static volatile long monitorLooks;
+
+static void *monitor(void *unused) {
+  for (;; monitorLooks++) syscall(SYS_nanosleep, &(struct timespec){0, 20000}, NULL);
+  return unused;
+}
+
+static void ignoreSignal(int signal) {
+  (void)signal;
+}
+
+/** A thread that sleeps as the monitor of Go does, while the first one waits in two ways. */
+static void goMonitor(void) {
+  pthread_t other;
+  struct epoll_event event;
+  const int epoll = epoll_create1(0);
+  pthread_create(&other, NULL, monitor, NULL);
+  epoll_pwait(epoll, &event, 1, 200, NULL);
+  say("often in another language", monitorLooks > 100);
+  signal(SIGURG, ignoreSignal);
+  monitorLooks = 0;
+  epoll_pwait(epoll, &event, 1, 210, NULL);
+  say("seldom while idle", monitorLooks < 10);
+  monitorLooks = 0;
+  poll(NULL, 0, 10);
+  say("often beside a call", monitorLooks > 5);
+}
+
 static void readiness(void) {
   int ends[2];
   if (pipe(ends) != 0) return;
@@ -803,6 +831,10 @@ static void calculation(void) {
   say("done", count > 0);
 }
 
+static void endlessLoop(void) {
+  while (!isDone) continue;
+}
+
 static void deadlock(void) {
   int ends[2];
   char byte;
@@ -825,6 +857,7 @@ int main(int count, char **arguments) {
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
+      PROGRAM(goMonitor), PROGRAM(endlessLoop),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
