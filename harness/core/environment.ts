@@ -52,6 +52,8 @@ export interface EnvironmentProvider {
    * on when and where it is made.
    */
   readonly epochMs?: number;
+  /** The controller itself is simulated. The command outside explains the verdict, and notes the real machine and the commit. */
+  readonly simulatesController?: boolean;
   /** Set if its nodes run already: other tooling starts and stops them, and a system brings only its clients. */
   readonly attached?: {
     /**

@@ -71,8 +71,9 @@ export async function recordHistory(plan: TestPlan, log: RunState): Promise<Harn
   const { time = realTime } = environment;
   log.timeBy(time);
   const running = { plan, environment, time, log };
-  // Logs of simulated nodes have virtual times.
-  const watch = time === realTime ? watchLogs(environment.nodes.flatMap((node) => node.logFiles)) : undefined;
+  // The lines of the built-in simulator have their times.
+  const hasOwnTimes = plan.environment.epochMs !== undefined;
+  const watch = hasOwnTimes ? undefined : watchLogs(environment.nodes.flatMap((node) => node.logFiles));
   try {
     return await time.drive(async () => {
       await log.stage('faults', async () => refuseMissingCapabilities(plan, environment));

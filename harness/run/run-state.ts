@@ -87,7 +87,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   async open(): Promise<void> {
     if (this.folder.path !== undefined) {
       this.observer.folder?.(this.folder.path);
-      this.#versions = await provenance();
+      // A new commit must not change a simulated run.
+      if (this.#plan.environment.simulatesController !== true) this.#versions = await provenance();
     }
     this.#write({ completed: false });
   }

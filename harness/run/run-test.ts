@@ -71,7 +71,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     checker: plan.checker,
     isPartial: measures === undefined || log.ending.aborted,
     // Runs in memory are the trials of a fuzzer, which repeats those with a violation many times.
-    isBrief: log.folder.path === undefined,
+    isBrief: log.folder.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
     exits: log.findings,
     nodes: summary.nodes.length,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { findingText } from '../../plan/kept-finding.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import { writeReports } from '../judge/write-reports.ts';
-import { addToRun } from '../simulation/simulate-store.ts';
+import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
 import { messagesOfRun } from './messages-of-run.ts';
@@ -37,7 +37,7 @@ export async function saveCause(
     sentence,
     ...(messages.length === 0 ? [] : [`Messages between the nodes meanwhile: ${messages.join('; ')}`]),
   ];
-  addToRun(shown.folder, { notes });
+  changeRun(shown.folder, () => ({ notes }));
   await writeReports({ ...run, notes }, openRunFolder(shown.folder), () => {});
   await writeFile(
     join(shown.folder, causeFile),

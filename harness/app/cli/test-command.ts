@@ -32,6 +32,8 @@ import { watchStuckCode } from './watch-stuck-code.ts';
 export async function testCommand(args: TestArguments, words: readonly string[]): Promise<number> {
   const inside = insidePlace();
   const place = inside === undefined ? placeOfCell() : { out: inside };
+  if (inside !== undefined)
+    globalThis.fetch = (await import('../../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
   const planned = await planArguments(args, words, place);
   const { config, plan } = planned;
   refuseRepeating(args);
@@ -58,8 +60,8 @@ export async function testCommand(args: TestArguments, words: readonly string[])
     () => environment?.abandon(),
   );
   const hasUserCode = isSystemFile(args.system);
-  // In a debugger, code may stand still.
-  const watch = hasUserCode && url() === undefined ? watchStuckCode() : () => {};
+  // In a debugger, code may stand still. The simulator of machines notices it itself.
+  const watch = hasUserCode && inside === undefined && url() === undefined ? watchStuckCode() : () => {};
   const work = async (uncaught: UncaughtErrors) => {
     const { run, folder } = await runTest(plan, {
       observer: {

@@ -12,6 +12,7 @@ import {
 import { isSystemFile } from '../../plan/system-file.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
+import { provenance } from '../../run/provenance.ts';
 import { makeRunFolder } from '../../run/run-folder/run-folder.ts';
 import { replaceJson } from '../../run/run-folder/series-folder.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
@@ -61,9 +62,14 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     if (hasFailed) throw new EnvironmentError(failure);
     return ended;
   }
-  // What is not known inside: the real date, and why the simulator ended the run.
+  // What is not known inside: the real date and machine, and why the simulator ended the run.
   const problem = { stage: 'simulation', message: failure };
-  addToRun(folder, { madeAt: new Date().toISOString(), ...(hasFailed && { problems: [problem] }) });
+  const real = await provenance();
+  changeRun(folder, ({ versions }) => ({
+    madeAt: new Date().toISOString(),
+    versions: { ...real, ...versions },
+    ...(hasFailed && { problems: [problem] }),
+  }));
   return { ...ended, folder };
 }
 
@@ -85,7 +91,8 @@ function variablesNamedIn(file: string): Readonly<Record<string, string>> {
 }
 
 /** Replaces members of the run's description. */
-export function addToRun(folder: string, members: object): void {
+export function changeRun(folder: string, members: (run: Pick<TestRun, 'versions'>) => object): void {
   const file = join(folder, 'run.json');
-  replaceJson(file, { ...(JSON.parse(readFileSync(file, 'utf8')) as object), ...members });
+  const run = JSON.parse(readFileSync(file, 'utf8')) as Pick<TestRun, 'versions'>;
+  replaceJson(file, { ...run, ...members(run) });
 }

@@ -15,7 +15,7 @@ import { printVerdict } from '../cli/print-verdict.ts';
 import { StatusLine } from '../cli/status-line.ts';
 import { writeReports } from '../judge/write-reports.ts';
 import { saveCalls } from './saved-calls.ts';
-import { addToRun, judgeSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
+import { changeRun, judgeSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
 /** How often a violation is repeated before it is said to repeat. */
 const repetitions = 3;
@@ -66,7 +66,7 @@ export async function simulatedTest(
       });
       status.clear();
       const notes = [...(run.notes ?? []), repetitionNote(equal, facts)];
-      addToRun(folder, { notes });
+      changeRun(folder, () => ({ notes }));
       run = { ...run, notes };
     }
     await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));

@@ -5,13 +5,26 @@ import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { insidePlace, order } from './orders.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
 
 const firstPort = 7000;
 
-export const simulatedMachines: EnvironmentProvider = { name: 'sim', never: missingInSimulation, up };
+/** Node's clock and timers, which the simulator drives. No time passes while the controller computes, so it is never late. */
+const time: RunTime = {
+  ...realTime,
+  timers: { ...realTime.timers, afterIsSoon: true },
+  measureLag: () => ({ stop: () => ({ p50: 0, p99: 0, max: 0 }) }),
+};
+
+export const simulatedMachines: EnvironmentProvider = {
+  name: 'sim',
+  simulatesController: true,
+  never: missingInSimulation,
+  up,
+};
 
 async function up({
   nodes: names,
@@ -53,6 +66,7 @@ async function up({
   return {
     name: 'sim',
     nodes,
+    time,
     net: simulatedLinks(names),
     lacks: missingInSimulation,
     likelyLeaders: async () => leadersByTraffic(names),

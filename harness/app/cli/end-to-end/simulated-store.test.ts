@@ -1,8 +1,9 @@
 // A user's store in simulated time, from the command line.
 
-import { copyFile, writeFile } from 'node:fs/promises';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
@@ -65,9 +66,24 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     const first = await place.start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
     expect(first.stdout).toMatch(/^VALID: linearizable/);
     expect(first.exitCode).toBe(exitCodes.valid);
+    // The run notes the commit, and does not depend on it.
+    const git = (...words: string[]) => execa('git', words, { cwd: place.path });
+    await git('init');
+    await git(
+      '-c',
+      'user.name=A',
+      '-c',
+      'user.email=a@example.com',
+      'commit',
+      '--allow-empty',
+      '-m',
+      'later',
+    );
     const again = await place.start('replay', 'faultline-runs/latest');
     expect(again.stdout).toMatch(/^VALID: [^\n]*\nThe same run: \d+ calls of all programs are equal\./);
     expect(again.exitCode).toBe(exitCodes.valid);
+    const run = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
+    expect(JSON.parse(run).versions).toMatchObject({ 'commit subject': 'later' });
   });
 
   it('loses writes when it goes back to a version that overlooks the log of the newer one', async () => {

@@ -1,0 +1,63 @@
+// The arguments of `fetch` as the bytes of a request, with the headers that Node.js adds. Pure.
+
+export interface PlainRequest {
+  readonly url: URL;
+  readonly bytes: Buffer;
+}
+
+const options = new Set(['method', 'headers', 'body', 'signal']);
+const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE']);
+
+/** They change how the connection is used, or which bodies may arrive. */
+const specialHeader =
+  /^(?:host|connection|keep-alive|upgrade|expect|range|if-.*|sec-.*|content-length|(?:transfer|accept)-encoding)$/;
+
+const usualHeaders = {
+  accept: '*/*',
+  'accept-language': '*',
+  'sec-fetch-mode': 'cors',
+  'user-agent': 'node',
+  'accept-encoding': 'gzip, deflate',
+};
+
+/** Undefined for anything but an `http:` address with a usual method, headers in an object, and a text or bytes as its body. */
+export function plainRequest(input: unknown, init: RequestInit): PlainRequest | undefined {
+  const { method = 'GET', headers = {}, body = null } = init;
+  const url = httpAddress(input);
+  const hasPlainBody =
+    body === null || (method !== 'GET' && (typeof body === 'string' || body instanceof Uint8Array));
+  if (url === undefined || !hasPlainBody || !methods.has(method)) return undefined;
+  if (!isObject(init) || !isObject(headers) || Object.keys(init).some((name) => !options.has(name)))
+    return undefined;
+  let head = `${method} ${url.pathname}${url.search} HTTP/1.1\r\nhost: ${url.host}\r\nconnection: keep-alive\r\n`;
+  const given = new Set<string>();
+  for (const [name, value] of Object.entries(headers)) {
+    const lowerCase = name.toLowerCase();
+    const isPlain = /^[\w-]+$/.test(name) && typeof value === 'string' && /^[ -~]*$/.test(value);
+    if (!isPlain || given.has(lowerCase) || specialHeader.test(lowerCase)) return undefined;
+    given.add(lowerCase);
+    head += `${name}: ${value.trim()}\r\n`;
+  }
+  if (typeof body === 'string' && !given.has('content-type'))
+    head += 'content-type: text/plain;charset=UTF-8\r\n';
+  for (const [name, value] of Object.entries(usualHeaders))
+    if (!given.has(name)) head += `${name}: ${value}\r\n`;
+  const content = typeof body === 'string' ? Buffer.from(body) : (body ?? Buffer.alloc(0));
+  if (content.length > 0 || method.startsWith('P')) head += `content-length: ${content.length}\r\n`;
+  return { url, bytes: Buffer.concat([Buffer.from(`${head}\r\n`), content]) };
+}
+
+function httpAddress(input: unknown): URL | undefined {
+  if (typeof input !== 'string' && !(input instanceof URL)) return undefined;
+  try {
+    const url = new URL(input);
+    const isPlain = url.protocol === 'http:' && url.username + url.password === '' && url.host[0] !== '[';
+    return isPlain ? url : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function isObject(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
+}
