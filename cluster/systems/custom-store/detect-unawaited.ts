@@ -15,7 +15,7 @@ export interface WatchedCall<T> {
 /** Rejects if the work does. A synchronous function creates no promise, so it passes. */
 export async function detectUnawaited<T>(work: () => T | Promise<T>): Promise<WatchedCall<Awaited<T>>> {
   // Node.js loads its `fetch` at the first use, with a promise that would be taken for one of the work.
-  void Response;
+  Response.error();
   const pending = new Set<number>();
   let isCalling = true;
   const hook = createHook({
