@@ -21,6 +21,7 @@ const store = (staleness: string) => `
     start: (node) => ['env', 'STALE=${staleness}', process.execPath, join(import.meta.dirname, 'program.cjs'), ...flags(node)],
     async read({ url }, key, signal) {
       const reply = await fetch(url + '/' + key, { signal });
+      if (reply.constructor === Response) throw new Error('the slow fetch');
       if (reply.status === 404) return undefined;
       if (!reply.ok) throw new Error('HTTP ' + reply.status);
       return Number(await reply.text());
