@@ -31,8 +31,8 @@ const mostJobs = 64;
 /** Throws UsageError. */
 export function fuzzPlan(args: FuzzArguments): FuzzPlan {
   const { seeds, jobs, mutant, corpus, json } = args;
-  const [firstSeed, lastSeed] = seeds === undefined ? [1, Number.POSITIVE_INFINITY] : seedsOf(seeds);
-  const limit = args.for ?? (seeds === undefined ? usualLimit : undefined);
+  const [firstSeed, lastSeed] = seedsOf(seeds ?? '1..');
+  const limit = args.for ?? (Number.isFinite(lastSeed) ? undefined : usualLimit);
   return {
     firstSeed,
     lastSeed,
@@ -47,9 +47,9 @@ export function fuzzPlan(args: FuzzArguments): FuzzPlan {
 }
 
 function seedsOf(text: string): readonly [number, number] {
-  const [, first = '', last = first] = /^(\d+)(?:\.\.(\d+))?$/.exec(text) ?? [];
-  const range = [Number(first), Number(last)] as const;
-  if (first === '' || !range.every(Number.isSafeInteger) || range[0] > range[1])
-    throw new UsageError(`--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000`);
+  const [, first = '', last = first] = /^(\d+)(?:\.\.(\d*))?$/.exec(text) ?? [];
+  const range = [Number(first), last === '' ? Number.POSITIVE_INFINITY : Number(last)] as const;
+  if (first === '' || ![first, last].map(Number).every(Number.isSafeInteger) || range[0] > range[1])
+    throw new UsageError(`--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000; LAST may be left out`);
   return range;
 }

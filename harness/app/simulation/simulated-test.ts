@@ -57,8 +57,8 @@ export async function simulatedTest(
       facts !== undefined &&
       !interruption.signal.aborted
     ) {
+      status.wait(`found a violation; repeating the run ${repetitions} times …`);
       const equal = await countEqual(facts, async (out, round) => {
-        status.wait(`found a violation; repeating the run (${round} of ${repetitions}) …`);
         const trace = join(out, 'calls.txt');
         const again = await simulate(out, () => {}, round === 1 ? trace : undefined);
         if (round === 1 && again.facts?.hash === facts.hash) await saveCalls(trace, folder);
@@ -77,18 +77,17 @@ export async function simulatedTest(
   }
 }
 
-/** How many repetitions were equal, call by call. */
+/** How many repetitions were equal, call by call. They run at the same time, since each uses one core. */
 async function countEqual(
   { hash }: SimulationFacts,
   repeat: (out: string, round: number) => Promise<SimulationFacts | undefined>,
 ): Promise<number> {
   const out = await mkdtemp(join(tmpdir(), 'faultline-repeat-'));
   try {
-    let equal = 0;
-    for (let round = 1; round <= repetitions; round++) {
-      if ((await repeat(out, round))?.hash === hash) equal++;
-    }
-    return equal;
+    const rounds = Array.from({ length: repetitions }, (_, i) => repeat(join(out, String(i)), i + 1));
+    // The folder stays until all have ended.
+    await Promise.allSettled(rounds);
+    return (await Promise.all(rounds)).filter((facts) => facts?.hash === hash).length;
   } finally {
     await rm(out, { recursive: true, force: true });
   }

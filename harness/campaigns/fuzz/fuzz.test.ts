@@ -72,6 +72,16 @@ describe('seeds', () => {
   } as unknown as Parameters<typeof fuzzPlan>[0];
 
   it.each([
+    [undefined, [1, Infinity, 60_000]],
+    ['7', [7, 7, Infinity]],
+    ['3..9', [3, 9, Infinity]],
+    ['500..', [500, Infinity, 60_000]],
+  ])('%s are searched to the last one, or else for a minute', (seeds, expected) => {
+    const { firstSeed, lastSeed, limitMs } = fuzzPlan({ ...args, seeds });
+    expect([firstSeed, lastSeed, limitMs]).toEqual(expected);
+  });
+
+  it.each([
     [{ seeds: '9..3' }, '--seeds: "9..3"; allowed: a seed, or FIRST..LAST'],
     [{ seeds: 'x' }, '--seeds: "x"'],
     [{ shard: '5/4' }, '--shard: "5/4"; allowed: 1/4 to 4/4'],

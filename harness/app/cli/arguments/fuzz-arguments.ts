@@ -9,7 +9,7 @@ export const fuzzSyntax = {
   about: 'test the simulated cluster with random faults, seed by seed, and save what fails',
   places: {},
   flags: {
-    seeds: text('seeds to run, such as 1..1000 or 7 [from 1, until --for is over]'),
+    seeds: text('seeds to run, such as 7, 1..1000, or 500.. until --for is over [1..]'),
     for: text('how long to run, such as 10m [60s, or until all --seeds have run]'),
     system: {
       ...text('a store to search, such as ./my-store.mjs or redis [the built-in register]'),
