@@ -76,10 +76,10 @@ const faults = {
 
 const again = {
   repeat: number(
-    'run the test this often, and count the violations; with --thin: tries for each schedule [3]',
+    'run the test this often, and count the violations; with --shrink: tries for each schedule [3]',
   ),
   faults: text('run folder whose faults are repeated, at the same times and on the same nodes'),
-  thin: toggle('leave out --faults that the violation does not need'),
+  shrink: { ...toggle('leave out --faults that the violation does not need'), alias: 'thin' },
 };
 
 /** Those of a check. */

@@ -1,4 +1,4 @@
-// Reduces a history that is not linearizable to a few operations that are not linearizable either. The result ends
+// Shrinks a history that is not linearizable to a few operations that are not linearizable either. The result ends
 // with the earliest completion that leaves no order, starts as late as possible, and is minimal: no operation can be
 // removed.
 
@@ -33,7 +33,7 @@ export interface Shrunk {
 const CONFIGURATIONS = 200_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
 const READABLE = 8;
-/** Time for reducing the counterexample before these reasons are searched for. */
+/** Time for shrinking the counterexample before these reasons are searched for. */
 const PATIENCE_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
 const LISTED = 64;
@@ -62,7 +62,7 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
   if (known.length > LISTED && budget.giveUp(0) !== undefined)
     return { operations: known, culprit, start: 'initial', shape: 'other', refusals: [] };
   const patient = { ...limits, budget: withDeadline(PATIENCE_MS, budget) };
-  const few = reduced(model, known, { operations, culprit }, patient);
+  const few = shrunk(model, known, { operations, culprit }, patient);
   if (few.operations.length <= READABLE) return few;
   const refusals = refusalsOf(model, known, culprit, limits);
   if (refusals === undefined && few.operations.length <= LISTED) return few;
@@ -104,7 +104,7 @@ function earliestBadEnd(
 /**
  * Removes operations that are not needed. The others may lack results, and are returned with those that were `recorded`.
  */
-function reduced<State>(
+function shrunk<State>(
   model: Model<State>,
   known: readonly Operation[],
   recorded: { readonly operations: readonly Operation[]; readonly culprit: Operation },

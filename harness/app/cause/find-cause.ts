@@ -4,8 +4,8 @@
 import { shortened } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
-import { reduceFaults } from './reduce-faults.ts';
 import { scriptOfRun } from './script-of-run.ts';
+import { shrinkFaults } from './shrink-faults.ts';
 import type { Shown, TrialRuns, Variant } from './trial-runs.ts';
 
 /** Runs that should be equal need no more. */
@@ -74,9 +74,9 @@ export async function findCause(
     return first !== undefined;
   };
   const all = faultsOfViolation(run);
-  const reduced = (most?: number) =>
-    reduceFaults(all, spanOfViolation(run), (recording, what) => shows({ recording, flags: {} }, what, most));
-  let faults = await reduced();
+  const shrunk = (most?: number) =>
+    shrinkFaults(all, spanOfViolation(run), (recording, what) => shows({ recording, flags: {} }, what, most));
+  let faults = await shrunk();
   if (faults === undefined) {
     // Some violations need the calls that the clients of the run had made, others luck.
     const variant = { recording: all, flags: {} };
@@ -84,7 +84,7 @@ export async function findCause(
     const exact = { variant, shown: { folder: options.folder, seed: run.plan.seed, sentence } };
     const single = await singleCalls(exact, trials, options);
     if (single !== undefined) return { usual: variant, ...single };
-    if (await shows(variant, 'all faults again', patientTries)) faults = (await reduced(patientTries)) ?? all;
+    if (await shows(variant, 'all faults again', patientTries)) faults = (await shrunk(patientTries)) ?? all;
   }
   if (faults === undefined || usual === undefined) return undefined;
   const single = await singleCalls(usual, trials, options);

@@ -13,7 +13,7 @@ import { recordedUntil } from '../../plan/shorter-recording.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { attemptOf } from '../gate/attempt.ts';
 import { today } from '../gate/run-gate.ts';
-import type { Span } from './reduce-faults.ts';
+import type { Span } from './shrink-faults.ts';
 
 /** Enough for the violation to come back while its cause is there. */
 export const usualTries = 20;
@@ -26,12 +26,12 @@ export function findingOfRun(
   run: TestRun,
   recording: FaultRecording,
   words: readonly string[],
-  isReduced = false,
+  isShrunk = false,
 ): KeptFinding {
   const { nodes, faults, lengthMs, calls } = recording;
   return {
     format: findingFormat,
-    violation: violationSentence(run, isReduced),
+    violation: violationSentence(run, isShrunk),
     kinds: kindsOfRun(run),
     failedOn: today(),
     test: shellWords(['faultline', ...words]),
@@ -48,11 +48,11 @@ export function findingOfRun(
   };
 }
 
-/** What to do to see it. `isReduced`: the run has no other faults than those that it needs. */
-export function violationSentence(run: TestRun, isReduced: boolean): string {
+/** What to do to see it. `isShrunk`: the run has no other faults than those that it needs. */
+export function violationSentence(run: TestRun, isShrunk: boolean): string {
   const [found] = run.result.counterexamples ?? [];
   return singleLine(
-    found === undefined ? run.verdict.sentence : causeSentence(run, found, isReduced ? 0 : undefined),
+    found === undefined ? run.verdict.sentence : causeSentence(run, found, isShrunk ? 0 : undefined),
   );
 }
 

@@ -50,6 +50,8 @@ function seedsOf(text: string): readonly [number, number] {
   const [, first = '', last = first] = /^(\d+)(?:\.\.(\d*))?$/.exec(text) ?? [];
   const range = [Number(first), last === '' ? Number.POSITIVE_INFINITY : Number(last)] as const;
   if (first === '' || ![first, last].map(Number).every(Number.isSafeInteger) || range[0] > range[1])
-    throw new UsageError(`--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000; LAST may be left out`);
+    throw new UsageError(
+      `--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000; LAST may be left out`,
+    );
   return range;
 }

@@ -6,7 +6,7 @@ import type { TestPlan } from '../../run/test-plan.ts';
 
 /** The user has agreed to faults in a running cluster once. */
 export function repeatedWords(words: readonly string[], { environment }: Pick<TestPlan, 'environment'>) {
-  const once = withoutFlags(words, ['repeat', 'thin', 'seed', 'json']);
+  const once = withoutFlags(words, ['repeat', 'shrink', 'seed', 'json']);
   return environment.attached === undefined || once.includes('--yes') ? once : [...once, '--yes'];
 }
 
@@ -15,7 +15,8 @@ export function withoutFlags(words: readonly string[], flags: readonly string[])
   const kept: string[] = [];
   for (let at = 0; at < words.length; at++) {
     const word = words[at] as string;
-    const [, name = '', value] = /^--([a-z-]+)(=.*)?$/s.exec(word) ?? [];
+    const [, typed = '', value] = /^--([a-z-]+)(=.*)?$/s.exec(word) ?? [];
+    const name = flags.find((flag) => (testOptions as Flags)[flag]?.alias === typed) ?? typed;
     if (!flags.includes(name)) kept.push(word);
     else if (value === undefined && (!isSwitch(name) || /^(?:true|false)$/.test(words[at + 1] ?? ''))) at++;
   }

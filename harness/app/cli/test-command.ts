@@ -46,7 +46,7 @@ export async function testCommand(args: TestArguments, words: readonly string[])
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
   if (inside === undefined) rememberStart(['plan', withoutFlags(words, ['seed'])]);
-  if (args.thin) return (await import('./thin-test.ts')).thinTest(args, words, planned);
+  if (args.shrink) return (await import('./shrink-test.ts')).shrinkTest(args, words, planned);
   if (args.repeat !== undefined) return (await import('./repeat-test.ts')).repeatTest(args, words, planned);
   if (provider === simulatedMachines && inside === undefined)
     return (await import('../simulation/simulated-test.ts')).simulatedTest(args, words, planned, {
@@ -103,9 +103,9 @@ export async function testCommand(args: TestArguments, words: readonly string[])
 }
 
 /** Throws UsageError. */
-function refuseRepeating({ repeat, thin, faults, keep }: TestArguments): void {
-  if (thin && faults === undefined)
-    throw new UsageError('--thin leaves out faults of an earlier run; name it with --faults RUN');
-  if (keep && (thin || repeat !== undefined))
-    throw new UsageError('--keep leaves one cluster running; leave it out with --repeat and --thin');
+function refuseRepeating({ repeat, shrink, faults, keep }: TestArguments): void {
+  if (shrink && faults === undefined)
+    throw new UsageError('--shrink leaves out faults of an earlier run; name it with --faults RUN');
+  if (keep && (shrink || repeat !== undefined))
+    throw new UsageError('--keep leaves one cluster running; leave it out with --repeat and --shrink');
 }

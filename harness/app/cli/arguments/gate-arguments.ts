@@ -42,7 +42,7 @@ const gate = {
   out: testOptions.out,
 };
 
-const notOfCells = [...Object.keys({ ...cells, ...gate }), 'seed', 'faults', 'thin'];
+const notOfCells = [...Object.keys({ ...cells, ...gate }), 'seed', 'faults', 'shrink'];
 
 /** Without defaults, so that only what is given replaces the settings of the configuration file. */
 const withoutDefaults = (flags: Options): Options =>

@@ -69,7 +69,7 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
       ...argv,
       '--faults',
       'faults.json',
-      '--thin',
+      '--shrink',
       '--repeat',
       '1',
     );

@@ -1,5 +1,5 @@
 // Shrinks a trial to a small scenario with a finding of the same kind. It removes items from an explicit list of calls,
-// because a seed cannot be reduced.
+// because a seed cannot be shrunk.
 
 import type { History } from '../../../../checkers/history/history.ts';
 import { UsageError } from '../../../core/errors.ts';
@@ -174,7 +174,7 @@ class Shrinking {
     return false;
   }
 
-  /** Reduces the calls to the operations that the finding names, and the faults before it. */
+  /** Shrinks the calls to the operations that the finding names, and the faults before it. */
   async #named(): Promise<void> {
     const { scenario, attempt: found } = this.#best;
     const { history } = found.result.run;

@@ -1,4 +1,4 @@
-// `faultline test … --faults RUN --thin`: the few faults that a violation needs, by delta debugging. Real clusters answer differently each
+// `faultline test … --faults RUN --shrink`: the few faults that a violation needs, by delta debugging. Real clusters answer differently each
 // time, so that each schedule has several tries.
 
 import { readFile } from 'node:fs/promises';
@@ -24,7 +24,7 @@ import { StatusLine } from './status-line.ts';
 
 const usualTries = 3;
 
-export async function thinTest(
+export async function shrinkTest(
   args: TestArguments,
   words: readonly string[],
   { plan, recording }: PlannedArguments,

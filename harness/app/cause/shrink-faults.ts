@@ -17,7 +17,7 @@ export interface Span {
 }
 
 /** `violation`: from its first to its last operation. Undefined if it does not come back. */
-export async function reduceFaults(
+export async function shrinkFaults(
   recording: FaultRecording,
   violation: Span,
   shows: Shows,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FaultRecording } from '../../plan/fault-recording.ts';
-import { reduceFaults } from './reduce-faults.ts';
+import { shrinkFaults } from './shrink-faults.ts';
 
 const recording: FaultRecording = {
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'],
@@ -13,12 +13,12 @@ const recording: FaultRecording = {
   ]),
 };
 
-async function reduced(
+async function shrunk(
   isShown: (killed: readonly unknown[], heldMs: number) => boolean,
   violation = { fromMs: 27_000, toMs: 30_500 },
 ) {
   let tries = 0;
-  const found = await reduceFaults(recording, violation, async ({ calls }) => {
+  const found = await shrinkFaults(recording, violation, async ({ calls }) => {
     tries++;
     const killed = calls.flatMap(({ f, value }) => (f === 'kill' ? [value] : [])).flat();
     return isShown(killed, (calls[1]?.atMs ?? 0) - (calls[0]?.atMs ?? 0));
@@ -32,21 +32,21 @@ async function reduced(
 }
 
 it('finds the fault that was in force in a few tries, and shortens it', async () => {
-  expect(await reduced((killed, held) => killed.includes('n6') && held >= 1500)).toEqual({
+  expect(await shrunk((killed, held) => killed.includes('n6') && held >= 1500)).toEqual({
     killed: ['n6'],
     held: 2000,
     tries: 3,
   });
   // That of n4 began later, and was in force for less of the violation.
-  expect(await reduced((killed) => killed.includes('n3'), { fromMs: 12_000, toMs: 16_500 })).toMatchObject({
+  expect(await shrunk((killed) => killed.includes('n3'), { fromMs: 12_000, toMs: 16_500 })).toMatchObject({
     killed: ['n3'],
     tries: 3,
   });
 });
 
 it('finds earlier faults that are needed together, or none', async () => {
-  const both = await reduced((killed) => killed.includes('n2') && killed.includes('n5'));
+  const both = await shrunk((killed) => killed.includes('n2') && killed.includes('n5'));
   expect(both.killed).toEqual(['n2', 'n5']);
-  expect((await reduced(() => true)).killed).toEqual([]);
-  expect((await reduced(() => false)).killed).toBeUndefined();
+  expect((await shrunk(() => true)).killed).toEqual([]);
+  expect((await shrunk(() => false)).killed).toBeUndefined();
 });
