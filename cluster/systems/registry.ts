@@ -180,7 +180,7 @@ export const systems: readonly SystemEntry[] = [
   ),
   fromFile(
     'redis',
-    'one Redis server that syncs every write; linearizable, without any replication',
+    'one Redis server that syncs every write; linearizable, unless the power fails soon after a kill',
     redis,
     one,
   ),
