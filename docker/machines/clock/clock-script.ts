@@ -120,17 +120,20 @@ sub bend {
   return $t;
 }
 
-# Approaches the right time at a rate that does not hang programs.
+# Approaches the right time at a rate that does not hang programs, and for half a second at least: a quicker slew that ends late would leave
+# as large an error as it found, again and again.
 sub slew {
   my ($p) = @_;
   my $t = bend($p, 1);
   $p->{until} = $p->{from} = 0;
   return if abs($p->{offset}) < 0.003;
-  $p->{rate} = $p->{offset} > 0 ? 0.25 : 4;
+  $p->{rate} = 1 - $p->{offset} / 0.5;
+  $p->{rate} = 0.25 if $p->{rate} < 0.25;
+  $p->{rate} = 4 if $p->{rate} > 4;
   $p->{until} = $t + $p->{offset} / (1 - $p->{rate});
 }
 
-# On a busy machine a slew may end late and overshoot; a shorter one follows.
+# On a busy machine a slew may end late and overshoot; a gentler one follows.
 sub finish {
   my ($p, $t) = @_;
   return if $t < $p->{until} || $p->{until} == 0;

@@ -103,7 +103,7 @@ export class FaketimeClock implements NodeClock {
     await this.#change('strobe', [deltaMs / 1000, periodMs / 1000, durationMs / 1000], durationMs);
   }
 
-  /** If the monotonic clock is faked too, it runs at 0.25 or 4 times its rate until it is right. */
+  /** If the monotonic clock is faked too, it runs at 0.25 to 4 times its rate until it is right. */
   async reset(): Promise<void> {
     const takesMs = Number(await this.#run('reset-takes', [])) * 1000;
     await this.#change('reset', [], takesMs);

@@ -45,6 +45,8 @@ class Watcher {
       this.#child.stdin?.write('?\n');
     });
     const answered = performance.now();
+    // All later readings are compared with the first one, which is as precise as it is short. It includes the start of the program.
+    if (this.#origin === undefined && answered - asked > toleranceMs / 2) return this.read();
     const mine = (asked + answered) / 2;
     const { now, monotonic, back } = JSON.parse(line) as { now: number; monotonic: number; back: number };
     this.#origin ??= { mine, its: monotonic };
@@ -222,6 +224,20 @@ describe.skipIf(library === undefined)(
       await expectOffset(async () => (await running.read()).offsetMs, 0);
       await expectOffset(async () => (await running.read()).monotonicOffsetMs, 0);
       expect((await running.read()).monotonicBackMs).toBe(0);
+    });
+
+    test('the monotonic clock returns to the right time on a machine where every sleep ends late', async () => {
+      const options = { monotonic: true, directory, library: library ?? '' };
+      const busy: Shell = {
+        run: (script, limitMs) =>
+          localShell.run(script.replace('sleep($pause)', 'sleep($pause + 0.03)'), limitMs),
+      };
+      await prepareClock(busy, options);
+      const clock = new FaketimeClock(busy, options);
+      await clock.setRate(2);
+      await sleep(1_000);
+      await clock.reset();
+      await expectOffset(() => clock.offsetMs(), 0);
     });
 
     test('with a fake monotonic clock jumps are refused, without it a monotonic rate', async () => {
