@@ -39,10 +39,13 @@ describeInBrowser('the timeline in a browser', ({ open }) => {
     await page.keyboard.press('/');
     await page.keyboard.type('outcome:unknown');
     await expect.poll(() => counted(page).innerText()).toMatch(/^\d+ of 3,003 .* match the search/);
-    // The table is updated shortly after the input.
-    const others = page.locator('#explorer-table tbody tr').filter({ hasNotText: 'unknown' });
-    await expect.poll(() => others.count()).toBe(0);
-    expect(await page.locator('#explorer-table tbody tr').count()).toBeGreaterThan(3);
+    // The table is updated shortly after the input, and is empty for a part of the word.
+    await expect
+      .poll(async () => {
+        const rows = await page.locator('#explorer-table tbody tr').allInnerTexts();
+        return { isFilled: rows.length > 3, others: rows.filter((row) => !row.includes('unknown')) };
+      })
+      .toEqual({ isFilled: true, others: [] });
     // Enter selects one match after the other, also outside of the window.
     const first = await status.innerText();
     await page.keyboard.press('Enter');
