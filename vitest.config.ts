@@ -44,7 +44,7 @@ const root = import.meta.dirname;
 
 /**
  * `npm test` has just compiled the sources, and its tests get those modules, loaded by Node.js itself. In modules that Vitest loads,
- * every use of an import is a call, and simulations and searches take half as long again.
+ * every use of an import is a call, and simulations and searches take a third longer.
  */
 const compiledModules: Plugin = {
   name: 'compiled-modules',
