@@ -15,6 +15,7 @@
 #include "descriptors.h"
 #include "disk-calls.h"
 #include "fail.h"
+#include "known-streams.h"
 #include "tracee.h"
 #include "waits.h"
 
@@ -73,8 +74,24 @@ static bool isIncomplete(const Thread *thread, int socket) {
   return (u64)available < thread->call.rdx && poll(&ends, 1, 0) == 0;
 }
 
-static bool mayWait(const Thread *thread, int descriptor) {
-  return (fcntl(descriptor, F_GETFL) & O_NONBLOCK) == 0 && (messageFlags(&thread->call) & MSG_DONTWAIT) == 0;
+/** What a borrowed descriptor is, for the thread's call. */
+typedef struct {
+  struct stat file;
+  bool isChannel; // a socket, a pipe, or one without a file, as of `eventfd`
+  bool isDatagram, mayWait;
+} Kind;
+
+static Kind kindOf(const Thread *thread, int descriptor) {
+  Kind kind = {0};
+  if (fstat(descriptor, &kind.file) != 0) return kind;
+  const mode_t mode = kind.file.st_mode;
+  kind.isChannel = S_ISSOCK(mode) || S_ISFIFO(mode) || mode >> 12 == 0;
+  if (!kind.isChannel) return kind;
+  const bool isBlocking = (fcntl(descriptor, F_GETFL) & O_NONBLOCK) == 0;
+  kind.isDatagram = S_ISSOCK(mode) && isDatagram(descriptor);
+  kind.mayWait = isBlocking && (messageFlags(&thread->call) & MSG_DONTWAIT) == 0;
+  if (!isBlocking && !kind.isDatagram) rememberStream(thread);
+  return kind;
 }
 
 /** Until the descriptor is ready, or the time limit of the socket has passed. */
@@ -83,32 +100,19 @@ static void waitFor(Thread *thread, int descriptor, mode_t mode, short events, i
   waitForDescriptors(thread, S_ISSOCK(mode) ? socketDeadline(thread, descriptor, timeLimit) : FOREVER, callUnlessLate);
 }
 
-/** False: the program does not wait for the descriptor. */
-static bool beforeRead(Thread *thread, int descriptor, mode_t *mode) {
-  const bool isRead = thread->call.orig_rax == SYS_read || thread->call.orig_rax == SYS_readv;
-  const bool isWaiting = mayWait(thread, descriptor);
-  struct stat file = {0};
-  if (isRead && !isWaiting) return false;
-  const bool isKnown = fstat(descriptor, &file) == 0;
-  *mode = file.st_mode;
-  if (!isKnown || !(S_ISSOCK(*mode) || S_ISFIFO(*mode) || *mode >> 12 == 0)) {
-    if (isRandomDevice(&file)) answerRandomDevice(thread);
-    return false;
-  }
-  if (!isRead && isDatagram(descriptor)) receiveDatagram(thread);
-  if (!isWaiting || !isIncomplete(thread, descriptor)) return isWaiting;
-  park(thread, ASLEEP, now() + LOOK_AGAIN, wakeToRepeat);
-  return false;
-}
-
 void callRead(Thread *thread) {
-  const int descriptor = borrowDescriptor(thread, (int)thread->call.rdi);
-  mode_t mode;
-  if (descriptor < 0) return; // the kernel says so
-  if (beforeRead(thread, descriptor, &mode))
-    waitFor(thread, descriptor, mode, POLLIN, SO_RCVTIMEO);
-  else
-    close(descriptor);
+  const int descriptor = isKnownStream(thread) ? -1 : borrowDescriptor(thread, (int)thread->call.rdi);
+  if (descriptor < 0) return; // the kernel answers
+  const Kind kind = kindOf(thread, descriptor);
+  const bool isRead = thread->call.orig_rax == SYS_read || thread->call.orig_rax == SYS_readv;
+  if (isRandomDevice(&kind.file)) answerRandomDevice(thread);
+  if (kind.isDatagram && !isRead) receiveDatagram(thread);
+  if (kind.mayWait && !isIncomplete(thread, descriptor)) {
+    waitFor(thread, descriptor, kind.file.st_mode, POLLIN, SO_RCVTIMEO);
+    return;
+  }
+  if (kind.mayWait) park(thread, ASLEEP, now() + LOOK_AGAIN, wakeToRepeat);
+  close(descriptor);
 }
 
 /** The part of a write that begins after `written` bytes. */
@@ -160,17 +164,16 @@ static void writeInParts(Thread *thread, size_t longest) {
 }
 
 void callWrite(Thread *thread) {
-  const int descriptor = borrowDescriptor(thread, (int)thread->call.rdi);
+  const int descriptor = isKnownStream(thread) ? -1 : borrowDescriptor(thread, (int)thread->call.rdi);
   if (descriptor < 0) return;
-  struct stat file = {0};
-  const bool canWait = fstat(descriptor, &file) == 0 && (S_ISSOCK(file.st_mode) || S_ISFIFO(file.st_mode));
-  const bool isToMachine = S_ISSOCK(file.st_mode) && isDatagram(descriptor);
-  if (canWait && !isToMachine && mayWait(thread, descriptor)) {
-    writeInParts(thread, S_ISFIFO(file.st_mode) ? PIPE_PART : SOCKET_PART);
-    waitFor(thread, descriptor, file.st_mode, POLLOUT, SO_SNDTIMEO);
+  const Kind kind = kindOf(thread, descriptor);
+  const mode_t mode = kind.file.st_mode;
+  if (kind.mayWait && !kind.isDatagram && (S_ISSOCK(mode) || S_ISFIFO(mode))) {
+    writeInParts(thread, S_ISFIFO(mode) ? PIPE_PART : SOCKET_PART);
+    waitFor(thread, descriptor, mode, POLLOUT, SO_SNDTIMEO);
     return;
   }
-  if (isToMachine) sendDatagram(thread, descriptor);
-  if (S_ISREG(file.st_mode)) beforeWrite(thread, descriptor);
+  if (kind.isDatagram) sendDatagram(thread, descriptor);
+  if (S_ISREG(mode)) beforeWrite(thread, descriptor);
   close(descriptor);
 }

@@ -25,6 +25,7 @@
 #include "futex.h"
 #include "instructions.h"
 #include "interface-calls.h"
+#include "known-streams.h"
 #include "signals.h"
 #include "sockets.h"
 #include "system-calls.h"
@@ -36,7 +37,7 @@
 enum { CALL_NUMBERS = 512, FIRST_NEW_CALL = 424 };
 #define COST_OF_CALL 500ull // virtual nanoseconds, so that loops which look at a clock end
 
-typedef enum { ALWAYS, IS, IS_NOT, HAS_BIT } Test;
+typedef enum { ALWAYS, IS, IS_NOT, IS_BELOW, HAS_BIT } Test;
 
 typedef struct {
   int number;
@@ -59,6 +60,14 @@ static void callMmap(Thread *thread) {
     beforeMap(thread);
   }
   if ((thread->call.rdx & PROT_EXEC) != 0) patchMapped(thread);
+}
+
+static void callFcntl(Thread *thread) {
+  ((uint32_t)thread->call.rsi == F_SETFL ? callSetBlocking : callLockRange)(thread);
+}
+
+static void callIoctl(Thread *thread) {
+  ((uint32_t)thread->call.rsi == FIONBIO ? callSetBlocking : callInterfaceIoctl)(thread);
 }
 
 /** The filter would also refuse it to the simulator, which moves programs to their machine. */
@@ -101,6 +110,8 @@ static const Call calls[] = {
     HANDLED(rt_tgsigqueueinfo, callThreadKill),
     // descriptors
     HANDLED(read, callRead), HANDLED(readv, callRead), HANDLED(write, callWrite), HANDLED(writev, callWrite),
+    ONLY(close, callClose, 0, IS_BELOW, KNOWN_STREAMS), HANDLED(close_range, callClose), HANDLED(dup2, callClose),
+    HANDLED(dup3, callClose), ONLY(fcntl, callFcntl, 1, IS, F_SETFL), ONLY(ioctl, callIoctl, 1, IS, FIONBIO),
     // without a time limit, the kernel does not wait
     ONLY(poll, callPoll, 2, IS_NOT, 0), HANDLED(ppoll, callPoll), HANDLED(select, callSelect), HANDLED(pselect6, callSelect),
     ONLY(epoll_wait, callEpollWait, 3, IS_NOT, 0), ONLY(epoll_pwait, callEpollWait, 3, IS_NOT, 0),
@@ -111,7 +122,7 @@ static const Call calls[] = {
     IGNORED(setsockopt, 2, IS, SO_KEEPALIVE), IGNORED(setsockopt, 2, IS, SO_BROADCAST),
     HANDLED(setsockopt, callSetsockopt), HANDLED(getsockopt, callGetsockopt), HANDLED(recvfrom, callRead),
     HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite),
-    HANDLED(sendmmsg, callSendmmsg), ONLY(ioctl, callInterfaceIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
+    HANDLED(sendmmsg, callSendmmsg), ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
     // files
     HANDLED(open, callOpen), HANDLED(openat, callOpen), HANDLED(stat, callStat), HANDLED(lstat, callStat),
     HANDLED(fstat, callStat), HANDLED(newfstatat, callStat), HANDLED(statx, callStatx), HANDLED(statfs, callStatfs),
@@ -158,7 +169,7 @@ static const struct {
 } harmless[] = {
     KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
     KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(access), KERNEL(pipe), KERNEL(mremap),
-    KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup), KERNEL(dup2),
+    KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup),
     KERNEL(getpid), KERNEL(sendfile), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair), KERNEL(clone), KERNEL(fork),
     KERNEL(vfork), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
     KERNEL(fcntl), KERNEL(getdents), KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir),
@@ -181,11 +192,11 @@ static const struct {
     KERNEL(mknodat), KERNEL(fchownat), KERNEL(futimesat),
     KERNEL(readlinkat), KERNEL(fchmodat), KERNEL(faccessat), KERNEL(set_robust_list),
     KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(utimensat), KERNEL(eventfd),
-    KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(dup3), KERNEL(pipe2), KERNEL(inotify_init1), KERNEL(preadv),
+    KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2), KERNEL(inotify_init1), KERNEL(preadv),
     KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
     KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
     KERNEL(membarrier), KERNEL(mlock2), KERNEL(preadv2),
-    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(clone3), KERNEL(close_range),
+    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(clone3),
     KERNEL(faccessat2),
 };
 // clang-format on
@@ -232,10 +243,11 @@ static struct sock_filter *addCall(struct sock_filter *next, const Call *call) {
     next = addSkip(next, BPF_JEQ, (uint32_t)call->number, 1, 0);
     return addStatement(next, BPF_RET | BPF_K, actionOf(call));
   }
-  const bool isNegated = call->when.test == IS_NOT;
+  static const uint16_t jumps[] = {[IS] = BPF_JEQ, [IS_NOT] = BPF_JEQ, [IS_BELOW] = BPF_JGE, [HAS_BIT] = BPF_JSET};
+  const bool isNegated = call->when.test == IS_NOT || call->when.test == IS_BELOW;
   next = addSkip(next, BPF_JEQ, (uint32_t)call->number, 4, 0);
   next = addStatement(next, BPF_LD | BPF_W | BPF_ABS, argument);
-  next = addSkip(next, call->when.test == HAS_BIT ? BPF_JSET : BPF_JEQ, call->when.value, !isNegated, isNegated);
+  next = addSkip(next, jumps[call->when.test], call->when.value, !isNegated, isNegated);
   next = addStatement(next, BPF_RET | BPF_K, actionOf(call));
   return addStatement(next, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
 }

@@ -1,10 +1,12 @@
 #include "instructions.h"
 
+#include <emmintrin.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -65,6 +67,21 @@ static void addReading(Code *code, u64 offset, int kind) {
   code->readings[code->count++] = (Reading){offset, kind};
 }
 
+/** As `memmem`, for two bytes and more. That of musl takes a tenth of a second for the code of Node.js. */
+static const unsigned char *find(const unsigned char *from, const unsigned char *end, const unsigned char *wanted,
+                                 size_t size) {
+  const __m128i first = _mm_set1_epi8((char)wanted[0]), last = _mm_set1_epi8((char)wanted[size - 1]);
+  for (; from + size + sizeof first <= end; from += sizeof first) {
+    const __m128i firsts = _mm_cmpeq_epi8(_mm_loadu_si128((const void *)from), first);
+    const __m128i lasts = _mm_cmpeq_epi8(_mm_loadu_si128((const void *)(from + size - 1)), last);
+    for (int places = _mm_movemask_epi8(_mm_and_si128(firsts, lasts)); places != 0; places &= places - 1) {
+      const unsigned char *place = from + __builtin_ctz((unsigned)places);
+      if (memcmp(place, wanted, size) == 0) return place;
+    }
+  }
+  return from < end ? memmem(from, (size_t)(end - from), wanted, size) : NULL;
+}
+
 /** Compilers shift the upper half of the counter soon after its reading. */
 static void findBefore(Code *code, const unsigned char *bytes, const unsigned char *shift) {
   for (int back = 2; back <= 12 && shift - back >= bytes; back++) {
@@ -80,7 +97,7 @@ static void searchCounter(Code *code, const unsigned char *bytes, size_t size) {
   static const unsigned char shiftUpperHalf[] = {0x48, 0xc1, 0xe2, 0x20}; // shl rdx, 32
   static const unsigned char readAndJumpBack[] = {0x0f, 0x31, 0xeb};      // Go, for processors without rdtscp
   const unsigned char *next = bytes, *const end = bytes + size;
-  while ((next = memmem(next, (size_t)(end - next), shiftUpperHalf, sizeof shiftUpperHalf)) != NULL) {
+  while ((next = find(next, end, shiftUpperHalf, sizeof shiftUpperHalf)) != NULL) {
     findBefore(code, bytes, next);
     const size_t rest = (size_t)(end - next);
     const unsigned char *far = memmem(next, rest < 48 ? rest : 48, readAndJumpBack, sizeof readAndJumpBack);
@@ -104,7 +121,7 @@ static bool usesCarry(const unsigned char *code) {
 static void searchRandom(Code *code, const unsigned char *bytes, size_t size) {
   enum { LONGEST_STORE = 7, INSTRUCTION = 3 };
   const unsigned char *next = bytes, *const end = bytes + size - INSTRUCTION - LONGEST_STORE - 2;
-  while (next < end && (next = memmem(next, (size_t)(end - next), randomNumber, sizeof randomNumber)) != NULL) {
+  while ((next = find(next, end, randomNumber, sizeof randomNumber)) != NULL) {
     const unsigned char *after = next + INSTRUCTION;
     const bool hasPrefix = next > bytes && (next[-1] & 0xf0) == 0x40; // for 64 bits, which only assembler code uses
     if (next[2] >= 0xf0 && !hasPrefix && usesCarry(after + sizeOfStore(after)))
@@ -124,6 +141,7 @@ static const Code *codeOf(int memory, const struct stat *file, u64 start, u64 of
   Code *code = allocate(sizeof *code);
   *code = (Code){.file = *file, .offset = offset, .size = size, .next = searched};
   unsigned char *bytes = allocate(size);
+  madvise((void *)((uintptr_t)bytes & ~4095ul), size, MADV_HUGEPAGE); // saves thousands of page faults
   const ssize_t length = pread(memory, bytes, size, (off_t)start);
   if (length > 0 && !isTrapped) searchCounter(code, bytes, (size_t)length);
   if (length > 0) searchRandom(code, bytes, (size_t)length);

@@ -94,6 +94,7 @@ describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s',
       'signalDescriptor',
       ['epoll 1', 'took 3', 'signal 10', 'epoll 0', 'took 2', 'poll 1', 'read 10', 'read 10'],
     ],
+    ['changedDescriptors', Array.from({ length: 5 }, () => 'waited 1')],
     ['locks', ['waited 4']],
     ['systemFiles', ['wrong texts 0']],
     [

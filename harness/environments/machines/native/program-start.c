@@ -19,6 +19,7 @@
 #include "calls.h"
 #include "fail.h"
 #include "instructions.h"
+#include "known-streams.h"
 #include "mounts.h"
 #include "output.h"
 #include "program-code.h"
@@ -199,6 +200,7 @@ void startProgram(Thread *thread) {
   releaseVforkParent(process);
   process->handled = process->restarting = 0;
   process->usesSignalfd = false;
+  forgetStreams(process);
   thread->clearTid = 0;
   const Injection injection = beginInjection(thread);
   moveTo(&injection, wantedMachine(thread));

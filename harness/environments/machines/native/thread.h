@@ -12,6 +12,8 @@
 typedef struct user_regs_struct Registers;
 typedef struct Thread Thread;
 
+enum { KNOWN_STREAMS = 256 }; // descriptors below this number
+
 typedef struct Process {
   int number; // by order of creation
   pid_t pid;
@@ -27,6 +29,7 @@ typedef struct Process {
   int status;                       // as `waitpid` gives it, when it has ended
   u64 ignored, handled, restarting; // signals, one bit each
   u64 startedAt;
+  bool knownStreams[KNOWN_STREAMS];
   struct {
     u64 at, every, generation;
   } alarm;

@@ -126,7 +126,7 @@ void callFlock(Thread *thread) {
   changeCall(thread, &registers, finishLock);
 }
 
-void callFcntl(Thread *thread) {
+void callLockRange(Thread *thread) {
   Registers registers = thread->call;
   registers.rsi = registers.rsi == F_SETLKW ? F_SETLK : F_OFD_SETLK;
   changeCall(thread, &registers, finishLock);

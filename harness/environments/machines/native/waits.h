@@ -20,7 +20,7 @@ void callWait4(Thread *thread);
 void callWaitid(Thread *thread);
 void callFlock(Thread *thread);
 /** Only locks that wait. */
-void callFcntl(Thread *thread);
+void callLockRange(Thread *thread);
 void callExit(Thread *thread);
 void callSetTidAddress(Thread *thread);
 

@@ -353,6 +353,27 @@ static void systemFiles(void) {
   say("wrong texts", (long)wrong + (long)wrongOfOther);
 }
 
+/** Each way in which the number of a descriptor that never waits becomes that of one that does. */
+static void changedDescriptors(void) {
+  for (int way = 0; way < 5; way++) {
+    int ends[2], other[2], off = 0;
+    char byte;
+    if (pipe2(ends, O_NONBLOCK) != 0 || read(ends[0], &byte, 1) != -1 || pipe(other) != 0) exit(1);
+    if (way == 0) fcntl(dup(ends[0]), F_SETFL, 0);
+    if (way == 1) ioctl(ends[0], FIONBIO, &off);
+    if (way == 2) dup2(other[0], ends[0]);
+    if (way == 3) close(ends[0]);
+    if (way == 4) syscall(SYS_close_range, ends[0], ends[0], 0);
+    if (way >= 3 && dup(other[0]) != ends[0]) exit(1);
+    const long start = milliseconds(CLOCK_MONOTONIC);
+    if (fork() == 0) {
+      waitFor(100);
+      _exit(write(way < 2 ? ends[1] : other[1], "", 1) != 1);
+    }
+    if (read(ends[0], &byte, 1) == 1) say("waited", (milliseconds(CLOCK_MONOTONIC) - start) / 100);
+  }
+}
+
 static void locks(void) {
   const int file = open("lock", O_RDWR | O_CREAT, 0600);
   flock(file, LOCK_EX);
@@ -857,7 +878,7 @@ int main(int count, char **arguments) {
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
-      PROGRAM(goMonitor), PROGRAM(endlessLoop),
+      PROGRAM(goMonitor), PROGRAM(endlessLoop), PROGRAM(changedDescriptors),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
