@@ -26,12 +26,14 @@ interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
 
 /** Throws UsageError for a plan that cannot be run, EnvironmentError when the run folder cannot be made. */
 export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<FinishedRun> {
-  const { directory, summary } = plan;
+  const { directory, summary, environment } = plan;
+  // The data of nodes are in this folder, and the path of a Unix socket among them has at most 107 bytes.
+  const name = environment.simulatesController === true ? 'run' : summary.name;
   return runAndKeep(
     plan,
     options,
     (startedAt, onWriteError) =>
-      new RunFolder(makeRunFolder(directory, summary.name, startedAt), onWriteError),
+      new RunFolder(makeRunFolder(directory, name, startedAt), onWriteError),
   );
 }
 
