@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "asynchronous-files.h"
+#include "busy-threads.h"
 #include "bytes.h"
 #include "datagrams.h"
 #include "descriptors.h"
@@ -278,6 +279,7 @@ void handleCall(Thread *thread) {
   thread->loopTime = 0;
   passTime(COST_OF_CALL);
   callCount++;
+  paceThread(thread);
   const long number = (long)thread->call.orig_rax;
   const Call *call = number >= 0 && number < CALL_NUMBERS ? byNumber[number] : NULL;
   noteCall(thread, (int)number, call == NULL ? callName(number) : call->name);

@@ -8,6 +8,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "busy-threads.h"
 #include "fail.h"
 #include "scheduler.h"
 #include "signals.h"
@@ -93,7 +94,7 @@ void checkDescriptors(void) {
 void callNow(Thread *thread, int readyCount) {
   (void)readyCount;
   thread->state = RUNNABLE;
-  thread->looksAgain = thread != running;
+  thread->looksAgain = thread != running || isResting(thread);
   if (thread->looksAgain) return;
   returnBorrowed(thread);
   pinned = thread;

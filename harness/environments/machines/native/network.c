@@ -256,6 +256,7 @@ static void resetSide(Connection *connection, int side) {
   const int own = connection->socket[side] < 0 ? -1 : borrowOwn(connection, side);
   if (own >= 0 && send(own, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL) < 0) errno = 0; // it had ended its side already
   if (own >= 0) close(own);
+  if (side == CLIENT && !connection->isOpen) connection->isRefused = true;
   closeSide(connection, side);
 }
 

@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "busy-threads.h"
 #include "calls.h"
 #include "descriptors.h"
 #include "events.h"
@@ -263,7 +264,7 @@ static void letRun(Thread *thread) {
 }
 
 static bool canRun(const Thread *thread) {
-  return thread->state == RUNNABLE && !isHeld(thread);
+  return thread->state == RUNNABLE && !isHeld(thread) && !isResting(thread);
 }
 
 bool canAnyRun(void) {
@@ -278,8 +279,11 @@ static bool isWaiting(const Thread *thread) {
 
 static u64 findNextMoment(void) {
   u64 next = nextEvent();
-  for (int i = 0; i < threadCount; i++)
-    if (isWaiting(threads[i]) && threads[i]->deadline < next) next = threads[i]->deadline;
+  for (int i = 0; i < threadCount; i++) {
+    const Thread *thread = threads[i];
+    if (isWaiting(thread) && thread->deadline < next) next = thread->deadline;
+    if (isResting(thread) && thread->pace.restsUntil < next) next = thread->pace.restsUntil;
+  }
   return next;
 }
 

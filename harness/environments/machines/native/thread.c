@@ -81,6 +81,7 @@ void park(Thread *thread, State state, u64 deadline, void (*atDeadline)(Thread *
   thread->deadline = deadline;
   thread->atDeadline = atDeadline;
   thread->waitOrder = ++waits;
+  thread->pace.hasParked = true;
   expectMoment(deadline);
   alertMonitor(thread);
 }

@@ -53,6 +53,13 @@ typedef struct {
   u64 space, address;
 } FutexKey;
 
+/** How long a thread has gone on without a wait. */
+typedef struct {
+  u64 calls, nextRest; // counted in calls
+  u64 restsUntil;      // without a rest: the time of its last call
+  bool hasParked;      // since that call
+} Pace;
+
 struct Thread {
   int number; // by order of creation in its process
   pid_t tid;
@@ -88,6 +95,7 @@ struct Thread {
   bool hasOwnMask;
   int signal; // is delivered when it goes on
   bool yields, mayEnd;
+  Pace pace;
   unsigned long loopTime; // processor time of its interrupted turns since its last call
   u64 clearTid; // an address that the kernel clears, and whose waiters wake, when the thread ends
 };

@@ -547,6 +547,12 @@ static void resets(void) {
   say("new", connectTo("10.0.0.1"));
   order("heal");
   say("healed", connectTo("10.0.0.1") > 0);
+  const struct sockaddr_in address = addressOf("10.0.0.1");
+  const int opening = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
+  for (int i = 0; i < 2; i++) {
+    say("opening", connect(opening, (const void *)&address, sizeof address) == 0 ? 0 : -errno);
+    order("reset lab>n1");
+  }
   kill(child, SIGKILL);
 }
 
@@ -852,6 +858,28 @@ static void calculation(void) {
   say("done", count > 0);
 }
 
+static volatile long reads;
+
+static void *readEnd(void *ends) {
+  char byte;
+  close(((int *)ends)[1]);
+  while (!isDone && read(((int *)ends)[0], &byte, 1) == 0) reads++;
+  return NULL;
+}
+
+/** A thread overlooks the end of a stream. */
+static void busyThread(void) {
+  pthread_t other;
+  int ends[2];
+  if (pipe(ends) != 0) exit(1);
+  pthread_create(&other, NULL, readEnd, ends);
+  const long start = milliseconds(CLOCK_MONOTONIC);
+  waitFor(1000);
+  say("slept", milliseconds(CLOCK_MONOTONIC) - start);
+  say("thousands of reads", reads / 10000 * 10);
+  isDone = 1;
+}
+
 static void endlessLoop(void) {
   while (!isDone) continue;
 }
@@ -878,7 +906,7 @@ int main(int count, char **arguments) {
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
-      PROGRAM(goMonitor), PROGRAM(endlessLoop), PROGRAM(changedDescriptors),
+      PROGRAM(goMonitor), PROGRAM(endlessLoop), PROGRAM(busyThread), PROGRAM(changedDescriptors),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
