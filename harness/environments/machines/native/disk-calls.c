@@ -61,7 +61,7 @@ static size_t sizeOfWrite(const Thread *thread) {
   return isWhole ? call->rdx : sizeOfParts(thread, call->rsi, call->rdx);
 }
 
-/** A write with such a flag is durable when it returns. */
+/** A write with such a flag is durable when it returns, and with it the length and the name of its file. */
 static bool isSynced(int descriptor, u64 flagsOfWrite) {
   return (fcntl(descriptor, F_GETFL) & O_DSYNC) != 0 || (flagsOfWrite & (RWF_DSYNC | RWF_SYNC)) != 0;
 }
@@ -74,7 +74,9 @@ void beforeWrite(Thread *thread, int descriptor) {
   off_t offset = isAtPosition ? lseek(descriptor, 0, SEEK_CUR) : (off_t)call->r10;
   struct stat file;
   if ((fcntl(descriptor, F_GETFL) & O_APPEND) != 0 && fstat(descriptor, &file) == 0) offset = file.st_size;
-  if (!isSynced(descriptor, call->orig_rax == SYS_pwritev2 ? call->r9 : 0))
+  if (isSynced(descriptor, call->orig_rax == SYS_pwritev2 ? call->r9 : 0))
+    noteSync(machine, descriptor);
+  else
     keepContent(machine, descriptor, offset, sizeOfWrite(thread));
   if (isAwaited(machine, WRITES)) finishCall(thread, finishWrite);
 }
@@ -84,9 +86,12 @@ void beforeSubmittedWrite(const Thread *thread, const struct iocb *request) {
   const bool hasParts = request->aio_lio_opcode == IOCB_CMD_PWRITEV;
   if (machine->disk == NULL || (!hasParts && request->aio_lio_opcode != IOCB_CMD_PWRITE)) return;
   CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)request->aio_fildes);
-  if (!isOwnFile(machine, descriptor) || isSynced(descriptor, (u64)request->aio_rw_flags)) return;
+  if (!isOwnFile(machine, descriptor)) return;
   const size_t size = hasParts ? sizeOfParts(thread, request->aio_buf, request->aio_nbytes) : request->aio_nbytes;
-  keepContent(machine, descriptor, (off_t)request->aio_offset, size);
+  if (isSynced(descriptor, (u64)request->aio_rw_flags))
+    noteSync(machine, descriptor);
+  else
+    keepContent(machine, descriptor, (off_t)request->aio_offset, size);
 }
 
 void callWriteAt(Thread *thread) {

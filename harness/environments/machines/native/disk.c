@@ -178,7 +178,8 @@ void forgetRenamed(Machine *machine) {
   forgetName(&machine->disk->names[--machine->disk->nameCount]);
 }
 
-static void forgetNames(Disk *disk) {
+void noteNamesSynced(Disk *disk) {
+  if (disk == NULL) return;
   for (int i = 0; i < disk->nameCount; i++) forgetName(&disk->names[i]);
   disk->nameCount = 0;
 }
@@ -189,7 +190,7 @@ void noteSync(Machine *machine, int descriptor) {
   File *file = descriptor < 0 ? NULL : findFile(machine, descriptor);
   if (file != NULL) forgetContent(file, 0);
   for (int i = 0; i < disk->fileCount && descriptor < 0; i++) forgetContent(disk->files[i], 0);
-  forgetNames(disk);
+  noteNamesSynced(disk);
 }
 
 /** A change whose effect is gone already, because something else was removed with it, is no failure. */
@@ -235,5 +236,5 @@ void loseUnsynced(Machine *machine) {
     forgetContent(file, 0);
   }
   for (int i = disk->nameCount - 1; i >= survivingNames; i--) undoName(&disk->names[i]);
-  forgetNames(disk);
+  noteNamesSynced(disk);
 }

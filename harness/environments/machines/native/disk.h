@@ -26,6 +26,7 @@ void keepContent(Machine *machine, int descriptor, off_t offset, size_t size);
 void noteMapped(Machine *machine, int descriptor);
 /** The content is durable now, and all names. `descriptor` -1: of all files. */
 void noteSync(Machine *machine, int descriptor);
+void noteNamesSynced(Disk *disk);
 
 /** False: the path is not on the machine's disk. */
 bool isOnDisk(const Machine *machine, const char *path);

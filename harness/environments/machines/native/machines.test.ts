@@ -168,6 +168,7 @@ describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s',
       ['n1 10.0.0.1', 'ended 0', 'start 1700000000', 'wall 7201', 'steady 7201', 'time 7201', 'end 0'],
     ],
     ['resets', ['n1 10.0.0.1', 'answer 10.0.0.100', 'read -104', 'new -111', 'healed 1', 'opening -115', 'opening -111']],
+    ['otherSyncs', ['n1 10.0.0.1', ...[1, 1, 1, 1, 2, 2, 2, 2].map((line) => `journal: line ${line}`)]],
     ['moments', ['n1 10.0.0.1', 'store -9', 'log: line 1', 'store -9', 'state: line 1']],
     ['replies', ['n1 10.0.0.1', 'answer 10.0.0.100', 'answer 10.0.0.100', 'server -9', 'answer ']],
   ])('%s', async (program, expected) => {

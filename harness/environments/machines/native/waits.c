@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
@@ -79,7 +80,9 @@ void callSync(Thread *thread) {
   park(thread, ON_DISK, now() + LEAST_SYNC_TIME + draw(&randomState) % MORE_SYNC_TIME, finishSync);
 }
 
+/** What is written through memory is never lost, but the name of its file may be. */
 static void finishMemorySync(Thread *thread) {
+  if ((thread->call.rdx & MS_SYNC) != 0) noteNamesSynced(thread->process->machine->disk);
   thread->state = RUNNABLE;
 }
 

@@ -725,6 +725,33 @@ static void power(void) {
   say("again", endOf(startOn("n1", "leaveFile")));
 }
 
+/** Nothing but the flag syncs the file and its name. */
+static void writeSynced(void) {
+  const int file = open("journal.new", O_WRONLY | O_CREAT | O_DSYNC, 0600);
+  if (ftruncate(file, 7) != 0 || rename("journal.new", "journal") != 0) exit(2);
+  writeLine(file, 1);
+}
+
+static void syncMapped(void) {
+  const int file = open("journal", O_RDWR | O_CREAT, 0600);
+  if (ftruncate(file, 7) != 0) exit(2);
+  char *bytes = mmap(NULL, 7, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+  memcpy(bytes, "line 2\n", 7);
+  msync(bytes, 7, MS_SYNC);
+}
+
+static void otherSyncs(void) {
+  order("machines n1");
+  for (int i = 0; i < 8; i++) {
+    order("disk n1");
+    endOf(startOn("n1", i < 4 ? "writeSynced" : "syncMapped"));
+    order("power n1 off");
+    show("journal");
+    unlink("journal");
+    order("power n1 on");
+  }
+}
+
 /** Killed between a write and its sync. */
 static void moments(void) {
   order("machines n1");
@@ -906,7 +933,8 @@ int main(int count, char **arguments) {
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
-      PROGRAM(goMonitor), PROGRAM(endlessLoop), PROGRAM(busyThread), PROGRAM(changedDescriptors),
+      PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
+      PROGRAM(endlessLoop), PROGRAM(busyThread), PROGRAM(changedDescriptors),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
