@@ -74,6 +74,7 @@ end
 
 -- Replicas cannot join while a synchronous write waits for them.
 function isComplete()
+  if box.cfg.read_only then return box.space.registers ~= nil end
   local joined = 0
   for _, replica in pairs(box.info.replication) do
     local follows = replica.downstream and replica.downstream.status == 'follow'
