@@ -397,9 +397,9 @@ function testLinkRules(cluster: ContractCluster): void {
       expect(await broken()).toContainEqual({ connection: old, code: 'ECONNRESET' }),
     );
     const young = await say(n1, n2, 'after the reset', { fresh: true });
-    await eventually(async () =>
-      expect(await broken()).toContainEqual({ connection: young, code: 'ECONNRESET' }),
-    );
+    // A reset that answers the first packet is a refusal.
+    const code: unknown = expect.stringMatching(/^ECONN(?:RESET|REFUSED)$/);
+    await eventually(async () => expect(await broken()).toContainEqual({ connection: young, code }));
     expect((await cluster.environment.net.shape(link('n1', 'n2'), undefined)).verified).toBe(true);
     await say(n1, n2, 'whole again', { fresh: true });
     await isHeard(n2, 'whole again');

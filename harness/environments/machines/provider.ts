@@ -4,7 +4,7 @@
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
-import { EnvironmentError } from '../../core/errors.ts';
+import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { insidePlace, order } from './orders.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
@@ -31,10 +31,12 @@ async function up({
   ports,
   directory,
   needs,
+  signal,
   onUnexpectedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
   if (insidePlace() === undefined)
     throw new EnvironmentError('stores are simulated from the command line: faultline test … --env sim');
+  throwIfAborted(signal);
   const hosts = new Map(
     order('machines', ...names)
       .trim()

@@ -117,6 +117,7 @@ export class SimulatedMachine implements Node {
   }
 
   async wipe(): Promise<void> {
+    if (this.#program !== undefined) throw this.#error('its data cannot be wiped while its program lives');
     for (const file of await readdir(this.dataDirectory)) {
       await rm(join(this.dataDirectory, file), { recursive: true });
     }
@@ -128,7 +129,11 @@ export class SimulatedMachine implements Node {
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     refuseLostProgram(argv[0]);
-    const program = await spawnGroup({ ...this.#placed(env), argv, logFile, talk: 'none' });
+    const program = await spawnGroup({ ...this.#placed(env), argv, logFile, talk: 'none' }).catch(
+      (error: Error) => {
+        throw this.#error(error.message);
+      },
+    );
     this.#program = program;
     this.#startedAt = Date.now();
     this.#isExitExpected = false;
@@ -168,7 +173,7 @@ export class SimulatedMachine implements Node {
     const isDone =
       (await signalProcesses(() => this.#processes(), signal, signalLimitMs)) &&
       (!ends || (await eventually(() => this.#program === undefined, signalLimitMs)));
-    if (!isDone) throw this.#error(`${signal} had no effect`);
+    if (!isDone) throw this.#error(`after ${signal}, its program is ${await this.state()}`);
   }
 
   state(): Promise<ProgramState> {

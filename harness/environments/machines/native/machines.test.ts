@@ -5,27 +5,13 @@ import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { execa, execaSync } from 'execa';
+import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { built, canSimulate, simulator } from './simulator.fixture.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-const built = '../../../../dist/harness/environments/machines';
-const simulator = at(`${built}/faultline-machines`);
 /** CI runs them with the build as well that finds wrong memory accesses. */
 const builds = process.env['CI'] === 'true' ? ['', '-sanitized'] : [''];
-
-/** Why it cannot run here; empty: it can. */
-function findProblem(): string {
-  if (process.platform !== 'linux' || process.arch !== 'x64')
-    return 'only Linux on x86-64 can simulate machines';
-  if (!existsSync(simulator)) return 'faultline-machines is not built: install gcc, then run `npm run build`';
-  return execaSync(simulator, ['--check'], { reject: false }).stderr;
-}
-const problem = findProblem();
-if (problem !== '') {
-  if (process.env['CI'] === 'true') throw new Error(`CI must be able to simulate machines: ${problem}`);
-  process.stderr.write(`skipped: ${problem}\n`);
-}
 
 interface Run {
   readonly lines: readonly string[];
@@ -34,10 +20,10 @@ interface Run {
   readonly summary: { readonly hash: string; readonly repeatable: boolean; readonly simulatedMs: number };
 }
 
-describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s', (build) => {
+describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s', (build) => {
   let folder: string;
   beforeAll(async () => {
-    if (build !== '') await execa(process.execPath, [at(`${built}/native/build-program.js`), '--sanitize']);
+    if (build !== '') await execa(process.execPath, [`${built}/native/build-program.js`, '--sanitize']);
     folder = await mkdtemp(join(tmpdir(), 'faultline-machines-'));
     await execa('cc', [
       '-O1',
@@ -167,7 +153,18 @@ describe.skipIf(problem !== '').each(builds)('programs on simulated machines%s',
       'freeze',
       ['n1 10.0.0.1', 'ended 0', 'start 1700000000', 'wall 7201', 'steady 7201', 'time 7201', 'end 0'],
     ],
-    ['resets', ['n1 10.0.0.1', 'answer 10.0.0.100', 'read -104', 'new -111', 'healed 1', 'opening -115', 'opening -111']],
+    [
+      'resets',
+      [
+        'n1 10.0.0.1',
+        'answer 10.0.0.100',
+        'read -104',
+        'new -111',
+        'healed 1',
+        'opening -115',
+        'opening -111',
+      ],
+    ],
     ['otherSyncs', ['n1 10.0.0.1', ...[1, 1, 1, 1, 2, 2, 2, 2].map((line) => `journal: line ${line}`)]],
     ['moments', ['n1 10.0.0.1', 'store -9', 'log: line 1', 'store -9', 'state: line 1']],
     ['replies', ['n1 10.0.0.1', 'answer 10.0.0.100', 'answer 10.0.0.100', 'server -9', 'answer ']],

@@ -1,0 +1,60 @@
+// Simulated machines against the suite for all environments. The suite has to be in the simulation itself, so this file starts
+// Vitest again, there.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { environmentContract } from '../../core/environment.contract.ts';
+import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
+import { canSimulate, simulator } from './native/simulator.fixture.ts';
+import { insidePlace, insideVariable } from './orders.ts';
+import { simulatedMachines } from './provider.ts';
+
+const skips = {
+  'frees everything when it is disposed of, which may be done twice': 'a simulation has one cluster',
+};
+
+if (insidePlace() === undefined)
+  test.skipIf(!canSimulate())(
+    'simulated machines pass the suite for all environments',
+    { timeout: 400_000 },
+    async () => {
+      const out = await mkdtemp(join(tmpdir(), 'faultline-contract-'));
+      onTestFinished(() => rm(out, { recursive: true, force: true }));
+      const root = fileURLToPath(new URL('../../..', import.meta.url));
+      const options = {
+        root,
+        include: [relative(root, fileURLToPath(import.meta.url))],
+        config: false,
+        cache: false,
+        watch: false,
+        pool: 'threads',
+        testTimeout: 120_000,
+        hookTimeout: 120_000,
+      };
+      const script = `import(${JSON.stringify(join(root, 'node_modules/vitest/dist/node.js'))}).then(({ startVitest }) => startVitest('test', [], ${JSON.stringify(options)}))`;
+      const { all, exitCode } = await execa(
+        simulator,
+        ['--seed', '1', '--out', join(out, 'run'), '--keep', root, '--', process.execPath, '--eval', script],
+        {
+          all: true,
+          reject: false,
+          extendEnv: false,
+          // Machines share only this folder.
+          env: { PATH: '/usr/bin:/bin', NO_COLOR: '1', TMPDIR: '/mnt/lab', [insideVariable]: '/mnt/lab' },
+        },
+      );
+      expect(all).toMatch(/Tests +\d\d passed \| 1 skipped/);
+      expect(exitCode).toBe(0);
+    },
+  );
+else
+  environmentContract({
+    provider: simulatedMachines,
+    command: contractCommand,
+    ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
+    skips,
+  });
