@@ -57,6 +57,8 @@ export function postgres({
         'listen_addresses=*',
         `hba_file=${data}/hba.conf`,
         `unix_socket_directories=${data}`,
+        // Standbys join at the same time, and the checkpoint of one would remove the log that another is about to copy.
+        'wal_keep_size=1GB',
       ];
       return withPrograms('postgres', '-D', `${data}/db`, ...settings.flatMap((setting) => ['-c', setting]));
     },
