@@ -32,8 +32,7 @@ export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<Finis
   return runAndKeep(
     plan,
     options,
-    (startedAt, onWriteError) =>
-      new RunFolder(makeRunFolder(directory, name, startedAt), onWriteError),
+    (startedAt, onWriteError) => new RunFolder(makeRunFolder(directory, name, startedAt), onWriteError),
   );
 }
 

@@ -20,15 +20,14 @@ import { onInterrupt } from './interrupt.ts';
 import { StatusLine } from './status-line.ts';
 
 const progressMs = 2_000;
+const storeFlags = ['workload', 'nemesis', 'nodes', 'consistency', 'allow'] as const;
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
-  const { system, workload, nemesis } = args;
-  if (system === undefined && (workload ?? nemesis) !== undefined) {
-    const flag = workload === undefined ? '--nemesis' : '--workload';
-    throw new UsageError(`${flag}: name the store, too, with --system`);
-  }
+  const { system } = args;
   if (system !== undefined)
     return (await import('../simulation/fuzz-store.ts')).fuzzStore({ ...args, system });
+  const misplaced = storeFlags.find((flag) => args[flag] !== undefined);
+  if (misplaced !== undefined) throw new UsageError(`--${misplaced}: name the store, too, with --system`);
   const plan = fuzzPlan(args);
   const status = new StatusLine();
   const say = status.print;

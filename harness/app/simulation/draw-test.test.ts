@@ -34,6 +34,11 @@ describe('the test of a seed', () => {
     expect((await parseTestArguments(drawTest(search, 1)))['fail-fast']).toBe(false);
   });
 
+  it('is judged by what the store promises', async () => {
+    const words = drawTest({ ...search, promise: ['--allow', 'duplicated'] }, 1);
+    expect((await parseTestArguments(words)).allow).toBe('duplicated');
+  });
+
   it('has tests in which some nodes get no writes', () => {
     const clients = seeds.map((seed) => {
       const words = drawTest(search, seed);

@@ -11,6 +11,8 @@ export interface StoreSearch {
   readonly frequent: readonly string[];
   /** Absent: drawn. */
   readonly nodes?: string;
+  /** Flags that say what the store promises, with their values. */
+  readonly promise?: readonly string[];
   /** Its nodes may not lose their power all together. */
   readonly syncsLater?: boolean;
   /** The workload can be judged during the run. */
@@ -63,6 +65,7 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     'test',
     workload,
     ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
+    ...(search.promise ?? []),
     ...(search.endsEarly === true ? ['--fail-fast'] : []),
   ];
 }

@@ -9,12 +9,16 @@ import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { parseTestArguments } from '../../campaigns/fuzz/read-command.ts';
 import { Tally, type TrialLine } from '../../campaigns/fuzz/tally.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
 import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { wordsFor } from '../../plan/flag-values.ts';
 import { planArguments } from '../../plan/plan-arguments.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { faultNames, faultNeeds, leastNodes, parseFaultNames } from '../../run/nemesis/registry.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
 import type { FuzzArguments } from '../cli/arguments/fuzz-arguments.ts';
 import { fuzzExitCode } from '../cli/fuzz-command.ts';
 import { fuzzPlan } from '../cli/fuzz-plan.ts';
@@ -22,6 +26,7 @@ import { onInterrupt } from '../cli/interrupt.ts';
 import { StatusLine } from '../cli/status-line.ts';
 import { writeReports } from '../judge/write-reports.ts';
 import { drawTest, type StoreSearch } from './draw-test.ts';
+import { keptSeeds, seedsToTry } from './kept-seeds.ts';
 import { saveCalls } from './saved-calls.ts';
 import { judgeSimulation, simulateStore } from './simulate-store.ts';
 
@@ -46,40 +51,44 @@ const mostFailures = 3;
 export async function fuzzStore(args: FuzzArguments & { readonly system: string }): Promise<number> {
   const plan = fuzzPlan(args);
   const entry = systemNamed(args.system);
-  const isSingle = entry?.nodes.most === 1;
+  const nodes = args.nodes ?? (entry?.nodes.most === 1 ? 1 : undefined);
   const system = isSystemFile(args.system) ? await systemFromFile(args.system, 'sim') : entry?.make({});
-  const faults = args.nemesis === undefined ? survivable(isSingle) : parseFaultNames(args.nemesis);
+  const faults = args.nemesis === undefined ? survivable(nodes) : parseFaultNames(args.nemesis);
   const described: StoreSearch = {
     system: args.system,
     workload: args.workload ?? 'register',
-    ...(isSingle && { nodes: '1' }),
+    ...(nodes !== undefined && { nodes: String(nodes) }),
+    promise: wordsFor({ consistency: args.consistency, allow: args.allow }),
     ...(system?.syncsLater === true && { syncsLater: true }),
     faults,
     frequent: frequent.filter((fault) => faults.includes(fault)),
   };
-  const search = { ...described, endsEarly: await canEndEarly(drawTest(described, plan.firstSeed)) };
+  const { name, checker } = (await planOf(drawTest(described, plan.firstSeed), plan.corpus)).plan.summary;
+  const search = { ...described, endsEarly: checker !== undefined && makeLiveChecker(checker) !== undefined };
+  const kept = await keptSeeds(join(plan.corpus, name));
+  const seeds = seedsToTry(kept, plan);
   const status = new StatusLine();
   const interruption = onInterrupt(
     (text) => status.print(text),
     () => process.exit(exitCodes.interrupted),
     'runs with a finding are saved',
   );
+  if (kept.length > 0)
+    status.print(`trying first the seeds of earlier findings in ${plan.corpus}: ${kept.join(', ')}`);
   const tally = new Tally();
   const begun = performance.now();
-  let next = plan.firstSeed + plan.shard;
   let isOver = false;
   const work = async (): Promise<void> => {
-    while (!isOver && !interruption.signal.aborted && next <= plan.lastSeed) {
-      if (performance.now() - begun > plan.limitMs) return;
-      const seed = next;
-      next += plan.shards;
+    while (!isOver && !interruption.signal.aborted && performance.now() - begun <= plan.limitMs) {
+      const seed = seeds.next().value;
+      if (seed === undefined) return;
       const line = await tryStore(search, seed, plan.corpus, interruption.signal);
       if (interruption.signal.aborted) return;
       tally.add(line);
-      const { finding, kept } = line;
+      const { finding, kept: folder } = line;
       if (plan.json) process.stdout.write(`${JSON.stringify(line)}\n`);
       if (finding !== undefined)
-        status.print(`seed ${seed}: ${finding.summary}${kept === undefined ? '' : `; saved as ${kept}`}`);
+        status.print(`seed ${seed}: ${finding.summary}${folder === undefined ? '' : `; saved as ${folder}`}`);
       status.wait(tally.line(performance.now() - begun));
       isOver ||= plan.untilFailure && finding !== undefined;
       if (tally.found.get('harness') === tally.trials && tally.trials >= mostFailures)
@@ -93,24 +102,29 @@ export async function fuzzStore(args: FuzzArguments & { readonly system: string 
     interruption.release();
     status.clear();
   }
-  process.stdout.write(`${tally.line(performance.now() - begun)}\n`);
-  if (tally.firstKept !== undefined) process.stdout.write(`Next: faultline shrink ${tally.firstKept}\n`);
+  const text = plan.json ? process.stderr : process.stdout;
+  text.write(`${tally.line(performance.now() - begun)}\n`);
+  if (tally.firstKept !== undefined)
+    text.write(`Next: ${shellWords(['faultline', 'shrink', tally.firstKept])}\n`);
   return fuzzExitCode(tally, interruption.signal.aborted);
 }
 
 /** The faults that every store should survive, and that can be simulated. */
-function survivable(isSingle: boolean): readonly string[] {
+function survivable(nodes = 3): readonly string[] {
   return faultNames.filter(
     (fault) =>
       !excluded.includes(fault) &&
-      !(isSingle && leastNodes(fault) > 1) &&
+      leastNodes(fault) <= nodes &&
       faultNeeds(fault).every((need) => simulatedMachines.never?.(need) === undefined),
   );
 }
 
-async function canEndEarly(words: readonly string[]): Promise<boolean> {
-  const { plan } = await planArguments(await parseTestArguments(words), words);
-  return plan.summary.checker !== undefined && makeLiveChecker(plan.summary.checker) !== undefined;
+async function planOf(
+  words: readonly string[],
+  out: string,
+): Promise<{ args: TestArguments; plan: TestPlan }> {
+  const args = await parseTestArguments(words);
+  return { args, plan: (await planArguments(args, words, { out })).plan };
 }
 
 /** Runs the test of one seed, and again if it has a finding. */
@@ -121,8 +135,7 @@ async function tryStore(
   signal: AbortSignal,
 ): Promise<TrialLine> {
   const words = drawTest(search, seed);
-  const args = await parseTestArguments(words);
-  const { plan } = await planArguments(args, words, { out: corpus });
+  const { args, plan } = await planOf(words, corpus);
   const place = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
   const simulate = (out: string, trace?: string) =>
     simulateStore({

@@ -19,6 +19,12 @@ export const fuzzSyntax = {
     nemesis: text(
       'with --system: draw faults from these only, such as partition,pause [all that a store should survive]',
     ),
+    nodes: number('with --system: number of nodes [3, and 5 in some tests]'),
+    consistency: {
+      ...testOptions.consistency,
+      describe: 'with --system: what the store promises, as for "test"',
+    },
+    allow: text('with --system: findings that are no violation, such as stale,duplicated'),
     jobs: { ...number('number of parallel processes', 1), alias: 'j' },
     shard: text('part of the seeds for this machine, such as 1/4 to 4/4 on four machines'),
     'until-failure': toggle('stop at the first failure'),

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../../run/exit-codes.ts';
+import { keptSeeds } from '../../simulation/kept-seeds.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const canSimulate = process.platform === 'linux' && process.arch === 'x64';
@@ -121,5 +122,6 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     expect(stdout).toMatch(/^INVALID: stale read/);
     expect(stdout).toContain('Repeats: 3 of 3.');
     expect(exitCode).toBe(exitCodes.violation);
+    expect(await keptSeeds(join(place.path, 'faultline-runs/register-small-store'))).toContain(1);
   });
 });
