@@ -64,13 +64,19 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   }
   // What is not known inside: the real date and machine, and why the simulator ended the run.
   const problem = { stage: 'simulation', message: failure };
+  const loopOn = ended.facts?.loopOn;
   const real = await provenance();
-  changeRun(folder, ({ versions }) => ({
+  changeRun(folder, ({ versions, notes = [] }) => ({
     madeAt: new Date().toISOString(),
     versions: { ...real, ...versions },
+    ...(loopOn !== undefined && { notes: [...notes, loopNote(loopOn)] }),
     ...(hasFailed && { problems: [problem] }),
   }));
   return { ...ended, folder };
+}
+
+function loopNote(machine: string): string {
+  return `a program on ${machine} computed for 10 s without a system call, as an endless loop does. It was interrupted, so the seed may not repeat this run; a sleep in the loop mends that`;
 }
 
 /** With the budgets of its plan. */
@@ -91,8 +97,11 @@ function variablesNamedIn(file: string): Readonly<Record<string, string>> {
 }
 
 /** Replaces members of the run's description. */
-export function changeRun(folder: string, members: (run: Pick<TestRun, 'versions'>) => object): void {
+export function changeRun(
+  folder: string,
+  members: (run: Pick<TestRun, 'versions' | 'notes'>) => object,
+): void {
   const file = join(folder, 'run.json');
-  const run = JSON.parse(readFileSync(file, 'utf8')) as Pick<TestRun, 'versions'>;
+  const run = JSON.parse(readFileSync(file, 'utf8')) as Pick<TestRun, 'versions' | 'notes'>;
   replaceJson(file, { ...run, ...members(run) });
 }

@@ -40,6 +40,8 @@ export interface SimulationFacts {
   readonly checkpoints: readonly { readonly ms: number; readonly calls: number; readonly hash: string }[];
   /** False if something from outside has interrupted a program. */
   readonly repeatable: boolean;
+  /** The machine on which a loop without calls was interrupted first. */
+  readonly loopOn?: string;
   /** False where programs get memory at random addresses, as containers do by default; absent in runs of earlier versions. */
   readonly fixedAddresses?: boolean;
 }

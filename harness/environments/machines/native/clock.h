@@ -29,8 +29,8 @@ typedef struct {
 #define RIGHT_RATE (1ull << 32)
 #define DIAL_AT(dial, moment) ((dial).base + (u64)(((unsigned __int128)((moment) - (dial).since) * (dial).rate) >> 32))
 
-/** The time, and the next moment at which something is due. Programs that go on without calls give up their turn there.
- */
+/** The time, the next moment at which something is due, and that at which the running thread has to rest. Programs that
+ * go on without calls give up their turn at these. */
 extern volatile u64 *virtualTime;
 
 /** Virtual nanoseconds since the start of the run. */

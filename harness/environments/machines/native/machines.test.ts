@@ -81,7 +81,7 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
       ['epoll 1', 'took 3', 'signal 10', 'epoll 0', 'took 2', 'poll 1', 'read 10', 'read 10'],
     ],
     ['changedDescriptors', Array.from({ length: 5 }, () => 'waited 1')],
-    ['busyThread', ['slept 1000', 'thousands of reads 60']],
+    ['busyThreads', ['others go on 1', 'few reads 1']],
     ['locks', ['waited 4']],
     ['systemFiles', ['wrong texts 0']],
     [
@@ -228,12 +228,13 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
   it('a long calculation is interrupted, and the run says that it may not repeat', async () => {
     const { lines, summary } = await run('calculation');
     expect(lines).toEqual(['done 1']);
-    expect(summary.repeatable).toBe(false);
+    expect(summary).toMatchObject({ repeatable: false, loopOn: 'lab' });
   });
 
   it.each([
     ['unsimulated', 'faultline-machines: calls calls msgrcv, which is not simulated'],
     ['endlessLoop', expect.stringContaining('the code of the clients has not yielded for 3 s')],
+    ['endlessCalls', expect.stringContaining('the code of the clients has not yielded for 3 s')],
     ['deadlock', 'faultline-machines: all programs wait for each other, and nothing will ever happen'],
   ])('the run ends with a sentence: %s', async (program, errors) => {
     expect(await run(program)).toMatchObject({ errors, code: 125 });

@@ -19,7 +19,7 @@ enum { PATIENCE = 20 };
 static inline __attribute__((always_inline)) u64 tick(void) {
   volatile u64 *const time = (volatile u64 *)TIME_PAGE;
   time[0] += 100;
-  if (time[0] >> PATIENCE > time[1] >> PATIENCE) {
+  if (time[0] >> PATIENCE > time[1] >> PATIENCE || time[0] > time[2]) {
     long yield = SYS_sched_yield;
     __asm__ volatile("syscall" : "+a"(yield) : : "rcx", "r11", "memory");
   }

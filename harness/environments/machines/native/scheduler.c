@@ -37,6 +37,7 @@ enum {
 u64 randomState;
 Thread *running, *pinned;
 int interruptions;
+const Machine *firstInterrupted;
 bool wasSignalledFromOutside;
 int longestLoop = 10;
 
@@ -78,17 +79,25 @@ typedef struct {
   bool isNoWait; // it computes
 } Watch;
 
-/** Processor time counts, not the clock: a busy machine must not change the run. */
-static bool isTooLong(const Watch *watch) {
-  return watch->spent > (unsigned long)longestLoop * TICKS_PER_SECOND;
+/** Once a loop has been interrupted, the run does not repeat in any case, and no more time is spent on others. */
+static bool isPatient(const Thread *thread) {
+  return interruptions == 0 || isController(thread);
 }
 
-/** Other programs may hang, which a test is to find. Without the first one, the run would never end. */
-static void refuseEndlessLoop(Thread *thread, const Watch *watch) {
+/** Processor time counts, not the clock: a busy machine must not change the run. */
+static bool isTooLong(const Thread *thread, const Watch *watch) {
+  return watch->spent > (isPatient(thread) ? (unsigned long)longestLoop * TICKS_PER_SECOND : 0);
+}
+
+void refuseEndlessLoop(u64 duration) {
   const int longest = 3 * longestLoop;
-  thread->loopTime += watch->spent;
-  if (thread->process->number != 0 || thread->loopTime < (unsigned long)longest * TICKS_PER_SECOND) return;
+  if (duration < (u64)longest * SECONDS) return;
   fail("the code of the clients has not yielded for %d s; with --env local, the line of the loop is named", longest);
+}
+
+static void countLoop(Thread *thread, const Watch *watch) {
+  thread->loopTime += watch->spent;
+  if (isController(thread)) refuseEndlessLoop(thread->loopTime * SECONDS / TICKS_PER_SECOND);
 }
 
 static void checkLoop(const Thread *thread, Watch *watch) {
@@ -104,7 +113,7 @@ static void checkLoop(const Thread *thread, Watch *watch) {
   watch->milliseconds += pauseOfLooks;
   watch->spent = user + system - watch->processorTime;
   const bool mayWait = watch->spent > 0 && !watch->isNoWait && !thread->stopsAtExit;
-  if (state == 'R' && !isInterrupting && (mayWait || isTooLong(watch))) interrupt(thread);
+  if (state == 'R' && !isInterrupting && (mayWait || isTooLong(thread, watch))) interrupt(thread);
   if (state == 'S' && watch->milliseconds > LONGEST_KERNEL_WAIT) {
     snprintf(path, sizeof path, "/proc/%d/syscall", thread->tid);
     long number = -1;
@@ -117,14 +126,15 @@ static void checkLoop(const Thread *thread, Watch *watch) {
 static bool endsTurn(Thread *thread, Watch *watch, int *status) {
   const int interruption = *status;
   if (outsideSignal != 0) return true;
-  if (!thread->stopsAtExit && !watch->isNoWait && reachEndOfTurn(thread, status)) {
-    refuseEndlessLoop(thread, watch);
+  if (!thread->stopsAtExit && !watch->isNoWait && isPatient(thread) && reachEndOfTurn(thread, status)) {
+    countLoop(thread, watch);
     lookEvery(SHORT_PAUSE);
     return true;
   }
-  if (*status == interruption && isTooLong(watch)) {
-    refuseEndlessLoop(thread, watch);
-    interruptions++;
+  if (*status == interruption && isTooLong(thread, watch)) {
+    countLoop(thread, watch);
+    if (interruptions++ == 0) firstInterrupted = thread->process->machine;
+    lookEvery(SHORT_PAUSE);
     return true;
   }
   isInterrupting = false;
@@ -218,7 +228,7 @@ static void receiveSignal(Thread *thread, int signal) {
     isInterrupting = false;
     note("%s: a loop is interrupted", thread->process->machine->name);
     thread->yields = true;
-    passTime(LONGEST_TURN);
+    restAfterLoop(thread);
     return;
   }
   if ((signal == SIGTRAP || signal == SIGSEGV) && answerInstruction(thread, signal)) return;
@@ -248,6 +258,7 @@ static bool endsThreads(long call) {
 }
 
 static void letRun(Thread *thread) {
+  virtualTime[2] = beginTurn(thread);
   thread->mayEnd = thread->signal != 0 || endsThreads((long)thread->call.orig_rax);
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("let a program go on");

@@ -15,10 +15,13 @@ extern Thread *running;
 extern Thread *pinned;
 /** Loops without system calls that were interrupted. The run may not repeat then. */
 extern int interruptions;
+extern const Machine *firstInterrupted;
 extern bool wasSignalledFromOutside;
 /** Seconds of processor time after which such a loop is interrupted. */
 extern int longestLoop;
 
+/** Ends the run if the controller has not waited for so long. Other programs may hang, which a test is to find. */
+void refuseEndlessLoop(u64 duration);
 bool canAnyRun(void);
 /** Runs everything until the first process of `lab` has ended; returns its state as `waitpid` gives it. */
 int runUntilEnd(Process *first);

@@ -32,6 +32,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   const bool isRepeatable = interruptions == 0 && !wasSignalledFromOutside && hasFixedAddresses;
   fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
           interruptions, hasFixedAddresses ? "true" : "false");
+  if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));
   writeCheckpoints(file);

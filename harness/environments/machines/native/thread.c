@@ -72,6 +72,10 @@ void forgetDeadThreads(void) {
   threadCount = kept;
 }
 
+bool isController(const Thread *thread) {
+  return thread->process->number == 0;
+}
+
 bool isHeld(const Thread *thread) {
   return thread->process->isStopped || thread->process->machine->isFrozen;
 }

@@ -53,11 +53,12 @@ typedef struct {
   u64 space, address;
 } FutexKey;
 
-/** How long a thread has gone on without a wait. */
+/** The virtual time that a thread has spent in calls and readings of the clock. */
 typedef struct {
-  u64 calls, nextRest; // counted in calls
-  u64 restsUntil;      // without a rest: the time of its last call
-  bool hasParked;      // since that call
+  u64 busyTime; // less what its waits have made up for
+  u64 sinceRest;
+  u64 countedUntil, restsUntil;
+  bool hasParked; // since its last turn
 } Pace;
 
 struct Thread {
@@ -112,6 +113,8 @@ Thread *addThread(pid_t tid, Process *process);
 Thread *threadOf(pid_t tid);
 Process *processOf(pid_t pid);
 void forgetDeadThreads(void);
+/** It belongs to the first process, with which the run ends. */
+bool isController(const Thread *thread);
 /** Its machine is frozen, or SIGSTOP holds it. */
 bool isHeld(const Thread *thread);
 

@@ -8,6 +8,7 @@
 #include <net/if.h>
 #include <poll.h>
 #include <pthread.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stdint.h>
@@ -890,21 +891,34 @@ static volatile long reads;
 static void *readEnd(void *ends) {
   char byte;
   close(((int *)ends)[1]);
-  while (!isDone && read(((int *)ends)[0], &byte, 1) == 0) reads++;
+  while (read(((int *)ends)[0], &byte, 1) == 0) reads++;
   return NULL;
 }
 
-/** A thread overlooks the end of a stream. */
-static void busyThread(void) {
-  pthread_t other;
+static void *readClock(void *nothing) {
+  while (milliseconds(CLOCK_MONOTONIC) > 0) continue;
+  return nothing;
+}
+
+/** One thread overlooks the end of a stream, and one reads the clock. In a child, since the first process never rests. */
+static void busyThreads(void) {
+  pthread_t reader, watcher;
   int ends[2];
+  const pid_t child = fork();
+  if (child != 0) exit(endOf(child));
   if (pipe(ends) != 0) exit(1);
-  pthread_create(&other, NULL, readEnd, ends);
+  pthread_create(&reader, NULL, readEnd, ends);
+  pthread_create(&watcher, NULL, readClock, NULL);
+  waitFor(300);
   const long start = milliseconds(CLOCK_MONOTONIC);
-  waitFor(1000);
-  say("slept", milliseconds(CLOCK_MONOTONIC) - start);
-  say("thousands of reads", reads / 10000 * 10);
-  isDone = 1;
+  for (int i = 0; i < 1000; i++) sched_yield();
+  say("others go on", milliseconds(CLOCK_MONOTONIC) - start < 10);
+  say("few reads", reads < 50000);
+  _exit(0);
+}
+
+static void endlessCalls(void) {
+  for (;;) sched_yield();
 }
 
 static void endlessLoop(void) {
@@ -934,7 +948,7 @@ int main(int count, char **arguments) {
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
       PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
-      PROGRAM(endlessLoop), PROGRAM(busyThread), PROGRAM(changedDescriptors),
+      PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
