@@ -7,6 +7,7 @@
 #include "disk.h"
 #include "mounts.h"
 #include "network.h"
+#include "pauses.h"
 #include "scheduler.h"
 #include "trace.h"
 #include "triggers.h"
@@ -107,20 +108,20 @@ static int traffic(Order *order) {
   return length;
 }
 
-static int setFrozen(const Order *order, bool isFrozen) {
+static int freezeOrThaw(const Order *order, bool isFrozen) {
   Machine *machine;
   for (int i = 0; i < order->count; i++) {
     if (!readMachine(order->words[i], &machine) || isLab(machine)) return WRONG;
-    machine->isFrozen = isFrozen;
+    setFrozen(machine, isFrozen);
     expectMoment(now()); // of its timers
   }
   return order->count > 0 ? DONE : WRONG;
 }
 static int freeze(Order *order) {
-  return setFrozen(order, true);
+  return freezeOrThaw(order, true);
 }
 static int thaw(Order *order) {
-  return setFrozen(order, false);
+  return freezeOrThaw(order, false);
 }
 
 static int killPrograms(Order *order) {

@@ -42,8 +42,10 @@ static int look(Thread *thread) {
   return ready;
 }
 
+/** After a pause, both have often happened. Linux then reports what is ready, and a program answers before its timers run. */
 static void timeIsUp(Thread *thread) {
-  thread->whenReady(thread, 0);
+  const int ready = now() > thread->deadline + MILLISECONDS ? look(thread) : 0;
+  thread->whenReady(thread, ready > 0 ? ready : 0);
 }
 
 void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *, int)) {

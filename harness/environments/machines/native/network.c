@@ -12,6 +12,7 @@
 #include "descriptors.h"
 #include "events.h"
 #include "fail.h"
+#include "pauses.h"
 #include "trace.h"
 #include "tracee.h"
 #include "triggers.h"
@@ -44,7 +45,7 @@ typedef struct Connection {
   bool hasEnded[SIDES];
   // To each side: what the program does not have yet, in the order in which it was sent.
   Message *first[SIDES], *last[SIDES];
-  bool isFull[SIDES];    // the program's buffer
+  bool isFull[SIDES];    // the program's buffer, or it is paused
   ssize_t filled;        // bytes that keep the client's socket from looking connected
   struct {               // the programs' own sockets; children may have inherited them
     int descriptor;
@@ -330,9 +331,10 @@ static void deliver(void *subject, u64 side) {
   Connection *connection = subject;
   connection->isFull[side] = false;
   for (Message *message; (message = connection->first[side]) != NULL && message->hasArrived;) {
-    if (!deliverMessage(connection, message)) {
+    const u64 delay = message->kind == BYTES ? delayForPause(connection->machine[!side], connection->machine[side]) : 0;
+    if (delay > 0 || !deliverMessage(connection, message)) {
       connection->isFull[side] = true;
-      plan(now() + FULL_BUFFER_RETRY, deliver, connection, side);
+      plan(now() + (delay > 0 ? delay : FULL_BUFFER_RETRY), deliver, connection, side);
       return;
     }
     connection->first[side] = message->later;

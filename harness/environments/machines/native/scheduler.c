@@ -18,6 +18,7 @@
 #include "instructions.h"
 #include "network.h"
 #include "output.h"
+#include "pauses.h"
 #include "program-start.h"
 #include "signals.h"
 #include "trace.h"
@@ -234,7 +235,7 @@ static void receiveSignal(Thread *thread, int signal) {
   if ((signal == SIGTRAP || signal == SIGSEGV) && answerInstruction(thread, signal)) return;
   note("%s: process %d gets signal %d", thread->process->machine->name, thread->process->number, signal);
   if (signal == SIGSTOP)
-    thread->process->isStopped = true;
+    setStopped(thread->process, true);
   else
     thread->signal = signal;
 }

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "descriptors.h"
+#include "pauses.h"
 #include "tracee.h"
 #include "waits.h"
 
@@ -195,7 +196,7 @@ static bool signalAtOnce(Thread *thread, pid_t target, int signal) {
     else if (signal == SIGKILL)
       killProcess(process);
     else
-      process->isStopped = signal == SIGSTOP;
+      setStopped(process, signal == SIGSTOP);
   }
   expectMoment(now()); // of timers that did not go on
   if (!isFound || isSender) return false;

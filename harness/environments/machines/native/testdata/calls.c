@@ -634,6 +634,51 @@ static void freeze(void) {
   say("end", endOf(child));
 }
 
+/** On n1: tells its client what it saw first: the client's request, a message of its peer, or its timer. */
+static void pausedServer(void) {
+  const int listener = socket(AF_INET, SOCK_STREAM, 0);
+  if (bind(listener, (const void *)&server, sizeof server) != 0 || listen(listener, 8) != 0) exit(2);
+  const int client = accept(listener, NULL, NULL), peer = accept(listener, NULL, NULL);
+  for (char text[256];;) {
+    struct pollfd both[] = {{client, POLLIN, 0}, {peer, POLLIN, 0}};
+    const char *first = poll(both, 2, 500) == 0 ? "t" : both[1].revents != 0 ? "p" : "c";
+    recv(peer, text, sizeof text, MSG_DONTWAIT);
+    if (recv(client, text, 1, MSG_DONTWAIT) == 1 && write(client, first, 1) != 1) exit(3);
+  }
+}
+
+static void heartbeats(void) {
+  const int connection = connectTo("10.0.0.1");
+  while (write(connection, "h", 1) == 1) waitFor(100);
+}
+
+static void pauses(void) {
+  order("machines n1 n2");
+  const pid_t paused = startOn("n1", "pausedServer");
+  waitFor(100);
+  const int connection = connectTo("10.0.0.1");
+  startOn("n2", "heartbeats");
+  char seen[41] = "";
+  long slowest = 0;
+  for (int i = 0; i < 40; i++) {
+    waitFor(1000);
+    kill(paused, SIGSTOP);
+    waitFor(1000);
+    if (write(connection, "?", 1) != 1) exit(2);
+    waitFor(10);
+    kill(paused, SIGCONT);
+    const long resumed = milliseconds(CLOCK_MONOTONIC);
+    if (read(connection, &seen[i], 1) != 1) exit(3);
+    if (milliseconds(CLOCK_MONOTONIC) - resumed > slowest) slowest = milliseconds(CLOCK_MONOTONIC) - resumed;
+  }
+  int clients = 0;
+  for (int i = 0; i < 40; i++) clients += seen[i] == 'c';
+  say("often the client first", clients >= 10);
+  say("also the peer first", strchr(seen, 'p') != NULL);
+  say("the timer first", strchr(seen, 't') != NULL);
+  say("threads are a little late", slowest > 20 && slowest < 60);
+}
+
 static void replies(void) {
   order("machines n1");
   const pid_t server_ = startOn("n1", "serve");
@@ -949,6 +994,7 @@ int main(int count, char **arguments) {
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
       PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
       PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
+      PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)
