@@ -32,6 +32,7 @@ export const settings = {
   seed: ['a number'],
   keep: ['true or false'],
   cutClients: ['true or false'],
+  waitForResume: ['true or false'],
   failFast: ['true or false'],
   engines: ['an array'],
   baseImage: ['text'],

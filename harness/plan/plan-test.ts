@@ -74,6 +74,8 @@ export interface TestConfig {
   readonly keep?: boolean;
   /** Partitions cut the clients off from their smaller side, too. */
   readonly cutClients?: boolean;
+  /** Clients of a paused node call it only just before it resumes. */
+  readonly waitForResume?: boolean;
   /** Ends the run at the first violation that is found while operations go on. */
   readonly failFast?: boolean;
   /** Docker engines in one Swarm, as in DOCKER_HOST, that share the nodes. */
@@ -178,6 +180,7 @@ export function planTest(config: TestConfig, argv: readonly string[]): TestPlan 
     setUpMs: positive('start-timeout', config.startTimeoutMs ?? 60 * SECOND),
     keep: config.keep === true,
     cutClients: config.cutClients === true,
+    waitForResume: config.waitForResume === true,
     ...(config.failFast === true && { failFast: liveCheckerOf(workload, spec) }),
     checkTimeoutMs: positive('time-budget', config.checkTimeoutMs ?? 300 * SECOND),
     checkMemoryBytes: positive('memory-budget', config.checkMemoryMiB ?? 2048) * 1024 * 1024,

@@ -72,6 +72,7 @@ const faults = {
   ),
   'warm-up': text('time before the first fault, part of the time limit [5s, at most a sixth of it]'),
   'cut-clients': toggle('partitions also cut off clients from the smaller side (docker)'),
+  'wait-for-resume': toggle('clients of a paused node call it only just before it resumes'),
 };
 
 const again = {

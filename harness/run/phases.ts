@@ -2,7 +2,7 @@
 // in all of them, so that damage of one phase can be seen in the next.
 
 import type { Stream } from '../core/random.ts';
-import { type OpGenerator, pipe } from './generator/generator.ts';
+import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { informed, phases } from './generator/order.ts';
 import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
@@ -27,6 +27,8 @@ export interface ScheduleOptions {
   readonly calmMs: number;
   readonly finalMs: number;
   readonly stream: Stream;
+  /** Holds calls of clients back; gets all events. */
+  readonly restraint?: Wrapper;
 }
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
@@ -47,6 +49,7 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     workload.generator,
     stagger(1000 / options.rate, options.stream.fork('stagger')),
     onClients,
+    options.restraint ?? ((calls) => calls),
   );
   const work = phases(during(pipe(script, onNemesis), traffic), pipe(mark('final'), onNemesis));
   const last = pipe(workload.finalGenerator ?? none, timeLimit(finalMs), onClients);

@@ -22,6 +22,7 @@ import { runPhases } from './phases.ts';
 import type { RunState } from './run-state.ts';
 import { neverServed, seeLog, startError } from './start-errors.ts';
 import type { TestPlan } from './test-plan.ts';
+import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 import { leaderLines, watchLeaders } from './watch-leaders.ts';
 import { watchLogs } from './watch-logs.ts';
 
@@ -170,6 +171,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
   log.ending.addEventListener('abort', healEarly);
   const { nodes } = environment;
   const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
+  const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
   const clock = clockFromNow(time);
   const { path } = log.folder;
@@ -188,7 +190,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         });
   try {
     return await interpret({
-      generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream }),
+      generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
       threads: plan.summary.concurrency,
       nodeOf,
       openClient: (thread, _process, signal) => {
@@ -196,7 +198,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         if (node === undefined) throw new Error(`thread ${thread} has no node`);
         return plan.system.openClient(node, signal, plan.workload.object);
       },
-      nemesis,
+      nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
       nemesisTimeoutMs: INTERPRETER_MS,
       clock,
       timers: time.timers,

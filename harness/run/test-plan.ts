@@ -42,6 +42,8 @@ export interface TestPlan {
   readonly keep: boolean;
   /** Partitions also cut clients off from the nodes of the smaller side. */
   readonly cutClients: boolean;
+  /** Clients of a paused node call it only just before it resumes. */
+  readonly waitForResume?: boolean;
   /** With --fail-fast: judges operations during the run. */
   readonly failFast?: LiveChecker;
   readonly checkTimeoutMs: number;

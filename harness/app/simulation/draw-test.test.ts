@@ -47,6 +47,14 @@ describe('the test of a seed', () => {
     expect([...new Set(clients)].toSorted()).toEqual(['3,2n', '3,4', '5,2n', '5,6']);
   });
 
+  it('lets clients wait for paused nodes in some tests with pauses, and in no others', () => {
+    const kinds = seeds.map((seed) => {
+      const command = drawTest(search, seed).join(' ');
+      return [command.includes('pause'), command.includes('--wait-for-resume')].join();
+    });
+    expect([...new Set(kinds)].toSorted()).toEqual(['false,false', 'true,false', 'true,true']);
+  });
+
   it('begins with each frequent fault alone', () => {
     const faults = ['delay', 'partition', 'reset', 'slow', 'kill'];
     const nemesis = seeds.slice(0, 6).map((seed) => {

@@ -45,10 +45,7 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     system,
     nodes: size,
     nemesis: drawn.length === 0 ? 'none' : drawn.join(','),
-    // Some mistakes need faults that follow each other within an election time-out, others one that outlasts it, as two leaders do.
-    'nemesis-interval': drawn.includes('crash-voter')
-      ? '10ms..2s'
-      : oneOf('interval', ['10ms..1s', '10ms..3s']),
+    'nemesis-interval': oneOf('interval', intervalsFor(drawn)),
     // A start takes as much processor time as ten simulated seconds.
     'time-limit': '20s',
     'warm-up': '500ms',
@@ -61,13 +58,26 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     values: oneOf('values', ['unique', 'unique', 'unique', 'small']),
     seed: String(seed),
   };
+  const waits = drawn.some(isPause) && stream.fork('wait for resume').draw(0) < 3 / 4;
   return [
     'test',
     workload,
     ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
+    ...(waits ? ['--wait-for-resume'] : []),
     ...(search.promise ?? []),
     ...(search.endsEarly === true ? ['--fail-fast'] : []),
   ];
+}
+
+function isPause(fault: string): boolean {
+  return fault.startsWith('pause');
+}
+
+/** Some mistakes need faults that follow each other within an election time-out, others one that outlasts it, as two leaders do. */
+function intervalsFor(faults: readonly string[]): readonly string[] {
+  if (faults.includes('crash-voter')) return ['10ms..2s'];
+  // A pause shows most once another leader has written. Common libraries take up to three seconds to elect one.
+  return isPause(faults[0] ?? '') ? ['10ms..3s', '10ms..6s'] : ['10ms..1s', '10ms..3s'];
 }
 
 /**

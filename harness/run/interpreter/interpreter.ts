@@ -30,7 +30,7 @@ export interface InterpreterOptions {
   /** The node that the thread's clients connect to, for the record. */
   readonly nodeOf: (thread: number) => NodeName | undefined;
   readonly openClient: (thread: number, process: number, signal: AbortSignal) => Promise<Client>;
-  readonly nemesis: Nemesis;
+  readonly nemesis: Pick<Nemesis, 'invoke'>;
   readonly clock: Clock;
   /** Counted from when the client receives the call. */
   readonly opTimeoutMs: number;
