@@ -7,7 +7,7 @@ import { readSavedPlan } from '../../run/run-folder/read-run.ts';
 
 /** `series`: the folder with the runs of one workload and store. Each seed once, the latest finding first. */
 export async function keptSeeds(series: string): Promise<readonly number[]> {
-  const runs = (await readdir(series).catch(() => [])).toSorted().toReversed();
+  const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
   // A search that was killed leaves a folder without a plan.
   const plans = await readMany(runs, (run) => readSavedPlan(join(series, run)).catch(() => undefined));
   return [...new Set(plans.flatMap((plan) => plan?.seed ?? []))];
