@@ -40,6 +40,8 @@ export interface ContractSubject {
   command(node: Node, nodes: readonly Node[]): Command;
   /** By the port `client`. Throws when there is no answer within `limitMs`. */
   ask(node: Node, request: ContractRequest, limitMs: number): Promise<unknown>;
+  /** Programs see a new connection over a link with resets as refused then. */
+  readonly resetsFirstPacket?: boolean;
   /** Titles of tests that cannot hold here, with the reason. */
   readonly skips?: Readonly<Record<string, string>>;
 }
@@ -397,8 +399,7 @@ function testLinkRules(cluster: ContractCluster): void {
       expect(await broken()).toContainEqual({ connection: old, code: 'ECONNRESET' }),
     );
     const young = await say(n1, n2, 'after the reset', { fresh: true });
-    // A reset that answers the first packet is a refusal.
-    const code: unknown = expect.stringMatching(/^ECONN(?:RESET|REFUSED)$/);
+    const code = cluster.subject.resetsFirstPacket === true ? 'ECONNREFUSED' : 'ECONNRESET';
     await eventually(async () => expect(await broken()).toContainEqual({ connection: young, code }));
     expect((await cluster.environment.net.shape(link('n1', 'n2'), undefined)).verified).toBe(true);
     await say(n1, n2, 'whole again', { fresh: true });

@@ -56,5 +56,6 @@ else
     provider: simulatedMachines,
     command: contractCommand,
     ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
+    resetsFirstPacket: true,
     skips,
   });
