@@ -45,7 +45,7 @@ typedef struct Connection {
   bool hasEnded[SIDES];
   // To each side: what the program does not have yet, in the order in which it was sent.
   Message *first[SIDES], *last[SIDES];
-  bool isFull[SIDES];    // the program's buffer, or it is paused
+  bool awaitsRetry[SIDES];
   ssize_t filled;        // bytes that keep the client's socket from looking connected
   struct {               // the programs' own sockets; children may have inherited them
     int descriptor;
@@ -329,11 +329,11 @@ static bool deliverMessage(Connection *connection, Message *message) {
 /** What has arrived before something that was sent earlier waits for it. */
 static void deliver(void *subject, u64 side) {
   Connection *connection = subject;
-  connection->isFull[side] = false;
+  connection->awaitsRetry[side] = false;
   for (Message *message; (message = connection->first[side]) != NULL && message->hasArrived;) {
     const u64 delay = message->kind == BYTES ? delayForPause(connection->machine[!side], connection->machine[side]) : 0;
     if (delay > 0 || !deliverMessage(connection, message)) {
-      connection->isFull[side] = true;
+      connection->awaitsRetry[side] = true;
       plan(now() + (delay > 0 ? delay : FULL_BUFFER_RETRY), deliver, connection, side);
       return;
     }
@@ -356,7 +356,7 @@ static void arrive(void *subject, u64 detail) {
     return;
   }
   message->hasArrived = true;
-  if (!connection->isFull[message->to]) deliver(connection, (u64)message->to);
+  if (!connection->awaitsRetry[message->to]) deliver(connection, (u64)message->to);
 }
 
 void releaseMessages(void) {
