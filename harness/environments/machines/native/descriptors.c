@@ -10,6 +10,7 @@
 
 #include "busy-threads.h"
 #include "fail.h"
+#include "go-runtime.h"
 #include "scheduler.h"
 #include "signals.h"
 #include "tracee.h"
@@ -243,7 +244,7 @@ static void askEpoll(Thread *thread) {
 void callEpollWait(Thread *thread) {
   const Registers *call = &thread->call;
   if (call->orig_rax == SYS_epoll_pwait && isInterruptedWith(thread, call->r8)) return;
-  thread->deadline = keptDeadline(thread, deadlineInMilliseconds(thread, (int)call->r10));
+  thread->deadline = keptDeadline(thread, deadlineInMilliseconds(thread, joinedTimeout(thread, (int)call->r10)));
   if (thread->process->usesSignalfd) {
     askEpoll(thread);
     return;

@@ -75,6 +75,8 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
     ['readers', ['sum 6']],
     ['clockLoops', ['in time 1', 'in time 1']],
     ['goMonitor', ['often in another language 1', 'seldom while idle 1', 'often beside a call 1']],
+    ['goTimers', ['another language 5', 'rounded down 6', 'shortest 1']],
+    ['edges', ['n1 10.0.0.1', 'n2 10.0.0.2', 'needless wakes 0', 'client 0']],
     ['readiness', ['poll 0', 'took 7', 'epoll 1', 'took 5', 'timer 1', 'select 1']],
     [
       'signalDescriptor',

@@ -357,11 +357,14 @@ int runUntilEnd(Process *first) {
     }
     running = last = next;
     if (next->looksAgain) lookAgain(next);
+    const bool writes = next->call.orig_rax == SYS_write;
     do {
       pinned = NULL;
       letRun(next);
     } while (pinned == next);
     running = NULL;
+    // Taking a message makes its socket report that it can be written to. Later, that would wake the program again.
+    if (writes && next->call.orig_rax == SYS_read) collectMessages();
   }
   return first->status;
 }

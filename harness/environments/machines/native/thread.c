@@ -8,7 +8,7 @@
 
 #include "fail.h"
 #include "futex.h"
-#include "go-monitor.h"
+#include "go-runtime.h"
 #include "signals.h"
 #include "trace.h"
 #include "tracee.h"

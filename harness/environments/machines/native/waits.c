@@ -12,7 +12,7 @@
 #include <time.h>
 
 #include "disk.h"
-#include "go-monitor.h"
+#include "go-runtime.h"
 #include "scheduler.h"
 #include "tracee.h"
 #include "triggers.h"

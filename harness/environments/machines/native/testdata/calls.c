@@ -273,6 +273,20 @@ static void goMonitor(void) {
   say("often beside a call", monitorLooks > 5);
 }
 
+static long timeOfEpoll(int limitMs) {
+  struct epoll_event event;
+  const long start = milliseconds(CLOCK_MONOTONIC);
+  for (int i = 0; i < 10; i++) epoll_pwait(epoll_create1(0), &event, 1, limitMs, NULL);
+  return (milliseconds(CLOCK_MONOTONIC) - start) / 10;
+}
+
+static void goTimers(void) {
+  say("another language", timeOfEpoll(5));
+  signal(SIGURG, ignoreSignal);
+  say("rounded down", timeOfEpoll(5));
+  say("shortest", timeOfEpoll(1));
+}
+
 static void readiness(void) {
   int ends[2];
   if (pipe(ends) != 0) return;
@@ -476,6 +490,29 @@ static void network(void) {
   order("traffic");
   kill(first, SIGKILL);
   say("server", endOf(first));
+}
+
+/** On n2: waits for answers as Go does, and counts how often it wakes without one. */
+static void edgeClient(void) {
+  waitFor(2000);
+  const int connection = connectTo("10.0.0.1"), epoll = epoll_create1(0);
+  struct epoll_event event = {.events = EPOLLIN | EPOLLOUT | EPOLLET};
+  fcntl(connection, F_SETFL, O_NONBLOCK);
+  epoll_ctl(epoll, EPOLL_CTL_ADD, connection, &event);
+  long needless = 0;
+  for (int i = 0; i < 20; i++) {
+    char text[64];
+    if (write(connection, "?", 1) != 1 || read(connection, text, sizeof text) >= 0) exit(3);
+    epoll_wait(epoll, &event, 1, 0);
+    while (epoll_wait(epoll, &event, 1, -1) == 1 && read(connection, text, sizeof text) < 0) needless++;
+  }
+  say("needless wakes", needless);
+}
+
+static void edges(void) {
+  order("machines n1 n2");
+  startOn("n1", "serve");
+  say("client", endOf(startOn("n2", "edgeClient")));
 }
 
 enum { NUMBERS = 500 };
@@ -994,7 +1031,7 @@ int main(int count, char **arguments) {
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
       PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
       PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
-      PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses),
+      PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses), PROGRAM(goTimers), PROGRAM(edgeClient), PROGRAM(edges),
   };
   self = arguments[0];
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++)

@@ -1,5 +1,6 @@
-#include "go-monitor.h"
+#include "go-runtime.h"
 
+#include <limits.h>
 #include <linux/futex.h>
 #include <signal.h>
 #include <sys/syscall.h>
@@ -17,14 +18,18 @@ static bool waitsWithProcessor(const Thread *thread) {
   return call != SYS_futex || thread->call.rsi != FUTEX_WAIT_PRIVATE;
 }
 
+/** Go handles this signal for goroutines that compute. */
+static bool isGo(const Thread *thread) {
+  return (thread->process->handled >> (SIGURG - 1) & 1) != 0;
+}
+
 static void restIsOver(Thread *monitor) {
   wake(monitor, 0);
 }
 
 bool restMonitor(Thread *thread) {
   u64 time[2];
-  const bool isGo = (thread->process->handled >> (SIGURG - 1) & 1) != 0; // its signal for goroutines that compute
-  if (!isGo || !readMemory(thread, thread->call.rdi, time, sizeof time) || time[0] != 0 || time[1] != PAUSE)
+  if (!isGo(thread) || !readMemory(thread, thread->call.rdi, time, sizeof time) || time[0] != 0 || time[1] != PAUSE)
     return false;
   for (int i = 0; i < threadCount; i++)
     if (threads[i]->process == thread->process && waitsWithProcessor(threads[i])) return false;
@@ -42,4 +47,8 @@ void alertMonitor(const Thread *thread) {
     other->deadline = soon;
     expectMoment(soon);
   }
+}
+
+int joinedTimeout(const Thread *thread, int milliseconds) {
+  return isGo(thread) && milliseconds > 1 && milliseconds < INT_MAX ? milliseconds + 1 : milliseconds;
 }
