@@ -7,16 +7,21 @@
 
 #define LATEST_THREAD (50 * MILLISECONDS)
 #define LATEST_MESSAGE (100 * MILLISECONDS)
-enum { ONE_IN_PROMPT = 4 }; // pauses after which nothing is late
 
-static bool resumesLate[MAX_MACHINES];
+/** For each paused machine, a bit for each machine whose messages are late. Its own bit is for its threads. */
+static u64 lateOnes[MAX_MACHINES];
 
+/** All are late, or only some: an answer from before the pause can then renew a lease before the news arrives. */
 static void beginPause(const Machine *machine) {
-  resumesLate[machine->number] = draw(&randomState) % ONE_IN_PROMPT != 0;
+  lateOnes[machine->number] = draw(&randomState) % 2 == 0 ? ~0ull : draw(&randomState);
+}
+
+static bool isLate(const Machine *from, const Machine *paused) {
+  return (lateOnes[paused->number] >> from->number & 1) != 0;
 }
 
 static void resume(const Process *process) {
-  if (!resumesLate[process->machine->number]) return;
+  if (!isLate(process->machine, process->machine)) return;
   for (int i = 0; i < threadCount; i++)
     if (threads[i]->process == process) threads[i]->pace.restsUntil = now() + draw(&randomState) % LATEST_THREAD;
 }
@@ -51,6 +56,6 @@ static bool isPaused(const Machine *machine) {
 }
 
 u64 delayForPause(const Machine *from, const Machine *to) {
-  if (!resumesLate[to->number] || isLab(from) || !isPaused(to)) return 0;
+  if (!isLate(from, to) || isLab(from) || !isPaused(to)) return 0;
   return LATEST_THREAD + draw(&randomState) % (LATEST_MESSAGE - LATEST_THREAD);
 }
