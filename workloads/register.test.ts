@@ -128,6 +128,37 @@ describe('the register workload', () => {
     expect(bad.counterexamples?.[0]?.operations.length).toBeLessThan(8);
   });
 
+  describe('with keys that are read again', () => {
+    const short = size({ opsPerKey: 20, rereadKeys: true });
+    const verdictOf = async (ops: readonly Op[]) =>
+      (await linearizable({ model: casRegister() }).check(History.of(ops), budget({ timeMs: 20_000 })))
+        .validity;
+    const isOld = (op: Op) => op.key === 'k5' && op.index > 1000;
+
+    it('shows a store that loses an old key, which is not seen otherwise', async () => {
+      const forgetful = () => {
+        const correct = store();
+        return (op: Op, turn: number): Reply =>
+          isOld(op) ? { afterNanos: 1000, outcome: { type: 'ok' } } : correct(op, turn);
+      };
+      expect(await verdictOf(run(short))).toBe('valid');
+      expect(await verdictOf(run(short, forgetful()))).toBe('invalid');
+      expect(await verdictOf(run({ ...short, rereadKeys: false }, forgetful()))).toBe('valid');
+    });
+
+    it('reads most often what was written around a write with an unknown result', () => {
+      const correct = store();
+      const unsure = (op: Op, turn: number): Reply =>
+        op.key === 'k5' && op.f !== 'read'
+          ? { afterNanos: 1000, outcome: { type: 'info' } }
+          : correct(op, turn);
+      const late = invocations(run(short, unsure)).filter(({ index }) => index > 1000);
+      const readsOf = (key: string) => late.filter((op) => op.key === key).length;
+      expect(Math.min(readsOf('k5'), readsOf('k6'))).toBeGreaterThan(10 * readsOf('k9'));
+      expect(late.filter((op) => isOld(op) && op.f !== 'read')).toEqual([]);
+    });
+  });
+
   it('supports any concurrency, including one thread and numbers that are not a multiple of the nodes', () => {
     for (const concurrency of [1, 3, 7, 20]) {
       const ops = invocations(run(size({ concurrency }), store(), 500));

@@ -13,6 +13,7 @@ import { reserve } from '../harness/run/generator/threads.ts';
 import { answerOfEachClient } from './final-answers.ts';
 import { registerWrites, type ValueMode } from './register-writes.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
+import { rereading } from './reread-keys.ts';
 
 const LONG_LIVED_KEYS = ['long-1', 'long-2'];
 /** Operations on rotating keys per operation on a long-lived key. */
@@ -56,12 +57,10 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
   const longLived = LONG_LIVED_KEYS.map((key) =>
     onKeys(key, (n) => (n === 0 ? key : `${key}-${n + 1}`), LONG_LIVED),
   );
+  const fresh = onKeys('rotating', (n) => `k${n + 1}`, rotating);
+  const plan = size.rereadKeys === true ? pipe(fresh, rereading('k', stream.fork('reread'))) : fresh;
   return {
-    generator: mix(
-      stream.fork('mix'),
-      { weight: ROTATING_SHARE * longLived.length, plan: onKeys('rotating', (n) => `k${n + 1}`, rotating) },
-      ...longLived,
-    ),
+    generator: mix(stream.fork('mix'), { weight: ROTATING_SHARE * longLived.length, plan }, ...longLived),
     finalGenerator: phases(...LONG_LIVED_KEYS.map((key) => answerOfEachClient({ ...read, key }))),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],

@@ -22,6 +22,8 @@ export interface WorkloadSize {
   readonly concurrency: number;
   readonly values: ValueMode;
   readonly opsPerKey: number;
+  /** Registers that were replaced are read again. */
+  readonly rereadKeys?: boolean;
   readonly stream: Stream;
   /** The calls that the system supports; all by default. */
   readonly calls?: readonly string[];

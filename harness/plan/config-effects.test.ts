@@ -19,6 +19,25 @@ describe('settings about faults', () => {
   });
 });
 
+describe('switches for one workload or fault', () => {
+  const config = { workload: 'register', rereadKeys: true, waitForResume: true };
+
+  it('cause a note without it', () => {
+    expect(idleSettings({ ...config, workload: 'set', nemesis: ['kill'] })).toEqual([
+      '--reread-keys has no effect: it is for the workload register',
+      '--wait-for-resume has no effect: no fault pauses a node',
+    ]);
+  });
+
+  it('cause none with it, or when they are off', () => {
+    for (const nemesis of [['kill', 'pause:leader'], ['all']])
+      expect(idleSettings({ ...config, nemesis })).toEqual([]);
+    expect(idleSettings(config)).toEqual([]);
+    const off = { workload: 'set', nemesis: ['kill'], rereadKeys: false, waitForResume: false };
+    expect(idleSettings(off)).toEqual([]);
+  });
+});
+
 describe('settings of containers', () => {
   const config = { workload: 'register', baseImage: 'x', nodeMemoryMiB: 100 };
 

@@ -23,6 +23,8 @@ export function idleSettings(config: TestConfig): readonly string[] {
   const outsideDocker = environment !== 'docker' && 'it is for --env docker';
   const isRunning = typeof environment === 'object' || isOfRunningNodes(environment);
   const ownWorkload = typeof workload !== 'string' && 'the workload is an object, which makes its own calls';
+  const withoutRegisters =
+    workload !== 'register' && workload !== 'lin-kv' && 'it is for the workload register';
   const faultless = isFaultless(config) && 'there are no faults (--nemesis none)';
   const settings: readonly (readonly [flag: string, value: unknown, why: string | false])[] = [
     ['engines', config.engines, outsideDocker],
@@ -30,12 +32,18 @@ export function idleSettings(config: TestConfig): readonly string[] {
     ['node-memory', config.nodeMemoryMiB, outsideDocker],
     ['values', config.values, ownWorkload],
     ['ops-per-key', config.opsPerKey, ownWorkload],
+    ['reread-keys', config.rereadKeys || undefined, withoutRegisters],
+    ['wait-for-resume', config.waitForResume || undefined, !hasPauses(config) && 'no fault pauses a node'],
     ['nemesis-interval', config.nemesisIntervalMs, faultless],
     ['warm-up', config.warmUpMs, faultless],
   ];
   return settings.flatMap(([flag, value, why]) =>
     value === undefined || why === false ? [] : [`--${flag} has no effect: ${why}`],
   );
+}
+
+function hasPauses(config: TestConfig): boolean {
+  return (config.nemesis ?? usualNemesis(config)).some((names) => /\b(?:pause|all)(?:$|[:,])/.test(names));
 }
 
 function isFaultless(config: TestConfig): boolean {

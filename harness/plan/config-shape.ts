@@ -27,6 +27,7 @@ export const settings = {
   concurrency: ['a number', 'text'],
   values: ['text'],
   opsPerKey: ['a number'],
+  rereadKeys: ['true or false'],
   allow: ['an array'],
   consistency: ['text'],
   seed: ['a number'],

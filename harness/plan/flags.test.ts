@@ -28,6 +28,8 @@ async function planned(line: string) {
     flagsOfNodes: await startedWith(plan.system),
     highestValue: Math.max(...numbers),
     opsOnFirstKey: ofFirstKey.length,
+    rereadsFirstKey:
+      calls.findLastIndex(({ key }) => key === 'k1') > calls.findIndex(({ key }) => key === 'k3'),
   };
 }
 
@@ -52,9 +54,13 @@ const elsewhere = 'not a part of the plan';
 /** The setting has the name of the flag. */
 const place = 'where a running cluster is';
 const withProgram = 'in maelstrom-program.test.ts';
+const ofStores = 'in plan-arguments.test.ts';
 
 const flags: Readonly<
-  Record<keyof typeof testOptions, Row | typeof elsewhere | typeof place | typeof withProgram>
+  Record<
+    keyof typeof testOptions,
+    Row | typeof elsewhere | typeof place | typeof withProgram | typeof ofStores
+  >
 > = {
   nodes: ['--nodes a1,b2,c3', { summary: { nodes: ['a1', 'b2', 'c3'] } }],
   nemesis: [
@@ -78,7 +84,12 @@ const flags: Readonly<
   rate: ['--rate 7', { summary: { rate: 7 } }],
   concurrency: ['--concurrency 3n', { summary: { concurrency: 15 } }],
   values: ['--values small --seed 1', { highestValue: 4 }],
-  'ops-per-key': ['--ops-per-key 10 --concurrency 5', { opsOnFirstKey: expect.closeTo(10, -1) }],
+  'ops-per-key': [
+    '--ops-per-key 10 --concurrency 5',
+    { opsOnFirstKey: expect.closeTo(10, -1), rereadsFirstKey: false },
+  ],
+  'reread-keys': ['--reread-keys --ops-per-key 10 --concurrency 5 --seed 1', { rereadsFirstKey: true }],
+  'follow-leader': ofStores,
   seed: ['--seed 5', { summary: { seed: 5 } }],
   env: ['--env sim', { environment: { name: 'sim' } }],
   system: ['--system register-stale', { system: { name: 'register-stale' } }],

@@ -8,7 +8,7 @@ import { type FaultRecording, recordedSchedule, recordedScript } from './fault-r
 import { planTest, type TestConfig } from './plan-test.ts';
 import { recordedFaults } from './recorded-faults.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
-import { isSystemFile, systemFromFile } from './system-file.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from './system-file.ts';
 import { testConfig } from './test-config.ts';
 import type { TestArguments } from './test-options.ts';
 import { workloadFromFile } from './workload-file.ts';
@@ -37,7 +37,7 @@ export async function planArguments(
     ...(recorded === undefined ? {} : settingsOf(recorded, args)),
   });
   refuseEndlessWarmUp(config);
-  const system = isSystemFile(args.system) ? { system: await systemFromFile(args.system, args.env) } : {};
+  const system = await ownSystem(args);
   const workload = isSystemFile(args.workload) ? { workload: await workloadFromFile(args.workload) } : {};
   const plan = planTest({ ...config, ...system, ...workload }, words);
   if (recorded === undefined) return { config, plan };
@@ -51,6 +51,17 @@ export async function planArguments(
   throw new UsageError(
     `--faults ${args.faults}: its nodes were ${recorded.nodes.join(', ')}, and here they are ${nodes.join(', ')}`,
   );
+}
+
+/** Throws UsageError. */
+async function ownSystem(args: TestArguments): Promise<Pick<TestConfig, 'system'>> {
+  const { system, env, 'follow-leader': follows } = args;
+  if (follows && !(await isStoreFile(system)))
+    throw new UsageError(
+      '--follow-leader: this system has clients of its own; the flag is for the file of a store, such as --system ./my-store.mjs',
+    );
+  if (!isSystemFile(system)) return {};
+  return { system: await systemFromFile(system, env, follows ? { clientsFollowLeader: true } : {}) };
 }
 
 /** What the run had, unless the arguments say otherwise. */

@@ -64,6 +64,8 @@ export interface TestConfig {
   readonly concurrency?: number | string;
   readonly values?: ValueMode;
   readonly opsPerKey?: number;
+  /** Half of the reads go to registers that were replaced. */
+  readonly rereadKeys?: boolean;
   /** Kinds of findings that are counted, but are no violation, such as `stale`. */
   readonly allow?: readonly string[];
   /** The isolation level that transactions have to keep, or what registers, sets and lists have to keep in place of linearizability. */
@@ -237,7 +239,7 @@ function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | u
 }
 
 function workloadOf(
-  { workload, values = 'unique', opsPerKey = 200 }: TestConfig,
+  { workload, values = 'unique', opsPerKey = 200, rereadKeys }: TestConfig,
   system: System,
   size: { readonly nodes: number; readonly concurrency: number; readonly seed: number },
 ): Workload {
@@ -247,6 +249,7 @@ function workloadOf(
     concurrency: size.concurrency,
     values,
     opsPerKey: positive('ops-per-key', opsPerKey),
+    ...(rereadKeys === true && { rereadKeys }),
     stream: Stream.of(size.seed).fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);

@@ -16,8 +16,17 @@ export function isSystemFile(name: string | undefined): name is string {
   return name !== undefined && (/[/\\]/.test(name) || /\.[cm]?[jt]s$/.test(name));
 }
 
-/** Throws UsageError for a file without a system, and where its system cannot run. */
-export async function systemFromFile(path: string, environment: string): Promise<System> {
+/** Whether it is a file with a store, whose clients Faultline makes. Throws UsageError for a file that cannot be loaded. */
+export async function isStoreFile(name: string | undefined): Promise<boolean> {
+  return isSystemFile(name) && !isWholeSystem(await defaultExportOf(name, '--system'));
+}
+
+/** `changes` replace members of a store. Throws UsageError for a file without a system, and where its system cannot run. */
+export async function systemFromFile(
+  path: string,
+  environment: string,
+  changes: Pick<Store, 'clientsFollowLeader'> = {},
+): Promise<System> {
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return exported;
   const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
@@ -25,7 +34,7 @@ export async function systemFromFile(path: string, environment: string): Promise
   if (mistake !== undefined) throw new UsageError(`--system ${path}: ${mistake}`);
   // Resolved like `import.meta.dirname`, with which the file names its program.
   const file = await realpath(path);
-  return storeSystem(labelCalls(store as Store, file), dirname(file));
+  return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file));
 }
 
 /** Nodes that run already need only the store's clients. */

@@ -37,7 +37,7 @@ export async function testCommand(args: TestArguments, words: readonly string[])
   const planned = await planArguments(args, words, place);
   const { config, plan } = planned;
   refuseRepeating(args);
-  for (const note of idleSettings(config)) process.stderr.write(`${note}\n`);
+  if (inside === undefined) for (const note of idleSettings(config)) process.stderr.write(`${note}\n`);
   const { environment: provider, faults, summary } = plan;
   const { nodes } = summary;
   if (args['dry-run'])

@@ -66,7 +66,9 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
   const readsByLease = args.system === 'register-lease';
   if (system !== undefined && system !== 'register' && !readsByLease)
     throw bad(`of system ${args.system}, which no trial has`);
-  const given = (['warm-up', 'faults', 'cut-clients', 'wait-for-resume'] as const).find((flag) => args[flag]);
+  const given = (['warm-up', 'faults', 'cut-clients', 'wait-for-resume', 'reread-keys'] as const).find(
+    (flag) => args[flag],
+  );
   if (given !== undefined)
     throw bad(`made with --${given}, which no trial has: it can be replayed and not shrunk`);
   const trial: Trial = {

@@ -1,0 +1,53 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Node } from '../core/environment.ts';
+import { planArguments } from './plan-arguments.ts';
+import { readWords } from './read-words.ts';
+import { testSyntax } from './test-options.ts';
+
+let folder = '';
+beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'faultline-arguments-'))));
+afterAll(() => rm(folder, { recursive: true, force: true }));
+
+const planned = (...words: string[]) => planArguments(readWords(testSyntax, ['register', ...words]), []);
+
+describe('--follow-leader', () => {
+  const store = `export default {
+    name: 'leader-only',
+    start: () => ['true'],
+    connect: ({ name }) => name,
+    read() {},
+    write(name) {
+      if (name !== 'n2') throw Object.assign(new Error('not the leader'), { definite: true });
+    },
+  };`;
+
+  async function writeAtFirstNode(...flags: string[]) {
+    const file = join(folder, 'store.mjs');
+    await writeFile(file, store);
+    const { system } = (await planned('--system', file, ...flags)).plan;
+    const at = () => ({ host: 'h', port: 1 });
+    const [first, second] = ['n1', 'n2'].map(
+      (name) => ({ name, dataDirectory: '/d', listen: at, endpoint: at, peer: at }) as unknown as Node,
+    ) as [Node, Node];
+    system.adopt?.([first, second]);
+    const { signal } = new AbortController();
+    return (await system.openClient(first, signal)).invoke({ f: 'write', key: 'k', value: 1 }, signal);
+  }
+
+  it('sends a refused call on, although the file does not say so', async () => {
+    expect(await writeAtFirstNode('--follow-leader')).toMatchObject({ type: 'ok', node: 'n2' });
+    expect(await writeAtFirstNode()).toMatchObject({ type: 'fail' });
+  });
+
+  it('is refused for systems with clients of their own', async () => {
+    const whole = join(folder, 'whole.mjs');
+    await writeFile(whole, 'export default { openClient() {} };');
+    for (const system of ['register', 'etcd', whole])
+      await expect(planned('--system', system, '--follow-leader')).rejects.toThrow(
+        '--follow-leader: this system has clients of its own',
+      );
+  });
+});
