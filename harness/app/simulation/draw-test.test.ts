@@ -55,6 +55,22 @@ describe('the test of a seed', () => {
     expect([...new Set(kinds)].toSorted()).toEqual(['false,false', 'true,false', 'true,true']);
   });
 
+  it('reads old registers again in some tests without pauses, with clients that follow the leader if they can', () => {
+    const kinds = (more: object) => {
+      const parts = ['pause', '--reread-keys', '--ops-per-key 4', '--follow-leader'];
+      const commands = seeds.map((seed) => drawTest({ ...search, ...more }, seed).join(' '));
+      return [...new Set(commands.map((text) => parts.filter((part) => text.includes(part)).join(' ')))];
+    };
+    const register = { workload: 'register' };
+    expect(kinds({ canFollowLeader: true }).toSorted()).toEqual(['', 'pause']);
+    expect(kinds(register).toSorted()).toEqual(['', '--reread-keys --ops-per-key 4', 'pause']);
+    expect(kinds({ ...register, canFollowLeader: true }).toSorted()).toEqual([
+      '',
+      '--reread-keys --ops-per-key 4 --follow-leader',
+      'pause',
+    ]);
+  });
+
   it('begins with each frequent fault alone', () => {
     const faults = ['delay', 'partition', 'reset', 'slow', 'kill'];
     const nemesis = seeds.slice(0, 6).map((seed) => {

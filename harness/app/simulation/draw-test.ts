@@ -17,15 +17,23 @@ export interface StoreSearch {
   readonly syncsLater?: boolean;
   /** The workload can be judged during the run. */
   readonly endsEarly?: boolean;
+  /** Its clients can go on to other nodes, and no promise depends on where they are. */
+  readonly canFollowLeader?: boolean;
 }
 
 /** What these faults hit in most of the tests: there they find most. */
 const bestTargets: Readonly<Record<string, readonly string[]>> = {
   partition: ['leader', 'each-leader'],
   power: ['all'],
-  pause: ['leader'],
+  pause: ['leader', 'leader', 'leader'],
   kill: ['leader'],
 };
+
+/**
+ * For damage in the middle of a log. Most writes are the last one of their key, so that a lost one stays visible. Few operations
+ * leave time for more changes of the leader, and keep a new leader's log shorter than that of the old one.
+ */
+const forOldData = { 'time-limit': '40s', rate: '25', 'ops-per-key': '4' };
 
 /** The arguments of `faultline`. Each choice has a stream, so that a new choice does not change the others. */
 export function drawTest(search: StoreSearch, seed: number): readonly string[] {
@@ -40,6 +48,9 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
   });
   // Small clusters are faster.
   const size = nodes ?? (drawn.length < 2 ? '3' : oneOf('nodes', ['3', '3', '5']));
+  const hasPause = drawn.some(isPause);
+  // An old leader is seen only if calls wait for it as it resumes: many calls, of clients that stay at their node.
+  const checksOldData = workload === 'register' && !hasPause && stream.fork('old data').draw(0) < 1 / 2;
   const flags = {
     env: 'sim',
     system,
@@ -56,14 +67,17 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     // the store does with requests that it repeats.
     'op-timeout': oneOf('timeout', drawn.length < 2 ? ['300ms', '500ms', '1s'] : ['300ms', '1s', '3s']),
     values: oneOf('values', ['unique', 'unique', 'unique', 'small']),
+    ...(checksOldData && forOldData),
     seed: String(seed),
   };
-  const waits = drawn.some(isPause) && stream.fork('wait for resume').draw(0) < 3 / 4;
+  const waits = hasPause && stream.fork('wait for resume').draw(0) < 3 / 4;
   return [
     'test',
     workload,
     ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
     ...(waits ? ['--wait-for-resume'] : []),
+    ...(checksOldData ? ['--reread-keys'] : []),
+    ...(checksOldData && search.canFollowLeader === true ? ['--follow-leader'] : []),
     ...(search.promise ?? []),
     ...(search.endsEarly === true ? ['--fail-fast'] : []),
   ];
@@ -77,7 +91,7 @@ function isPause(fault: string): boolean {
 function intervalsFor(faults: readonly string[]): readonly string[] {
   if (faults.includes('crash-voter')) return ['10ms..2s'];
   // A pause shows most once another leader has written. Common libraries take up to three seconds to elect one.
-  return isPause(faults[0] ?? '') ? ['10ms..3s', '10ms..6s'] : ['10ms..1s', '10ms..3s'];
+  return isPause(faults[0] ?? '') ? ['10ms..3s', '10ms..6s', '10ms..6s'] : ['10ms..1s', '10ms..3s'];
 }
 
 /**

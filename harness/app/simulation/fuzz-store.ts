@@ -13,7 +13,7 @@ import { shellWords } from '../../core/process/shell-words.ts';
 import { simulatedMachines } from '../../environments/machines/provider.ts';
 import { wordsFor } from '../../plan/flag-values.ts';
 import { planArguments } from '../../plan/plan-arguments.ts';
-import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/system-file.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { faultNames, faultNeeds, leastNodes, parseFaultNames } from '../../run/nemesis/registry.ts';
@@ -60,6 +60,7 @@ export async function fuzzStore(args: FuzzArguments & { readonly system: string 
     ...(nodes !== undefined && { nodes: String(nodes) }),
     promise: wordsFor({ consistency: args.consistency, allow: args.allow }),
     ...(system?.syncsLater === true && { syncsLater: true }),
+    canFollowLeader: args.consistency === undefined && (await isStoreFile(args.system)),
     faults,
     frequent: frequent.filter((fault) => faults.includes(fault)),
   };
