@@ -34,6 +34,14 @@ describe('the diagram of a counterexample', () => {
     ]);
   });
 
+  it('names all nodes that answered a process, in their order', () => {
+    const operations = ['n3', 'n2', 'n2'].map((node, i) => ({
+      ...operation(i, 0, [2 * i, 2 * i + 1], 'read', i),
+      node,
+    }));
+    expect(textDiagram({ operations, culprit: 2 })[0]).toMatch(/^process 0 on n3, n2 {2}├/);
+  });
+
   it('leaves the end of an operation without a completion open', () => {
     const operations = [
       operation(0, 0, [0, Number.POSITIVE_INFINITY], 'write', 1),

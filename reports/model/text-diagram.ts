@@ -37,10 +37,10 @@ function drawn(
     new Map([...labels].map(([id, label]) => [id, label.length])),
   );
   const rows = new Map(
-    operations.map(({ process, node }) => [
-      process,
-      `process ${process}${node === undefined ? '' : ` on ${node}`}`,
-    ]),
+    operations.map(({ process }) => {
+      const nodes = nodesOfProcess(process, operations);
+      return [process, `process ${process}${nodes === undefined ? '' : ` on ${nodes}`}`];
+    }),
   );
   const gutter = Math.max(0, ...[...rows.values()].map((name) => name.length)) + 2;
   return [...rows].map(([process, name]) => {
@@ -54,6 +54,12 @@ function drawn(
     }
     return line.trimEnd();
   });
+}
+
+/** Such as `n3, n2`, for a client that followed the leader; undefined if no operation names its node. */
+export function nodesOfProcess(process: number, operations: readonly Operation[]): string | undefined {
+  const nodes = new Set(operations.flatMap((each) => (each.process === process ? (each.node ?? []) : [])));
+  return nodes.size === 0 ? undefined : [...nodes].join(', ');
 }
 
 export interface Columns {

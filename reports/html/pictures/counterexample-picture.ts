@@ -4,7 +4,7 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
-import { laidOut } from '../../model/text-diagram.ts';
+import { laidOut, nodesOfProcess } from '../../model/text-diagram.ts';
 import { operationText, outcomeOf } from '../../text/operation-text.ts';
 import { decimalsFor, momentText } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';
@@ -110,19 +110,22 @@ function nameOf(process: number): string {
 }
 
 function nameBeside(process: number, bars: readonly Bar[], middle: number, gutter: number): Html {
-  const node = nodeOf(process, bars);
+  const nodes = nodesOf(process, bars);
   const x = place(gutter - 10);
-  return html`<text x="${x}" y="${node === undefined ? middle + 4 : middle - 2}" text-anchor="end" font-weight="600" ${paint({ fill: 'text' })}>${nameOf(process)}</text>
-${node === undefined ? undefined : html`<text x="${x}" y="${middle + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(`on ${node}`, 13))}</text>`}`;
+  return html`<text x="${x}" y="${nodes === undefined ? middle + 4 : middle - 2}" text-anchor="end" font-weight="600" ${paint({ fill: 'text' })}>${nameOf(process)}</text>
+${nodes === undefined ? undefined : html`<text x="${x}" y="${middle + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(`on ${nodes}`, 13))}</text>`}`;
 }
 
 function nameAbove(process: number, bars: readonly Bar[], middle: number): Html {
-  const node = nodeOf(process, bars);
-  return html`<text x="${narrow.gutter}" y="${middle - barHeight / 2 - 5}" ${paint({ fill: 'text' })}><tspan font-weight="600">${nameOf(process)}</tspan>${node === undefined ? undefined : svgProse(fitting(` on ${node}`, 30))}</text>`;
+  const nodes = nodesOf(process, bars);
+  return html`<text x="${narrow.gutter}" y="${middle - barHeight / 2 - 5}" ${paint({ fill: 'text' })}><tspan font-weight="600">${nameOf(process)}</tspan>${nodes === undefined ? undefined : svgProse(fitting(` on ${nodes}`, 30))}</text>`;
 }
 
-function nodeOf(process: number, bars: readonly Bar[]): string | undefined {
-  return bars.find(({ operation }) => operation.process === process)?.operation.node;
+function nodesOf(process: number, bars: readonly Bar[]): string | undefined {
+  return nodesOfProcess(
+    process,
+    bars.map(({ operation }) => operation),
+  );
 }
 
 /** An arrow to the culprit from an operation that had completed before it started. */
