@@ -11,6 +11,7 @@ import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../cli/interrupt.ts';
 import { StatusLine } from '../cli/status-line.ts';
 import { writeReports } from '../judge/write-reports.ts';
+import { containerAdvice } from './container-advice.ts';
 import { firstDifference } from './saved-calls.ts';
 import { judgeSimulation, simulateStore } from './simulate-store.ts';
 
@@ -59,6 +60,8 @@ export async function replayStore(
       say(
         `First difference: ${(await firstDifference(before, trace)) ?? secondOfDifference(facts, again.facts)}`,
       );
+    const advice = isSame || again.facts === undefined ? undefined : containerAdvice(again.facts);
+    if (advice !== undefined) say(`${advice}.`);
     say(`Report: ${folder}/report.html`);
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());
     return isSame ? code : worstExitCode([code, exitCodes.unknown]);
@@ -72,6 +75,7 @@ export async function replayStore(
 function secondOfDifference(before?: SimulationFacts, after?: SimulationFacts): string {
   if (before === undefined || after === undefined) return 'one of the two runs was cut off';
   const at = before.checkpoints.findIndex(({ hash }, i) => hash !== after.checkpoints[i]?.hash);
-  const from = at > 0 ? (before.checkpoints[at - 1]?.ms ?? 0) : 0;
+  // If all are equal, the difference comes after the last one.
+  const from = before.checkpoints.slice(0, at < 0 ? undefined : at).at(-1)?.ms ?? 0;
   return `after ${(from / 1000).toFixed(1)} simulated seconds`;
 }

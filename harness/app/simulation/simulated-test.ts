@@ -14,6 +14,7 @@ import { onInterrupt } from '../cli/interrupt.ts';
 import { printVerdict } from '../cli/print-verdict.ts';
 import { StatusLine } from '../cli/status-line.ts';
 import { writeReports } from '../judge/write-reports.ts';
+import { containerAdvice } from './container-advice.ts';
 import { saveCalls } from './saved-calls.ts';
 import { changeRun, judgeSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
@@ -93,12 +94,10 @@ async function countEqual(
   }
 }
 
-function repetitionNote(equal: number, { fixedAddresses }: SimulationFacts): string {
+function repetitionNote(equal: number, facts: SimulationFacts): string {
   const counted = `repeats: ${equal} of ${repetitions}`;
   if (equal === repetitions) return `${counted}. The same seed gave the same run, call by call`;
-  if (fixedAddresses === false)
-    return `${counted}. This container gives programs memory at random addresses; add --security-opt seccomp=unconfined`;
-  return `${counted}. The others differed; "faultline replay" names the first difference`;
+  return `${counted}. ${containerAdvice(facts) ?? 'The others differed; "faultline replay" names the first difference'}`;
 }
 
 function print(run: TestRun, folder: string, { json, out, verbose }: TestArguments): void {

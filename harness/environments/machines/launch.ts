@@ -44,6 +44,8 @@ export interface SimulationFacts {
   readonly loopOn?: string;
   /** False where programs get memory at random addresses, as containers do by default; absent in runs of earlier versions. */
   readonly fixedAddresses?: boolean;
+  /** False where no namespaces can be made; absent in runs of earlier versions. */
+  readonly fixedProcessNumbers?: boolean;
 }
 
 export interface EndedSimulation {
@@ -149,8 +151,9 @@ async function takeRunFolder(copied: string, folder: string): Promise<void> {
 function labEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
   const { PATH = '', HOME = '/' } = process.env;
   const all = {
-    // A test is too short for Java to earn back what its second compiler costs.
-    JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1',
+    // A test is too short for Java to earn back what its second compiler costs. Its files of counters are named by the numbers of processes,
+    // which differ from run to run in a container.
+    JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:-UsePerfData',
     ...variables,
     HOME,
     LANG: 'C.UTF-8',

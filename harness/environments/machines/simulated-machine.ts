@@ -17,12 +17,7 @@ import type {
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
-import {
-  eventually,
-  livingWithVariable,
-  type ProcessIdentity,
-  stateOf,
-} from '../../core/process/os-process.ts';
+import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { logTail } from '../../core/process/program-log.ts';
 import { programPath } from '../../core/process/program-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
@@ -238,9 +233,11 @@ export class SimulatedMachine implements Node {
     return randomBelow(4) > 0 ? `${this.name} sends 1` : undefined;
   }
 
-  /** Also those that have left the group of the program that was started. */
+  /** The simulator knows them. In a container, /proc also has processes from outside, and a search there would differ from run to run. */
   #processes(): readonly ProcessIdentity[] {
-    return livingWithVariable(machineVariable, this.name, this.#parts.directory);
+    return (order('processes', this.name).match(/\d+/g) ?? []).flatMap(
+      (pid) => identityOf(Number(pid)) ?? [],
+    );
   }
 
   #placed(env: Readonly<Record<string, string>>) {

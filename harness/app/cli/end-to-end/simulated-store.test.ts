@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { programPath } from '../../../core/process/program-path.ts';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import { keptSeeds } from '../../simulation/kept-seeds.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
@@ -107,6 +108,29 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     );
     expect(stdout).toMatch(/power applied [1-9]/);
     expect(stdout).not.toContain('no settings');
+  });
+
+  it('repeats a run without namespaces, as in a container, where processes get other numbers each time', async () => {
+    const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
+    const confined = [...user, '--net', 'setpriv', '--bounding-set', '-sys_admin', process.execPath];
+    const start = (...words: string[]) =>
+      execa('unshare', [...confined, programPath('harness/cli/main.ts'), ...words], {
+        cwd: place.path,
+        reject: false,
+      });
+    const faults = ['--nemesis', 'pause,kill,power', '--nemesis-interval', '300ms', '--seed', '7'];
+    const first = await start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
+    expect(first.stdout).toMatch(/pause applied [1-9]/);
+    expect((await start('replay', 'faultline-runs/latest')).stdout).toContain('The same run');
+    const sendsItsNumber = store('').replace(
+      "url + '/' + key, { signal }",
+      "url + '/' + key, { signal, headers: { pid: process.pid } }",
+    );
+    await writeFile(join(place.path, 'numbered.mjs'), sendsItsNumber);
+    await start('test', 'register', '--system', 'numbered.mjs', ...flags, '--nemesis', 'none');
+    expect((await start('replay', 'faultline-runs/latest')).stdout).toMatch(
+      /\nAnother run.*--cap-add SYS_ADMIN/s,
+    );
   });
 
   it('with a violation says how often that repeats', async () => {

@@ -132,6 +132,19 @@ static int killPrograms(Order *order) {
   return DONE;
 }
 
+/** The numbers of its living processes, a line each. */
+static int listProcesses(Order *order) {
+  Machine *machine;
+  int length = 0;
+  if (order->count != 1 || !readMachine(order->words[0], &machine)) return WRONG;
+  for (int i = 0; i < processCount; i++) {
+    if (!processes[i]->isAlive || processes[i]->machine != machine) continue;
+    length += snprintf(order->answer + length, (size_t)(order->size - length), "%d\n", processes[i]->pid);
+    if (length >= order->size) return WRONG;
+  }
+  return length;
+}
+
 /** `clock N` tells by how many milliseconds its wall clock is ahead, `clock N MS` lets it jump. */
 static int clockOrder(Order *order) {
   Machine *machine;
@@ -206,6 +219,7 @@ static const struct {
     {"freeze", freeze},
     {"thaw", thaw},
     {"kill", killPrograms},
+    {"processes", listProcesses},
     {"clock", clockOrder},
     {"rate", rate},
     {"monotonic-rate", monotonicRate},

@@ -190,6 +190,8 @@ static void finishCreate(Thread *thread, long result) {
   char path[LONGEST_PATH];
   if (result < 0) return;
   if (readOnlyPath(thread, path)) noteCreated(thread->process->machine, path);
+  CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)result);
+  forgetFormerFile(thread->process->machine, descriptor);
   finishOpen(thread, result);
 }
 

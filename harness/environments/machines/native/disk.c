@@ -87,6 +87,11 @@ void adoptFile(Machine *machine, int descriptor) {
   disk->files[disk->fileCount++] = known;
 }
 
+void forgetFormerFile(const Machine *machine, int descriptor) {
+  File *former = findFile(machine, descriptor);
+  if (former != NULL) former->inode = 0;
+}
+
 /** The program's own descriptor may be for writing only, or for appending. */
 static void openAgain(File *file, int descriptor) {
   char path[64];

@@ -19,6 +19,8 @@ void loseUnsynced(Machine *machine);
 /** A program of the machine has opened this file for writing. Files that it has only inherited (its log) are not its
  * own. */
 void adoptFile(Machine *machine, int descriptor);
+/** For a new file. In a container it may have the inode of a removed one, in some runs. */
+void forgetFormerFile(const Machine *machine, int descriptor);
 bool isOwnFile(const Machine *machine, int descriptor);
 /** The next call may change these bytes, and the length. */
 void keepContent(Machine *machine, int descriptor, off_t offset, size_t size);

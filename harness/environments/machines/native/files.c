@@ -1,5 +1,6 @@
 #include "files.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/stat.h>
@@ -15,6 +16,7 @@
 #include "disk-calls.h"
 #include "fail.h"
 #include "named-pipes.h"
+#include "sandbox.h"
 #include "scheduler.h"
 #include "system-files.h"
 #include "trace.h"
@@ -58,12 +60,26 @@ static int textOf(Thread *thread, const char *path, u64 flags, char *text) {
   return systemFile(thread, path, text, LONGEST_ANSWER);
 }
 
+/** Without a namespace, processes have other numbers in each run, and paths contain them. Numbers become `#` there. */
+static void noteOpen(const char *path) {
+  static char shown[LONGEST_PATH];
+  size_t length = 0;
+  for (const char *next = path; *next != 0; next++) {
+    if (!isdigit((unsigned char)*next))
+      shown[length++] = *next;
+    else if (!isdigit((unsigned char)next[1]))
+      shown[length++] = '#';
+  }
+  shown[length] = 0;
+  note("open %s", hasFixedProcessNumbers() ? path : shown);
+}
+
 void callOpen(Thread *thread) {
   static char path[LONGEST_PATH], text[LONGEST_ANSWER];
   const Registers *call = &thread->call;
   const bool isOpen = call->orig_rax == SYS_open;
   if (!readText(thread, isOpen ? call->rdi : call->rsi, path, sizeof path)) return;
-  note("open %s", path);
+  noteOpen(path);
   const int size = textOf(thread, path, isOpen ? call->rsi : call->rdx, text);
   if (size >= 0)
     openText(thread, text, size);

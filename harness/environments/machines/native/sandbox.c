@@ -171,6 +171,10 @@ int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
   return code;
 }
 
+bool hasFixedProcessNumbers(void) {
+  return getpid() == 1;
+}
+
 int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
   const int folder = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   // Programs see the same path in all runs, which therefore come one after the other.

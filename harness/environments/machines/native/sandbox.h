@@ -2,6 +2,8 @@
 #ifndef SANDBOX_H
 #define SANDBOX_H
 
+#include <stdbool.h>
+
 /** Ends the process with what has to be added, if this machine refuses namespaces. */
 void tryNamespaces(const char *root);
 /** For the first program: an ordinary user's programs need rights to move to another machine. */
@@ -11,7 +13,9 @@ void keepRights(void);
  * the end is copied to `out`. Returns the exit code of `simulate`.
  */
 int runInSandbox(const char *root, const char *out, int (*simulate)(void));
-/** The same without namespaces: `root` is used as it is. */
+/** In `simulate`: whether processes get the same numbers in each run, as in their own namespace. */
+bool hasFixedProcessNumbers(void);
+/** As `runInSandbox`, without namespaces: `root` is used as it is. */
 int runInPlace(const char *root, const char *out, int (*simulate)(void));
 
 #endif

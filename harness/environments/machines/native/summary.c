@@ -6,6 +6,7 @@
 #include "calls.h"
 #include "fail.h"
 #include "program-start.h"
+#include "sandbox.h"
 #include "scheduler.h"
 #include "trace.h"
 #include "tracee.h"
@@ -32,6 +33,7 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   const bool isRepeatable = interruptions == 0 && !wasSignalledFromOutside && hasFixedAddresses;
   fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
           interruptions, hasFixedAddresses ? "true" : "false");
+  fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
   if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));

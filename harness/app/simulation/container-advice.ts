@@ -1,0 +1,15 @@
+// What a container lacks, so that two runs of a seed can differ in it.
+
+import type { SimulationFacts } from '../../environments/machines/launch.ts';
+
+/** A sentence without its full stop; undefined if it lacks nothing. */
+export function containerAdvice({
+  fixedAddresses,
+  fixedProcessNumbers,
+}: SimulationFacts): string | undefined {
+  if (fixedAddresses === false)
+    return 'This container gives programs memory at random addresses; add --security-opt seccomp=unconfined';
+  if (fixedProcessNumbers !== false) return undefined;
+  const right = process.getuid?.() === 0 ? '--cap-add SYS_ADMIN' : '--security-opt systempaths=unconfined';
+  return `Without namespaces, programs get other process numbers in each run; in a container, add ${right} --security-opt apparmor=unconfined`;
+}
