@@ -23,7 +23,7 @@ describe('switches for one workload or fault', () => {
   const config = { workload: 'register', rereadKeys: true, waitForResume: true };
 
   it('cause a note without it', () => {
-    expect(idleSettings({ ...config, workload: 'set', nemesis: ['kill'] })).toEqual([
+    expect(idleSettings({ ...config, workload: 'set', nemesis: ['kill:all'] })).toEqual([
       '--reread-keys has no effect: it is for the workload register',
       '--wait-for-resume has no effect: no fault pauses a node',
     ]);

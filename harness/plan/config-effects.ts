@@ -43,7 +43,7 @@ export function idleSettings(config: TestConfig): readonly string[] {
 }
 
 function hasPauses(config: TestConfig): boolean {
-  return (config.nemesis ?? usualNemesis(config)).some((names) => /\b(?:pause|all)(?:$|[:,])/.test(names));
+  return (config.nemesis ?? usualNemesis(config)).some((names) => /(?:^|,)\s*(?:pause|all)\b/.test(names));
 }
 
 function isFaultless(config: TestConfig): boolean {
