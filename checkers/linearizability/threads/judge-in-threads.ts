@@ -71,7 +71,8 @@ function startThread(): Thread {
   const worker = new Worker(new URL('./judge-thread.js', import.meta.url), {
     // Worker threads do not accept all flags of the process.
     execArgv: [],
-    resourceLimits: { maxOldGenerationSizeMb: Math.max(16, heap) },
+    // With the larger young generation of Node.js 24, a full heap can end the process in place of the thread.
+    resourceLimits: { maxOldGenerationSizeMb: Math.max(16, heap), maxYoungGenerationSizeMb: 48 },
   });
   const death = new Promise<Answer>((resolve) => {
     const end = (judgement: SubhistoryJudgement): void => resolve({ judgement, isLast: true });
