@@ -42,12 +42,12 @@ describe('--follow-leader', () => {
     expect(await writeAtFirstNode()).toMatchObject({ type: 'fail' });
   });
 
-  it('is refused for systems with clients of their own', async () => {
+  it('is refused for built-in systems, and for files with a whole system', async () => {
     const whole = join(folder, 'whole.mjs');
     await writeFile(whole, 'export default { openClient() {} };');
     for (const system of ['register', 'etcd', whole])
       await expect(planned('--system', system, '--follow-leader')).rejects.toThrow(
-        '--follow-leader: this system has clients of its own',
+        '--follow-leader: only for the file of a store, such as --system ./my-store.mjs',
       );
   });
 });

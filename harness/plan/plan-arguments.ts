@@ -57,9 +57,7 @@ export async function planArguments(
 async function ownSystem(args: TestArguments): Promise<Pick<TestConfig, 'system'>> {
   const { system, env, 'follow-leader': follows } = args;
   if (follows && !(await isStoreFile(system)))
-    throw new UsageError(
-      '--follow-leader: this system has clients of its own; the flag is for the file of a store, such as --system ./my-store.mjs',
-    );
+    throw new UsageError('--follow-leader: only for the file of a store, such as --system ./my-store.mjs');
   if (!isSystemFile(system)) return {};
   return { system: await systemFromFile(system, env, follows ? { clientsFollowLeader: true } : {}) };
 }
