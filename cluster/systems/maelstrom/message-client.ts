@@ -92,7 +92,8 @@ function outcomeOf(call: Call, made: MessageCall, key: number, reply: MessageBod
   if (reply['type'] === 'error') return errorOutcome(call, reply);
   if (reply['type'] !== `${made.type}_ok`) return undefined;
   if (made.result === undefined) return { type: 'ok' };
-  const member: Json | undefined = reply[made.result];
+  // Go encodes an empty slice as null.
+  const member: Json | undefined = made.isList && reply[made.result] === null ? [] : reply[made.result];
   if (member === undefined || (made.isList && !Array.isArray(member))) return undefined;
   const value = made.valueIn?.(member, key) ?? member;
   // Some programs return null for a key that does not exist.
