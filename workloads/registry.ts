@@ -1,6 +1,6 @@
 // Registry of workloads by name.
 
-import type { Stream } from '../harness/core/random.ts';
+import { Stream } from '../harness/core/random.ts';
 import type { Workload } from '../harness/run/workload.ts';
 import { bankWorkload } from './bank.ts';
 import { counterWorkload } from './counter.ts';
@@ -14,7 +14,7 @@ import { registerWorkload } from './register.ts';
 import type { ValueMode } from './register-writes.ts';
 import { setWorkload } from './set.ts';
 import { sharedCounter, sharedSet } from './shared-object.ts';
-import { transactions } from './transactions.ts';
+import { defaultWritesPerKey, transactions } from './transactions.ts';
 
 export interface WorkloadSize {
   readonly nodes: number;
@@ -29,6 +29,15 @@ export interface WorkloadSize {
   readonly calls?: readonly string[];
 }
 
+/** For making a workload only to inspect it. */
+export const smallestSize: WorkloadSize = {
+  nodes: 1,
+  concurrency: 1,
+  values: 'unique',
+  opsPerKey: 1,
+  stream: Stream.of(0),
+};
+
 /** Name and object are in the registry. */
 export type WorkloadParts = Omit<Workload, 'name' | 'object'>;
 
@@ -38,15 +47,27 @@ interface WorkloadEntry {
   /** The type of object that the calls use. A system declares which objects its clients support. */
   readonly object: string;
   readonly make: (size: WorkloadSize) => Workload;
+  /** Absent if the workload keeps its keys for the whole run. */
+  readonly defaultOpsPerKey: number | undefined;
 }
+
+export const defaultOpsPerKey = 200;
+const replacesKeys = { opsPerKey: defaultOpsPerKey };
+const replacesFullKeys = { opsPerKey: defaultWritesPerKey };
 
 function entry(
   name: string,
   about: string,
   make: (size: WorkloadSize) => WorkloadParts,
-  object = name,
+  { object = name, opsPerKey }: { readonly object?: string; readonly opsPerKey?: number | undefined } = {},
 ): WorkloadEntry {
-  return { name, about, object, make: (size) => ({ ...make(size), name, object }) };
+  return {
+    name,
+    about,
+    object,
+    defaultOpsPerKey: opsPerKey,
+    make: (size) => ({ ...make(size), name, object }),
+  };
 }
 
 /** What a gate tries without further orders. */
@@ -55,18 +76,25 @@ export const workloads: readonly WorkloadEntry[] = [
     'register',
     'reads, writes and compare-and-sets on rotating keys; linearizable, judged by key',
     registerWorkload,
+    replacesKeys,
   ),
-  entry('set', 'adds of new elements and reads of whole sets; none is lost or stale', setWorkload),
+  entry(
+    'set',
+    'adds of new elements and reads of whole sets; none is lost or stale',
+    setWorkload,
+    replacesKeys,
+  ),
   entry(
     'queue',
     'elements are enqueued and dequeued; none is lost, invented or delivered twice',
     queueWorkload,
   ),
-  entry('lock', 'clients take locks with fencing tokens; one holder at a time', lockWorkload),
+  entry('lock', 'clients take locks with fencing tokens; one holder at a time', lockWorkload, replacesKeys),
   entry(
     'fencing',
     'clients write under a lock that others may take over; no stale holder writes',
     fencingWorkload,
+    replacesKeys,
   ),
   entry('counter', 'additions and reads; every read is a possible sum', counterWorkload),
   entry('ids', 'all generated ids are unique', idsWorkload),
@@ -76,8 +104,14 @@ export const workloads: readonly WorkloadEntry[] = [
     'append',
     'transactions that read lists and append to them; judged at every isolation level',
     transactions('append'),
+    replacesFullKeys,
   ),
-  entry('wr', 'transactions that read and write registers, for systems without lists', transactions('w')),
+  entry(
+    'wr',
+    'transactions that read and write registers, for systems without lists',
+    transactions('w'),
+    replacesFullKeys,
+  ),
 ];
 
 /** The names that Maelstrom has for them. */
@@ -92,28 +126,19 @@ const otherNames: Readonly<Record<string, string>> = {
 /** With those of Maelstrom, which are also for other systems. */
 export const allWorkloads: readonly WorkloadEntry[] = [
   ...workloads,
-  entry(
-    'g-set',
-    'one set that all nodes share; in the end they agree, and nothing is lost',
-    sharedSet,
-    'set',
-  ),
-  entry(
-    'broadcast',
-    'the same, and programs of Maelstrom get each element as a message for all',
-    sharedSet,
-    'set',
-  ),
-  entry(
-    'g-counter',
-    'one counter that grows; in the end all nodes have the sum',
-    sharedCounter(0),
-    'counter',
-  ),
-  entry('pn-counter', 'the same with negative amounts too', sharedCounter(-5), 'counter'),
+  entry('g-set', 'one set that all nodes share; in the end they agree, and nothing is lost', sharedSet, {
+    object: 'set',
+  }),
+  entry('broadcast', 'the same, and programs of Maelstrom get each element as a message for all', sharedSet, {
+    object: 'set',
+  }),
+  entry('g-counter', 'one counter that grows; in the end all nodes have the sum', sharedCounter(0), {
+    object: 'counter',
+  }),
+  entry('pn-counter', 'the same with negative amounts too', sharedCounter(-5), { object: 'counter' }),
   entry('echo', 'a node sends back what it got', echoWorkload),
-  ...workloads.flatMap(({ name, object, make }) => {
+  ...workloads.flatMap(({ name, object, make, defaultOpsPerKey: opsPerKey }) => {
     const other = otherNames[name];
-    return other === undefined ? [] : [entry(other, `the same as ${name}`, make, object)];
+    return other === undefined ? [] : [entry(other, `the same as ${name}`, make, { object, opsPerKey })];
   }),
 ];

@@ -1,8 +1,9 @@
 // Random transactions as in Elle: 1 to 4 operations, half of them reads, on ten active keys. Each key is twice as likely as the
-// one before it, and is replaced after 256 writes. Each value is written once to a key.
+// one before it, and is replaced after `opsPerKey` writes. Each value is written once to a key.
 
 import type { Call } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
+import { findReplyMismatch } from '../checkers/transactions/micro-operation.ts';
 import type { Stream } from '../harness/core/random.ts';
 import { until } from '../harness/run/generator/feedback.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
@@ -11,7 +12,8 @@ import { fromFunction, fromState } from '../harness/run/generator/sources.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
 const activeKeys = 10;
-const writesPerKey = 256;
+/** As in Elle. */
+export const defaultWritesPerKey = 256;
 const mostOperations = 4;
 /** Far more than a run writes. */
 const mostKeys = 10_000;
@@ -25,21 +27,33 @@ interface State {
 
 /** `write`: the name of the operation that changes a key. */
 export function transactions(write: 'append' | 'w') {
-  return ({ stream }: WorkloadSize): WorkloadParts => {
+  return ({ stream, opsPerKey }: WorkloadSize): WorkloadParts => {
     const active = Array.from({ length: activeKeys }, (_, place) => ({ key: place + 1, writes: 0 }));
     const first: State = { count: 0, active, nextKey: activeKeys + 1 };
     return {
       calls: ['txn'],
       answers: ['txn'],
+      findReplyMismatch({ value }, reply) {
+        const mismatch = findReplyMismatch(value as readonly Json[], reply);
+        return (
+          mismatch &&
+          `${mismatch}; txn must return all of its micro-operations in order, with the results of the reads`
+        );
+      },
       required: ['txn'],
       checker: { checker: 'transactions' },
-      generator: fromState(first, { next: (state) => nextTransaction(state, write, stream) }),
+      generator: fromState(first, { next: (state) => nextTransaction(state, write, opsPerKey, stream) }),
       finalGenerator: readsOfAllKeys,
     };
   };
 }
 
-function nextTransaction(state: State, write: string, stream: Stream): { call: Call; after: State } {
+function nextTransaction(
+  state: State,
+  write: string,
+  writesPerKey: number,
+  stream: Stream,
+): { call: Call; after: State } {
   const random = stream.fork(state.count).source();
   const active = [...state.active];
   let { nextKey } = state;

@@ -1,7 +1,7 @@
 // The operations within a transaction, as Jepsen and Elle write them: ["r", key, result], ["append", key, element] or
 // ["w", key, value].
 
-import type { Json } from '../json.ts';
+import { type Json, sameValue } from '../json.ts';
 import { readableJson } from '../readable-json.ts';
 import type { DataType } from './transaction-table.ts';
 
@@ -39,18 +39,13 @@ export function isTransaction(value: Json | undefined): boolean {
     value.length > 0 &&
     value.every((item: Json) => {
       const [name, key, , ...rest] = Array.isArray(item) ? (item as readonly Json[]) : [];
-      return (
-        typeof name === 'string' &&
-        Object.hasOwn(names, plainName(name)) &&
-        key !== undefined &&
-        rest.length === 0
-      );
+      return nameOf(name) !== undefined && key !== undefined && rest.length === 0;
     })
   );
 }
 
 function plainName(name: string): string {
-  return name.replace(/^:/, '');
+  return name.startsWith(':') ? name.slice(1) : name;
 }
 
 /** The micro-operations of an event's value. Throws a TransactionError. */
@@ -61,7 +56,7 @@ export function microOperations(value: Json | undefined, event: number): MicroOp
   }
   return (value as readonly Json[]).map((item) => {
     const [name, key, result, ...rest] = Array.isArray(item) ? (item as readonly Json[]) : [];
-    const known = typeof name === 'string' ? names[plainName(name)] : undefined;
+    const known = nameOf(name);
     if (known === undefined || key === undefined || rest.length > 0) {
       throw new TransactionError(event, `it has the operation ${operationText(item)}; ${allowed}`);
     }
@@ -70,6 +65,35 @@ export function microOperations(value: Json | undefined, event: number): MicroOp
     }
     return { name: known, key, value: result ?? null };
   });
+}
+
+/** How a reply differs from its request, apart from the results of reads; undefined if it does not. */
+export function findReplyMismatch(request: readonly Json[], reply: Json | undefined): string | undefined {
+  if (!Array.isArray(reply))
+    return `the reply is ${reply === undefined ? 'missing' : shortText(reply)}, not a list of micro-operations`;
+  if (reply.length !== request.length) {
+    const count = `${reply.length} micro-operation${reply.length === 1 ? '' : 's'}`;
+    return `the reply has ${count}, but the request has ${request.length}`;
+  }
+  const at = request.findIndex((item, i) => !isReplyTo(item, reply[i] as Json));
+  if (at === -1) return undefined;
+  return `the reply has ${operationText(reply[at] as Json)} where the request has ${operationText(request[at] as Json)}`;
+}
+
+function isReplyTo(request: Json, reply: Json): boolean {
+  if (!Array.isArray(request) || !Array.isArray(reply) || reply.length > 3) return false;
+  const name = nameOf(request[0] as Json);
+  return (
+    name === nameOf(reply[0] as Json) &&
+    sameValue(request[1] as Json, reply[1] as Json) &&
+    (name === 'r' || sameValue(request[2] as Json, reply[2] as Json))
+  );
+}
+
+function nameOf(name: Json | undefined): MicroOperation['name'] | undefined {
+  if (typeof name !== 'string') return undefined;
+  const plain = plainName(name);
+  return Object.hasOwn(names, plain) ? names[plain] : undefined;
 }
 
 const allowed = 'allowed: a list of ["r", key, result], ["append", key, element] or ["w", key, value]';

@@ -3,7 +3,13 @@
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-dictionary.ts';
 import type { Json } from '../json.ts';
-import { dataTypeOf, type MicroOperation, microOperations, TransactionError } from './micro-operation.ts';
+import {
+  dataTypeOf,
+  findReplyMismatch,
+  type MicroOperation,
+  microOperations,
+  TransactionError,
+} from './micro-operation.ts';
 import { type DataType, FAILED, NEVER, NIL, OK, TransactionTable, UNKNOWN } from './transaction-table.ts';
 import { hasRealTime } from './without-real-time.ts';
 
@@ -42,9 +48,21 @@ function addTransaction(table: TransactionTable, history: History, invocation: n
   const event = isOk ? end : invocation;
   for (const operation of microOperations(history.value(event), event))
     addOperation(table, operation, isOk, event);
+  if (isOk) checkReply(history, invocation, end);
   const status = isOk ? OK : type === 'fail' ? FAILED : UNKNOWN;
   const process = history.process(invocation) as number;
   table.endTransaction(status, process, invocation, isOk ? end : NEVER);
+}
+
+function checkReply(history: History, invocation: number, completion: number): void {
+  const request = history.value(invocation);
+  // Some recorders write the micro-operations only when the transaction ends.
+  if (!Array.isArray(request)) return;
+  const mismatch = findReplyMismatch(request as readonly Json[], history.value(completion));
+  if (mismatch === undefined) return;
+  const fix =
+    'a completion must repeat the micro-operations of its invocation, with the results of the reads';
+  throw new TransactionError(completion, `${mismatch}; ${fix}`);
 }
 
 function addOperation(

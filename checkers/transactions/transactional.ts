@@ -114,8 +114,9 @@ const needsSessions: readonly Level[] = [
 
 /** Counts operations from 1, as reports do. */
 export function cannotBeJudged(history: History, { event, message }: TransactionError): string {
+  const invocation = history.type(event) === 'invoke' ? event : history.partner(event);
   let number = 0;
-  for (let index = 0; index <= event; index++) {
+  for (let index = 0; index <= invocation; index++) {
     if (history.type(index) === 'invoke' && !history.isNemesis(index)) number++;
   }
   return `operation ${number} cannot be judged: ${message}`;

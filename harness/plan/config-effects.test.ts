@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { idleSettings, refuseEndlessWarmUp } from './config-effects.ts';
+import type { TestConfig } from './plan-test.ts';
 
 describe('settings about faults', () => {
   const withBoth = { workload: 'register', nemesisIntervalMs: 1_000, warmUpMs: 9_000, timeLimitMs: 5_000 };
@@ -50,5 +51,41 @@ describe('settings of containers', () => {
 
   it('have an effect in Docker', () => {
     expect(idleSettings({ ...config, environment: 'docker' })).toEqual([]);
+  });
+});
+
+describe('settings that only some workloads, systems or environments use', () => {
+  it.each<[TestConfig, string]>([
+    [
+      { workload: 'queue', opsPerKey: 8 },
+      '--ops-per-key has no effect: the workload queue does not replace its keys',
+    ],
+    [{ workload: 'append', values: 'small' }, '--values has no effect: it is for the workload register'],
+    [
+      { workload: 'ids', finalTimeoutMs: 1 },
+      '--final-timeout has no effect: the workload ids has no final reads',
+    ],
+    [{ workload: 'echo', latencyMs: 5 }, '--latency has no effect: it is for Maelstrom nodes (--bin)'],
+    [
+      { workload: 'g-set', bin: 'x', topology: 'line' },
+      '--topology has no effect: it is for the workload broadcast',
+    ],
+    [{ workload: 'echo', bin: 'x', groups: 2 }, '--groups has no effect: it is for the built-in register'],
+    [
+      { workload: 'set', running: { composeFile: 'x' } },
+      '--compose-file has no effect: it is for --env compose',
+    ],
+  ])('cause a note elsewhere: %j', (config, note) => {
+    expect(idleSettings(config)).toEqual([note]);
+  });
+
+  it.each<TestConfig>([
+    { workload: 'txn-list-append', opsPerKey: 8, finalTimeoutMs: 1 },
+    { workload: 'lin-kv', values: 'small', opsPerKey: 8 },
+    { workload: './custom.mjs', values: 'small', opsPerKey: 8, finalTimeoutMs: 1 },
+    { workload: 'broadcast', bin: 'x', topology: 'line', latencyMs: 5 },
+    { workload: 'set', environment: 'ssh', running: { service: 'x', clientPort: 1 } },
+  ])('cause none where they are used: %j', (config) => {
+    expect(idleSettings(config)).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { shardCount } from '../../cluster/sharding/shards.ts';
 import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import type { ValueMode } from '../../workloads/register-writes.ts';
-import { allWorkloads, type WorkloadSize } from '../../workloads/registry.ts';
+import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -239,7 +239,7 @@ function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | u
 }
 
 function workloadOf(
-  { workload, values = 'unique', opsPerKey = 200, rereadKeys }: TestConfig,
+  { workload, values = 'unique', opsPerKey, rereadKeys }: TestConfig,
   system: System,
   size: { readonly nodes: number; readonly concurrency: number; readonly seed: number },
 ): Workload {
@@ -248,14 +248,15 @@ function workloadOf(
     nodes: size.nodes,
     concurrency: size.concurrency,
     values,
-    opsPerKey: positive('ops-per-key', opsPerKey),
+    opsPerKey: positive('ops-per-key', opsPerKey ?? defaultOpsPerKey),
     ...(rereadKeys === true && { rereadKeys }),
     stream: Stream.of(size.seed).fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);
-  const { object, make } = entryNamed('workload', workload, allWorkloads);
-  const calls = servedObjects(system)[object];
-  return make({ ...sizes, ...(calls && { calls }) });
+  const entry = entryNamed('workload', workload, allWorkloads);
+  const calls = servedObjects(system)[entry.object];
+  const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
+  return entry.make({ ...sizes, opsPerKey: perKey, ...(calls && { calls }) });
 }
 
 function safeName(name: string): string {

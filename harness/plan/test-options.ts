@@ -53,11 +53,10 @@ const clients = {
   rate: number('operations per second of all clients together', 200),
   concurrency: text('number of client threads, or a multiple of the nodes such as 2n', '2n'),
   values: choice(
-    'values to write, all different (cheap to check) or 0 to 4 (more conflicts)',
+    'values to write, all different (cheap to check) or 0 to 4 (more conflicts), in the register workload [unique]',
     ['unique', 'small'],
-    'unique',
   ),
-  'ops-per-key': number('operations on a key before a new one replaces it, less up to 10 %', 200),
+  'ops-per-key': number('operations on a key before a new one replaces it [200; transactions: 256 writes]'),
   'reread-keys': toggle('half of the reads go to registers that were replaced, to show lost data'),
   'follow-leader': toggle('a call that a node refuses goes on to the others (with the file of a store)'),
   'op-timeout': text('time after which an operation without an answer is recorded as unknown', '5s'),

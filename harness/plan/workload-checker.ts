@@ -5,9 +5,8 @@ import { models } from '../../checkers/objects/registry.ts';
 import type { LiveChecker } from '../../checkers/online/live-checker.ts';
 import { makeLiveChecker } from '../../checkers/online/make-live-checker.ts';
 import { type BuiltInChecker, builtInChecker, type CheckerSpec } from '../../checkers/registry.ts';
-import { allWorkloads } from '../../workloads/registry.ts';
+import { allWorkloads, smallestSize } from '../../workloads/registry.ts';
 import { UsageError } from '../core/errors.ts';
-import { Stream } from '../core/random.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import type { Workload } from '../run/workload.ts';
 import { allowing } from './allow-findings.ts';
@@ -29,8 +28,7 @@ export function checkerOf({ name, checker }: Workload, spec: CheckerSpec | undef
 
 /** The checker of a workload by name, with what it should allow. Throws UsageError. */
 export function workloadSpec(name: string, allow: string | undefined): BuiltInChecker {
-  const size = { nodes: 1, concurrency: 1, values: 'unique', opsPerKey: 1, stream: Stream.of(0) } as const;
-  const spec = checkerSpecOf(entryNamed('--workload', name, allWorkloads).make(size));
+  const spec = checkerSpecOf(entryNamed('--workload', name, allWorkloads).make(smallestSize));
   return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
 }
 

@@ -2,9 +2,8 @@
 
 import { basename, extname } from 'node:path';
 import type { Checker } from '../../checkers/checker.ts';
-import type { WorkloadSize } from '../../workloads/registry.ts';
+import { smallestSize, type WorkloadSize } from '../../workloads/registry.ts';
 import { UsageError } from '../core/errors.ts';
-import { Stream } from '../core/random.ts';
 import * as parts from '../run/generator/parts.ts';
 import type { Workload } from '../run/workload.ts';
 import { defaultExportOf } from './user-file.ts';
@@ -48,7 +47,6 @@ export function isWorkload(exported: unknown): exported is WorkloadFunction {
 
 /** The checker that is written in the file of a workload. */
 export function checkerInFile(workload: WorkloadFunction): unknown {
-  const size = { nodes: 1, concurrency: 1, values: 'unique', opsPerKey: 1, stream: Stream.of(0) } as const;
-  const { checker } = workload({ ...parts, ...size });
+  const { checker } = workload({ ...parts, ...smallestSize });
   return typeof checker === 'function' ? { check: checker } : checker;
 }

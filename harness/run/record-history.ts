@@ -205,6 +205,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
       measureLag: () => time.measureLag(),
       opTimeoutMs: plan.summary.opTimeoutMs,
       ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),
+      findReplyMismatch: plan.workload.findReplyMismatch,
       record(op) {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
         log.record(op);

@@ -1,6 +1,8 @@
 // What clients do and how it is judged.
 
 import type { Checker } from '../../checkers/checker.ts';
+import type { Call } from '../../checkers/history/operation.ts';
+import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import type { OpGenerator } from './generator/generator.ts';
 
@@ -12,6 +14,8 @@ export interface Workload {
   readonly calls?: readonly string[];
   /** Functions whose results are judged although their calls have a value, such as `acquire`, which returns a token. */
   readonly answers?: readonly string[];
+  /** Why a successful reply cannot belong to its call; undefined if it can. Such a reply is a bug in the adapter, and ends the run. */
+  readonly findReplyMismatch?: (call: Call, reply: Json | undefined) => string | undefined;
   readonly generator: OpGenerator;
   /** After everything is healed: not counted as coverage. */
   readonly finalGenerator?: OpGenerator;

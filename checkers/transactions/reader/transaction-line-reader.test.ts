@@ -1,5 +1,6 @@
 import { Buffer } from 'node:buffer';
 import { describe, expect, it } from 'vitest';
+import { parseHistory } from '../../formats/read-history-file.ts';
 import { writeHistory } from '../../formats/write-history.ts';
 import type { History } from '../../history/history.ts';
 import { randomTransactions } from '../differential/random-transactions.fixture.ts';
@@ -111,4 +112,29 @@ it('leaves histories without real time to the general reader', () => {
     `{"type":"${type}","process":0,"f":"txn","value":[["w",1,5]],"time":0${rest}}\n`;
   expect(read(line('invoke') + line('ok'))?.table.size).toBe(1);
   expect(read(line('invoke', ',"faultline/order":"sessions"') + line('ok'))).toBeUndefined();
+});
+
+describe('a completion that differs from its invocation', () => {
+  const textOf = (reply: string): string =>
+    `{:type :invoke, :process 0, :f :txn, :value [[:append 3 1] [:r 4 nil]]}\n{:type :ok, :process 0, :f :txn, :value ${reply}}\n`;
+
+  it('is accepted if only the results of reads differ, also across chunks', () => {
+    for (const chunkBytes of [80, 1000])
+      expect(read(textOf('[[:append 3 1] [:r 4 [2]]]'), chunkBytes)?.table.size).toBe(1);
+  });
+
+  it.each([
+    '[]',
+    '[[:append 3 1]]',
+    '[[:append 3 1] [:r 4 nil] [:r 4 nil]]',
+    '[[:r 4 nil] [:append 3 1]]',
+    '[[:append 3 2] [:r 4 nil]]',
+    '[[:append 3 1] [:r 3 [1]]]',
+    '[[:append 3 1] [:append 4 1]]',
+  ])('is refused by both readers: %s', (reply) => {
+    for (const chunkBytes of [80, 1000]) expect(read(textOf(reply), chunkBytes)).toBeUndefined();
+    expect(() => tableOfHistory(parseHistory(textOf(reply), 'h').history)).toThrow(
+      /^the reply has .* the request has/,
+    );
+  });
 });

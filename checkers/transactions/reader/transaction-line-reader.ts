@@ -42,7 +42,7 @@ class UnusualText extends Error {}
 
 export class TransactionLineReader {
   readonly #totalBytes: number;
-  #bytes = Buffer.allocUnsafe(1 << 22);
+  #bytes: Buffer = Buffer.allocUnsafe(1 << 22);
   #length = 0;
   #at = 0;
   #lines = 0;
@@ -98,7 +98,7 @@ export class TransactionLineReader {
       this.#addUncompleted();
     });
     const table = this.#table;
-    if (!isUsual || table === undefined) return undefined;
+    if (!isUsual || table === undefined || table.size === 0) return undefined;
     table.events = this.#events.count;
     return { table, events: this.#events, ...(isCut && { cutLine: this.#lines + 1 }) };
   }
@@ -209,12 +209,42 @@ export class TransactionLineReader {
   #complete(type: number, process: number, time: number): void {
     const invocation = process < this.#openEvent.length ? this.#openEvent[process]! : -1;
     if (invocation === -1) throw new UnusualText();
+    this.#checkRequest(process, type === typeCode.ok);
     const event = this.#events.count;
     this.#events.add(type, process, invocation, time);
     this.#openEvent[process] = -1;
     if (type === INFO) this.#isRetired[process] = 1;
     const status = type === typeCode.ok ? OK : type === typeCode.fail ? FAILED : UNKNOWN;
     this.#table?.endTransaction(status, process, invocation, status === OK ? event : NEVER);
+  }
+
+  /** The operations that were just added must be those of the invocation. Only a completion that is ok adds reads. */
+  #checkRequest(process: number, hasReads: boolean): void {
+    const table = this.#table ?? this.#unusual();
+    const [bytes, after] = [this.#bytes, this.#at];
+    this.#at = this.#openValue[process]!;
+    if (this.#at === -1) [this.#bytes, this.#at] = [this.#kept.get(process)!, 0];
+    const write = table.dataType === 'lists' ? APPEND : WRITE;
+    let op = table.firstOp[table.size]!;
+    this.#expect(open);
+    for (this.#skipSeparators(); this.#bytes[this.#at] !== close; this.#skipSeparators()) {
+      this.#expect(open);
+      this.#skipSeparators();
+      const name = this.#operationName();
+      this.#skipSeparators();
+      const key = this.#keyRows.get(this.#atom());
+      this.#skipSeparators();
+      if (name === READ) this.#skipValue();
+      else if (this.#atom() !== table.opValue[op]) throw new UnusualText();
+      if (name !== READ || hasReads) {
+        const added = table.isWrite[op] === 1 ? write : READ;
+        if (name !== added || key !== table.opKey[op++]) throw new UnusualText();
+      }
+      this.#skipSeparators();
+      this.#expect(close);
+    }
+    if (op !== table.opCount) throw new UnusualText();
+    [this.#bytes, this.#at] = [bytes, after];
   }
 
   #addUncompleted(): void {

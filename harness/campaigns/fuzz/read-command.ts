@@ -1,5 +1,6 @@
 // Reads the command that made a simulated run from its folder, so that the run can be repeated or shrunk.
 
+import { defaultOpsPerKey } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { readWords } from '../../plan/read-words.ts';
@@ -79,8 +80,8 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
     timeLimitMs: summary.timeLimitMs,
     nemesis: faults,
     nemesisIntervalMs,
-    values: args.values,
-    opsPerKey: args['ops-per-key'],
+    values: args.values ?? 'unique',
+    opsPerKey: args['ops-per-key'] ?? defaultOpsPerKey,
     opTimeoutMs: summary.opTimeoutMs,
     world: 'calm',
     ...(readsByLease ? { leases: 'all' as const } : {}),

@@ -5,6 +5,7 @@ import type { Call, Op, OpError, Outcome } from '../../../checkers/history/opera
 import { type Json, sameValue } from '../../../checkers/json.ts';
 import { isJson, shown } from '../generator/validate.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
+import type { Workload } from '../workload.ts';
 import type { AttemptEnd } from './attempt.ts';
 import type { CallEnd } from './client-worker.ts';
 
@@ -27,9 +28,15 @@ export interface RecordedCall {
 /** It has no effect, so that an unknown outcome is recorded as a failure. */
 const isPure = ({ f }: Call): boolean => f === 'read';
 
-/** `answers`: functions whose calls complete with what the client returned. */
-export function completionOf(call: Call, end: CallEnd, answers: readonly string[] = []): RecordedCall {
-  if (end.kind === 'returned') return ofOutcome(call, isPure(call) || answers.includes(call.f), end.outcome);
+/** How a workload treats the replies to its calls. */
+export interface ReplyRules {
+  /** The functions whose calls complete with what the client returned, although the call has a value itself. */
+  readonly answers?: readonly string[];
+  readonly findReplyMismatch?: Workload['findReplyMismatch'] | undefined;
+}
+
+export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): RecordedCall {
+  if (end.kind === 'returned') return ofOutcome(call, rules, end.outcome);
   if (end.kind === 'no-client') {
     const error = { code: 'no-client', message: end.reason };
     return { completion: failed(call, error), clientIsSpent: false };
@@ -39,22 +46,35 @@ export function completionOf(call: Call, end: CallEnd, answers: readonly string[
   return { completion: unknown(call, error), clientIsSpent: true };
 }
 
-function ofOutcome(call: Call, hasAnswer: boolean, given: unknown): RecordedCall {
+function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {
   const wrong = findError(given);
   if (wrong !== undefined) {
-    const problem = new MalformedOutcomeError(
-      `the client's outcome ${wrong}: call ${shown(call)} was answered with ${shown(given)}`,
-    );
-    const error = { code: 'malformed-outcome', message: wrong };
-    return { completion: { type: 'info', ...valueOf(call), error }, clientIsSpent: true, problem };
+    const message = `the client's outcome ${wrong}: call ${shown(call)} was answered with ${shown(given)}`;
+    return malformed(call, wrong, message);
   }
   const outcome = given as Outcome;
+  const mismatch = outcome.type === 'ok' ? findReplyMismatch?.(call, outcome.value) : undefined;
+  if (mismatch !== undefined) {
+    const request = `${call.f} ${shown(call.value)}`;
+    return malformed(
+      call,
+      mismatch,
+      `the adapter's reply does not match the request ${request}: ${mismatch}`,
+    );
+  }
+  const hasAnswer = isPure(call) || answers?.includes(call.f) === true;
   const clientIsSpent = outcome.type === 'info';
   const completion = completed(call, hasAnswer, outcome);
   return {
     completion: outcome.node === undefined ? completion : { ...completion, node: outcome.node },
     clientIsSpent,
   };
+}
+
+function malformed(call: Call, reason: string, message: string): RecordedCall {
+  const error = { code: 'malformed-outcome', message: reason };
+  const problem = new MalformedOutcomeError(message);
+  return { completion: { type: 'info', ...valueOf(call), error }, clientIsSpent: true, problem };
 }
 
 function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion {

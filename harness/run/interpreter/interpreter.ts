@@ -21,9 +21,15 @@ import {
   type DiscardedClients,
   discardedClients,
 } from './client-worker.ts';
-import { type Completion, completionOf, faultCompletion, faultCutShort } from './completion.ts';
+import {
+  type Completion,
+  completionOf,
+  faultCompletion,
+  faultCutShort,
+  type ReplyRules,
+} from './completion.ts';
 
-export interface InterpreterOptions {
+export interface InterpreterOptions extends ReplyRules {
   readonly generator: OpGenerator;
   /** Number of client threads; the nemesis has its own. */
   readonly threads: number;
@@ -40,8 +46,6 @@ export interface InterpreterOptions {
   readonly record: (op: Op) => void;
   /** On abort no new calls are made; open calls get up to `opTimeoutMs`. */
   readonly signal: AbortSignal;
-  /** The functions whose calls complete with what the client returned, although the call has a value itself. */
-  readonly answers?: readonly string[];
   /** Chooses among the free threads. */
   readonly stream?: Stream;
   readonly timers?: Timers;
@@ -229,7 +233,7 @@ class Interpretation {
   }
 
   #callEnded(thread: number, call: Call, end: CallEnd): void {
-    const { completion, clientIsSpent, problem } = completionOf(call, end, this.#options.answers);
+    const { completion, clientIsSpent, problem } = completionOf(call, end, this.#options);
     if (clientIsSpent) this.#workers[thread]?.discardClient();
     this.#completed++;
     this.#complete(thread, completion);
