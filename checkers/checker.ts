@@ -35,6 +35,8 @@ export type UnknownReason =
   | { readonly of: 'algorithm' }
   /** No operation succeeded. */
   | { readonly of: 'success' }
+  /** Acknowledged records were never delivered, and no final polls waited for them. */
+  | { readonly of: 'final-polls' }
   /** A fault that never took effect in `tries` attempts. */
   | { readonly of: 'fault'; readonly name: string; readonly tries: number }
   /** A fault that was in force only on links that the system does not use. */

@@ -1,24 +1,20 @@
-// Sends records to logs and polls them, each client from where its last poll ended, until it has seen everything at the end. Where the
+// Sends records to logs and polls them, each client from where its last poll ended, and again from the beginning at the end. Where the
 // system has committed offsets, clients commit what they have polled.
 
 import type { Call } from '../checkers/history/operation.ts';
-import type { Json } from '../checkers/json.ts';
-import { until } from '../harness/run/generator/feedback.ts';
-import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
-import { limit, phases } from '../harness/run/generator/order.ts';
+import type { OpGenerator } from '../harness/run/generator/generator.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
 import { fromFunction, fromState } from '../harness/run/generator/sources.ts';
 import { eachThread } from '../harness/run/generator/threads.ts';
+import { finalPolls, lastOffset } from './final-polls.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
 const logs = ['l1', 'l2', 'l3'];
-const maxPolls = 2_000;
 /** After so many records, a client also reads the committed offset. */
 const readEvery = 8;
 
 export function logWorkload({ stream, calls = [] }: WorkloadSize): WorkloadParts {
   const commits = calls.includes('commit') && calls.includes('committed');
-  const untilEnd = until(({ type, value }) => type === 'ok' && Array.isArray(value) && value.length === 0);
   return {
     calls: ['send', 'poll', ...(commits ? ['commit', 'committed'] : [])],
     answers: ['send', 'poll'],
@@ -29,7 +25,8 @@ export function logWorkload({ stream, calls = [] }: WorkloadSize): WorkloadParts
         eachThread(polls(key, commits)),
       ]),
     ),
-    finalGenerator: phases(...logs.map((key) => eachThread(pipe(polls(key), limit(maxPolls), untilEnd)))),
+    finalGenerator: finalPolls(logs),
+    finalSeesAll: true,
     checker: { checker: 'log' },
     required: ['send', 'poll'],
   };
@@ -42,7 +39,7 @@ interface Position {
 }
 
 /** For one thread. */
-function polls(key: string, commits = false): OpGenerator {
+function polls(key: string, commits: boolean): OpGenerator {
   return fromState<Position>(
     { offset: 0 },
     {
@@ -55,8 +52,8 @@ function polls(key: string, commits = false): OpGenerator {
         const { offset } = position;
         if (type !== 'ok' || used !== key) return position;
         if (f === 'commit' && offset % readEvery === 0) return { offset, due: { f: 'committed', key } };
-        const [last] = (f === 'poll' && Array.isArray(value) ? (value.at(-1) ?? []) : []) as readonly Json[];
-        if (typeof last !== 'number') return position;
+        const last = f === 'poll' ? lastOffset(value) : undefined;
+        if (last === undefined) return position;
         return { offset: last + 1, ...(commits && { due: { f: 'commit', key, value: last } }) };
       },
     },

@@ -2,10 +2,11 @@
 // acknowledged and nothing that was not added. Earlier reads may be old.
 
 import type { ViolationShape } from '../counterexample.ts';
+import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Json } from '../json.ts';
-import { valueText } from '../linearizability/explain/describe-operation.ts';
+import { counted, valueText } from '../linearizability/explain/describe-operation.ts';
 import { actor, confirmed } from '../linearizability/explain/explanation.ts';
 import { amountOf, counterCalls, countRead } from '../objects/counter/amount.ts';
 import {
@@ -13,20 +14,25 @@ import {
   Findings,
   type ObjectAnalysis,
   type ObjectOperations,
+  type Total,
 } from '../objects/object-checker.ts';
 import { registerKey } from '../objects/register/register-model.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
 import { setElements } from '../objects/set/set-elements.ts';
 import { faultIsOpen } from './last-fault.ts';
 
-const promise = 'all nodes agree in the end, on everything that was added';
+function promise(total: Total): string {
+  const silent = total('silentNodes');
+  if (silent === 0) return 'all nodes agree in the end, on everything that was added';
+  return `the final reads agree on everything that was added, but ${counted(silent, 'node')} answered none`;
+}
 
 /** By the model of the objects. */
 export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
   set: {
     name: 'convergence',
     kinds: ['lost', 'unexpected', 'apart', 'duplicated'],
-    counts: ['elements', 'finalReads'],
+    counts: ['elements', 'finalReads', 'silentNodes'],
     promise,
     refuses: setElements.refuses,
     analyse: analyseSet,
@@ -34,7 +40,7 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
   counter: {
     name: 'convergence',
     kinds: ['impossible', 'apart'],
-    counts: ['finalReads'],
+    counts: ['finalReads', 'silentNodes'],
     promise,
     refuses: counterCalls,
     analyse: analyseCounter,
@@ -60,12 +66,22 @@ function finalReads({ history, operations }: ObjectOperations): readonly Operati
   return lastAdd === undefined ? 'no read succeeded' : 'no read came after the last add and the last fault';
 }
 
+/** Nothing is known about the final state of a node that clients called, but that answered no final read. */
+function countFinalReads(object: ObjectOperations, reads: readonly Operation[], found: Findings): void {
+  const silent = new Set([...object.operations, ...object.failed].flatMap(({ node }) => node ?? []));
+  for (const read of reads) silent.delete(actor(read));
+  found.count('finalReads', reads.length);
+  found.count('silentNodes', silent.size);
+}
+
 function changedAt({ call, completedAt }: Operation): number {
   return call.f === 'read' || completedAt === Infinity ? -1 : completedAt;
 }
 
 function lastNemesisEvent(history: History): number {
-  for (let index = history.length - 1; index >= 0; index--) if (history.isNemesis(index)) return index;
+  for (let index = history.length - 1; index >= 0; index--) {
+    if (history.isNemesis(index) && !isFinalTimeout(history, index)) return index;
+  }
   return -1;
 }
 
@@ -81,7 +97,7 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
   }
   const reads = finalReads(object);
   if (typeof reads === 'string') return reads;
-  found.count('finalReads', reads.length);
+  countFinalReads(object, reads, found);
   const results = reads.map((read) => {
     const elements = elementsRead(read.result?.value) ?? [];
     return { read, elements, has: new Set(elements.map(registerKey)) };
@@ -128,7 +144,7 @@ const apart = {
 function analyseCounter(object: ObjectOperations, found: Findings): string | undefined {
   const reads = finalReads(object);
   if (typeof reads === 'string') return reads;
-  found.count('finalReads', reads.length);
+  countFinalReads(object, reads, found);
   const sums = possibleSums(object.operations);
   const [least, most] = [Math.min(...sums), Math.max(...sums)];
   const sumOf = ({ result }: Operation) => countRead(result ?? {});

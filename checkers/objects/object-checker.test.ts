@@ -167,7 +167,7 @@ describe('violations', () => {
     ['bank', 'negative balance: n1 read -1 in account a', [[0, 5, 'read', undefined, { a: -1, b: 101 }]]],
     [
       'log',
-      'lost record: n2 confirmed "b" at offset 1, and no poll returned it, though n4 polled offset 2',
+      'lost record: n2 acknowledged "b" at offset 1, and no poll returned it, though n4 polled offset 2',
       [
         [0, 5, 'send', 'a', 0],
         [0, 6, 'send', 'b', 1],
@@ -312,7 +312,7 @@ describe('valid histories', () => {
     ];
     expect(await judge('set', calls, ['stale'])).toMatchObject({
       validity: 'valid',
-      summary: 'every element that was added is in all later reads: 3 operations judged; allowed: 1 stale',
+      summary: 'only allowed anomalies (1 stale): 3 operations checked',
       details: { stale: 1, lost: 0, untilVisibleMs: { max: 100 } },
     });
   });

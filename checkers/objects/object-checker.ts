@@ -68,21 +68,33 @@ export class Findings {
   }
 }
 
-export interface ObjectAnalysis {
+/** The sum of a count, or of a kind of finding, over all objects. */
+export type Total = (name: string) => number;
+
+export interface Inconclusive {
+  readonly summary: string;
+  readonly lack: UnknownReason;
+}
+
+export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOperations> {
   readonly name: string;
   /** The kinds of findings, worst first. A finding is counted and can be allowed under this name. */
   readonly kinds: readonly string[];
+  /** Allowing a kind also allows these milder ones. */
+  readonly implies?: Readonly<Record<string, readonly string[]>>;
   readonly counts: readonly string[];
   /** Why a call, or the form of its result, is unknown; undefined if it is not. */
   readonly refuses: Refuses;
   /** Returns why nothing could be judged, such as "no read succeeded". */
-  readonly analyse: (object: ObjectOperations, found: Findings) => string | undefined;
-  /** What holds if there is no violation: "no element was lost". */
-  readonly promise: string;
+  analyse(object: Operations, found: Findings): string | undefined;
+  /** Why a history without violations still does not show the guarantee; undefined if it does. */
+  readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
+  /** What was shown if there is no finding, such as "no element was lost". It must claim no more than `analyse` checks. */
+  readonly promise: string | ((total: Total) => string);
   /** Whether operations on different keys belong to one object. */
   readonly isWhole?: boolean;
   /** Splits a history whose calls may use several objects. Absent: each call uses that of its key. */
-  readonly split?: (history: History) => ReadonlyMap<string | undefined, ObjectOperations>;
+  readonly split?: (history: History) => ReadonlyMap<string | undefined, Operations>;
 }
 
 interface Analysed {
@@ -97,8 +109,9 @@ const maxExplained = 5;
 /** `allow`: kinds of findings that the system may show, such as `stale`. They are counted, but are no violation. */
 export function objectChecker(
   analysis: ObjectAnalysis,
-  { allow = [] }: { readonly allow?: readonly string[] } = {},
+  options: { readonly allow?: readonly string[] } = {},
 ): Checker {
+  const allow = (options.allow ?? []).flatMap((kind) => [kind, ...(analysis.implies?.[kind] ?? [])]);
   return {
     name: analysis.name,
     async check(history, budget) {
@@ -138,7 +151,7 @@ function objectsOf(history: History, isWhole: boolean): Map<string | undefined, 
 }
 
 function resultOf(
-  { name, kinds, counts, promise }: ObjectAnalysis,
+  { name, kinds, counts, promise, inconclusive }: ObjectAnalysis,
   all: readonly Analysed[],
   allow: readonly string[],
   end?: { readonly stopped: GaveUp; readonly budget: Budget },
@@ -147,7 +160,7 @@ function resultOf(
   // Zeros would look like a judgement.
   const judged = all.filter(({ found, undecided }) => undecided === undefined || found.first.size > 0);
   const total = (what: string): number =>
-    judged.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
+    all.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
   const untilVisible = judged.flatMap(({ found }) => found.untilVisible ?? []);
   const details = {
     objects: all.length,
@@ -191,9 +204,21 @@ function resultOf(
     const why = all.length === 0 ? 'there are no operations' : list([...reasons]);
     return unknown(`nothing to judge: ${why}`, [{ of: 'success' }]);
   }
-  const allowed = counted.length === 0 ? '' : `; allowed: ${list(counted)}`;
-  const summary = `${promise}: ${operationCount(operations, 'operation')} judged${allowed}`;
-  return { validity: 'valid', summary, details };
+  const open = inconclusive?.(total, allow);
+  if (open !== undefined) return unknown(open.summary, [open.lack]);
+  // An allowed finding contradicts the guarantee, so the summary must not claim it.
+  const guarantee = typeof promise === 'string' ? promise : promise(total);
+  const shown = counted.length === 0 ? guarantee : `only allowed anomalies (${list(counted)})`;
+  return { validity: 'valid', summary: `${shown}: ${extentOf(all)}`, details };
+}
+
+/** How much of the history was checked, and why the rest was not. */
+function extentOf(all: readonly Analysed[]): string {
+  const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? object.operations : []));
+  const reasons = all.flatMap(({ undecided }) => undecided ?? []);
+  const extent = `${operationCount(countCalls(checked), 'operation')} checked`;
+  if (reasons.length === 0) return extent;
+  return `${extent}; not checked: ${operationCount(reasons.length, 'key')} on which ${[...new Set(reasons)].join(' or ')}`;
 }
 
 function inMilliseconds(nanos: readonly number[]): { readonly [quantile: string]: number } {

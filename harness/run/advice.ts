@@ -43,6 +43,10 @@ function adviceOn(
       return plan === undefined
         ? 'record a history in which at least one operation succeeds'
         : "look at the nodes' logs in the run folder (nodes/) for the reason";
+    case 'final-polls':
+      return plan === undefined
+        ? 'poll again at the end of the history until all records have arrived, or accept them with --allow unseen'
+        : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'fault':
       return lack.tries === 0
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'

@@ -1,6 +1,7 @@
 // The phases of a run: warm-up without faults, faults, repair, recovery without faults, final reads. Clients work
 // in all of them, so that damage of one phase can be seen in the next.
 
+import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import type { Stream } from '../core/random.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { informed, phases } from './generator/order.ts';
@@ -52,10 +53,11 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     options.restraint ?? ((calls) => calls),
   );
   const work = phases(during(pipe(script, onNemesis), traffic), pipe(mark('final'), onNemesis));
-  const last = pipe(workload.finalGenerator ?? none, timeLimit(finalMs), onClients);
+  const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
+  const last = pipe(workload.finalGenerator ?? none, onClients, timeLimit(finalMs, timedOut));
   return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);
 }
 
-function mark(phase: Phase): OpGenerator {
+function mark(phase: Phase | typeof finalTimeoutMark): OpGenerator {
   return repeat({ f: 'phase', value: phase }, 1);
 }

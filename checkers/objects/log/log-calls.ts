@@ -22,6 +22,10 @@ export interface LogUse {
   readonly answer?: Json;
 }
 
+export function isEmptyPoll({ f, answer }: LogUse): boolean {
+  return f === 'poll' && Array.isArray(answer) && answer.length === 0;
+}
+
 /** They change what a consumer polls, or nothing. */
 const others = ['assign', 'subscribe', 'crash', 'debug-topic-partitions'];
 
@@ -75,7 +79,10 @@ function polled(
   const records = recordsIn(answer);
   if (records !== undefined) return [{ f: 'poll', log, ...from, answer: records }];
   const starts = new Map(membersOf(start));
-  const uses = membersOf(answer)?.map(([name, each]): LogUse | undefined => {
+  const answers = membersOf(answer);
+  // A reply may leave out the logs that have no new records.
+  const byLog = answers && new Map([...Array.from(starts.keys(), (name) => [name, []] as const), ...answers]);
+  const uses = (byLog && [...byLog])?.map(([name, each]): LogUse | undefined => {
     const offset = starts.get(name);
     const polled = recordsIn(each);
     return (

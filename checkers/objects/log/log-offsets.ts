@@ -3,22 +3,17 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { valueText } from '../../linearizability/explain/describe-operation.ts';
+import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import {
-  type Finding,
-  type Findings,
-  type ObjectAnalysis,
-  type ObjectOperations,
-  refusedCall,
-} from '../object-checker.ts';
+import { type Finding, type Findings, type ObjectAnalysis, refusedCall } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { findUncommitted } from './committed-offsets.ts';
 import { refusesLogCall } from './log-calls.ts';
-import { type LogOperation, splitLogs } from './split-logs.ts';
+import { type LogOperation, type LogOperations, splitLogs } from './split-logs.ts';
+import { findUnseen, type UnseenRecord, undeliveredReason } from './unseen-records.ts';
 
-export const logOffsets: ObjectAnalysis = {
+export const logOffsets: ObjectAnalysis<LogOperations> = {
   name: 'log',
   kinds: [
     'lost',
@@ -29,9 +24,18 @@ export const logOffsets: ObjectAnalysis = {
     'skipped',
     'repeated',
     'uncommitted',
+    'unseen',
   ],
-  counts: ['records'],
-  promise: 'every acknowledged record was delivered in order',
+  // An acknowledged record that no poll returned is `pending` if a later poll missed it or final polls failed to reach it, and
+  // `unpolled` if no poll asked for it.
+  counts: ['records', 'delivered', 'pending', 'unpolled'],
+  promise(total) {
+    const neverSeen = total('pending') + total('unpolled');
+    if (neverSeen === 0) return 'every acknowledged record was delivered in order';
+    return `polls returned ${counted(total('delivered'), 'record')} in order, but never saw ${counted(neverSeen, 'other acknowledged record')}`;
+  },
+  implies: { lost: ['unseen'] },
+  inconclusive: undeliveredReason,
   refuses: refusesLogCall,
   split: splitLogs,
   analyse: analyseLog,
@@ -44,22 +48,22 @@ interface LogRecord {
   readonly by: Operation;
 }
 
-function analyseLog(object: ObjectOperations, found: Findings): string | undefined {
+function analyseLog(object: LogOperations, found: Findings): string | undefined {
   const { operations } = object;
   const polls = operations.filter(({ call, result }) => call.f === 'poll' && result !== undefined);
-  if (polls.length === 0) return 'no poll succeeded';
   const log = new Log(object, found);
   const sends = operations.filter(({ call }) => call.f === 'send');
   for (const send of sends) log.addValue(send);
   for (const send of repeatsValues(sends, polls) ? [] : sends) log.send(send);
   for (const poll of polls) log.poll(poll);
   log.findMissing();
+  log.findUnseen(sends);
   findUncommitted(operations, found);
-  return undefined;
+  return polls.length + object.emptyPolls.length === 0 ? 'no poll succeeded' : undefined;
 }
 
 class Log {
-  readonly #object: ObjectOperations;
+  readonly #object: LogOperations;
   readonly #found: Findings;
   /** By value: the first send, and how many there are. */
   readonly #sends = new Map<unknown, { readonly first: Operation; count: number }>();
@@ -71,8 +75,11 @@ class Log {
   /** The records that a consumer got after a gap, and the offset before the gap. */
   readonly #gaps: { readonly after: number; readonly record: LogRecord; readonly isFirst: boolean }[] = [];
   readonly #polled = new Set<number>();
+  readonly #polledValues = new Set<unknown>();
+  readonly #offsetsOfSends = new Map<Operation, number>();
+  readonly #lost = new Set<number>();
 
-  constructor(object: ObjectOperations, found: Findings) {
+  constructor(object: LogOperations, found: Findings) {
     this.#object = object;
     this.#found = found;
   }
@@ -89,6 +96,7 @@ class Log {
     const offset = send.result?.value;
     if (!isInteger(offset)) return;
     const record = { offset, value, by: send };
+    this.#offsetsOfSends.set(send, offset);
     this.#place(record);
     const before = this.#lastSent.get(send.process);
     if (before !== undefined && before.offset > offset) {
@@ -118,6 +126,7 @@ class Log {
       }
       this.#place(record);
       this.#polled.add(offset);
+      this.#polledValues.add(registerKey(value));
       if (last !== undefined && offset <= last.offset) {
         const text = `${actor(poll)} polled offset ${offset} after offset ${last.offset}`;
         this.#find(last.by === poll ? 'reordered' : 'repeated', record, text, last.by);
@@ -135,25 +144,37 @@ class Log {
     const acknowledged = [...this.#byOffset.values()].filter(({ by }) => by.call.f === 'send');
     acknowledged.sort((a, b) => a.offset - b.offset);
     this.#found.count('records', this.#byOffset.size);
-    const lost = new Set<number>();
     let first = 0;
     for (const { after, record, isFirst } of this.#gaps.sort((a, b) => a.after - b.after)) {
       while ((acknowledged[first]?.offset ?? Infinity) <= after) first++;
       for (let i = first; (acknowledged[i]?.offset ?? Infinity) < record.offset; i++) {
         const missing = acknowledged[i] as LogRecord;
-        if (lost.has(missing.offset)) continue;
-        const what = `${actor(missing.by)} confirmed ${valueText(missing.value)} at offset ${missing.offset}`;
+        if (this.#lost.has(missing.offset)) continue;
+        const what = `${actor(missing.by)} acknowledged ${valueText(missing.value)} at offset ${missing.offset}`;
         const next = `${actor(record.by)} polled offset ${record.offset}`;
         const seen = { ...record, value: missing.value };
         if (this.#polled.has(missing.offset)) {
           // Another consumer had it, so this one may have continued there.
           if (!isFirst) this.#find('skipped', seen, `${what}, and ${next} without it`, missing.by);
         } else {
-          lost.add(missing.offset);
+          this.#lost.add(missing.offset);
           this.#find('lost', seen, `${what}, and no poll returned it, though ${next}`, missing.by);
         }
       }
     }
+  }
+
+  /** Accounts for the acknowledged records that no poll returned and that are not known to be lost. */
+  findUnseen(sends: readonly Operation[]): void {
+    const records = sends.flatMap((send): UnseenRecord[] => {
+      if (send.result === undefined) return [];
+      const offset = this.#offsetsOfSends.get(send);
+      if (offset === undefined) return this.#polledValues.has(registerKey(send.call.value)) ? [] : [{ send }];
+      return this.#polled.has(offset) || this.#lost.has(offset) ? [] : [{ send, offset }];
+    });
+    const lastDelivered = [...this.#polled].reduce((max, offset) => Math.max(max, offset), -1);
+    this.#found.count('delivered', this.#polled.size);
+    findUnseen(this.#object, records, lastDelivered, this.#found);
   }
 
   #place(record: LogRecord): void {
@@ -235,11 +256,11 @@ function recordsOf({ result }: Operation): [offset: number, value: Json][] {
   });
 }
 
-/** Whether sends return their own values, as many clients record it, and not offsets: the polls show others. */
+/** Whether sends return their own values, as many clients record it, and not offsets: no poll shows that they are offsets. */
 function repeatsValues(sends: readonly Operation[], polls: readonly Operation[]): boolean {
   const repeats = ({ call, result }: Operation): boolean =>
     result?.value === undefined || result.value === call.value;
-  return (
-    sends.every(repeats) && polls.some((poll) => recordsOf(poll).some(([offset, value]) => offset !== value))
-  );
+  if (!sends.every(repeats)) return false;
+  const records = polls.flatMap(recordsOf);
+  return records.length === 0 || records.some(([offset, value]) => offset !== value);
 }

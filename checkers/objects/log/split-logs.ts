@@ -1,11 +1,13 @@
 // Splits a history by log, and follows where consumers are. A call with several micro-operations becomes an operation for each.
 
+import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation, Process } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { failedOperation } from '../../linearizability/explain/explanation.ts';
 import type { ObjectOperations } from '../object-checker.ts';
-import { hasMicroOps, type LogUse, logUses } from './log-calls.ts';
+import { IdleConsumers } from './idle-consumers.ts';
+import { hasMicroOps, isEmptyPoll, type LogUse, logUses } from './log-calls.ts';
 
 /** A send or a poll of one log. */
 export interface LogOperation extends Operation {
@@ -16,29 +18,58 @@ export interface LogOperation extends Operation {
   readonly restart?: 'first' | 'anywhere';
 }
 
-type GrowingLog = ObjectOperations & { readonly operations: Operation[]; readonly failed: Operation[] };
+export interface EmptyPoll {
+  readonly poll: Operation;
+  /** Whether it is one of the polls that waited for all outstanding records at the end of the test. */
+  readonly isFinal: boolean;
+}
 
-export function splitLogs(history: History): Map<string | undefined, ObjectOperations> {
-  const logs = new Map<string | undefined, GrowingLog>();
-  const logOf = (name: string | undefined): GrowingLog => {
-    const log = logs.get(name) ?? { history, operations: [], failed: [] };
+export interface LogOperations extends ObjectOperations {
+  readonly operations: LogOperation[];
+  readonly failed: Operation[];
+  /** The successful polls that returned nothing from this log, by invocation. */
+  readonly emptyPolls: EmptyPoll[];
+  /** Whether the run's final polls ended at their timeout. */
+  readonly timedOut: boolean;
+}
+
+export function splitLogs(history: History): Map<string | undefined, LogOperations> {
+  const logs = new Map<string | undefined, LogOperations>();
+  const finalFrom = timedOutFinalPhase(history) ?? Infinity;
+  const timedOut = finalFrom !== Infinity;
+  const logOf = (name: string | undefined): LogOperations => {
+    const log = logs.get(name) ?? { history, operations: [], failed: [], emptyPolls: [], timedOut };
     logs.set(name, log);
     return log;
   };
   const consumers = new Consumers(history, firstUnknownPoll(history));
+  const idle = new IdleConsumers();
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
     const done = history.operation(index);
     const operation = done ?? failedOperation(history, index);
-    const uses = logUses(operation.call, done?.result?.value ?? undefined) ?? [];
+    const uses = logUses(operation.call, done && answerOf(done)) ?? [];
     for (const use of uses) {
       const part = partOf(operation, use);
-      if (done === undefined) logOf(use.log).failed.push(part);
-      else logOf(use.log).operations.push(...consumers.follow(part, hasMicroOps(operation.call.value)));
+      const log = logOf(use.log);
+      if (done === undefined) log.failed.push(part);
+      else log.operations.push(...consumers.follow(part, hasMicroOps(operation.call.value)));
+      if (isEmptyPoll(use)) log.emptyPolls.push({ poll: part, isFinal: index > finalFrom });
     }
     consumers.move(operation);
+    idle.add(operation, uses, consumers.rewinds(operation));
   }
+  for (const { poll, logs: assigned, isFinal } of idle.list()) {
+    for (const name of assigned ?? logs.keys()) logs.get(name)?.emptyPolls.push({ poll, isFinal });
+  }
+  for (const { emptyPolls } of logs.values()) emptyPolls.sort((a, b) => a.poll.invokedAt - b.poll.invokedAt);
   return logs;
+}
+
+/** A poll that succeeded without a result returned no records. */
+function answerOf({ call, result }: Operation): Json | undefined {
+  const isPlainPoll = call.f === 'poll' && !hasMicroOps(call.value);
+  return result?.value ?? (isPlainPoll && result !== undefined ? [] : undefined);
 }
 
 function partOf(operation: Operation, { f, log, value, answer }: LogUse): Operation {
@@ -102,8 +133,12 @@ class Consumers {
     this.#rewound.delete(process);
     if (call.f === 'subscribe') this.#inGroup.add(process);
     if (call.f === 'assign') this.#inGroup.delete(process);
-    if (this.#ext(operation, 'seek-to-beginning?') === true && result !== undefined)
-      this.#rewound.add(process);
+    if (this.rewinds(operation)) this.#rewound.add(process);
+  }
+
+  /** Whether the call moved its consumer to the beginning of its logs. */
+  rewinds(operation: Operation): boolean {
+    return operation.result !== undefined && this.#ext(operation, 'seek-to-beginning?') === true;
   }
 
   /** A further field of the invocation or the completion. */

@@ -3,6 +3,7 @@
 import type { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { earlier, exhausted, type OpGenerator, pending, type Wrapper, wrapper } from './generator.ts';
+import { none } from './sources.ts';
 
 /**
  * How far a generator may catch up with its schedule, in nanoseconds. This makes up for late timers and pauses of the harness, so
@@ -71,13 +72,13 @@ function sleepUntil(time: number): OpGenerator {
   return self;
 }
 
-/** Ends this long after its first call. */
-export function timeLimit(durationMs: number): Wrapper {
+/** Ends this long after its first call. `onTimeout` follows if the generator had not ended by then. */
+export function timeLimit(durationMs: number, onTimeout: OpGenerator = none): Wrapper {
   const duration = durationMs * nanosPerMs;
   return wrapper(Infinity, {
     next(self, context) {
       const deadline = self.state;
-      if (context.time >= deadline) return exhausted;
+      if (context.time >= deadline) return onTimeout.next(context);
       const next = self.inner.next(context);
       if (next.kind === 'exhausted') return exhausted;
       if (next.kind === 'pending') return pending(self.around(next.rest), earlier(next.until, deadline));

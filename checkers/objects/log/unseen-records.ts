@@ -1,0 +1,72 @@
+// Finds acknowledged records that no poll returned, although no consumer got past them. A log may deliver late, so such a record is a
+// violation only if final polls waited for it.
+
+import type { Operation } from '../../history/operation.ts';
+import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { actor, earlier } from '../../linearizability/explain/explanation.ts';
+import { isInteger } from '../counter/amount.ts';
+import type { Finding, Findings, Inconclusive, Total } from '../object-checker.ts';
+import type { EmptyPoll, LogOperations } from './split-logs.ts';
+
+export interface UnseenRecord {
+  readonly send: Operation;
+  /** Absent if the send returned none. */
+  readonly offset?: number;
+}
+
+/** `lastDelivered`: the highest offset that a poll returned, or -1. */
+export function findUnseen(
+  log: LogOperations,
+  records: readonly UnseenRecord[],
+  lastDelivered: number,
+  found: Findings,
+): void {
+  // A consumer that is behind the others, on a lagging node for example, says nothing about the end of the log.
+  const atEnd = log.emptyPolls.filter(({ poll }) => (startOf(poll) ?? Infinity) > lastDelivered);
+  const lastPolls = [atEnd.findLast(({ isFinal }) => isFinal), atEnd.at(-1)];
+  for (const record of records) {
+    const isAhead = record.offset === undefined || record.offset > lastDelivered;
+    const witness = isAhead ? lastPolls.find((each) => each && missed(each, record)) : undefined;
+    if (witness?.isFinal === true) found.find('unseen', () => unseen(log, record, witness.poll));
+    else found.count(witness !== undefined || log.timedOut ? 'pending' : 'unpolled');
+  }
+}
+
+/** Whether the poll began after the record was acknowledged, and not past it. */
+function missed({ poll }: EmptyPoll, { send, offset = Infinity }: UnseenRecord): boolean {
+  return send.completedAt < poll.invokedAt && (startOf(poll) ?? 0) <= offset;
+}
+
+function startOf({ call }: Operation): number | undefined {
+  return isInteger(call.value) ? call.value : undefined;
+}
+
+function unseen({ history }: LogOperations, { send, offset }: UnseenRecord, poll: Operation): Finding {
+  const { value = null } = send.call;
+  const record = `${valueText(value)}${offset === undefined ? '' : ` at offset ${offset}`}`;
+  const acknowledged = `${actor(send)} had acknowledged ${record}${earlier(history, send, poll)}`;
+  return {
+    shape: 'lost-element',
+    title: 'undelivered record',
+    happened: `a final poll at ${actor(poll)} returned nothing, though ${acknowledged}`,
+    because: [
+      `no poll returned ${valueText(value)}`,
+      'every acknowledged record must be delivered eventually',
+    ],
+    operations: [send, poll],
+    evidence: { element: value, addedBy: send },
+  };
+}
+
+/** Why a history without violations is still not valid; undefined if it is valid. */
+export function undeliveredReason(total: Total, allow: readonly string[]): Inconclusive | undefined {
+  const [pending, unpolled] = [total('pending'), total('unpolled')];
+  const isUnproven = pending > 0 || (unpolled > 0 && total('delivered') === 0);
+  if (!isUnproven || allow.includes('unseen')) return undefined;
+  const neverSeen = `no poll returned ${counted(pending + unpolled, 'acknowledged record')}`;
+  const summary =
+    pending === 0
+      ? `${neverSeen}, or any other`
+      : `${neverSeen}, and no final poll reached the end of the log to rule out late delivery`;
+  return { summary, lack: { of: 'final-polls' } };
+}
