@@ -115,7 +115,8 @@ export function planTest(config: TestConfig, argv: readonly string[]): TestPlan 
   // From the operating system: the only random choice that is not made by the seed.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const named = environments.find(({ name }) => name === (config.environment ?? 'local'));
-  const wanted = splitTargets((config.nemesis ?? usualNemesis(config)).join(','), nodes);
+  const nemesis = config.nemesis ?? usualNemesis(config);
+  const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes);
   const { bin } = config;
   const place = environmentOf(config, seed);
   const program =

@@ -1,24 +1,34 @@
 // For test runners: a run or a check that does not pass becomes a failed assertion.
 
 import { AssertionError } from 'node:assert';
-import type { CheckResult } from '../../../checkers/checker.ts';
+import { inspect } from 'node:util';
+import { type CheckResult, gravity, type Validity } from '../../../checkers/checker.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 
-/** What `run()` resolves to, or `check()`. */
+/** What `run()` or `check()` resolves to. */
 export type Judged = { readonly run: Pick<TestRun, 'verdict'>; readonly folder: string } | CheckResult;
 
-/** Throws an AssertionError with the sentence of the verdict and the path of the report. An unknown verdict is no pass. */
+/** Throws an AssertionError with the verdict and the path of the report. An unknown verdict does not pass. */
 export function assertLinearizable(judged: Judged): void {
-  const message = failureOf(judged);
-  if (message !== undefined) throw new AssertionError({ message, operator: 'assertLinearizable' });
+  const { validity, message } = verdictOf(judged);
+  if (validity !== 'valid') throw new AssertionError({ message, operator: 'assertLinearizable' });
 }
 
-/** Undefined for a pass. */
-export function failureOf(judged: Judged): string | undefined {
-  if (!('run' in judged)) {
-    const { validity, summary } = judged;
-    return validity === 'valid' ? undefined : `${validity}: ${summary}`;
+/** A harness failure or an interruption counts as unknown. Throws TypeError for anything that is not a result. */
+export function verdictOf(judged: Judged): { readonly validity: Validity; readonly message: string } {
+  const { then, run, folder, validity, summary } = Object(judged) as Partial<
+    Extract<Judged, { folder: string }> & CheckResult & PromiseLike<unknown>
+  >;
+  if (typeof then === 'function')
+    throw new TypeError('received a Promise instead of its result: add await, as in `await run(config)`');
+  if (run?.verdict !== undefined) {
+    const { conclusion, sentence } = run.verdict;
+    const decided = conclusion === 'violation' ? 'invalid' : conclusion === 'valid' ? 'valid' : 'unknown';
+    return { validity: decided, message: `${sentence}\nReport: ${folder}/report.html` };
   }
-  const { conclusion, sentence } = judged.run.verdict;
-  return conclusion === 'valid' ? undefined : `${sentence}\nReport: ${judged.folder}/report.html`;
+  if (validity !== undefined && Object.hasOwn(gravity, validity))
+    return { validity, message: `${validity}: ${summary}` };
+  throw new TypeError(
+    `expected the result of run() or check(), but received ${inspect(judged, { depth: 0 })}`,
+  );
 }
