@@ -3,8 +3,9 @@
 import { explanationText } from '../../../reports/model/verdict-text.ts';
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
 import { judgeArgument } from './arguments/judge-argument.ts';
-import { chosenRun, type JudgeArguments } from './arguments/run-arguments.ts';
+import type { JudgeArguments } from './arguments/run-arguments.ts';
 import { print } from './runnable-commands.ts';
 import { outputWidth } from './terminal.ts';
 

@@ -1,5 +1,6 @@
 // `faultline gate`: many runs, one verdict.
 
+import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
@@ -27,6 +28,7 @@ import {
   type GateArguments,
   type GateSettings,
   gateSettings,
+  givenCellFlags,
   refuseReplanning,
   usualMatrix,
   withFlags,
@@ -76,15 +78,18 @@ interface PlannedGate {
 }
 
 async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<PlannedGate> {
-  const { matrices, policy: configured } = await matricesOf(args);
+  const findings = await readFindings(findingsFolder(process.cwd()));
+  const { matrices, policy: configured } = await matricesOf(args, findings.length > 0);
   const { image } = args;
   if (image !== undefined) refuseWrongImage('--image', image);
   const policy = image === undefined ? configured : { ...configured, image };
-  const findings = await readFindings(findingsFolder(process.cwd()));
   const cells = [
     ...(await Promise.all(findings.map(findingCells))).flat(),
     ...(await planCells(
-      matrices.map((matrix) => withFlags(matrix, args)),
+      withDrawnSeeds(
+        matrices.map((matrix) => withFlags(matrix, args)),
+        shard !== undefined,
+      ),
       rounds,
     )),
   ];
@@ -106,9 +111,35 @@ async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings)
   return { gate, folder: await createSeriesFolder(args.out, 'gate', startedAt) };
 }
 
-async function matricesOf(args: GateArguments): Promise<{ matrices: readonly Matrix[]; policy: Policy }> {
+/** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */
+function withDrawnSeeds(matrices: readonly Matrix[], isSharded: boolean): readonly Matrix[] {
+  const count = Math.max(
+    0,
+    ...matrices.map(({ seeds, hasRandomSeeds }) => (hasRandomSeeds ? seeds.length : 0)),
+  );
+  if (count === 0) return matrices;
+  if (isSharded)
+    throw new UsageError(
+      '--shard: each shard would draw different random seeds; give all shards the same fresh seed, such as --seeds "$GITHUB_RUN_ID"',
+    );
+  const first = randomInt(2 ** 32);
+  const range = count === 1 ? `${first}` : `${first}..${first + count - 1}`;
+  process.stderr.write(`Random seeds: ${range} (repeat them with --seeds ${range})\n`);
+  return matrices.map((matrix) =>
+    matrix.hasRandomSeeds ? { ...matrix, seeds: matrix.seeds.map((offset) => first + offset) } : matrix,
+  );
+}
+
+async function matricesOf(
+  args: GateArguments,
+  hasFindings: boolean,
+): Promise<{ matrices: readonly Matrix[]; policy: Policy }> {
   const path = args.config ?? findConfig(process.cwd());
-  if (path === undefined) return { matrices: [usualMatrix(args)], policy: {} };
+  if (path === undefined) {
+    // A project with findings has a store of its own, about which the built-in register says nothing.
+    const describesTests = args.names.length > 0 || givenCellFlags(args).length > 0;
+    return { matrices: hasFindings && !describesTests ? [] : [usualMatrix(args)], policy: {} };
+  }
   process.stderr.write(`Configuration: ${path}\n`);
   const config = await loadConfig(path);
   const names = args.names.length === 0 ? Object.keys(config.tests) : args.names;

@@ -6,10 +6,11 @@ import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
-import { chosenRun, type OpenArguments } from './arguments/run-arguments.ts';
+import { chosenReport } from './arguments/chosen-run.ts';
+import type { OpenArguments } from './arguments/run-arguments.ts';
 
 export async function openCommand(args: OpenArguments): Promise<number> {
-  const folder = await chosenRun(args);
+  const folder = await chosenReport(args);
   const report = resolve(join(folder, 'report.html'));
   if (!existsSync(folder)) throw new UsageError(`${folder}: does not exist; give a run folder`);
   if (!statSync(folder).isDirectory()) {

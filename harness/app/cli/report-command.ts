@@ -7,8 +7,9 @@ import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { isRunFolder } from '../../run/run-folder/is-run-folder.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import { writeReports } from '../judge/write-reports.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
 import { judgeArgument } from './arguments/judge-argument.ts';
-import { chosenRun, type JudgeArguments } from './arguments/run-arguments.ts';
+import type { JudgeArguments } from './arguments/run-arguments.ts';
 
 export async function reportCommand(args: JudgeArguments): Promise<number> {
   const path = await chosenRun(args);

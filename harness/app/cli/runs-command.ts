@@ -1,9 +1,10 @@
-// `faultline runs`: lists the runs in this folder, newest first.
+// `faultline runs`: lists the runs and gates in this folder, newest first.
 
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
 import { UsageError } from '../../core/errors.ts';
-import { listRuns, type RunListing } from '../../run/run-folder/list-runs.ts';
+import type { RunListing } from '../../run/run-folder/list-runs.ts';
+import { listResults } from '../gate/gate-results.ts';
 import type { RunsArguments } from './arguments/run-arguments.ts';
 import { print, runnable } from './runnable-commands.ts';
 import { outputWidth } from './terminal.ts';
@@ -14,7 +15,7 @@ export async function runsCommand({ out, verdict, limit, json }: RunsArguments):
     const given = Number.isNaN(limit) ? 'not a number' : limit;
     throw new UsageError(`--limit: ${given}; allowed: a whole number, 0 for all`);
   }
-  const all = await listRuns(out);
+  const all = await listResults(out);
   const chosen = verdict === undefined ? all : all.filter(({ conclusion }) => conclusion === verdict);
   const shown = limit === 0 ? chosen : chosen.slice(0, limit);
   if (json) process.stdout.write(`${JSON.stringify(shown, undefined, 2)}\n`);

@@ -7,7 +7,11 @@ export const workflows: Readonly<Record<CiServer, { readonly path: string; reado
   github: {
     path: '.github/workflows/faultline.yml',
     text: `name: faultline
-on: [push, pull_request]
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 3 * * *'
 jobs:
   gate:
     runs-on: ubuntu-latest
@@ -18,8 +22,12 @@ jobs:
         with:
           node-version: 24
       - run: npm ci
-      # With exec, a cancelled job repairs its faults before it ends.
-      - run: exec npx --no faultline gate --budget 20m
+      # With exec, a cancelled job heals its faults before it ends.
+      - if: github.event_name != 'schedule'
+        run: exec npx --no faultline gate --budget 20m
+      # The nightly job explores fresh seeds, and prints them.
+      - if: github.event_name == 'schedule'
+        run: exec npx --no faultline gate --budget 20m --seeds random:100
       - if: always()
         uses: actions/upload-artifact@v7
         with:
@@ -43,6 +51,15 @@ jobs:
       - faultline-runs/gate
     reports:
       junit: faultline-runs/gate/20*/junit.xml
+
+# Explores fresh seeds, and prints them. Create its schedule under Build > Pipeline schedules.
+faultline-nightly:
+  extends: faultline
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  script:
+    - npm ci
+    - npx --no faultline gate --budget 20m --seeds random:100
 `,
   },
 };

@@ -42,6 +42,7 @@ describe('matrixOf', () => {
         system: 'etcd',
         nemesis: [['partition', 'kill'], ['pause'], []],
         seeds: [4, 5],
+        hasRandomSeeds: false,
         nodes: ['a1', 'a2'],
         timeLimitMs: 5000,
         checkMemoryMiB: 100,

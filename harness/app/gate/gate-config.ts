@@ -10,7 +10,7 @@ import { flagOf } from '../../plan/test-config.ts';
 import { testOptions } from '../../plan/test-options.ts';
 import { faultNames } from '../../run/nemesis/registry.ts';
 import type { ExpectedViolation, Policy } from './gate.ts';
-import { type Flags, type Matrix, seedsOf } from './matrix.ts';
+import { type Flags, type Matrix, parseSeeds } from './matrix.ts';
 
 type OneOrMore<T> = T | readonly T[];
 
@@ -135,7 +135,7 @@ export function matrixOf(name: string, test: GateTest, systemPath: (system: stri
       ...(system === undefined ? {} : { system: listOf(system).map(systemPath) }),
       ...(nemesis === undefined ? {} : { nemesis: faultSets(name, nemesis) }),
     },
-    seeds: seedsOf(typeof seeds === 'string' ? seeds : (seeds ?? [1]).join(',')),
+    ...parseSeeds(typeof seeds === 'string' ? seeds : (seeds ?? [1]).join(',')),
     flags: flagsOf(others),
   };
 }

@@ -14,6 +14,8 @@ export interface Matrix {
   /** Values of flags; each combination is a cell. */
   readonly axes: Readonly<Record<string, readonly string[]>>;
   readonly seeds: readonly number[];
+  /** The seeds are offsets from a seed that the gate draws when it starts. */
+  readonly hasRandomSeeds?: boolean;
   readonly flags: Flags;
 }
 
@@ -67,6 +69,15 @@ export function wordsOf({ workload, flags, seed }: Combination): readonly string
 
 const mostSeeds = 10_000;
 
+/** `random`, `random:20`, or what `seedsOf` accepts. Throws UsageError. */
+export function parseSeeds(text: string): Required<Pick<Matrix, 'seeds' | 'hasRandomSeeds'>> {
+  const match = /^\s*random(?::(\d+))?\s*$/.exec(text);
+  const count = Number(match?.[1] ?? 1);
+  if (match === null || count < 1 || count > mostSeeds)
+    return { seeds: seedsOf(text), hasRandomSeeds: false };
+  return { seeds: Array.from({ length: count }, (_, i) => i), hasRandomSeeds: true };
+}
+
 /** The seeds of `1..3`, `7` or `1,5,9..12`. Throws UsageError. */
 export function seedsOf(text: string): readonly number[] {
   const seeds = text.split(',').flatMap((part) => {
@@ -74,7 +85,7 @@ export function seedsOf(text: string): readonly number[] {
     const count = Number(last) - Number(first) + 1;
     if (first === '' || !Number.isSafeInteger(Number(last)) || count < 1 || count > mostSeeds)
       throw new UsageError(
-        `--seeds: "${text}"; allowed: a seed, FIRST..LAST such as 1..3 with at most ${mostSeeds} seeds, or several of them with commas`,
+        `--seeds: "${text}"; allowed: a seed, FIRST..LAST such as 1..3 with at most ${mostSeeds} seeds, several of them with commas, or random:COUNT`,
       );
     return Array.from({ length: count }, (_, i) => Number(first) + i);
   });

@@ -8,6 +8,8 @@ import { conclusions } from '../exit-codes.ts';
 import type { Conclusion } from '../finished-run.ts';
 
 export interface RunListing {
+  /** Absent for a single run. A gate has the workloads, systems and environments of all its tests, separated by commas. */
+  readonly kind?: 'gate';
   readonly path: string;
   /** Relative to the folder of runs: `<name>/<timestamp>`. */
   readonly id: string;
@@ -28,10 +30,15 @@ export interface RunListing {
 export async function listRuns(root: string): Promise<RunListing[]> {
   const folders = await runFolders(root);
   const listings = await readMany(folders, (path) => runListing(root, path));
-  return listings
-    .filter((run) => run !== undefined)
-    .sort((a, b) => (a.startedAt < b.startedAt ? 1 : a.startedAt > b.startedAt ? -1 : a.id < b.id ? 1 : -1));
+  return listings.filter((run) => run !== undefined).sort(newestFirst);
 }
+
+export function newestFirst(a: RunListing, b: RunListing): number {
+  return a.startedAt < b.startedAt ? 1 : a.startedAt > b.startedAt ? -1 : a.id < b.id ? 1 : -1;
+}
+
+/** The folders that hold gates. The runs of `test --repeat` are stored as a gate too. */
+export const gateKinds: readonly string[] = ['gate', 'repeat'];
 
 /** The runs that gates and repetitions in this folder have made: `gate/<timestamp>/<cell>/<timestamp>`. */
 export async function listCellRuns(root: string): Promise<RunListing[]> {
@@ -39,7 +46,7 @@ export async function listCellRuns(root: string): Promise<RunListing[]> {
     (
       await readMany(folders, async (folder) => (await directories(folder)).map((name) => join(folder, name)))
     ).flat();
-  const series = await below(['gate', 'repeat'].map((kind) => join(root, kind)));
+  const series = await below(gateKinds.map((kind) => join(root, kind)));
   const runs = await below(await below(series));
   const listings = await readMany(runs, (path) => runListing(root, path));
   return listings.filter((run) => run !== undefined);
@@ -66,7 +73,7 @@ async function runFolders(root: string): Promise<string[]> {
 }
 
 /** Without links, such as `latest`. */
-async function directories(path: string): Promise<string[]> {
+export async function directories(path: string): Promise<string[]> {
   try {
     const entries = await readdir(path, { withFileTypes: true });
     return entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
@@ -134,7 +141,7 @@ function listingOf(path: string, id: string, json: unknown): RunListing {
   };
 }
 
-function unreadable(path: string, id: string, why: string): RunListing {
+export function unreadable(path: string, id: string, why: string): RunListing {
   const nothing = { startedAt: '', workload: '', system: '', environment: '', faults: [] };
   return { path, id, conclusion: 'unreadable', sentence: why, ...nothing };
 }

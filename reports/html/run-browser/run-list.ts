@@ -13,8 +13,8 @@ type Values = (run: RunListing) => readonly string[];
 /** Fields that can be filtered by exact value. */
 const fields: Readonly<Record<string, Values>> = {
   verdict: ({ conclusion }) => [conclusion],
-  workload: ({ workload }) => [workload],
-  system: ({ system }) => [system],
+  workload: ({ kind, workload }) => (kind === 'gate' ? workload.split(',') : [workload]),
+  system: ({ kind, system }) => (kind === 'gate' ? system.split(',') : [system]),
   fault: ({ faults }) => faults,
 };
 const sortOrders = ['newest', 'oldest', 'verdict', 'workload', 'system'];
@@ -61,6 +61,7 @@ function row(run: RunListing, i: number): Html[] {
   const started = run.startedAt.slice(0, 19).replace('T', ' ');
   const folder = runPath(run.id);
   const isJudged = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
+  const isLive = run.conclusion === 'unfinished' && run.kind !== 'gate';
   const { claim, story } = sentenceParts(run.sentence);
   const system = run.mutant === undefined ? run.system : `${run.system}, mutant ${run.mutant}`;
   const circumstances = [
@@ -69,8 +70,10 @@ function row(run: RunListing, i: number): Html[] {
     ...(run.seed === undefined ? [] : [`seed ${run.seed}`]),
   ];
   return [
-    html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
-    html`<a class="whole" href="${folder}${isJudged ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start not known' : started)} · <a href="${folder}${run.conclusion === 'unfinished' ? 'live' : ''}">${run.conclusion === 'unfinished' ? 'live' : 'files'}</a></small>`,
+    run.kind === 'gate'
+      ? html`<small class="quiet">gate</small>`
+      : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
+    html`<a class="whole" href="${folder}${isJudged ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start not known' : started)} · <a href="${folder}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),
     html`<span class="claim">${prose(shortened(claim, 200))}</span>${story === '' ? undefined : html`<small class="quiet story">${prose(shortened(story, 200))}</small>`}`,
     html`<span class="whole">${prose(shortened(system, 60))}</span><br><small class="quiet">${prose(circumstances.join(' · '))}</small>`,

@@ -6,12 +6,15 @@ import { list, number, type Flags as Options, text, toggle } from '../../../plan
 import { separated, wholeNumber } from '../../../plan/flag-values.ts';
 import type { ArgumentsOf } from '../../../plan/read-words.ts';
 import { defaults, optionGroups, testOptions } from '../../../plan/test-options.ts';
-import { type Flags, type Matrix, seedsOf } from '../../gate/matrix.ts';
+import { type Flags, type Matrix, parseSeeds } from '../../gate/matrix.ts';
 import { faultSetSeparator } from '../prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 
 const cells = {
-  seeds: { ...text('a cell for each seed: 1..3, or 1,5,7 [1]'), alias: 'seed' },
+  seeds: {
+    ...text('a cell for each seed: 1..3, or 1,5,7; random:20 draws 20 fresh seeds and prints them [1]'),
+    alias: 'seed',
+  },
   nemesis: text(
     `faults of a cell, separated by commas; repeat the flag for cells with other faults [${defaults.nemesis}]`,
   ),
@@ -77,12 +80,17 @@ export type GateArguments = ArgumentsOf<{
   readonly flags: typeof cells & typeof gate;
 }>;
 
+/** The names of the given flags that describe the gate's tests. */
+export function givenCellFlags(args: GateArguments): readonly string[] {
+  return Object.keys({ ...cells, ...cellOptions }).filter(
+    (name) => (args as Readonly<Record<string, unknown>>)[name] !== undefined,
+  );
+}
+
 /** Throws UsageError for flags that would change the plan of a gate that is continued. Its systems may be named again. */
 export function refuseReplanning(args: GateArguments): void {
   const { names, shard } = args;
-  const given = [...Object.keys(cells), ...Object.keys(givenFlags(args))].find(
-    (name) => name !== 'system' && (args as Readonly<Record<string, unknown>>)[name] !== undefined,
-  );
+  const given = givenCellFlags(args).find((name) => name !== 'system');
   const wrong =
     names[0] ??
     (given === undefined ? (shard === undefined ? undefined : '--shard') : `--${given}`) ??
@@ -133,7 +141,7 @@ export function withFlags(matrix: Matrix, args: GateArguments): Matrix {
       ...(system === undefined ? {} : { system: separated(system) }),
       ...(nemesis === undefined ? {} : { nemesis: nemesis.split(faultSetSeparator) }),
     },
-    seeds: seeds === undefined ? matrix.seeds : seedsOf(seeds),
+    ...(seeds !== undefined && parseSeeds(seeds)),
     flags: { ...matrix.flags, ...givenFlags(args) },
   };
 }

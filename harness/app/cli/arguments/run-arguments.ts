@@ -1,15 +1,11 @@
 // The arguments of commands about existing runs.
 
-import { existsSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
-import { UsageError } from '../../../core/errors.ts';
 import { choice, needed, number, text, toggle } from '../../../plan/flag.ts';
 import type { ArgumentsOf } from '../../../plan/read-words.ts';
 import { defaults, testOptions } from '../../../plan/test-options.ts';
-import { latestRun } from '../../../run/run-folder/list-runs.ts';
 import { judgeFlags } from './judge-flags.ts';
 
-const places = { run: text('run folder, or name of a run in "faultline runs" [the latest]') };
+const places = { run: text('run or gate: its folder, or its name in "faultline runs" [the newest]') };
 
 /** Without a default: a folder that is given means that the run is in it. */
 const out = text(`folder of the runs [${defaults.out}]`);
@@ -71,7 +67,7 @@ const verdicts = ['valid', 'violation', 'unknown', 'harness-failure', 'interrupt
 
 export const runsSyntax = {
   name: 'runs',
-  about: 'list the runs, newest first',
+  about: 'list runs and gates, newest first',
   places: {},
   flags: {
     out: testOptions.out,
@@ -90,22 +86,3 @@ export const serveSyntax = {
 
 export type RunsArguments = ArgumentsOf<typeof runsSyntax>;
 export type ServeArguments = ArgumentsOf<typeof serveSyntax>;
-
-/** The run with this path or listed name, or the latest. Throws UsageError. */
-export async function chosenRun({
-  run,
-  out,
-}: {
-  run?: string | undefined;
-  out?: string | undefined;
-}): Promise<string> {
-  const root = out ?? defaults.out;
-  if (run === undefined) return latestRun(root);
-  if (run === '')
-    throw new UsageError('run: the name is empty; allowed: a run folder, or nothing for the latest');
-  const listed = join(root, run);
-  if (out === undefined) return !existsSync(run) && existsSync(listed) ? listed : run;
-  if (existsSync(listed)) return listed;
-  if (resolve(run).startsWith(resolve(out) + sep)) return run;
-  throw new UsageError(`--out: ${run} is not in ${out}; leave --out away to name a run by its path`);
-}

@@ -105,7 +105,9 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(copied.stdout).toMatch(/^Written: zookeeper\.mjs\nNext: /);
     expect(await import(join(project, 'zookeeper.mjs'))).toMatchObject({ default: { name: 'zookeeper' } });
     const workflow = await readFile(join(project, '.github/workflows/faultline.yml'), 'utf8');
-    const [, command = ''] = /- run: (exec npx --no faultline .*)/.exec(workflow) ?? [];
+    const [command, nightly] = workflow.match(/(?<=run: )exec npx --no faultline .*/g) ?? [];
+    const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
+    expect(drawn.stderr).toMatch(/^Random seeds: \d+\.\.\d+/m);
     // The real cells would take a minute.
     const quick = `${command} --env sim --seeds 1 --time-limit 3s`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);

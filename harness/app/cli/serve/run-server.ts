@@ -15,9 +15,10 @@ import { folderPage } from '../../../../reports/html/run-browser/folder-page.ts'
 import { type LiveFigures, livePage } from '../../../../reports/html/run-browser/live-page.ts';
 import { runListPage } from '../../../../reports/html/run-browser/run-list.ts';
 import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
-import { listRuns, runListing } from '../../../run/run-folder/list-runs.ts';
+import { runListing } from '../../../run/run-folder/list-runs.ts';
 import { LiveRun } from '../../../run/run-folder/live-run.ts';
 import { readSavedPlan, readSavedRun } from '../../../run/run-folder/read-run.ts';
+import { listResults } from '../../gate/gate-results.ts';
 import { makeTrendPage } from '../../trends/make-trend-page.ts';
 import { reasonForPage } from './reason-for-page.ts';
 import { filesOf, runFile, runFolder } from './run-files.ts';
@@ -72,7 +73,8 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
   const url = readUrl(request.url);
   const [first, name, time, ...rest] = url?.parts ?? [];
   if (url === undefined) return notFound(response);
-  if (first === '' && name === undefined) return page(response, runListPage(await listRuns(root), url.query));
+  if (first === '' && name === undefined)
+    return page(response, runListPage(await listResults(root), url.query));
   if (first === 'compare' && name === undefined) return compare(root, url.query, response);
   if (first === 'trends' && name === undefined) return page(response, await makeTrendPage(root, url.query));
   if (first !== 'runs' || name === undefined || time === undefined) return notFound(response);

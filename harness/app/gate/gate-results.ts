@@ -1,0 +1,91 @@
+// Gates among the results in a folder of runs: how they are listed, and which of their runs stands for them.
+
+import { existsSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { readMany } from '../../core/read-many.ts';
+import {
+  directories,
+  gateKinds,
+  latestRun,
+  listRuns,
+  newestFirst,
+  type RunListing,
+  unreadable,
+} from '../../run/run-folder/list-runs.ts';
+import { concludeGate, type GateVerdict, troubledCells } from './conclude-gate.ts';
+import { gateFile, readGate } from './gate-folder.ts';
+import { today } from './run-gate.ts';
+
+export function isGateFolder(path: string): boolean {
+  return existsSync(join(path, gateFile));
+}
+
+/** Runs and gates, newest first. */
+export async function listResults(root: string): Promise<RunListing[]> {
+  const gates = await readMany(await gateFolders(root), (folder) => gateListing(root, folder));
+  return [...(await listRuns(root)), ...gates].sort(newestFirst);
+}
+
+/** The folder of the newest run or gate. Throws UsageError if there is none. */
+export async function latestResult(root: string): Promise<string> {
+  const [gate] = (await gateFolders(root)).sort((a, b) => (basename(a) < basename(b) ? 1 : -1));
+  if (gate === undefined) return latestRun(root);
+  const run = await latestRun(root).catch(() => undefined);
+  if (run === undefined) return gate;
+  // A resumed gate is as new as its last run. Folders are named by their start time.
+  const cells = await readMany(await directories(gate), (cell) => directories(join(gate, cell)));
+  return [basename(gate), ...cells.flat()].some((stamp) => stamp > basename(run)) ? gate : run;
+}
+
+export interface GateResult {
+  readonly verdict: GateVerdict;
+  /**
+   * Its first failing run, violations before other failures; in a gate that passed, its first expected violation or its last run.
+   * Absent if no run shows why the gate failed, as when a required fault was never tested.
+   */
+  readonly run?: string;
+}
+
+/** Throws UsageError if the gate cannot be read. */
+export async function gateResult(folder: string): Promise<GateResult> {
+  const verdict = concludeGate(await readGate(folder), today());
+  const troubled = troubledCells(verdict.cells);
+  const chosen =
+    verdict.conclusion === 'valid'
+      ? (troubled[0] ?? verdict.cells.findLast(({ attempt }) => attempt !== undefined))
+      : troubled.find(({ state }) => state !== 'expected');
+  const run = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
+  // gate.json may come from elsewhere, and must not lead out of its folder.
+  if (run === undefined || relative(folder, join(folder, run)).startsWith('..')) return { verdict };
+  return { verdict, run: join(folder, run) };
+}
+
+async function gateFolders(root: string): Promise<string[]> {
+  const folders = await readMany(gateKinds, async (kind) =>
+    (await directories(join(root, kind))).map((stamp) => join(root, kind, stamp)),
+  );
+  return folders.flat().filter(isGateFolder);
+}
+
+async function gateListing(root: string, path: string): Promise<RunListing> {
+  const id = relative(root, path);
+  try {
+    const { startedAt, cells, verdict } = await readGate(path);
+    const all = (field: 'workload' | 'system' | 'environment'): string =>
+      [...new Set(cells.map((cell) => cell[field]))].join(',');
+    return {
+      kind: 'gate',
+      path,
+      id,
+      startedAt,
+      conclusion: verdict?.conclusion ?? 'unfinished',
+      sentence: verdict?.sentence ?? '',
+      workload: all('workload'),
+      system: all('system'),
+      environment: all('environment'),
+      faults: [...new Set(cells.flatMap(({ faults }) => faults))],
+    };
+  } catch (error) {
+    return { kind: 'gate', ...unreadable(path, id, (error as Error).message) };
+  }
+}
