@@ -5,7 +5,10 @@ import type { Json } from '../../checkers/json.ts';
 import type { Node, NodeName, NodeSoftware, PortName } from './environment.ts';
 
 export interface System {
+  /** A label only: it selects no behavior. */
   readonly name: string;
+  /** Its nodes run Faultline's own server, which has a simulator of its own. */
+  readonly isBuiltIn?: true;
   readonly ports: readonly PortName[];
   /** Their usual numbers, by which a cluster is found that other tooling has started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;

@@ -1,7 +1,7 @@
 // The environments by name.
 
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
-import { systems } from '../../cluster/systems/registry.ts';
+import { systemNamed } from '../../cluster/systems/registry.ts';
 import { type DockerOptions, dockerEnvironment } from '../../docker/provider.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
@@ -79,8 +79,7 @@ export function dockerOptions({
 
 /** Our own programs have a simulator of their own, which runs everywhere. */
 function isOurs(system: TestConfig['system'] = 'register'): boolean {
-  const wanted = typeof system === 'string' ? system : system.name;
-  return systems.some(({ name, isOurs }) => name === wanted && isOurs);
+  return (typeof system === 'string' ? systemNamed(system)?.isOurs : system.isBuiltIn) === true;
 }
 
 export function environmentOf(config: TestConfig, seed: number): EnvironmentProvider {

@@ -33,10 +33,17 @@ export interface Judgement {
   readonly nodes?: number;
 }
 
+/** The checks of every run. A user's checker with one of these names must not be replaced by them. */
+const standardParts = ['crashes', 'logs', 'stats', 'coverage', 'costs'];
+
+function partName({ name }: Checker): string {
+  return standardParts.includes(name) ? `custom ${name}` : name;
+}
+
 export async function judge(history: History, judgement: Judgement, budget: Budget): Promise<CheckResult> {
   const { checker, besides = [], exits, forbiddenLines } = judgement;
   const checked = await compose({
-    ...Object.fromEntries([checker, ...besides].map((each) => [each.name, each])),
+    ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashes(exits),
     ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines) }),
     stats: stats(),

@@ -75,7 +75,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): System {
   /** Nodes that were added later: they are not initial voters. */
   const joined = new Set<string>();
   const system: System = {
-    ...usualCalls,
+    ...commonMembers,
     name: reads !== undefined ? `register-${reads}` : groups > 1 ? 'register-sharded' : 'register',
     ports: ['client', 'peer'],
     dataFiles: ['**/*.seg', '**/*.snap'],
@@ -172,7 +172,9 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
 }
 
 /** The same for all options. */
-const usualCalls: Pick<System, 'leaders' | 'wallClockMs' | 'stop'> = {
+const commonMembers: Pick<System, 'isBuiltIn' | 'leaders' | 'wallClockMs' | 'stop'> = {
+  isBuiltIn: true,
+
   async leaders(nodes, signal) {
     const claims = await Promise.all(
       nodes.map(async (node): Promise<readonly LeaderClaim[]> => {
