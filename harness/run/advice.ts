@@ -5,6 +5,7 @@ import type { Counterexample } from '../../checkers/counterexample.ts';
 import { canonicalJson } from '../../checkers/json.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import type { Ending, PlanSummary, Repetition } from './finished-run.ts';
+import { announcedAddressAdvice } from './formation-failure.ts';
 
 type Judged = Pick<Ending, 'result' | 'partial' | 'endedEarly' | 'plan' | 'repetition'>;
 
@@ -52,7 +53,10 @@ function adviceOn(
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'
         : 'use fewer faults in --nemesis, or a longer --time-limit';
     case 'links':
-      return 'connect the nodes only by the addresses in `peers`: `start` has to pass them to the program (README, "A store of your own")';
+      return [
+        'make the nodes connect to each other only at the addresses in `peers`: `start` has to pass them to the process',
+        ...(plan?.environment === 'local' ? [announcedAddressAdvice] : []),
+      ];
     case 'function':
       return onFunction(lack.when, plan);
   }

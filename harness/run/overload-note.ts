@@ -18,10 +18,11 @@ export function overload(
   return `this machine is overloaded (load ${Math.round(load)} on ${on})`;
 }
 
-export function overloadNote(...measured: Parameters<typeof overload>): string | undefined {
-  const found = overload(...measured);
-  return (
-    found &&
-    `${found}, which may be the cause: end other programs, or use fewer --nodes, a lower --rate, or --env sim`
-  );
+/** `needsHigherRate`: the verdict already advises a higher rate, which this note must not contradict. */
+export function overloadNote(
+  found: string | undefined,
+  { needsHigherRate = false } = {},
+): string | undefined {
+  const reduce = needsHigherRate ? 'fewer --nodes' : 'fewer --nodes, a lower --rate';
+  return found && `${found}, which may be the cause: stop other processes, or use ${reduce}, or --env sim`;
 }

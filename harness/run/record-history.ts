@@ -1,13 +1,14 @@
 // From a plan to a recorded history: the part of a run with effects. Faults are repaired and everything is
 // brought down on every path.
 
-import type { Capability, Environment } from '../core/environment.ts';
+import type { Capability, Environment, Node } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
 import type { HarnessMeasures } from './finished-run.ts';
+import { formationFailure } from './formation-failure.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { keepCrashedData, keepLogs } from './keep-files.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
@@ -144,18 +145,30 @@ async function setUp({ plan, environment, time, log }: Running, starting: Set<st
   await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
   const { upgrade } = plan.summary;
   if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
-  await Promise.all(nodes.map((node) => system.start(node, nodes, limit)));
+  const timedOut = (node: Node, cause: unknown): EnvironmentError => {
+    const last = cause instanceof Error ? cause.message : String(cause);
+    const reason = `${node.name} did not serve within ${plan.setUpMs / 1000} s: ${last}`;
+    return formationFailure(plan, nodes, { node: node.name, reason, cause });
+  };
+  await Promise.all(
+    nodes.map((node) =>
+      system.start(node, nodes, limit).catch((error: unknown) => {
+        throw limit.aborted && !log.ending.aborted ? timedOut(node, error) : error;
+      }),
+    ),
+  );
   await Promise.all(
     nodes.map(async (node) => {
       try {
         await system.awaitReady(node, limit, plan.workload.object);
         starting.delete(node.name);
       } catch (error) {
+        if (limit.aborted) throw timedOut(node, error);
         const reason = error instanceof Error ? error.message : String(error);
-        throw new EnvironmentError(
-          `${node.name} did not serve within ${plan.setUpMs / 1000} s: ${reason}${seeLog(node.logFiles[0])}`,
-          { node: node.name, cause: error },
-        );
+        throw new EnvironmentError(`${node.name} did not serve: ${reason}${seeLog(node.logFiles[0])}`, {
+          node: node.name,
+          cause: error,
+        });
       }
     }),
   );

@@ -14,7 +14,8 @@ import { conclude } from './conclude.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
 import type { ForbiddenLine } from './forbidden-lines.ts';
-import { overloadNote } from './overload-note.ts';
+import { quotesRepeatedLine } from './formation-failure.ts';
+import { overload, overloadNote } from './overload-note.ts';
 import { provenance } from './provenance.ts';
 import type { RunKeeper } from './run-folder/run-folder.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
@@ -113,8 +114,9 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** Versions that are known once the environment is up. */
+  /** Earlier entries win, so that a store named `node` does not replace the version of Node.js. */
   addVersions(more: Readonly<Record<string, string>>): void {
-    this.#versions = { ...this.#versions, ...more };
+    this.#versions = { ...this.#versions, ...more, ...this.#versions };
     this.#write({ completed: false });
   }
 
@@ -245,10 +247,13 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   }
 
   /** Virtual time waits for a busy machine. */
-  #causes({ conclusion }: Verdict): readonly string[] {
-    const wasSlow = conclusion === 'unknown' || this.problems.some(({ message }) => isLate.test(message));
+  #causes({ conclusion, advice = [] }: Verdict): readonly string[] {
+    const wasSlow =
+      conclusion === 'unknown' ||
+      this.problems.some(({ message }) => isLate.test(message) && !quotesRepeatedLine(message));
     if (!wasSlow || this.#plan.summary.environment === 'sim') return [];
-    return [overloadNote() ?? []].flat();
+    const needsHigherRate = advice.some((line) => line.includes('--rate'));
+    return [overloadNote(overload(), { needsHigherRate }) ?? []].flat();
   }
 
   get #startedAt(): string {

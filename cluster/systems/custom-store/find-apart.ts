@@ -9,7 +9,7 @@ const patienceMs = 5_000;
 const pollMs = 200;
 
 const advice =
-  'the nodes have not found each other. They have to announce `advertise`, and not `listen`, which is 0.0.0.0 in Docker';
+  'the nodes have not found each other. Nodes that announce their own addresses need --env docker or sim, and must announce `advertise`, not `listen`, which is 0.0.0.0 in Docker';
 
 /** A sentence, or undefined if they have, or if the file has neither `members` nor `leads`. */
 export async function findApart<Connection>(

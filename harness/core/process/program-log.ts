@@ -10,9 +10,9 @@ export function logStart(file: string): string {
   return read(file, () => [0, startBytes]);
 }
 
-/** The last 2,000 bytes, without the first `start` bytes of the file; empty where it cannot be read. */
-export function logTail(file: string, start: number): string {
-  return read(file, (size) => [Math.max(start, size - tailBytes), size]).trimEnd();
+/** The end of a log file, without its first `start` bytes; empty where it cannot be read. */
+export function logTail(file: string, start: number, maxBytes = tailBytes): string {
+  return read(file, (size) => [Math.max(start, size - maxBytes), size]).trimEnd();
 }
 
 function read(file: string, range: (size: number) => readonly [from: number, to: number]): string {
