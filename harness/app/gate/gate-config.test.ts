@@ -42,7 +42,6 @@ describe('matrixOf', () => {
         system: 'etcd',
         nemesis: [['partition', 'kill'], ['pause'], []],
         seeds: [4, 5],
-        hasRandomSeeds: false,
         nodes: ['a1', 'a2'],
         timeLimitMs: 5000,
         checkMemoryMiB: 100,
@@ -52,6 +51,7 @@ describe('matrixOf', () => {
       workloads: ['register', 'set'],
       axes: { env: ['local'], system: ['./etcd'], nemesis: ['partition,kill', 'pause', 'none'] },
       seeds: [4, 5],
+      hasRandomSeeds: false,
       flags: { nodes: 'a1,a2', 'time-limit': '5s', 'memory-budget': 100 },
     });
   });
