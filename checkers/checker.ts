@@ -37,6 +37,8 @@ export type UnknownReason =
   | { readonly of: 'success' }
   /** Acknowledged records were never delivered, and no final polls waited for them. */
   | { readonly of: 'final-polls' }
+  /** The cluster accepted no write after all faults were healed. */
+  | { readonly of: 'recovery' }
   /** A fault that never took effect in `tries` attempts. */
   | { readonly of: 'fault'; readonly name: string; readonly tries: number }
   /** A fault that was in force only on links that the system does not use. */

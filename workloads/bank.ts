@@ -35,5 +35,6 @@ export function bankWorkload({ stream }: WorkloadSize): WorkloadParts {
     finalGenerator: answerOfEachClient({ f: 'read' }),
     checker: { checker: 'bank' },
     required: ['transfer', 'read'],
+    progressCalls: ['transfer'],
   };
 }

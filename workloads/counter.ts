@@ -23,5 +23,6 @@ export function counterWorkload({ stream }: WorkloadSize): WorkloadParts {
     finalGenerator: phases(...counters.map((key) => answerOfEachClient({ f: 'read', key }))),
     checker: { checker: 'counter', model: 'counter' },
     required: ['add', 'read'],
+    progressCalls: ['add'],
   };
 }

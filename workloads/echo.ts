@@ -10,5 +10,6 @@ export function echoWorkload(): WorkloadParts {
     generator: fromFunction((n) => ({ f: 'echo', value: `Please echo ${n + 1}` })),
     checker: { checker: 'echo' },
     required: ['echo'],
+    progressCalls: ['echo'],
   };
 }

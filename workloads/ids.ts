@@ -9,5 +9,6 @@ export function idsWorkload(): WorkloadParts {
     generator: repeat({ f: 'generate' }),
     checker: { checker: 'ids' },
     required: ['generate'],
+    progressCalls: ['generate'],
   };
 }

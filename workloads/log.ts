@@ -29,6 +29,7 @@ export function logWorkload({ stream, calls = [] }: WorkloadSize): WorkloadParts
     finalSeesAll: true,
     checker: { checker: 'log' },
     required: ['send', 'poll'],
+    progressCalls: ['send'],
   };
 }
 

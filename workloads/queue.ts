@@ -30,5 +30,6 @@ export function queueWorkload({ stream }: WorkloadSize): WorkloadParts {
     ),
     checker: { checker: 'queue' },
     required: ['enqueue', 'dequeue'],
+    progressCalls: ['enqueue'],
   };
 }

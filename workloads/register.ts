@@ -64,5 +64,6 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
     finalGenerator: phases(...LONG_LIVED_KEYS.map((key) => answerOfEachClient({ ...read, key }))),
     checker: { checker: 'linearizable', model: 'cas-register' },
     required: ['read', 'write', ...(hasCas ? ['cas'] : [])],
+    progressCalls: ['write', 'cas'],
   };
 }

@@ -29,6 +29,7 @@ export function setWorkload({ nodes, concurrency, opsPerKey, stream }: WorkloadS
     finalGenerator: phases(onAllKeys('s', read), sleep(catchUpMs), onAllKeys('s', read)),
     checker: { checker: 'set', model: 'set' },
     required: ['add', 'read'],
+    progressCalls: ['add'],
   };
 }
 

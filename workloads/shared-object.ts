@@ -35,5 +35,6 @@ function shared(model: 'set' | 'counter', key: string, valueOf: Values, amounts:
     finalSeesAll: true,
     checker: { checker: 'consistency', model, level: 'eventual' },
     required: ['add', 'read'],
+    progressCalls: ['add'],
   });
 }

@@ -41,6 +41,7 @@ export function transactions(write: 'append' | 'w') {
         );
       },
       required: ['txn'],
+      progressCalls: ['txn'],
       checker: { checker: 'transactions' },
       generator: fromState(first, { next: (state) => nextTransaction(state, write, opsPerKey, stream) }),
       finalGenerator: readsOfAllKeys,

@@ -1,5 +1,6 @@
 // `--allow`: kinds of findings that are counted, but are no violation, for systems with weaker promises.
 
+import { liveness } from '../../checkers/faults/liveness.ts';
 import { type CheckerSpec, findingKinds } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
 import { unknownName } from '../core/unknown-name.ts';
@@ -7,9 +8,11 @@ import { unknownName } from '../core/unknown-name.ts';
 /** Throws UsageError for a kind that the checker does not find. */
 export function allowing(
   spec: CheckerSpec | undefined,
-  kinds: readonly string[] | undefined,
+  allowed: readonly string[] | undefined,
 ): CheckerSpec | undefined {
-  if (kinds === undefined || kinds.length === 0) return spec;
+  // Every run checks liveness, whatever its workload.
+  const kinds = (allowed ?? []).filter((kind) => kind !== liveness);
+  if (kinds.length === 0) return spec;
   if (
     spec === undefined ||
     spec.checker === 'linearizable' ||
@@ -20,7 +23,8 @@ export function allowing(
     throw new UsageError('--allow: this checker has no kinds of findings; see "faultline list"');
   }
   const known = findingKinds(spec.checker);
-  for (const kind of kinds) if (!known.includes(kind)) throw unknownName('--allow', kind, known);
+  for (const kind of kinds)
+    if (!known.includes(kind)) throw unknownName('--allow', kind, [...known, liveness]);
   // With weaker promises, the operations need no order.
   return { checker: spec.checker, allow: kinds };
 }

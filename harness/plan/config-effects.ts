@@ -58,6 +58,7 @@ function workloadSettings({
   opsPerKey,
   rereadKeys,
   finalTimeoutMs,
+  recoveryTimeoutMs,
 }: TestConfig): Setting[] {
   const entry = allWorkloads.find(({ name }) => name === workload);
   // A custom workload that is a function or a file receives these settings.
@@ -75,6 +76,13 @@ function workloadSettings({
     ['values', values, withoutRegisters],
     ['ops-per-key', opsPerKey, isObject || keepsKeys],
     ['reread-keys', rereadKeys || undefined, withoutRegisters],
+    [
+      'recovery-timeout',
+      recoveryTimeoutMs,
+      made !== undefined &&
+        made.progressCalls === undefined &&
+        `the workload ${made.name} does not check liveness`,
+    ],
     ['final-timeout', finalTimeoutMs, withoutFinalPhase],
   ];
 }

@@ -42,6 +42,7 @@ export const settings = {
   groups: ['a number'],
   opTimeoutMs: ['a number'],
   startTimeoutMs: ['a number'],
+  recoveryTimeoutMs: ['a number'],
   finalTimeoutMs: ['a number'],
   checkTimeoutMs: ['a number'],
   checkMemoryMiB: ['a number'],

@@ -24,6 +24,7 @@ import { costLimitsOf } from './cost-limits.ts';
 import { environmentOf, environments } from './environments.ts';
 import { maelstromProgram } from './maelstrom-program.ts';
 import { mutantAdvice } from './mutant-advice.ts';
+import { recoveryPlan } from './recovery-plan.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { type RequiredLevel, requireLevel } from './require-level.ts';
 import type { RunningCluster } from './running-cluster.ts';
@@ -93,6 +94,8 @@ export interface TestConfig {
   readonly opTimeoutMs?: number;
   /** Until all nodes serve; a minute when absent. */
   readonly startTimeoutMs?: number;
+  /** From the last heal until a write must succeed; a minute when absent. */
+  readonly recoveryTimeoutMs?: number;
   /** For the final reads; 30 seconds when absent. */
   readonly finalTimeoutMs?: number;
   readonly checkTimeoutMs?: number;
@@ -179,6 +182,12 @@ export function planTest(config: TestConfig, argv: readonly string[]): TestPlan 
     }),
     warmUpMs: notNegative('warm-up', config.warmUpMs ?? Math.min(5 * SECOND, timeLimitMs / 6)),
     calmMs: Math.min(CALM_MS, timeLimitMs / 6),
+    recovery: recoveryPlan(workload, positive('recovery-timeout', config.recoveryTimeoutMs ?? 60 * SECOND), {
+      config,
+      system,
+      faults,
+      isSimulated: environment.name === 'sim',
+    }),
     finalMs: positive('final-timeout', config.finalTimeoutMs ?? 30 * SECOND),
     setUpMs: positive('start-timeout', config.startTimeoutMs ?? 60 * SECOND),
     keep: config.keep === true,

@@ -60,6 +60,7 @@ const clients = {
   'reread-keys': toggle('half of the reads go to registers that were replaced, to show lost data'),
   'follow-leader': toggle('a call that a node refuses goes on to the others (with the file of a store)'),
   'op-timeout': text('time after which an operation without an answer is recorded as unknown', '5s'),
+  'recovery-timeout': text('time from the last heal until a write must succeed [60s]'),
   'final-timeout': text('time for the final reads after all faults [30s]'),
   seed: text('seed of all random choices [random, printed]'),
 };

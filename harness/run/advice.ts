@@ -10,7 +10,10 @@ import { announcedAddressAdvice } from './formation-failure.ts';
 type Judged = Pick<Ending, 'result' | 'partial' | 'endedEarly' | 'plan' | 'repetition'>;
 
 export function adviceFor({ result, partial, endedEarly, plan, repetition }: Judged): readonly string[] {
-  const lacks = Object.values(result.parts ?? { whole: result }).flatMap((part) => part.lacks ?? []);
+  const all = Object.values(result.parts ?? { whole: result }).flatMap((part) => part.lacks ?? []);
+  // A cluster that did not recover explains why later calls did not succeed.
+  const isStalled = all.some(({ of }) => of === 'recovery');
+  const lacks = all.filter(({ of }) => !isStalled || (of !== 'success' && of !== 'function'));
   const completion =
     plan === undefined ? 'check the whole file, or remove its incomplete last line' : 'let the run finish';
   // Runs of earlier versions have no advice on their mutant.
@@ -48,6 +51,8 @@ function adviceOn(
       return plan === undefined
         ? 'poll again at the end of the history until all records have arrived, or accept them with --allow unseen'
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
+    case 'recovery':
+      return "look at the nodes' logs in the run folder (nodes/); if the store needs longer, raise --recovery-timeout";
     case 'fault':
       return lack.tries === 0
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'

@@ -1,6 +1,7 @@
 // The conclusion and the sentence of a run, from the check, the problems and how the run ended.
 
 import type { CheckResult } from '../../checkers/checker.ts';
+import { liveness } from '../../checkers/faults/liveness.ts';
 import { counted } from '../../checkers/linearizability/explain/describe-operation.ts';
 import { adviceFor, assumptionAdvice } from './advice.ts';
 import type { Conclusion, Ending, Verdict } from './finished-run.ts';
@@ -45,6 +46,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
   const { result, problems, partial, cutOff, endedEarly, violation } = ending;
   const soFar = partial ? 'no violation in what was recorded' : 'no violation was found';
   const besides = result.validity === 'valid' ? '' : `; ${result.summary}`;
+  const stall = result.parts?.[liveness];
   switch (conclusion) {
     case 'valid':
       return passOf(result);
@@ -61,6 +63,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
         return `--fail-fast stopped the run (${endedEarly}), but the final check does not confirm it: ${result.summary}`;
       if (cutOff === true)
         return `${soFar}, but the run did not finish (it was killed, or it is still running)${besides}`;
+      if (stall !== undefined) return stall.summary;
       if (result.validity === 'valid' && !partial)
         return `the injected bug was not detected: ${passOf(result)}`;
       if (result.validity === 'valid') return `${soFar}, but the history is partial`;

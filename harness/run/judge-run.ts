@@ -3,6 +3,7 @@
 import { type Budget, type Checker, type CheckResult, compose } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
 import { coverage } from '../../checkers/coverage.ts';
+import { liveness, livenessResult } from '../../checkers/faults/liveness.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { stats } from '../../checkers/stats.ts';
 import type { MessageCount, UnexpectedExit } from '../core/environment.ts';
@@ -18,6 +19,8 @@ export interface Judgement {
   /** The name of the objects' model, or of a checker that has none. */
   readonly model: string;
   readonly isPartial: boolean;
+  /** Kinds of findings that are accepted in addition to those that the run accepted. */
+  readonly allow?: readonly string[] | undefined;
   /** Only the verdict matters, not what still holds after a violation. */
   readonly isBrief?: boolean;
   readonly required: readonly string[];
@@ -34,7 +37,7 @@ export interface Judgement {
 }
 
 /** The checks of every run. A user's checker with one of these names must not be replaced by them. */
-const standardParts = ['crashes', 'logs', 'stats', 'coverage', 'costs'];
+const standardParts = ['crashes', liveness, 'logs', 'stats', 'coverage', 'costs'];
 
 function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
@@ -42,9 +45,11 @@ function partName({ name }: Checker): string {
 
 export async function judge(history: History, judgement: Judgement, budget: Budget): Promise<CheckResult> {
   const { checker, besides = [], exits, forbiddenLines } = judgement;
+  const stall = livenessResult(history, judgement.allow?.includes(liveness) === true);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashes(exits),
+    ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
     ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines) }),
     stats: stats(),
     coverage: coverage(judgement),

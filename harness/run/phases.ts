@@ -2,6 +2,7 @@
 // in all of them, so that damage of one phase can be seen in the next.
 
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
+import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
 import type { Stream } from '../core/random.ts';
 import { type OpGenerator, pipe, type Wrapper } from './generator/generator.ts';
 import { informed, phases } from './generator/order.ts';
@@ -10,6 +11,8 @@ import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
 import type { Fault } from './nemesis/nemesis.ts';
+import { ifStalled } from './progress-tracker.ts';
+import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
 
 /** Phases are marked in the history, so that it can be judged without the plan. */
@@ -27,13 +30,14 @@ export interface ScheduleOptions {
   readonly warmUpMs: number;
   readonly calmMs: number;
   readonly finalMs: number;
+  readonly recovery?: Pick<RecoveryPlan, 'writes'> | undefined;
   readonly stream: Stream;
   /** Holds calls of clients back; gets all events. */
   readonly restraint?: Wrapper;
 }
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
-  const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs } = options;
+  const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs, recovery } = options;
   const atRandom = () =>
     during(sleep(Math.max(0, timeLimitMs - warmUpMs)), any(...faults.map((fault) => fault.generator)));
   const script = phases(
@@ -52,7 +56,14 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     onClients,
     options.restraint ?? ((calls) => calls),
   );
-  const work = phases(during(pipe(script, onNemesis), traffic), pipe(mark('final'), onNemesis));
+  // The empty phase keeps clients working until the wait has ended.
+  const wait = pipe(phases(repeat({ f: awaitRecoveryCall }, 1), none), onNemesis);
+  const main = pipe(
+    script,
+    onNemesis,
+    recovery === undefined ? (calls) => calls : ifStalled(recovery.writes, wait),
+  );
+  const work = phases(during(main, traffic), pipe(mark('final'), onNemesis));
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);
   const last = pipe(workload.finalGenerator ?? none, onClients, timeLimit(finalMs, timedOut));
   return workload.finalSeesAll === true ? informed(work, last) : phases(work, last);

@@ -7,12 +7,13 @@ import { allowedInstead } from '../core/nearest-word.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
+import { awaitRecovery } from './await-recovery.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { formationFailure } from './formation-failure.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
 import { keepCrashedData, keepLogs } from './keep-files.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
-import { composeNemesis } from './nemesis/compose.ts';
+import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import type { FaultContext } from './nemesis/fault-context.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
@@ -179,14 +180,16 @@ async function operate(running: Running): Promise<InterpreterReport> {
   const { plan, environment, time, log } = running;
   const stream = Stream.of(plan.summary.seed);
   let lastWriter: string | undefined;
-  const { faults, nemesis } = makeNemesis(running, stream, () => lastWriter);
+  const { nodes } = environment;
+  const clock = clockFromNow(time);
+  const hasCrashed = () => log.findings.length > 0;
+  const recovery = plan.recovery && awaitRecovery(plan.recovery, { nodes, clock, timer: time, hasCrashed });
+  const { faults, nemesis } = makeNemesis(running, stream, () => lastWriter, recovery);
   const healEarly = () => void restore(nemesis, log);
   log.ending.addEventListener('abort', healEarly);
-  const { nodes } = environment;
   const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
   const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
-  const clock = clockFromNow(time);
   const { path } = log.folder;
   const { watchClaims } = environment;
   const watch =
@@ -212,7 +215,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         return plan.system.openClient(node, signal, plan.workload.object);
       },
       nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
-      nemesisTimeoutMs: INTERPRETER_MS,
+      nemesisTimeoutMs: INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0),
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
@@ -221,6 +224,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
       findReplyMismatch: plan.workload.findReplyMismatch,
       record(op) {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
+        recovery?.observe(op);
         log.record(op);
       },
       signal: log.ending,
@@ -250,6 +254,7 @@ function makeNemesis(
   { plan, environment, time, log }: Running,
   stream: Stream,
   lastWriter: () => string | undefined,
+  recovery: NamedNemesis | undefined,
 ): { faults: Fault[]; nemesis: Nemesis } {
   const context: FaultContext = {
     environment,
@@ -269,7 +274,7 @@ function makeNemesis(
     const targets = plan.faultTargets?.[name];
     return makeFault(name, { ...context, ...(targets && { targets }) });
   });
-  const parts = [...faults, awaitLeader(context, plan.leaderMs)];
+  const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
   return { faults, nemesis: composeNemesis(parts, { timer: time, timeoutMs: NEMESIS_MS }) };
 }
 

@@ -34,6 +34,8 @@ export interface TestPlan {
   readonly calmMs: number;
   /** The most time until the cluster has a leader after the last repair; by default a minute. */
   readonly leaderMs?: number;
+  /** Absent: the run does not wait for a stalled cluster. */
+  readonly recovery?: RecoveryPlan | undefined;
   /** The most time for all final reads. */
   readonly finalMs: number;
   /** The most time until every node serves. */
@@ -50,6 +52,15 @@ export interface TestPlan {
   readonly checkMemoryBytes: number;
   /** Root of the run folders. */
   readonly directory: string;
+}
+
+export interface RecoveryPlan {
+  /** From the last heal until a write must have succeeded. */
+  readonly timeoutMs: number;
+  /** The functions whose success counts as progress. */
+  readonly writes: readonly string[];
+  /** Why a cluster that does not recover is not a violation in this run. */
+  readonly excuse?: string;
 }
 
 /** Progress of a run for the user. The run does not depend on it. */

@@ -68,13 +68,13 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   return fuzzExitCode(tally, interruption.signal.aborted);
 }
 
-/** A violation outranks a failure of the harness. Without any trial the result is unknown. */
-export function fuzzExitCode({ found, trials, findings }: Tally, isInterrupted: boolean): number {
+/** A violation outranks a failure of the harness. If no trial reached a verdict, the result is unknown. */
+export function fuzzExitCode({ found, trials, unknown, findings }: Tally, isInterrupted: boolean): number {
   const ofHarness = found.get('harness') ?? 0;
   if (findings > ofHarness) return exitCodes.violation;
   if (ofHarness > 0) return exitCodes.harnessFailure;
   if (isInterrupted) return exitCodes.interrupted;
-  return trials === 0 ? exitCodes.unknown : exitCodes.valid;
+  return unknown === trials ? exitCodes.unknown : exitCodes.valid;
 }
 
 async function* ownLines(plan: FuzzPlan, signal: AbortSignal): AsyncGenerator<TrialLine> {

@@ -44,6 +44,7 @@ export async function judgeRunFolder(
       ...checkersOf(own, plan, options, listener),
       model: options.model ?? plan.model,
       isPartial: saved.partial,
+      allow: options.allow,
       required: plan.required,
       isOnceEnough: plan.isOnceEnough,
       faults: plan.faults,

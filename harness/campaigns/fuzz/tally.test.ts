@@ -11,7 +11,7 @@ it('summarizes trials, findings and missed coverage', () => {
   const finding = { kind: 'violation', summary: 'no order' } as const;
   tally.add({ seed: 2, digest: '', simulatedMs: 10_000, events: 9, isUnknown: true, finding });
   expect(tally.line(4_000)).toBe(
-    '2 trials in 4.0 s; 30.0 seeds a minute; 10.0 simulated hours an hour; found: 1 violation; 1 did not cover all their faults',
+    '2 trials in 4.0 s; 30.0 seeds a minute; 10.0 simulated hours an hour; found: 1 violation; 1 reached no verdict',
   );
 });
 

@@ -63,8 +63,12 @@ export class Tally {
   get results(): readonly string[] {
     const found = [...this.found].map(([kind, n]) => `${n} ${kind}`).join(', ');
     return [
-      found === '' ? 'nothing found' : `found: ${found}`,
-      ...(this.unknown === 0 ? [] : [`${this.unknown} did not cover all their faults`]),
+      found === ''
+        ? this.trials > 0 && this.unknown === this.trials
+          ? 'inconclusive'
+          : 'nothing found'
+        : `found: ${found}`,
+      ...(this.unknown === 0 ? [] : [`${this.unknown} reached no verdict`]),
     ];
   }
 

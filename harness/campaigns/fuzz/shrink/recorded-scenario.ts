@@ -9,7 +9,7 @@ import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 type Fields = { readonly [field: string]: Json | undefined };
 
 /** Nemesis calls without effect on the cluster. */
-const idle = new Set(['phase', 'await-leader', 'settle-leader', 'settle-snapshots']);
+const idle = new Set(['phase', 'await-leader', 'await-recovery', 'settle-leader', 'settle-snapshots']);
 
 export interface RecordingOptions {
   readonly concurrency: number;

@@ -120,7 +120,7 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     },
   });
   const keys = new Set<string>();
-  const plan = planTest(
+  const planned = planTest(
     {
       ...size,
       workload: workload === undefined ? 'register' : listWorkload(trial),
@@ -133,6 +133,8 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     },
     ['fuzz'],
   );
+  // Trials check liveness in their last phase, with a minority that stays broken.
+  const plan = { ...planned, recovery: undefined };
   const watched = { world: () => world, broken: () => broken, left: () => left };
   if (scenario !== undefined) return { ...watched, plan: { ...plan, script: scriptOf(scenario) } };
   const { nodes } = plan.summary;

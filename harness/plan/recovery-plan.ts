@@ -1,0 +1,42 @@
+// How long a run waits for its cluster to recover, and whether a cluster that does not is to blame.
+
+import { liveness } from '../../checkers/faults/liveness.ts';
+import type { System } from '../core/system.ts';
+import { endsPrograms } from '../run/nemesis/registry.ts';
+import type { RecoveryPlan } from '../run/test-plan.ts';
+import type { Workload } from '../run/workload.ts';
+import type { TestConfig } from './plan-test.ts';
+
+/** A correct store may stop for good, or until an operator helps: damaged or unwritable data, and leases from a clock that was wrong. */
+const mayNeedOperator = ['corrupt', 'disk-full', 'disk-read-only', 'clock', 'monotonic'];
+
+interface Test {
+  readonly config: Pick<TestConfig, 'bin' | 'allow'>;
+  readonly system: Pick<System, 'syncsLater'>;
+  readonly faults: readonly string[];
+  readonly isSimulated: boolean;
+}
+
+/** Undefined for a workload that does not say which calls are progress. */
+export function recoveryPlan(
+  { progressCalls }: Workload,
+  timeoutMs: number,
+  test: Test,
+): RecoveryPlan | undefined {
+  if (progressCalls === undefined) return undefined;
+  const excuse = excuseOf(test);
+  return { timeoutMs, writes: progressCalls, ...(excuse !== undefined && { excuse }) };
+}
+
+function excuseOf({ config, system, faults, isSimulated }: Test): string | undefined {
+  if (config.allow?.includes(liveness) === true) return `--allow ${liveness} accepts it`;
+  if (!isSimulated) return 'in real time a slow machine looks the same';
+  const fatal = faults.find(
+    (fault) =>
+      mayNeedOperator.includes(fault) ||
+      (fault === 'power' && system.syncsLater === true) ||
+      // Maelstrom nodes keep their state in memory.
+      (config.bin !== undefined && endsPrograms(fault)),
+  );
+  return fatal && `this store is not required to recover from the fault ${fatal}`;
+}
