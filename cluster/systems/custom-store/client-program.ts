@@ -10,7 +10,7 @@ import { RefusedError, ResultError } from './call-results.ts';
 import type { Store, StoreCall, StoreNode } from './custom-store.ts';
 
 const answerShape = v.variant('type', [
-  v.object({ type: v.literal('ok'), value: v.optional(v.unknown()) }),
+  v.object({ type: v.literal('ok'), value: v.optional(v.unknown()), node: v.nullish(v.string()) }),
   v.object({
     type: v.literal('fail'),
     error: v.optional(v.string(), 'refused'),
@@ -50,6 +50,7 @@ export function withClientProgram(store: Store): Store<ClientProgram> {
       return idle.take(argv) ?? new ClientProgram(argv);
     },
     disconnect: (program: ClientProgram) => (program.isReusable ? idle.keep(program) : program.close()),
+    answeredBy: (program: ClientProgram) => program.answeredBy,
     objects: Object.fromEntries(asked),
   });
 }
@@ -86,6 +87,8 @@ class IdlePrograms {
 
 export class ClientProgram {
   readonly argv: readonly string[];
+  /** The node named in the last `ok` reply. */
+  answeredBy: string | undefined;
   readonly #name: string;
   readonly #child: ChildProcessWithoutNullStreams;
   #stderr = '';
@@ -138,6 +141,7 @@ export class ClientProgram {
     }
     const { output } = answer;
     this.#unknownSince = output.type === 'info' ? (this.#unknownSince ?? performance.now()) : undefined;
+    this.answeredBy = output.type === 'ok' ? (output.node ?? undefined) : undefined;
     if (output.type === 'ok') return call.f === 'cas' ? output.value !== false : output.value;
     if (output.type === 'fail') {
       const { error, leader } = output;

@@ -69,7 +69,8 @@ export async function openStoreClient<Connection>(
         const outcome = await invokeStore(does, connection, call, signals.next(late));
         if (outcome.type === 'ok' && outcome.value !== undefined)
           refuseOtherKind(outcome.value, object, call.f, written);
-        return outcome;
+        const node = store.answeredBy?.(connection);
+        return node === undefined ? outcome : { ...outcome, node };
       } catch (error) {
         const definite = isDefinite(error, store.definite);
         // A node that refuses a call listens, and without `connect` there is no connection to replace.

@@ -5,6 +5,7 @@ import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import type { System } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
+import { withNodeNames } from './answering-node.ts';
 import { describeResult } from './call-results.ts';
 import { withClientProgram } from './client-program.ts';
 import type { Store, StoreNode } from './custom-store.ts';
@@ -23,9 +24,10 @@ import { validateStore } from './validate-store.ts';
 export function storeSystem<Connection = StoreNode>(given: Store<Connection>, folder?: string): System {
   const mistake = validateStore(given);
   if (mistake !== undefined) throw new UsageError(`the store ${mistake}`);
-  const store = (
-    given.client === undefined ? given : withClientProgram(given as unknown as Store)
-  ) as Store<Connection>;
+  const store: Store<Connection> = withNodeNames(
+    (given.client === undefined ? given : withClientProgram(given as unknown as Store)) as Store<Connection>,
+    () => cluster.nodes.map(viewOf),
+  );
   const ports = ['client', 'peer', ...(store.ports ?? [])];
   const objects = Object.entries(callsOf(store)).map(([object, calls]) => [object, Object.keys(calls)]);
   const cluster = new StoreCluster(store, ports);

@@ -133,6 +133,11 @@ export interface Store<Connection = StoreNode> {
    */
   connect?(node: StoreNode, signal: AbortSignal): Connection | Promise<Connection>;
   disconnect?(connection: Connection): unknown;
+  /**
+   * The node that answered the last call on this connection, by name or `host:port`, for clients that are redirected to another
+   * node. Called after each call that returns. `undefined` means the node that the client was opened for.
+   */
+  answeredBy?(connection: Connection): string | undefined;
   /** The command line of a client that takes calls on its standard input, in place of functions. */
   client?(node: StoreNode): readonly string[];
   /**

@@ -37,6 +37,7 @@ async function cluster(statuses: readonly number[], names?: number, object?: str
         name: `n${i + 1}`,
         host: '127.0.0.1',
         port,
+        ports: known[i],
         url: `http://127.0.0.1:${port}`,
         nodes: known,
       }) as Partial<StoreNode> as StoreNode,

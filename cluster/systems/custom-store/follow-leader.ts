@@ -4,6 +4,7 @@ import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { failedOutcome } from '../../client/exchange.ts';
+import { findNode } from './answering-node.ts';
 import type { StoreNode } from './custom-store.ts';
 
 export type StoreOutcome = Outcome & {
@@ -50,8 +51,8 @@ export function followingClient(nodes: readonly StoreNode[], open: Open): Client
         left.delete(at);
         const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
         if (outcome.type === 'ok') lastLeader = at;
-        if (!isElsewhere || left.size === 0 || signal.aborted) return { ...outcome, node: at.name };
-        const named = leader === undefined ? undefined : nodeAt(leader, nodes);
+        if (!isElsewhere || left.size === 0 || signal.aborted) return { node: at.name, ...outcome };
+        const named = leader === undefined ? undefined : findNode(leader, nodes);
         at = [named, lastLeader, ...left].find((node) => node !== undefined && left.has(node));
       }
     },
@@ -59,13 +60,4 @@ export function followingClient(nodes: readonly StoreNode[], open: Open): Client
       await Promise.all([...clients.values()].map((client) => client.close()));
     },
   };
-}
-
-/** By its name, or by an address or URL that any node knows for it. */
-function nodeAt(text: string, nodes: readonly StoreNode[]): StoreNode | undefined {
-  const address = /^(?:[a-z][a-z+.-]*:\/\/)?([^/]+)/i.exec(text)?.[1] ?? text;
-  const names = nodes.flatMap((view) =>
-    view.nodes.filter((known) => Object.values(known).includes(address)).map(({ name }) => name),
-  );
-  return nodes.find(({ name }) => names.includes(name));
 }

@@ -8,6 +8,7 @@ import type { Store } from './custom-store.ts';
 const functions = [
   'connect',
   'disconnect',
+  'answeredBy',
   'read',
   'write',
   'cas',

@@ -4,7 +4,7 @@ import { findFaultError } from './store-faults.ts';
 
 const expected = 'a store has a name and the functions start, read and write';
 const functions =
-  `read write cas connect disconnect client files logFiles setUp join prepare isComplete leads logEnd
+  `read write cas connect disconnect answeredBy client files logFiles setUp join prepare isComplete leads logEnd
   leave rejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
 /** Functions that have no use without another one. */
 const companions: Readonly<Record<string, string>> = {

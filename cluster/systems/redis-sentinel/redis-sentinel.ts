@@ -6,6 +6,9 @@ import type { Store } from '../custom-store/custom-store.ts';
 
 const primaryName = 'faultline';
 
+/** The address of the primary that each client is connected to. */
+const primaries = new WeakMap<Redis, string | undefined>();
+
 export function redisSentinel(): Store<Redis> {
   return {
     name: 'redis-sentinel',
@@ -53,16 +56,24 @@ export function redisSentinel(): Store<Redis> {
     leads: async ({ ports }, signal) =>
       ((await ask(ports.client, signal, 'ROLE')) as readonly string[])[0] === 'master',
 
-    /** As applications do: to the primary that the node's sentinel names, until that names another one. */
-    connect: ({ ports, reach }, signal) =>
-      open(signal, {
+    /** Connects to the primary that the node's sentinel names, as applications do. A failover closes the connection. */
+    async connect({ ports, reach }, signal) {
+      let primary: string | undefined;
+      const client = await open(signal, {
         sentinels: [{ host: hostOf(ports['sentinel']), port: portOf(ports['sentinel']) }],
         name: primaryName,
-        natMap: reach,
+        natMap(address) {
+          primary = address;
+          return reach(address);
+        },
         failoverDetector: true,
         updateSentinels: false,
         sentinelRetryStrategy: () => null,
-      }),
+      });
+      primaries.set(client, primary);
+      return client;
+    },
+    answeredBy: (client) => primaries.get(client),
     disconnect: (client) => client.disconnect(),
     read: (client, key) => client.get(key),
     write: (client, key, value) => client.set(key, value),

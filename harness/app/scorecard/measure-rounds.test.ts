@@ -51,3 +51,17 @@ it('a store that serves again only after a second restart has not recovered from
   // The worst value, not a missing one.
   expect(plot?.groups).toMatchObject([{ values: [7_000, 1_100] }]);
 });
+
+it('measures throughput by the assigned node of each client, also if the primary answers for all', () => {
+  const history = scripted(
+    ...write(1),
+    nemesis('invoke', 'kill', 2, 'one'),
+    nemesis('info', 'kill', 2.1, { status: 'applied', evidence: { nodes: { n3: dead } } }),
+    ...write(3).map((op) => ({ ...op, node: 'n2' })),
+    nemesis('invoke', 'start', 4),
+    nemesis('info', 'start', 4.1, { status: 'applied', evidence: {} }),
+  );
+  const bands = [{ name: 'kill', from: ['kill'], to: ['start'], colour: '' }];
+  const [round] = measureRounds(history, { nodes: ['n1', 'n2', 'n3'], bands, leaders: [], concurrency: 3 });
+  expect(round?.healthy).toEqual(round?.faulty);
+});

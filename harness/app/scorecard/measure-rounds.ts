@@ -29,12 +29,14 @@ export interface RoundContext {
   readonly nodes: readonly string[];
   readonly bands: readonly FaultBand[];
   readonly leaders: readonly LeaderLine[];
+  /** The number of client threads. If absent, each client is assumed to be assigned to the node that answered it. */
+  readonly concurrency?: number;
 }
 
 export function measureRounds(history: History, context: RoundContext): readonly Round[] {
   const { end } = runFacts(history);
   const strips = nodeTimelines(history, { ...context, end });
-  const successes = successesOf(history);
+  const successes = successesOf(history, context);
   const spans = faultSpans(history, context.bands);
   return spans.map((span, i) => {
     const earliest = spans[i - 1]?.to ?? 0;
@@ -43,11 +45,15 @@ export function measureRounds(history: History, context: RoundContext): readonly
   });
 }
 
-function successesOf(history: History): readonly Success[] {
+/** Throughput is compared by each client's assigned node: if all clients follow the primary, no other node answers before a failover. */
+function successesOf(history: History, { nodes, concurrency }: RoundContext): readonly Success[] {
   const found: Success[] = [];
   for (const index of runFacts(history).invocations) {
     const completion = history.partner(index);
-    const node = history.node(index);
+    const node =
+      concurrency === undefined
+        ? history.node(index)
+        : nodes[(Number(history.process(index)) % concurrency) % nodes.length];
     if (node === undefined || completion === -1 || history.type(completion) !== 'ok') continue;
     found.push({ node, from: history.time(index), to: history.time(completion) });
   }

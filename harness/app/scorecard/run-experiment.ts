@@ -78,7 +78,7 @@ export async function runExperiment(
     ...conclusionOf(run, experiment),
     ...(run.result.consistency === undefined ? {} : { consistency: run.result.consistency.summary }),
     folder: folder.path.slice(folder.path.lastIndexOf(`/${experiment.name}/`) + 1),
-    rounds: measureRounds(run.history, { nodes, bands, leaders }),
+    rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
     ...(load === undefined ? {} : { loads: measureLoad(run.history, load, nodes, leaders) }),
     ...defined({ processors: used, overload: tooBusy }),
     ...elementsIn(run),
