@@ -144,7 +144,7 @@ export interface Counterexample {
   readonly evidence?: ViolationEvidence;
   readonly key?: string;
   readonly shape: ViolationShape;
-  /** What happened: "stale read on key k3: n1 read 1 and missed the write of 2 that n2 had confirmed 4 ms earlier". */
+  /** What happened: "stale read on key k3: n1 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier". */
   readonly sentence: string;
   /** The observations in order of time, one sentence each. */
   readonly observed: readonly string[];
@@ -159,6 +159,8 @@ export interface Counterexample {
    * says what contradicts its result in every order of the others.
    */
   readonly among?: readonly number[];
+  /** The ids of operations that are not shown, but tell a stale read from a lost write. */
+  readonly context?: readonly number[];
   /** The value before these operations that the search assumed; absent if any value was allowed. */
   readonly initial?: { readonly value?: Json };
   /** The ids of the longest legal order: the first of {@link deadEnds}. */

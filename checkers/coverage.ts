@@ -28,7 +28,7 @@ interface CoverageOptions {
 }
 
 /**
- * When an operation was invoked, relative to faults. `during`: a probe had confirmed a fault, and its heal had not begun.
+ * When an operation was invoked, relative to faults. `during`: a probe had acknowledged a fault, and its heal had not begun.
  * `after`: a fault had been healed, and no other was active or changing. Operations invoked while a fault begins or ends have
  * no moment.
  */

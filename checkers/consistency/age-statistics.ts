@@ -23,7 +23,7 @@ export interface Ages {
 export interface AgeStatistics extends Ages {
   /** The invocation of the oldest one. */
   readonly oldest?: number;
-  /** The stale reads at nodes that were cut off from the majority since the newer write. */
+  /** The stale reads at nodes that were cut off from the majority during the read. */
   readonly atIsolatedNodes: number;
   readonly byNode: readonly (Ages & { readonly node: string })[];
   /** By fault of the node since the newer write; `none` for reads at nodes without one. */
@@ -46,7 +46,7 @@ export function ageStatistics(
     const met = faults.filter(
       (fault) => fault.node === node && fault.from <= until && fault.to >= until - read.nanos,
     );
-    if (met.some(({ kind }) => kind === 'cut-off')) atIsolatedNodes++;
+    if (met.some(({ kind, to }) => kind === 'cut-off' && to >= until)) atIsolatedNodes++;
     const names = new Set(met.map(({ fault }) => fault));
     for (const name of names.size === 0 ? ['none'] : names) pushTo(byFault, name, read);
   }

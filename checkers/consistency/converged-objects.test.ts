@@ -30,7 +30,7 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
   [
     'an element that no node has at the end',
     'invalid',
-    /no node has 1/,
+    /no final read contains 1/,
     [...add(1), ...reads([1], [1]), ...reads([], [])],
   ],
   [
@@ -80,7 +80,7 @@ it.each<[string, 'valid' | 'invalid', RegExp, readonly ScriptedOp[]]>([
   [
     'an add that counts twice',
     'invalid',
-    /process 0 has 4, and what was added makes 2/,
+    /process 0 has 4, but the sum of the adds is 2/,
     [...add(2), ...reads(4, 4)],
   ],
   ['a node that missed an add', 'invalid', /process 1 has 0/, [...add(2), ...reads(2, 0)]],

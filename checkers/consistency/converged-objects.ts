@@ -18,7 +18,7 @@ import {
 } from '../objects/object-checker.ts';
 import { registerKey } from '../objects/register/register-model.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
-import { setElements } from '../objects/set/set-elements.ts';
+import { followElements, setElements } from '../objects/set/set-elements.ts';
 import { faultIsOpen } from './last-fault.ts';
 
 function promise(total: Total): string {
@@ -32,7 +32,7 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
   set: {
     name: 'convergence',
     kinds: ['lost', 'unexpected', 'apart', 'duplicated'],
-    counts: ['elements', 'finalReads', 'silentNodes'],
+    counts: ['elements', 'finalReads', 'silentNodes', 'unpropagated'],
     promise,
     refuses: setElements.refuses,
     analyse: analyseSet,
@@ -46,6 +46,8 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
     analyse: analyseCounter,
   },
 };
+
+const afterLastChange = 'the final reads began after the last acknowledged add, and no fault was in force';
 
 /** The longest time that nodes get to catch up; in shorter histories a tenth of them. */
 const settlingNanos = 1e9;
@@ -87,9 +89,8 @@ function lastNemesisEvent(history: History): number {
 
 function analyseSet(object: ObjectOperations, found: Findings): string | undefined {
   const whole = new Findings();
-  const undecided = setElements.analyse(object, whole);
-  if (undecided !== undefined) return undecided;
-  found.untilVisible = whole.untilVisible;
+  const latencies = followElements(object, whole);
+  if (typeof latencies === 'string') return latencies;
   found.count('elements', whole.counts.get('elements'));
   for (const kind of ['unexpected', 'duplicated']) {
     const first = whole.first.get(kind);
@@ -103,15 +104,24 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
     return { read, elements, has: new Set(elements.map(registerKey)) };
   });
   const adds = object.operations.filter(({ call }) => call.f === 'add' && call.value !== undefined);
-  for (const add of adds) {
+  const checked = new Set<unknown>();
+  // An element that was added twice is checked once, by an acknowledged add if there is one.
+  for (const add of adds.toSorted(
+    (a, b) => Number(a.result === undefined) - Number(b.result === undefined),
+  )) {
     const value = add.call.value!;
+    if (checked.has(registerKey(value))) continue;
+    checked.add(registerKey(value));
     const holder = results.find(({ has }) => has.has(registerKey(value)));
     const lacking = results.find(({ has }) => !has.has(registerKey(value)));
     if (lacking === undefined) continue;
+    latencies.delete(registerKey(value));
+    if (holder !== undefined || add.result !== undefined) found.count('unpropagated');
     if (holder !== undefined) found.find('apart', () => elementApart(add, value, holder.read, lacking.read));
     else if (add.result !== undefined)
       found.find('lost', () => lostElement(object, add, value, lacking.read));
   }
+  found.untilVisible = [...latencies.values()];
   return undefined;
 }
 
@@ -119,8 +129,8 @@ function lostElement(object: ObjectOperations, add: Operation, value: Json, read
   return {
     shape: 'lost-element',
     title: 'lost element',
-    happened: `in the end, no node has ${valueText(value)}: ${actor(read)} missed ${confirmed(object, add, read)}`,
-    because: ['nothing was added after that, and no fault was in force'],
+    happened: `no final read contains ${valueText(value)}: ${actor(read)} missed ${confirmed(object, add, read)}`,
+    because: [afterLastChange],
     operations: [add, read],
     evidence: { element: value, addedBy: add },
   };
@@ -138,7 +148,7 @@ function elementApart(add: Operation, value: Json, holder: Operation, lacking: O
 const apart = {
   shape: 'reads-disagree' as ViolationShape,
   title: 'nodes disagree',
-  because: ['these are their last reads: nothing was added after that, and no fault was in force'],
+  because: [afterLastChange],
 };
 
 function analyseCounter(object: ObjectOperations, found: Findings): string | undefined {
@@ -151,12 +161,14 @@ function analyseCounter(object: ObjectOperations, found: Findings): string | und
   for (const read of reads) {
     const sum = sumOf(read);
     if (typeof sum === 'number' && sums.has(sum)) continue;
-    const allowed = least === most ? `${least}` : `${least} to ${most}`;
+    const isInGap = typeof sum === 'number' && sum > least && sum < most;
+    const range = least === most ? `${least}` : `between ${least} and ${most}`;
+    const but = isInGap ? 'no combination of the adds has that sum' : `the sum of the adds is ${range}`;
     found.find('impossible', () => ({
       shape: 'impossible-count',
       title: 'wrong sum',
-      happened: `in the end, ${actor(read)} has ${valueText(sum)}, and what was added makes ${allowed}`,
-      because: ['nothing was added after that, and no fault was in force'],
+      happened: `in the end, ${actor(read)} has ${valueText(sum)}, but ${but}`,
+      because: [afterLastChange],
       operations: [read],
       evidence: { found: JSON.stringify(sum), least, most },
     }));

@@ -59,6 +59,15 @@ export function whyWithoutEffect({
   return status === 'applied' && typeof unused === 'string' ? unused : undefined;
 }
 
+/** The targets of a call, without those that it skipped or failed on. Undefined if the evidence names no targets. */
+export function affectedTargets({ evidence: { targets, nodes } }: FaultOutcomeLike): Json | undefined {
+  if (!Array.isArray(targets) || !isMembers(nodes)) return targets;
+  return (targets as readonly Json[]).filter((name) => {
+    const seen = typeof name === 'string' ? nodes[name] : undefined;
+    return !isMembers(seen) || (seen.status !== 'skipped' && seen.status !== 'failed');
+  });
+}
+
 /** All nemesis calls whose completion has an outcome, by completion. */
 export function faultCalls(history: History): FaultCall[] {
   const calls: FaultCall[] = [];

@@ -3,7 +3,13 @@
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { cutOf } from './cut-nodes.ts';
-import { type FaultBandLike, type FaultCall, faultCalls, isMembers } from './fault-spans.ts';
+import {
+  type FaultBandLike,
+  type FaultCall,
+  faultCalls,
+  isMembers,
+  whyWithoutEffect,
+} from './fault-spans.ts';
 
 /**
  * `dead`, `paused`: the state of its program. `cut-off`: the node and those that it can reach are not a majority. `links`: some
@@ -22,7 +28,17 @@ export interface NodeSpan {
   readonly to: number;
 }
 
-export type FaultOfNode = NodeSpan & { readonly node: string };
+export interface FaultOfNode extends NodeSpan {
+  readonly node: string;
+  /** The invocation and the completion of the injection. */
+  readonly startIndex: number;
+  readonly appliedIndex: number;
+  /** The invocation of the first call that may have ended the fault, and the completion of the one that did. Absent if none. */
+  readonly healIndex?: number;
+  readonly endIndex?: number;
+  /** Whether the fault is known to have affected the node from `appliedIndex` to `healIndex`. */
+  readonly isConfirmed: boolean;
+}
 
 /** `end`: the end of the run, in nanoseconds. */
 export function nodeFaults(
@@ -42,34 +58,44 @@ function spansOf(
   nodes: readonly string[],
   end: number,
 ): FaultOfNode[] {
-  return calls.flatMap((call, place) =>
-    band.from.includes(call.f)
-      ? hitBy(call, nodes, band).map((hit) => ({
-          ...hit,
-          fault: band.name,
-          from: history.time(call.index),
-          to: healed(history, calls, place, band, hit) ?? end,
-        }))
-      : [],
-  );
+  return calls.flatMap((call, place) => {
+    if (!band.from.includes(call.f)) return [];
+    return hitBy(call, nodes, band).map((hit): FaultOfNode => {
+      const { heal, last } = findEnd(calls, place, band, hit);
+      // A process that was restarted by its supervisor came back at an unknown time.
+      const cameBack = isStopped(hit) && last !== undefined && sightOf(last, hit.node)?.was === 'running';
+      return {
+        ...hit,
+        fault: band.name,
+        from: history.time(call.index),
+        to: last === undefined ? end : history.time(last.completion),
+        startIndex: call.index,
+        appliedIndex: call.completion,
+        ...(heal && { healIndex: heal.index }),
+        ...(last && { endIndex: last.completion }),
+        isConfirmed: !cameBack && whyWithoutEffect(call.outcome) === undefined,
+      };
+    });
+  });
 }
 
-/** The time at which a later heal was confirmed for the node; undefined if there was none. `calls` are sorted by completion. */
-function healed(
-  history: History,
+/** The first later call that may have ended the fault on the node, and the one that did. `calls` are sorted by completion. */
+function findEnd(
   calls: readonly FaultCall[],
   place: number,
   band: FaultBandLike,
-  { node, kind }: Hit,
-): number | undefined {
-  const harmed = calls[place]?.completion ?? 0;
+  hit: Hit,
+): { readonly heal?: FaultCall | undefined; readonly last?: FaultCall } {
+  const injected = calls[place]?.completion ?? 0;
+  let heal: FaultCall | undefined;
   for (let later = place + 1; later < calls.length; later++) {
     const call = calls[later] as FaultCall;
-    if (band.to.includes(call.f) && call.index > harmed && repairs(call, node, kind)) {
-      return history.time(call.completion);
-    }
+    if (call.index < injected) continue;
+    if (ends(call, band, hit)) return { heal: heal ?? call, last: call };
+    const status = sightOf(call, hit.node)?.status ?? call.outcome.status;
+    if (band.to.includes(call.f) && status === 'failed') heal ??= call;
   }
-  return undefined;
+  return { heal };
 }
 
 interface Hit {
@@ -117,13 +143,34 @@ function clockWords({ byMs, rate, deltaMs }: { readonly [member: string]: Json |
   return 'clock changed';
 }
 
-/** A heal that skipped a node did not change it. A heal without evidence for single nodes applies to all. */
-function repairs({ outcome }: FaultCall, node: string, kind: NodeFaultKind): boolean {
+function ends(call: FaultCall, band: FaultBandLike, hit: Hit): boolean {
+  const { status, evidence } = call.outcome;
+  const seen = sightOf(call, hit.node);
+  // Another fault's heal can restart or resume the node too.
+  if (isStopped(hit) && (seen?.was === 'running' || seen?.now === 'running')) return true;
+  if (band.from.includes(call.f)) {
+    // A new partition or clock setting replaces the previous one.
+    return hit.kind === 'clock'
+      ? seen?.status === 'applied'
+      : status === 'applied' && evidence['replaces'] === true;
+  }
+  if (!band.to.includes(call.f)) return false;
+  // A heal without evidence for single nodes applies to all.
+  return isMembers(evidence['nodes']) ? seen?.status === 'applied' : status === 'applied';
+}
+
+function isStopped({ kind }: Hit): boolean {
+  return kind === 'dead' || kind === 'paused';
+}
+
+/** What the call observed on the node. */
+function sightOf(
+  { outcome }: FaultCall,
+  node: string,
+): { readonly [member: string]: Json | undefined } | undefined {
   const sights = outcome.evidence['nodes'];
-  if (!isMembers(sights)) return outcome.status === 'applied';
-  const seen = sights[node];
-  if (!isMembers(seen)) return false;
-  return seen.status === 'applied' || ((kind === 'dead' || kind === 'paused') && seen.was === 'running');
+  const seen = isMembers(sights) ? sights[node] : undefined;
+  return isMembers(seen) ? seen : undefined;
 }
 
 function namesIn(value: Json | undefined, nodes: readonly string[]): readonly string[] {

@@ -345,7 +345,7 @@ describe('unknown and failed operations', () => {
       1 @n2 fail cas [5,6] found 1`);
     expect(found.shape).toBe('lost-write');
     expect(found.sentence).toBe(
-      'lost write: n2 failed the cas from 5 to 6 because it found 1, and the write of 2 that n1 had confirmed earlier is gone',
+      'lost write: n2 failed the cas from 5 to 6 because it found 1, and the write of 2 that n1 had acknowledged earlier is gone',
     );
   });
 });

@@ -8,6 +8,7 @@ import {
   actor,
   callsOf,
   confirmed,
+  describeWitness,
   type Explanation,
   type ExplanationInput,
   earlier,
@@ -37,7 +38,7 @@ const listCalls: Calls = {
   put: 'append',
   verb: 'appended',
   lost: 'lost-append',
-  stays: () => 'what is appended once stays',
+  stays: () => 'an appended value stays in the list',
 };
 
 export function explainSet<State>(input: ExplanationInput<State>): Explanation | undefined {
@@ -65,7 +66,7 @@ export function explainList<State>(input: ExplanationInput<State>): Explanation 
     readsDisagree(input, (one, other) => {
       const [left, right] = [seenBy(one), seenBy(other)];
       const isBeginning = left.every((value, at) => at >= right.length || sameValue(value, right[at]));
-      return isBeginning ? undefined : 'of a list that only grows one must be the beginning of the other';
+      return isBeginning ? undefined : 'neither list is a prefix of the other';
     }) ??
     neverOrLost(input, listCalls) ??
     vanished(input, listCalls) ??
@@ -123,12 +124,10 @@ function fateOf<State>(
   missedBy: Operation,
   { lost }: Calls,
 ): Pick<Explanation, 'shape' | 'title' | 'because'> {
-  const later = all.find(
-    (one) => one.completedAt > missedBy.completedAt && isDone(one) && includes(seenBy(one), value),
-  );
-  if (later === undefined) return { shape: lost, title: lost.replace('-', ' '), because: [] };
-  const because = [`${valueText(value ?? null)} is not lost, as ${numbered([later])} shows`];
-  return { shape: 'stale-read', title: 'stale read', because };
+  const witnesses = all.filter((one) => isDone(one) && includes(seenBy(one), value));
+  const witness = describeWitness(value, missedBy, witnesses);
+  if (witness === undefined) return { shape: lost, title: lost.replace('-', ' '), because: [] };
+  return { shape: 'stale-read', title: 'stale read', because: [witness] };
 }
 
 /** Explains a value that an earlier read had, and that was not removed. */
@@ -179,7 +178,9 @@ function cameBack<State>(input: ExplanationInput<State>): Explanation | undefine
       shape: 'resurrected-element',
       title: 'removed element came back',
       happened: `${acted(by)}, though${earlier(input.history, removal, by)} ${actor(removal)} had removed ${valueText(value)}`,
-      because: [`every add of ${valueText(value)} had completed before ${noun(removal)} began`],
+      because: [
+        `no add of ${valueText(value)} could have taken effect between ${noun(removal)} and operation ${by.id}`,
+      ],
     };
   }
   return undefined;
@@ -219,7 +220,7 @@ function appendedTwice<State>(input: ExplanationInput<State>): Explanation | und
       return {
         shape: 'appended-twice',
         title: 'append took effect twice',
-        happened: `${acted(read)} with ${valueText(value)} in it ${often(times)}, though it was appended only ${often(appends.length)}`,
+        happened: `${acted(read)} with ${valueText(value)} in it ${often(times)}, though it had been appended only ${often(appends.length)}`,
         because: [`an append puts its value into the list once, and only ${numbered(appends)} had begun`],
       };
     }

@@ -61,9 +61,9 @@ function takenTwice<State>(input: ExplanationInput<State>, calls: Calls): Explan
   return {
     shape: 'taken-twice',
     title: puts.length === 1 ? `value ${calls.verbs[1]} twice` : `value ${calls.verbs[1]} too often`,
-    happened: `${acted(culprit)}, which ${actor(first)} had ${calls.verbs[1]}${when(input.history, first, culprit)}, though it was ${calls.verbs[0]} only ${often}`,
+    happened: `${acted(culprit)}, which ${actor(first)} had ${calls.verbs[1]}${when(input.history, first, culprit)}, though it had been ${calls.verbs[0]} only ${often}`,
     because: [
-      `only ${numbered(puts)} can have put ${valueText(value)} there, and each ${calls.take} takes one away`,
+      `only ${numbered(puts)} could have ${calls.verbs[0]} ${valueText(value)} by then, and each ${calls.take} removes one copy`,
     ],
   };
 }
@@ -104,7 +104,7 @@ function wronglyEmpty<State>(input: ExplanationInput<State>, calls: Calls): Expl
   if (empty === undefined || lost === undefined) return undefined;
   return {
     shape: 'wrongly-empty',
-    title: 'lost value',
+    title: all.some((take) => mayTake(take, lost, calls)) ? 'missed value' : 'lost value',
     happened: `${acted(empty)} and missed ${confirmed(input, lost, empty)}`,
     because: [
       `no ${calls.take} that may have taken ${valueText(lost.call.value)} had begun by ${timeAt(input, empty.completedAt)}`,

@@ -44,7 +44,7 @@ describe('violations', () => {
   it.each<[ObjectCheckerName, string, Call[]]>([
     [
       'set',
-      'lost element: n3 read [1] and missed the add of 2 that n2 had confirmed 10 ms earlier',
+      'lost element: n3 read [1] and missed the add of 2 that n2 had acknowledged 10 ms earlier',
       [
         [0, 5, 'add', 1],
         [0, 10, 'add', 2],
@@ -53,7 +53,7 @@ describe('violations', () => {
     ],
     [
       'set',
-      'stale read: n2 read [] and missed the add of 1 that n1 had confirmed 5 ms earlier',
+      'stale read: n2 read [] and missed the add of 1 that n1 had acknowledged 5 ms earlier',
       [
         [0, 5, 'add', 1],
         [10, 15, 'read', undefined, []],
@@ -95,7 +95,7 @@ describe('violations', () => {
     ],
     [
       'queue',
-      'lost element: n3 found nothing to dequeue and missed the enqueue of 1 that n1 had confirmed 15 ms earlier',
+      'lost element: n3 found nothing to dequeue and missed the enqueue of 1 that n1 had acknowledged 15 ms earlier',
       [
         [0, 5, 'enqueue', 1],
         [0, 6, 'enqueue', 2],

@@ -56,7 +56,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     queue,
     '1: enqueue 1\n2: dequeue -> 1\n1: enqueue 2\n3: dequeue -> 1',
     'taken-twice',
-    'value dequeued twice: process 3 dequeued 1, which process 2 had dequeued earlier, though it was enqueued only once',
+    'value dequeued twice: process 3 dequeued 1, which process 2 had dequeued earlier, though it had been enqueued only once',
   ],
   [
     'queue: out of order',
@@ -70,7 +70,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     queue,
     '1: enqueue 1\n2: dequeue\n3: dequeue -> 1',
     'wrongly-empty',
-    'lost value: process 2 found nothing to dequeue and missed the enqueue of 1 that process 1 had completed earlier',
+    'missed value: process 2 found nothing to dequeue and missed the enqueue of 1 that process 1 had completed earlier',
   ],
   [
     'queue: lost',
@@ -91,7 +91,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     stack,
     '1: push 1\n2: pop -> 1\n3: pop -> 1',
     'taken-twice',
-    'value popped twice: process 3 popped 1, which process 2 had popped earlier, though it was pushed only once',
+    'value popped twice: process 3 popped 1, which process 2 had popped earlier, though it had been pushed only once',
   ],
   [
     'stack: out of order',
@@ -189,7 +189,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     counter,
     '1: add 1\n2 invoke add 2\n3: read -> 4\n2 ok add 2',
     'impossible-count',
-    'impossible count: process 3 read 4, though the count before was from 1 to 3',
+    'impossible count: process 3 read 4, though the count before was between 1 and 3',
   ],
   [
     'mutex: two holders',
@@ -224,7 +224,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     list,
     '1 invoke append 1\n2 invoke append 2\n3: read -> [1,2]\n4: read -> [2,1]\n1 ok append 1\n2 ok append 2',
     'reads-disagree',
-    'reads contradict each other: process 3 read [1,2] and process 4 read [2,1], but of a list that only grows one must be the beginning of the other',
+    'reads contradict each other: process 3 read [1,2] and process 4 read [2,1], but neither list is a prefix of the other',
   ],
   [
     'list: a lost append',
@@ -245,7 +245,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     list,
     '1 invoke append 1\n2: append 2\n3: read -> [1,2,1]',
     'appended-twice',
-    'append took effect twice: process 3 read [1,2,1] with 1 in it twice, though it was appended only once',
+    'append took effect twice: process 3 read [1,2,1] with 1 in it twice, though it had been appended only once',
   ],
   [
     'list: a value never appended',

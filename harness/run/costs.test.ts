@@ -45,3 +45,12 @@ it('takes the time until an element was everywhere, where that is known', () => 
 it('does not pass a limit that was not measured', () => {
   expect(costs({ messages: 30 }, false).validity).toBe('unknown');
 });
+
+it('gives no latency for elements that never reached all nodes, and passes no limit on it', () => {
+  const details = { untilVisibleMs: { count: 0, p50: 0, max: 0 }, unpropagated: 2 };
+  const { summary, details: measured } = costs({}, true, details).parts?.['costs'] ?? {};
+  expect(summary).toContain('elements missing from a final read: 2');
+  expect(summary).not.toContain('latency');
+  expect(measured).not.toHaveProperty('highestMs');
+  expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
+});

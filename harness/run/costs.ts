@@ -22,9 +22,12 @@ interface Costed {
 }
 
 interface Latency {
-  readonly medianMs: number;
-  readonly highestMs: number;
+  /** Absent if no element reached all nodes. */
+  readonly medianMs?: number;
+  readonly highestMs?: number;
   readonly to: '' | ' to all nodes';
+  /** The number of elements that are missing from a final read, and so have no latency. */
+  readonly unpropagated: number;
 }
 
 /** Adds a part `costs` where messages were counted or a limit was set. */
@@ -55,22 +58,31 @@ function costsOf(result: CheckResult, history: History, costed: Costed): CheckRe
       operations.duringFaults > 0 && {
         messagesPerOperationDuringFaults: rounded(sentDuringFaults / operations.duringFaults),
       }),
-    medianMs: latency.medianMs,
-    highestMs: latency.highestMs,
+    ...(latency.medianMs !== undefined && { medianMs: latency.medianMs }),
+    ...(latency.highestMs !== undefined && { highestMs: latency.highestMs }),
     failed: rounded(failed),
   };
-  const unseen = found.find(([, value, limit]) => limit !== undefined && value === undefined);
-  if (unseen !== undefined)
-    return { validity: 'unknown', summary: `${unseen[0]} were not counted in this environment`, details };
+  if (costLimits.messages !== undefined && messages === undefined) {
+    const summary = 'messages for each operation were not counted in this environment';
+    return { validity: 'unknown', summary, details };
+  }
   const tooHigh = found.flatMap(([name, value = 0, limit = Infinity, unit]) =>
     value > limit ? `${name}: ${unit(value)}, and at most ${unit(limit)} is allowed` : [],
   );
   if (tooHigh.length > 0)
     return { validity: 'invalid', summary: `too costly: ${tooHigh.join('; ')}`, details };
+  const missing =
+    latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
+  if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)
+    return {
+      validity: 'unknown',
+      summary: `the latency limit cannot be checked (${missing.join()})`,
+      details,
+    };
   const texts = found.flatMap(([name, value, , unit]) =>
     value === undefined ? [] : `${name}: ${unit(value)}`,
   );
-  return { validity: 'valid', summary: texts.join(', '), details };
+  return { validity: 'valid', summary: [...texts, ...missing].join(', '), details };
 }
 
 type Unit = (value: number) => string;
@@ -83,12 +95,14 @@ function rounded(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** From the confirmation of an element until every read had it. */
+/** From the acknowledgment of an element until every read had it. */
 function elementLatency({ parts = {} }: CheckResult): Latency | undefined {
   for (const { details } of Object.values(parts)) {
     const { count, p50, max } = Object(Object(details).untilVisibleMs) as Partial<Record<string, number>>;
+    const { unpropagated = 0 } = Object(details) as { readonly unpropagated?: number };
     if (count !== undefined && count > 0 && p50 !== undefined && max !== undefined)
-      return { medianMs: p50, highestMs: max, to: ' to all nodes' };
+      return { medianMs: p50, highestMs: max, to: ' to all nodes', unpropagated };
+    if (unpropagated > 0) return { to: ' to all nodes', unpropagated };
   }
   return undefined;
 }
@@ -101,7 +115,7 @@ function operationLatency(history: History): Latency {
       latencies.push((history.time(index) - history.time(invocation)) / 1e6);
   }
   const [medianMs = 0, highestMs = 0] = latencies.length === 0 ? [] : quantiles(latencies, [0.5, 1]);
-  return { medianMs: rounded(medianMs), highestMs: rounded(highestMs), to: '' };
+  return { medianMs: rounded(medianMs), highestMs: rounded(highestMs), to: '', unpropagated: 0 };
 }
 
 function countOperations(history: History, faults: readonly FaultBandLike[]) {

@@ -22,7 +22,7 @@ export function contextOf(
   history: History,
 ): readonly number[] {
   const named = found.evidence?.kind === 'cycle' ? Object.keys(found.evidence.names ?? {}).map(Number) : [];
-  const context = new Set([...shown, ...named, ...mentionedIds(found, history)]);
+  const context = new Set([...shown, ...named, ...(found.context ?? []), ...mentionedIds(found, history)]);
   const writers = writersIn(history);
   // The set grows meanwhile: what a cas expected was written too.
   for (const id of context) {

@@ -43,7 +43,7 @@ function sectionsOf(view: RunView): readonly Section[] {
   const harness = { id: 'harness', title: 'Harness', body: () => harnessSection(view) };
   const isHarnessFirst = run.verdict.conclusion === 'harness-failure';
   const details: readonly Section[] = [
-    { id: 'consistency', title: 'What still holds', body: () => consistencySection(run.result) },
+    { id: 'consistency', title: 'What still holds', body: () => consistencySection(run.result, run.history) },
     { id: 'nodes', title: 'Nodes', body: () => nodes(view) },
     { id: 'messages', title: 'Messages', body: () => messages(view) },
     { id: 'performance', title: 'Latency and rate', body: () => latencyAndRate(view) },

@@ -2,7 +2,7 @@
 // It needs no word of the theory.
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import { type FaultSpan, faultSpans, isMembers } from '../../checkers/faults/fault-spans.ts';
+import { affectedTargets, type FaultSpan, faultSpans, isMembers } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -100,7 +100,7 @@ function wordsOf({ fault, outcome }: FaultSpan): {
   readonly harm: string;
   readonly repair?: string;
 } {
-  const { grudge, targets } = outcome.evidence;
+  const { grudge, program } = outcome.evidence;
   const cut = sidesOf(grudge);
   if (cut !== undefined) {
     const [alone, others] = cut;
@@ -114,10 +114,11 @@ function wordsOf({ fault, outcome }: FaultSpan): {
     const deaf = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
     return { nodes: [], harm: `cut the links from ${deaf.join(' and from ')}`, repair: 'heal the network' };
   }
-  const nodes = textsOf(targets);
+  const nodes = textsOf(affectedTargets(outcome));
+  const target = typeof program === 'string' ? `${program} on ${list(nodes)}` : list(nodes);
   const [harm, repair] = verbs[fault] ?? [];
   if (harm !== undefined && nodes.length > 0)
-    return { nodes, harm: `${harm} ${list(nodes)}`, repair: `${repair} ${list(nodes)}` };
+    return { nodes, harm: `${harm} ${target}`, repair: `${repair} ${target}` };
   const where = nodes.length === 0 ? '' : ` on ${list(nodes)}`;
   return { nodes, harm: `${fault}${where}`, repair: `end ${fault}` };
 }

@@ -7,10 +7,11 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
 import { countText, plural, safeLine, shortened } from '../text/safe-text.ts';
 import { shownViolation } from '../violations/violation-kinds.ts';
-import { shadedSpans, spanText } from './fault-history.ts';
+import { describeFaultsBetween } from './fault-history.ts';
 import { hypotheses } from './hypotheses.ts';
 import { invalidKeysWithoutCounterexample } from './key-verdicts.ts';
 import { mentionedOperations } from './mentioned-operations.ts';
+import { describeNodeStates, nodeStates } from './node-states.ts';
 import { withOperationNumbers } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
 
@@ -47,7 +48,7 @@ export function withoutShape({ sentence }: Counterexample): string {
 }
 
 export interface ViolationSection {
-  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'faults' | 'causes';
+  readonly name: 'observed' | 'reasons' | 'mentioned' | 'details' | 'faults' | 'nodes' | 'causes';
   readonly title: string;
   /** Complete sentences, safe to print. */
   readonly lines: readonly string[];
@@ -58,9 +59,8 @@ const longestLine = 500;
 /** Sections without lines are omitted. `isWhole` includes details that short texts omit. */
 export function violationSections(found: Counterexample, run: TestRun, isWhole = false): ViolationSection[] {
   const { reasonsTitle, details } = shownViolation(found);
-  const faults = shadedSpans(run.history, run.plan.faults)
-    .filter(({ from, to }) => from <= found.to && to >= found.from)
-    .map(spanText);
+  const faults = describeFaultsBetween(run.history, run.plan.faults, found);
+  const states = nodeStates(run, found);
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
     asSentence(safeLine(shortened(withOperationNumbers(line, run.history), longestLine)));
@@ -70,7 +70,8 @@ export function violationSections(found: Counterexample, run: TestRun, isWhole =
     ['mentioned', 'Other operations mentioned', mentionedOperations(found, run.history)],
     ['details', title, lines],
     ['faults', 'Faults at that time', faults.length > 0 || isImported(run) ? faults : ['none']],
-    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, found)],
+    ['nodes', 'State of the nodes', describeNodeStates(run.history, found, states)],
+    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, found, states)],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
     clauses.length === 0 ? [] : [{ name, title: heading, lines: clauses.map(sentence) }],
@@ -78,8 +79,10 @@ export function violationSections(found: Counterexample, run: TestRun, isWhole =
 }
 
 /** The state before these operations, and how many others were removed. */
-export function reductionText(found: Counterexample): string {
-  const { key, operations, operationsBefore, among, evidence } = found;
+export function reductionText(found: Counterexample, history: History): string {
+  const { key, operations, among, evidence } = found;
+  // Checkers do not count operations that had no effect. In a log, one operation can use several keys.
+  const operationsBefore = Math.max(found.operationsBefore, countOperations(history, key));
   const where = key === undefined ? 'in the history' : 'on this key';
   const initial = evidence === undefined && among === undefined ? `${initialText(found)} ` : '';
   if (among !== undefined)
@@ -94,11 +97,20 @@ export function reductionText(found: Counterexample): string {
   return `${initial}Reduced from ${plural(operationsBefore, 'operation')} ${where} to ${operations.length}.`;
 }
 
+function countOperations(history: History, key: string | undefined): number {
+  let count = 0;
+  for (let index = 0; index < history.length; index++) {
+    if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
+    if (key === undefined || history.key(index) === key) count++;
+  }
+  return count;
+}
+
 function initialText({ initial }: Counterexample): string {
   if (initial === undefined) return 'No initial value makes these operations valid.';
   return initial.value === undefined
-    ? 'Before these operations the key was absent.'
-    : `Before these operations the value was ${valueText(initial.value)}.`;
+    ? 'The key was absent at the start.'
+    : `The initial value was ${valueText(initial.value)}.`;
 }
 
 /** Sentences about the violations other than the `shown` ones. `where`: the file or output that has them. */

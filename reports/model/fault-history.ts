@@ -1,7 +1,13 @@
 // The actions of the nemesis, from its ops: each call with its argument and the evidence of its effect. Ops of imported
 // histories may have any value. A value that is not an outcome of Faultline is shown unchanged, with the status unknown.
 
-import { faultSpans, isMembers, whyWithoutEffect } from '../../checkers/faults/fault-spans.ts';
+import {
+  affectedTargets,
+  type FaultSpan,
+  faultSpans,
+  isMembers,
+  whyWithoutEffect,
+} from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
@@ -153,7 +159,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
   const last = new Map<string, number>();
   const shaded: ShadedSpan[] = [];
   for (const { fault, from, to, endIndex, outcome } of faultSpans(history, bands)) {
-    const met = metWords(outcome.evidence);
+    const met = metWords(outcome);
     const isHealed = endIndex !== undefined;
     const at = last.get(fault);
     const before = at === undefined ? undefined : shaded[at];
@@ -174,14 +180,29 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
   return shaded;
 }
 
+/** One clause for each injection that overlaps the period, with its own times. */
+export function describeFaultsBetween(
+  history: History,
+  bands: readonly FaultBand[],
+  period: { readonly from: number; readonly to: number },
+): string[] {
+  return faultSpans(history, bands)
+    .filter(({ from, to }) => from <= period.to && to >= period.from)
+    .map(({ fault, from, to, endIndex, outcome }) =>
+      spanText({ name: fault, from, to, isHealed: endIndex !== undefined, met: metWords(outcome) }),
+    );
+}
+
 /** The names of the nodes, or the description of a partition: `the leader n1 is alone`. */
-function metWords({ targets, note }: { readonly [subject: string]: Json | undefined }): string[] {
-  const words = wordsOf(targets ?? note, 200);
-  return words === '' ? [] : [words];
+function metWords(outcome: FaultSpan['outcome']): string[] {
+  const { note, program } = outcome.evidence;
+  const words = wordsOf(affectedTargets(outcome) ?? note, 200);
+  if (words === '') return [];
+  return [typeof program === 'string' ? `${wordsOf(program)} on ${words}` : words];
 }
 
 /** `partition: n1 is alone (12.6 s to 14.8 s)`. */
-export function spanText(span: ShadedSpan): string {
+export function spanText(span: Omit<ShadedSpan, 'colour' | 'harms'>): string {
   const until = span.isHealed ? momentText(span.to, 1) : 'the end, not healed';
   const targets = span.met.length === 0 ? '' : `: ${shortened(span.met.join('; '), 300)}`;
   return `${span.name}${targets} (${momentText(span.from, 1)} to ${until})`;

@@ -7,7 +7,7 @@ import { markdownReport } from '../files/markdown.ts';
 import { htmlReport } from '../html/html-report.ts';
 import { ms, second } from '../testdata/synthetic-ops.ts';
 import { runOf, staleRun } from '../testdata/synthetic-run.ts';
-import { hypotheses } from './hypotheses.ts';
+import { violationSections } from './describe-violation.ts';
 import { drawnOperations } from './mentioned-operations.ts';
 import { explanationText, verdictText } from './verdict-text.ts';
 
@@ -53,6 +53,13 @@ function stale(ops: NewOp[], over: Partial<Counterexample> = {}): { run: TestRun
   return { run, found };
 }
 
+/** The state of the nodes, and the guesses that follow from it. */
+function hypotheses(run: TestRun, found: Counterexample): string[] {
+  return violationSections(found, run).flatMap(({ name, lines }) =>
+    name === 'nodes' || name === 'causes' ? lines : [],
+  );
+}
+
 function guesses(ops: NewOp[], over: Partial<Counterexample> = {}): string {
   const { run, found } = stale(ops, over);
   return hypotheses(run, found).join('\n');
@@ -74,7 +81,7 @@ describe('hypotheses', () => {
   it('include faults of the node that answered, even if they ended shortly before', () => {
     const cut = { grudge: { n2: ['n1', 'n3', 'n4', 'n5'] }, links: {} };
     expect(guesses(nemesis('start-partition', 9 * second, cut))).toContain(
-      'n2 was cut off from the majority at that time (9.0 s to 10.0 s)',
+      'n2 was cut off from the majority from 9.010 s to the end of the run (partition); it answered operation 3 during that time.',
     );
     const paused = { nodes: { n2: { status: 'applied', was: 'running', now: 'paused' } } };
     const resumed = { nodes: { n2: { status: 'applied', was: 'paused', now: 'running' } } };
@@ -82,9 +89,58 @@ describe('hypotheses', () => {
       ...nemesis('pause', 6 * second, paused),
       ...nemesis('resume', 8 * second, resumed),
     ]);
-    expect(woken).toContain('n2 was paused shortly before (6.0 s to 8.0 s)');
+    expect(woken).toContain(
+      'n2 was paused from 6.010 s to 8.000 s (pause); operation 3 began 1.99 s after the fault had ended.',
+    );
     const others = { nodes: { n5: { status: 'applied', was: 'running', now: 'paused' } } };
     expect(guesses(nemesis('pause', 9 * second, others))).not.toContain('paused');
+  });
+
+  it('do not call a node down that answered before its kill was confirmed', () => {
+    const killed = { nodes: { n3: { status: 'applied', was: 'running', now: 'dead' } } };
+    const { run, found } = stale([], { shape: 'lost-write' });
+    const [begin, confirmation] = nemesis('kill', 10 * second + 2.5 * ms, killed) as [NewOp, NewOp];
+    const ops = [...run.history].map(({ index: _index, ...op }): NewOp => op);
+    const history = History.of([...ops, begin, confirmation].sort((a, b) => (a.time ?? 0) - (b.time ?? 0)));
+    const operations = history.operations();
+    expect(
+      hypotheses({ ...run, history }, { ...found, operations, culprit: operations[2]?.id ?? 0 }),
+    ).toEqual([
+      'n3 was down from 10.012 s to the end of the run (kill); it answered operation 2 while the fault was being injected.',
+      'n3 may have acknowledged the write before it was replicated or written to disk.',
+    ]);
+  });
+
+  it('end a cut when the next partition replaces it', () => {
+    const said = guesses([
+      ...nemesis('start-partition', 7 * second, {
+        grudge: { n2: ['n1', 'n3', 'n4', 'n5'] },
+        note: 'n2 is alone',
+      }),
+      ...nemesis('start-partition', 9 * second, { grudge: { n5: ['n1', 'n2', 'n3', 'n4'] }, replaces: true }),
+    ]);
+    expect(said).toContain(
+      'n2 was cut off from the majority from 7.010 s to 9.000 s (partition); operation 3 began 994 ms after',
+    );
+  });
+
+  it('say that the node of a stale read had just become leader', () => {
+    const { run, found } = stale([]);
+    const saidWith = (...claims: readonly (readonly [number, string, number?])[]): string => {
+      const leaders = claims.map(([at, node, term]) => ({
+        time: at * second,
+        wallMs: 0,
+        node,
+        ...(term !== undefined && { term }),
+      }));
+      return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join('\n');
+    };
+    expect(saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n2', 4])).toContain(
+      'n2 had just become leader: it was first seen as leader (term 4) at 9.900 s, 105 ms before it answered operation 3.\nThe new leader may',
+    );
+    // It only missed a poll.
+    expect(saidWith([0, 'n2', 3], [9, 'n2'], [9.9, 'n2', 3])).not.toContain('become leader');
+    expect(saidWith([0, 'n1', 3], [4, 'n1'], [5, 'n2', 4])).not.toContain('become leader');
   });
 
   it('mention that no fault had been applied', () => {
@@ -104,11 +160,13 @@ describe('hypotheses', () => {
       { time: 9 * second, wallMs: 0, node: 'n3', term: 4 },
     ];
     const said = hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join('\n');
-    expect(said).toContain('2 nodes claimed to be leader at that time: n2 (term 3), n3 (term 4).');
+    expect(said).toContain(
+      'Several nodes were last seen as leader when operation 3 began: n2 (term 3) and n3 (term 4).',
+    );
     const inTurn = [...leaders.slice(0, 1), { time: 8 * second, wallMs: 0, node: 'n2' }, ...leaders.slice(1)];
     for (const fine of [leaders.slice(0, 1), inTurn]) {
       const text = hypotheses({ ...run, watched: { leaders: fine, logs: [] } }, found).join('\n');
-      expect(text).not.toContain('claimed to be leader');
+      expect(text).not.toContain('last seen as leader');
     }
   });
 
@@ -146,5 +204,7 @@ it('a write in progress whose value was read is drawn, and suggests a missing wr
   };
   expect(drawnOperations(found, found.operations, history)).toEqual(all);
   const run = runOf(history, { result: { validity: 'invalid', summary: '', counterexamples: [found] } });
-  expect(explanationText(run)).toContain('Missing write-back: operation 1 was still in progress');
+  expect(explanationText(run)).toContain(
+    'Missing write-back: operation 1 had not completed when operation 3 began',
+  );
 });

@@ -1,33 +1,76 @@
-// Guesses the possible causes of a counterexample from its shape and from the faults at that time. Every report marks them as
-// guesses.
+// Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import type { NodeSpan } from '../../checkers/faults/node-faults.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { plural } from '../text/safe-text.ts';
-import { momentText } from '../text/time-text.ts';
-import { shadedSpans } from './fault-history.ts';
-import { type NodeStrip, timelinesOf } from './node-timelines.ts';
+import { faultActions } from './fault-history.ts';
+import type { FaultAtOperation, NodeStates } from './node-states.ts';
 import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
 
 /** One sentence for each cause, the most likely first. */
-export function hypotheses(run: TestRun, found: Counterexample): string[] {
-  const strips = timelinesOf(run);
+export function hypotheses(run: TestRun, found: Counterexample, states: NodeStates): string[] {
+  const specific = [...missingWriteBack(run, found), ...causesOnNodes(found, states)];
+  return [...(specific.length > 0 ? specific : commonCauses(found)), ...noFault(run, found)];
+}
+
+/** Imported histories do not say whether there were faults. An injection that failed may still have had an effect. */
+function noFault(run: TestRun, found: Counterexample): string[] {
+  const wasInjected = faultActions(run.history, run.plan.faults).some(
+    ({ kind, from }) => kind === 'harm' && from <= found.to,
+  );
+  return isImported(run) || wasInjected
+    ? []
+    : ['No fault had been applied yet, so the violation does not need one.'];
+}
+
+const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'wrongly-empty'];
+const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
+
+function causesOnNodes({ shape, culprit }: Counterexample, { faults, newLeadership }: NodeStates): string[] {
+  if (lostShapes.includes(shape)) {
+    const writes = faults.filter(({ operation }) => operation.id !== culprit && operation.call.f !== 'read');
+    return [...new Set(writes.flatMap((each) => causeOfLoss(each) ?? []))];
+  }
+  if (!staleShapes.includes(shape)) return [];
+  const own = faults.filter(({ operation }) => operation.id === culprit);
   return [
-    ...missingWriteBack(run, found),
-    ...[usual[found.shape]].flat(),
-    ...describeNodeFaults(found, strips),
-    ...leaders(found, strips),
-    ...noFault(run, found),
+    ...(newLeadership === undefined
+      ? []
+      : ['The new leader may have answered before it had applied all writes of its predecessor.']),
+    ...own.flatMap((each) => causeOfStaleness(each) ?? []),
   ];
 }
 
-/** Imported histories are skipped, because they do not say whether there were faults. */
-function noFault(run: TestRun, found: Counterexample): string[] {
-  const spans = shadedSpans(run.history, run.plan.faults);
-  if (isImported(run) || spans.some(({ from }) => from <= found.to)) return [];
-  return ['No fault had been applied yet, so the violation does not need one.'];
+/** `fault`: of the node that acknowledged the lost write. */
+function causeOfLoss({ fault: { node, kind, fault }, timing }: FaultAtOperation): string | undefined {
+  if (kind === 'cut-off')
+    return `${node} may have acknowledged the write before a majority had it, and discarded it after a failover.`;
+  if (kind !== 'dead' || timing === 'healing') return undefined;
+  // Only a power loss drops the page cache.
+  const step = fault === 'power' ? 'synced' : 'written';
+  return `${node} may have acknowledged the write before it was replicated or ${step} to disk.`;
+}
+
+/** `fault`: of the node that returned the old value. */
+function causeOfStaleness({ fault: { node, kind }, timing }: FaultAtOperation): string | undefined {
+  if (timing === 'injecting') return undefined;
+  if (kind === 'cut-off')
+    return `${node} may have answered from its own state without contacting a majority.`;
+  if (kind === 'paused')
+    return `${node} may have relied on a leadership or lease that expired during the pause.`;
+  if (kind === 'clock') return `${node} may have relied on a lease that it measured with the skewed clock.`;
+  const hasRestarted = kind === 'dead' && timing !== 'overlapping';
+  return hasRestarted ? `${node} may have answered after its restart before it had caught up.` : undefined;
+}
+
+/** Anomalies in which a transaction overwrote or missed what another one did concurrently. */
+const missedConflict = /^G(?:-single|2|-nonadjacent)(?!.*(?:realtime|process))/;
+
+function commonCauses({ shape, evidence }: Counterexample): readonly string[] {
+  if (evidence?.kind === 'cycle' && !missedConflict.test(evidence.anomaly)) return [];
+  if (evidence !== undefined && shape === 'reads-disagree')
+    return ['An update did not reach all nodes, or they merged concurrent updates differently.'];
+  return [usual[shape]].flat();
 }
 
 /** The usual causes of each shape. */
@@ -82,60 +125,6 @@ function missingWriteBack({ history }: TestRun, found: Counterexample): string[]
   );
   if (seen === undefined) return [];
   return [
-    `Missing write-back: operation ${seen.writer.id} was still in progress during both reads, so only some nodes had its value. A read has to write the value that it returns to a majority first.`,
+    `Missing write-back: operation ${seen.writer.id} had not completed when operation ${last.id} began, so only some nodes may have had its value. A read must write its value to a majority before returning it.`,
   ];
-}
-
-/** More than one leader at once, at the time of the violation. */
-function leaders(found: Counterexample, strips: readonly NodeStrip[]): string[] {
-  const all = strips.flatMap(({ node, leads }) =>
-    leads.filter(({ from, to }) => from <= found.to && to >= found.from).map((lead) => ({ node, ...lead })),
-  );
-  const claims = all.filter((one) =>
-    all.some((other) => other.node !== one.node && other.from < one.to && other.to > one.from),
-  );
-  const nodes = [...new Set(claims.map(({ node }) => node))];
-  if (nodes.length < 2) return [];
-  const claimants = claims.map(({ node, term }) => (term === 0 ? node : `${node} (term ${term})`)).join(', ');
-  return [
-    `${plural(nodes.length, 'node')} claimed to be leader at that time: ${claimants}. A deposed leader that still answers returns old values.`,
-  ];
-}
-
-/** Time in nanoseconds during which a fault may still have an effect after its end. */
-const shortlyBefore = 5e9;
-const most = 4;
-
-/** The culprit's node first, then the latest faults first. */
-export function describeNodeFaults(found: Counterexample, strips: readonly NodeStrip[]): string[] {
-  const culprit = found.operations.find(({ id }) => id === found.culprit)?.node;
-  const nodes = [...new Set([culprit, ...found.operations.map(({ node }) => node)])];
-  const sentences = nodes.flatMap((name) => {
-    const strip = strips.find(({ node }) => node === name);
-    if (strip === undefined) return [];
-    return strip.spans
-      .filter(({ from, to }) => from <= found.to && to >= found.from - (name === culprit ? shortlyBefore : 0))
-      .toSorted((a, b) => b.to - a.to)
-      .flatMap((span) => sentenceOf(`node ${strip.node}`, span, found) ?? []);
-  });
-  return [...new Set(sentences)].slice(0, most);
-}
-
-function sentenceOf(node: string, span: NodeSpan, found: Counterexample): string | undefined {
-  const isNow = span.to >= found.from;
-  const when = `${isNow ? 'at that time' : 'shortly before'} (${momentText(span.from, 1)} to ${momentText(span.to, 1)})`;
-  switch (span.kind) {
-    case 'cut-off':
-      return `${node} was cut off from the majority ${when}. If it still answered, its reads were old and its writes were lost later.`;
-    case 'paused':
-      return `${node} was paused ${when}. After it resumed it may have acted as leader, or used its lease, although both had expired.`;
-    case 'dead':
-      return `${node} was ${span.what} ${when}. It lost what it had not synced to disk, or it answered after the restart before it had caught up.`;
-    case 'clock':
-      return `${node} had its ${span.what} ${when}. A lease that it measures by that clock was valid for too long or too short.`;
-    case 'links':
-      return undefined;
-    case 'other':
-      return `${node} was under the fault ${span.fault} ${when}.`;
-  }
 }

@@ -16,7 +16,7 @@ export function mentionedOperations(found: Counterexample, history: History): st
   const ids = mentionedIds(found, history);
   const lines = ids.slice(0, listed).map((id) => clause(history, id));
   const more = ids.length - lines.length;
-  return more > 0 ? [...lines, `${plural(more, 'operation')} more`] : lines;
+  return more > 0 ? [...lines, plural(more, 'more operation')] : lines;
 }
 
 /**

@@ -9,9 +9,9 @@ describe('the parts of a sentence', () => {
       'stale read: process 1 read 2 (and 7 more keys not linearizable)',
     ],
     [
-      'INVALID: stale read on key k3: n4 read 1 and missed the write of 2 that n2 had confirmed 4 ms earlier (12 operations recorded)',
+      'INVALID: stale read on key k3: n4 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier (12 operations recorded)',
       'stale read on key k3',
-      'n4 read 1 and missed the write of 2 that n2 had confirmed 4 ms earlier',
+      'n4 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier',
     ],
     [
       'VALID: linearizable: 21 keys, 3,799 operations judged (4,679 operations recorded, 5 nodes, no faults, seed 7)',

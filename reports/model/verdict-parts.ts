@@ -25,7 +25,7 @@ export function violationParts(found: Counterexample, run: TestRun, withCauses =
   return [
     ...(run.verdict.sentence.includes(found.sentence) ? [] : [lineOf(found.sentence)]),
     ...violationSections(found, run).filter(({ name }) => withCauses || name !== 'causes'),
-    reductionText(found),
+    reductionText(found, run.history),
   ];
 }
 

@@ -51,14 +51,15 @@ function deadEndLines(
 }
 
 function orderText({ order, stateBefore }: DeadEnd): string {
-  const state = stateBefore === undefined ? '' : `the state is ${stateBefore}`;
-  if (order.length === 0) return `no operation can come first${state === '' ? '' : `: ${state}`}`;
+  if (order.length === 0)
+    return `no operation can come first${stateBefore === undefined ? '' : `: the initial state is ${stateBefore}`}`;
+  const state = stateBefore === undefined ? '' : `; then the state is ${stateBefore}`;
   const before = order.length - shownIds;
   const start = before > 0 ? `${plural(before, 'operation')}, then ` : '';
   const noun = order.length === 1 ? 'operation' : 'operations';
-  return `${start}${noun} ${order.slice(-shownIds).join(', ')}${state === '' ? '' : `; then ${state}`}`;
+  return `${start}${noun} ${order.slice(-shownIds).join(', ')}${state}`;
 }
 
 function moreText(more: number, noun: string, nouns?: string): string[] {
-  return more > 0 ? [`${plural(more, noun, nouns)} more`] : [];
+  return more > 0 ? [plural(more, `more ${noun}`, nouns && `more ${nouns}`)] : [];
 }

@@ -18,9 +18,9 @@ describe.each([
     'elements',
     [
       'Lost element:',
-      '12 wrong elements:',
-      '7 is missing in the result of operation 3; operation 1 added it.',
-      '9 should not be there in the result of operation 3; no operation added it.',
+      '12 wrong elements of this kind:',
+      '7 is missing in the result of operation 3; it comes from operation 1.',
+      '9 is unexpected in the result of operation 3.',
       '10 more.',
     ],
     '3 operations of 3 processes',

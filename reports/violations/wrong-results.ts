@@ -9,7 +9,7 @@ import type {
 } from '../../checkers/counterexample.ts';
 import { counterexamplePicture } from '../html/pictures/counterexample-picture.ts';
 import { valueText } from '../text/operation-text.ts';
-import { countText, plural } from '../text/safe-text.ts';
+import { countText } from '../text/safe-text.ts';
 import { durationText } from '../text/time-text.ts';
 import type { ShownViolation } from './violation-kinds.ts';
 
@@ -26,7 +26,8 @@ export function elements(
       const shown = listed.slice(0, isWhole ? 100 : 6);
       const more = total - shown.length;
       return {
-        title: plural(total, 'wrong element'),
+        // Not every checker counts its elements, so a total of 1 only says that there is one.
+        title: total === 1 ? 'Wrong element' : `${countText(total)} wrong elements of this kind`,
         lines: [...shown.map(elementLine), ...(more > 0 ? [`${countText(more)} more`] : [])],
       };
     },
@@ -37,20 +38,15 @@ export function elements(
 
 const faults: Readonly<Record<ElementFault['fault'], string>> = {
   lost: 'is missing',
-  unexpected: 'should not be there',
-  duplicated: 'is there more than once',
-  'out-of-order': 'is in the wrong place',
+  unexpected: 'is unexpected',
+  duplicated: 'is a duplicate',
+  'out-of-order': 'is out of order',
 };
 
-/** `7 is missing in the result of operation 90; operation 12 added it`. */
+/** `7 is missing in the result of operation 90; it comes from operation 12`. */
 function elementLine({ element, fault, addedBy, seenBy }: ElementFault): string {
   const seen = seenBy === undefined ? '' : ` in the result of operation ${seenBy}`;
-  const added =
-    addedBy !== undefined
-      ? `; operation ${addedBy} added it`
-      : fault === 'unexpected'
-        ? '; no operation added it'
-        : '';
+  const added = addedBy === undefined ? '' : `; it comes from operation ${addedBy}`;
   return `${valueText(element)} ${faults[fault]}${seen}${added}`;
 }
 
@@ -59,11 +55,13 @@ export function range(
   { read, found: number, least, most }: RangeEvidence,
 ): ShownViolation {
   const isRead = found.operations.some(({ id, call }) => id === read && call.f === 'read');
+  // Bounds that include the value do not explain why it is wrong.
+  const isInRange = Number(number) >= (least ?? -Infinity) && Number(number) <= (most ?? Infinity);
   return {
     reasonsTitle: 'Why this is impossible',
     details: () => ({
       title: `Allowed: ${allowed(least, most)}`,
-      lines: [`operation ${read} ${isRead ? 'read' : 'has'} ${number}`],
+      lines: isInRange ? [] : [`operation ${read} ${isRead ? 'read' : 'has'} ${number}`],
     }),
     picture: (input) => counterexamplePicture(found, input),
     hint: wrongResultHint,

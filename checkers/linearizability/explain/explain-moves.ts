@@ -13,6 +13,7 @@ import {
   earlier,
   failedTookEffect,
   isBefore,
+  isDone,
   neverPut,
   timeAt,
 } from './explanation.ts';
@@ -39,9 +40,17 @@ function needsOf<State>({ model }: ExplanationInput<State>, operation: Operation
 }
 
 /** The value that the culprit observed, as text. */
-function seenText<State>({ model, shrunk }: ExplanationInput<State>): string {
-  const needs = model.move?.(shrunk.culprit.call, shrunk.culprit.result).needs;
+function seenText<State>(input: ExplanationInput<State>): string {
+  return observedText(input, input.shrunk.culprit);
+}
+
+function observedText<State>({ model }: ExplanationInput<State>, { call, result }: Operation): string {
+  const needs = model.move?.(call, result).needs;
   return needs === undefined ? 'it' : model.describe(needs.state);
+}
+
+function foundText(value: string): string {
+  return value === 'absent' ? 'the key absent' : value;
 }
 
 function impossible(culprit: Operation): Explanation {
@@ -76,20 +85,27 @@ function neverWritten<State>(input: ExplanationInput<State>): Explanation {
 function oldValue<State>(input: ExplanationInput<State>, newer: Operation): Explanation {
   const { culprit, shape } = input.shrunk;
   const because = [whyOver(input, newer)];
-  const { isLost, foundBy, keptBy = [] } = fateOf(input, newer);
+  const { isLost, foundBy, context = [] } = fateOf(input, newer);
   if (isLost === true) {
     return {
       shape: 'lost-write',
       title: 'lost write',
       happened: `${acted(culprit)}, and ${confirmed(input, newer, culprit)} is gone`,
-      because: [...because, `${seenText(input)} was found after that by ${numbered(foundBy)}`],
+      because: [
+        ...because,
+        `${numbered(foundBy)} still found ${foundText(seenText(input))} after that write`,
+      ],
     };
   }
-  const witnesses = [...new Set(keptBy)].filter(({ id }) => id !== culprit.id).sort((a, b) => a.id - b.id);
-  if (witnesses.length > 0)
+  const witness = findWitness(input, newer);
+  if (witness !== undefined) {
+    const saw = `operation ${witness.id} found ${foundText(observedText(input, witness))}`;
     because.push(
-      `the newer value is not lost, as ${numbered(witnesses)} show${witnesses.length === 1 ? 's' : ''}`,
+      isBefore(culprit, witness)
+        ? `the newer value was not lost: ${saw} later`
+        : `the write took effect: ${saw}`,
     );
+  }
   if (shape === 'reads-backwards') {
     const open = eitherOrder(input, newer);
     if (open !== undefined) return open;
@@ -98,7 +114,7 @@ function oldValue<State>(input: ExplanationInput<State>, newer: Operation): Expl
   }
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
   const doubt = isLost === false ? '' : ', which may be lost: no later read returned it';
-  return { shape, title: 'stale read', happened: `${happened}${doubt}`, because };
+  return { shape, title: 'stale read', happened: `${happened}${doubt}`, because, context };
 }
 
 /** Explains two observations by both orders of the writes that they saw, if these overlapped; otherwise undefined. */
@@ -134,20 +150,38 @@ interface Fate {
   readonly isLost?: boolean;
   /** What found the old value after the newer one had been written. */
   readonly foundBy: readonly Operation[];
-  /** What shows that the newer value was kept. */
-  readonly keptBy?: readonly Operation[];
+  /** Operations that together show that only some replicas had the old value. */
+  readonly context?: readonly Operation[];
+}
+
+const late: Fate = { isLost: false, foundBy: [] };
+
+/** An operation that observed the value of the write `newer`: the first one after the culprit, or else the last one. */
+function findWitness<State>(input: ExplanationInput<State>, newer: Operation): Operation | undefined {
+  const { model, all, shrunk } = input;
+  const { leaves } = stateKeys(model, newer);
+  if (leaves === undefined) return undefined;
+  const observers = all.filter((one) => needsOf(input, one) === leaves && !isBefore(one, newer));
+  const witness = observers.find((one) => isBefore(shrunk.culprit, one)) ?? observers.at(-1);
+  if (witness === undefined || model.key(model.init()) === leaves) return undefined;
+  // If the value was written more than once, the witness may have seen another write.
+  const isAmbiguous = sourcesOf(model, all, witness).some(
+    ({ id, invokedAt }) => id !== newer.id && invokedAt < witness.completedAt,
+  );
+  return isAmbiguous ? undefined : witness;
 }
 
 function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
   const { model, all, shrunk } = input;
   const [old, lost] = [needsOf(input, shrunk.culprit), stateKeys(model, newer).leaves];
   const sources = sourcesOf(model, all, shrunk.culprit);
-  const late = { isLost: false, foundBy: [] };
   if (lost === undefined || sources.some(({ invokedAt }) => invokedAt > newer.invokedAt)) return late;
   const seen = all.filter((one) => needsOf(input, one) !== undefined);
   const since = seen.filter((one) => isBefore(newer, one));
   const foundBy = since.filter((one) => needsOf(input, one) === old);
   if (foundBy.length === 0) return late;
+  const again = seen.find((one) => isBefore(shrunk.culprit, one) && needsOf(input, one) === lost);
+  if (again !== undefined) return { ...late, context: [again] };
   // A cas runs where the value is stored.
   if (foundBy.some(({ call }) => model.move?.(call, undefined).leaves !== undefined))
     return { isLost: true, foundBy };
@@ -162,18 +196,20 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
   const [first, latest = first] = [foundBy[0], foundBy.at(-1)] as [Operation, Operation?];
   const later = seen.filter((one) => isBefore(first, one));
   const lastReaders = new Map(later.map((one) => [needsOf(input, one), one]));
-  const again = lastReaders.get(lost);
-  if (again !== undefined) return { ...late, keptBy: [again] };
+  const kept = lastReaders.get(lost);
+  if (kept !== undefined) return { ...late, context: [first, kept] };
+  const foundAfter = (position: number): Operation =>
+    foundBy.find(({ invokedAt }) => invokedAt > position) ?? latest;
   const last = latest.invokedAt;
   for (const write of all) {
     const { leaves } = stateKeys(model, write);
     const reader = leaves === undefined ? undefined : lastReaders.get(leaves);
     if (reader !== undefined && write.invokedAt > newer.invokedAt && write.completedAt < last)
-      return { ...late, keptBy: [first, latest, write, reader] };
+      return { ...late, context: [first, write, reader, foundAfter(write.completedAt)] };
   }
   if (gone.length > 0) return { isLost: true, foundBy: gone };
   const other = later.find((one) => one.invokedAt < last && needsOf(input, one) !== old);
-  if (other !== undefined) return { ...late, keptBy: [first, latest, other] };
+  if (other !== undefined) return { ...late, context: [first, other, foundAfter(other.invokedAt)] };
   // A node that was not asked since may still have it.
   const asked = new Set(foundBy.map(({ node }) => node));
   const isGone = foundBy.length > 1 && all.every(({ node }) => asked.has(node));
@@ -187,15 +223,27 @@ function possibleSources<State>({ model, all, shrunk: { culprit } }: Explanation
 
 /** Why the culprit's value could not be current any more after `newer` had taken effect. */
 function whyOver<State>(input: ExplanationInput<State>, newer: Operation): string {
-  const value = seenText(input);
   const sources = possibleSources(input);
-  if (sources.length === 0) return wasThere(value);
+  if (sources.length === 0) return wasThere(seenText(input));
   if (needsOf(input, newer) === needsOf(input, input.shrunk.culprit))
-    return `${value} came up only once, by ${numbered(sources)}, and ${noun(newer)} took it away`;
+    return `${describeSources(input)}, and ${noun(newer)} replaced it`;
   return (
-    `only ${numbered(sources)} can have left ${value} behind, and had taken effect ` +
+    `${describeSources(input)}, and ${sources.length === 1 ? 'it' : 'they'} took effect ` +
     `before ${noun(newer)} began at ${timeAt(input, newer.invokedAt)}${shownBefore(input, newer)}`
   );
+}
+
+/** `only operation 7 wrote 3`, qualified if an outcome is unknown or the value is written again later. */
+function describeSources<State>(input: ExplanationInput<State>): string {
+  const { model, all, shrunk } = input;
+  const sources = possibleSources(input);
+  const value = seenText(input);
+  const isCertain = sources.length === sourcesOf(model, all, shrunk.culprit).length && sources.every(isDone);
+  const [past, participle] =
+    value === 'absent' ? ['deleted the key', 'deleted the key'] : [`wrote ${value}`, `written ${value}`];
+  return isCertain
+    ? `only ${numbered(sources)} ${past}`
+    : `only ${numbered(sources)} could have ${participle} by ${timeAt(input, shrunk.culprit.completedAt)}`;
 }
 
 /** Names the operation that had seen the culprit's value before `newer` began, if its write had not completed by then. */
@@ -208,7 +256,7 @@ function shownBefore<State>(input: ExplanationInput<State>, newer: Operation): s
 
 function wasThere(value: string): string {
   const there = value === 'absent' ? 'the key was absent' : `the value was ${value}`;
-  return `${there} at the start, and no operation had begun to bring that back`;
+  return `${there} at the start, and no operation that could restore that had begun`;
 }
 
 function doubleCas<State>(input: ExplanationInput<State>, rival: Operation): Explanation {
@@ -219,8 +267,8 @@ function doubleCas<State>(input: ExplanationInput<State>, rival: Operation): Exp
     title: 'two successful cas from one value',
     happened: `${acted(rival)} and ${acted(input.shrunk.culprit)}, though the value became ${value} only once`,
     because: [
-      source === undefined ? wasThere(value) : `only ${noun(source)} can have left ${value} behind`,
-      `the first of the two took ${value} away, so the other cannot have found it`,
+      source === undefined ? wasThere(value) : describeSources(input),
+      `the first of the two replaced ${value}, so the other cannot have found it`,
     ],
   };
 }

@@ -34,7 +34,7 @@ const cases: readonly (readonly [name: string, script: string, shape: string, se
       0 @n1 invoke k3: read
       0 @n1 ok k3: read 2`,
     'stale-read',
-    'stale read on key k3: n2 read 1 and missed the write of 2 that n1 had confirmed 6 ms earlier',
+    'stale read on key k3: n2 read 1 and missed the write of 2 that n1 had acknowledged 6 ms earlier',
   ],
   [
     'a stale read of a value whose write is unknown, but had been seen',
@@ -88,7 +88,7 @@ const cases: readonly (readonly [name: string, script: string, shape: string, se
       3 @n2 invoke k3: read
       3 @n2 ok k3: read 1`,
     'lost-write',
-    'lost write on key k3: n2 read 1, and the write of 2 that n1 had confirmed 9 ms earlier is gone',
+    'lost write on key k3: n2 read 1, and the write of 2 that n1 had acknowledged 9 ms earlier is gone',
   ],
   [
     'a write that a cas did not find',
@@ -251,8 +251,8 @@ describe('the explanation of a register violation', () => {
       ],
       because: [
         'the write of 2 (operation 2) comes before the read of 1 (operation 6), because it had completed at 0.012 s and the other began at 0.018 s',
-        'only operation 0 can have left 1 behind, and had taken effect before the write of 2 (operation 2) began at 0.006 s',
-        'the newer value is not lost, as operation 8 shows',
+        'only operation 0 wrote 1, and it took effect before the write of 2 (operation 2) began at 0.006 s',
+        'the newer value was not lost: operation 8 found 2 later',
       ],
       operations: [{ id: 2, completedAt: 4 }, { id: 6 }],
       culprit: 6,

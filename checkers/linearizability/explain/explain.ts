@@ -3,6 +3,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
 import type { Counterexample, ViolationShape } from '../../counterexample.ts';
+import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
@@ -31,7 +32,8 @@ const MOST_SEARCHED = 200_000;
 
 /**
  * Explains the keys with the oldest reads, then those with the shortest histories, which are the easiest to understand. The most telling
- * violation is the first of the result: lost writes, then other wrong values, then reads from the oldest to the newest.
+ * violation is the first of the result: lost writes, then other wrong values, then stale reads. Among these, reads
+ * inside the fault during which the missed write was made come first, then the oldest.
  */
 export async function explainWorst<State>(
   history: History,
@@ -49,7 +51,7 @@ export async function explainWorst<State>(
       const old = isSearched ? oldReads(history, model, subhistory.operations()) : [];
       return [{ subhistory, decision, ms, old }];
     })
-    .sort((a, b) => (b.old[0]?.age ?? 0) - (a.old[0]?.age ?? 0) || a.subhistory.size - b.subhistory.size);
+    .sort((a, b) => compareReads(a.old[0], b.old[0]) || a.subhistory.size - b.subhistory.size);
   for (const { subhistory, decision, ms, old } of bad.slice(0, EXPLAINED)) {
     const { key, model, size } = subhistory;
     const all = subhistory.operations();
@@ -65,22 +67,32 @@ export async function explainWorst<State>(
   return result.sort((a, b) => compareViolations(history, a, b));
 }
 
-/** The oldest read, and the oldest one of which the newer write was never seen, if they are old enough. */
+/** The oldest read inside a fault, the oldest of all, and the oldest whose missed write was never seen, if they are old enough. */
 function oldReads<State>(
   history: History,
   model: Model<State>,
   operations: readonly Operation[],
 ): readonly OldRead[] {
+  const inFault = oldestRead(history, model, operations, { inFault: true });
   return [
-    oldestRead(history, model, operations),
+    inFault,
+    inFault?.faults === 0 ? undefined : oldestRead(history, model, operations),
     oldestRead(history, model, operations, { lost: true }),
   ].filter((read) => read !== undefined && read.age > OLD_NS) as OldRead[];
 }
 
 function compareViolations(history: History, a: Counterexample, b: Counterexample): number {
   return (
-    rank(a) - rank(b) || ageOf(history, b) - ageOf(history, a) || a.operations.length - b.operations.length
+    rank(a) - rank(b) ||
+    compareReads(stalenessOf(history, a), stalenessOf(history, b)) ||
+    a.operations.length - b.operations.length
   );
+}
+
+type Staleness = Pick<OldRead, 'age' | 'faults'>;
+
+function compareReads(a: Staleness | undefined, b: Staleness | undefined): number {
+  return (b?.faults ?? 0) - (a?.faults ?? 0) || (b?.age ?? 0) - (a?.age ?? 0);
 }
 
 const lostData: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
@@ -93,12 +105,12 @@ function rank({ shape, validIf }: Counterexample): number {
   return onlyOld.includes(shape) ? 2 : 1;
 }
 
-/** How old the answer was; 0 if that is short, or if the violation is of another kind. */
-function ageOf(history: History, { operations, culprit }: Counterexample): number {
+/** Undefined unless the violation is a read that missed one earlier operation. Short ages count as 0. */
+function stalenessOf(history: History, { operations, culprit }: Counterexample): Staleness | undefined {
   const [newer, read, ...more] = operations;
-  if (newer === undefined || read?.id !== culprit || more.length > 0) return 0;
+  if (newer === undefined || read?.id !== culprit || more.length > 0) return undefined;
   const age = history.time(read.invokedAt) - history.time(Math.min(newer.completedAt, read.invokedAt));
-  return age > OLD_NS ? age : 0;
+  return { age: age > OLD_NS ? age : 0, faults: countSharedFaults(history, newer, read) };
 }
 
 /** `size`: the number of operations on the key. */
@@ -108,7 +120,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   const operations = refusals === undefined ? shrunk.operations : [culprit];
   const orders =
     refusals === undefined
-      ? longestOrders(model, operations, culprit, start)
+      ? longestOrders(model, operations, culprit, start, input.all)
       : reasonsOf(refusals).map((why) => ({
           order: [],
           remaining: [{ id: culprit.id, why }],
@@ -119,7 +131,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   const { type } = model;
   const explanation =
     (type?.explain === undefined ? explainMoves(plain) : type.explain(plain)) ?? explainNoOrder(plain);
-  const { shape, title, happened, because, observed = [] } = explanation;
+  const { shape, title, happened, because, observed = [], context = [] } = explanation;
   const on = culprit.call.key === undefined ? '' : ` on key ${culprit.call.key}`;
   const shown = refusals === undefined ? plain.shrunk.operations : [plain.shrunk.culprit];
   return {
@@ -131,6 +143,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
     operations,
     culprit: culprit.id,
     ...(refusals === undefined ? {} : { among: shrunk.operations.map(({ id }) => id) }),
+    ...(context.length === 0 ? {} : { context: context.map(({ id }) => id) }),
     ...(start === 'any' ? {} : { initial: initialOf(model) }),
     longestOrder: orders[0]?.order ?? [],
     deadEnds: orders,
@@ -179,7 +192,7 @@ function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
   if (refusals !== undefined) return explainRefusals(input, refusals);
   if (operations.length === 1) {
     const why =
-      start === 'any' ? 'no state allows that' : `the state before was ${model.describe(model.init())}`;
+      start === 'any' ? 'no state allows that' : `the initial state was ${model.describe(model.init())}`;
     return {
       shape: 'other',
       title: 'impossible answer',

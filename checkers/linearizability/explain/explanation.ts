@@ -29,6 +29,8 @@ export interface Explanation {
   readonly because: readonly string[];
   /** Observations in addition to the operations of the counterexample. */
   readonly observed?: readonly string[];
+  /** Operations that the text does not name, but on which the title depends. */
+  readonly context?: readonly Operation[];
 }
 
 /** The node if it is known, otherwise the process. */
@@ -41,10 +43,10 @@ export function acted(operation: Operation): string {
   return `${actor(operation)} ${did(operation)}`;
 }
 
-/** `the write of 2 that n2 had confirmed 4 ms earlier`: from the completion of `first` to the invocation of `second`. */
+/** `the write of 2 that n2 had acknowledged 4 ms earlier`: from the completion of `first` to the invocation of `second`. */
 export function confirmed({ history }: WithHistory, first: Operation, second: Operation): string {
-  // Without a node the subject is the client process, which completes an operation but does not confirm it.
-  const verb = first.node === undefined ? 'completed' : 'confirmed';
+  // Without a node the subject is the client process, which completes an operation but does not acknowledge it.
+  const verb = first.node === undefined ? 'completed' : 'acknowledged';
   const by = actor(first) === actor(second) ? 'it' : actor(first);
   return `${callNoun(first)} that ${by} had ${verb}${earlier(history, first, second)}`;
 }
@@ -78,6 +80,18 @@ export function isBefore(a: Operation, b: Operation): boolean {
 
 export function isDone({ result }: Operation): boolean {
   return result !== undefined && result.mismatch !== true;
+}
+
+/** Names one operation that returned a value which `missedBy` lacks, preferably one that began after `missedBy` had completed. */
+export function describeWitness(
+  value: Json | undefined,
+  missedBy: Operation,
+  witnesses: readonly Operation[],
+): string | undefined {
+  const later = witnesses.find((one) => isBefore(missedBy, one));
+  if (later !== undefined) return `${valueText(value)} was not lost: operation ${later.id} returned it later`;
+  const concurrent = witnesses.find((one) => !isBefore(one, missedBy));
+  return concurrent && `operation ${concurrent.id} returned ${valueText(value)} at the same time`;
 }
 
 export function includes(values: readonly Json[], value: Json | undefined): boolean {

@@ -22,12 +22,16 @@ interface Found {
  * Up to three longest orders that differ in the operations they contain or in their final state. Length counts completed
  * operations only. Among equally long orders those with the fewest crashed operations come first. Throws if the
  * operations have a legal order, which is a bug in the search for the counterexample.
+ *
+ * From an unknown start, some orders assume a state that the object never had. `all`, the operations on the object, is used to leave
+ * those out.
  */
 export function longestOrders<State>(
   model: Model<State>,
   operations: readonly Operation[],
   culprit: Operation,
   start: Start,
+  all: readonly Operation[] = operations,
 ): LongestOrder[] {
   const seen = new Set<string>();
   let longest: Found[] = [];
@@ -58,10 +62,47 @@ export function longestOrders<State>(
     const ids = operations.map(({ id }) => id).join(', ');
     throw new Error(`operations ${ids} were taken for a counterexample but have a legal order`);
   }
-  return longest
+  const before = start === 'any' ? stateOfOthers(model, all, operations, culprit) : model.init();
+  const realistic = longest.filter(({ order }) => isLegalFrom(model, before, order));
+  return (realistic.length > 0 ? realistic : longest)
     .sort((a, b) => a.order.length - b.order.length)
     .slice(0, SHOWN_ORDERS)
-    .map((found) => whatIsLeft(operations, found, culprit));
+    .map((found) => {
+      const end = whatIsLeft(operations, found, culprit);
+      const last = found.order.at(-1);
+      const isObserved = last === undefined || model.isObserver(last.call, last.result);
+      return realistic.length > 0 || isObserved
+        ? end
+        : { ...end, stateBefore: `${end.stateBefore}, assuming an initial state that allows this order` };
+    });
+}
+
+/** The state after the operations that are not `shown` and completed before the culprit, in order of completion. */
+function stateOfOthers<State>(
+  model: Model<State>,
+  all: readonly Operation[],
+  shown: readonly Operation[],
+  culprit: Operation,
+): State {
+  const ids = new Set(shown.map(({ id }) => id));
+  const others = all
+    .filter(({ id, completedAt }) => !ids.has(id) && completedAt < culprit.completedAt)
+    .filter(({ call, result }) => !model.isObserver(call, result))
+    .sort((a, b) => a.completedAt - b.completedAt);
+  return others.reduce((state, { call, result }) => {
+    const step = model.step(state, call, result);
+    return step.ok ? step.state : state;
+  }, model.init());
+}
+
+function isLegalFrom<State>(model: Model<State>, start: State, order: readonly Operation[]): boolean {
+  let state = start;
+  for (const { call, result } of order) {
+    const step = model.step(state, call, result);
+    if (!step.ok) return false;
+    state = step.state;
+  }
+  return true;
 }
 
 function whatIsLeft(

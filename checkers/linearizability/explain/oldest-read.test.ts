@@ -7,7 +7,10 @@ import { check } from '../check.ts';
 const ms = 1_000_000;
 
 /** Completed calls, one after the other: the time in milliseconds, the key, and `write 1` or `read 1`. */
-async function sentences(calls: readonly (readonly [atMs: number, key: string, call: string])[]) {
+async function sentences(
+  calls: readonly (readonly [atMs: number, key: string, call: string])[],
+  faults: readonly NewOp[] = [],
+) {
   const ops = calls.flatMap(([at, key, call], i): NewOp[] => {
     const [f = '', text] = call.split(' ');
     const both = { process: i, node: `n${1 + (i % 3)}`, f, key };
@@ -17,7 +20,11 @@ async function sentences(calls: readonly (readonly [atMs: number, key: string, c
       { ...both, time: (at + 1) * ms, type: 'ok', ...value },
     ];
   });
-  const { counterexamples = [] } = await check(History.of(ops), casRegister(), budget({}));
+  const { counterexamples = [] } = await check(
+    History.of([...ops, ...faults].sort((a, b) => (a.time ?? 0) - (b.time ?? 0))),
+    casRegister(),
+    budget({}),
+  );
   return counterexamples.map(({ sentence }) => sentence);
 }
 
@@ -31,7 +38,7 @@ const lateByMilliseconds = [
 it('the oldest read of a key is reported, not the first one', async () => {
   const [first] = await sentences([...lateByMilliseconds, [4011, 'a', 'read 1']]);
   expect(first).toMatch(
-    /^stale read on key a: n2 read 1 and missed the write of 2 that it had confirmed 4\.0 s earlier$/,
+    /^stale read on key a: n2 read 1 and missed the write of 2 that it had acknowledged 4\.0 s earlier$/,
   );
 });
 
@@ -84,4 +91,22 @@ it('a write may be kept by a node that has not answered since', async () => {
   ] as const;
   expect((await sentences(calls))[0]).toMatch(/^stale read on key a: n1 read 1 and missed the write of 2/);
   expect((await sentences([...calls, [440, 'a', 'read 1']]))[0]).toMatch(/^lost write on key a: /);
+});
+
+it('a read inside the partition is preferred to an older one after the heal', async () => {
+  const fault = (f: string, at: number): NewOp[] => [
+    { type: 'invoke', process: 'nemesis', f, time: at * ms },
+    { type: 'info', process: 'nemesis', f, time: (at + 1) * ms, value: { status: 'applied', evidence: {} } },
+  ];
+  const calls = [
+    [0, 'a', 'write 1'],
+    [200, 'a', 'write 2'],
+    [401, 'a', 'read 1'],
+    [901, 'a', 'read 1'],
+    [1501, 'a', 'read 1'],
+    [2000, 'a', 'read 2'],
+  ] as const;
+  const partition = [...fault('start-partition', 100), ...fault('stop-partition', 1000)];
+  expect(await sentences(calls, partition)).toEqual([expect.stringContaining('700 ms earlier')]);
+  expect(await sentences(calls)).toEqual([expect.stringContaining('1.3 s earlier')]);
 });

@@ -1,6 +1,7 @@
 // The read of a key that missed an acknowledged write for the longest time. It shows users more than the first one, which may be late
 // by milliseconds.
 
+import { countSharedFaults } from '../../faults/shared-faults.ts';
 import { firstIndex } from '../../first-index.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
@@ -13,32 +14,45 @@ export interface OldRead {
   readonly shrunk: Shrunk;
   /** Nanoseconds between the two. */
   readonly age: number;
+  /** The number of faults that span both. */
+  readonly faults: number;
 }
 
 type Key = string | number;
 
 interface Value {
   writes: number;
+  /** The invocation of the last write. */
+  readonly writtenAt: number;
   /** When it had certainly taken effect: its write had completed, or it had been read. */
   certainAt: number;
 }
 
-/** `lost`: only of writes that no operation has ever observed. */
+/**
+ * `lost`: only of writes that no operation has ever observed. `inFault`: the oldest among the reads that share the most faults with
+ * the missed write.
+ */
 export function oldestRead<State>(
   history: History,
   model: Model<State>,
   operations: readonly Operation[],
-  { lost = false }: { readonly lost?: boolean } = {},
+  { lost = false, inFault = false }: { readonly lost?: boolean; readonly inFault?: boolean } = {},
 ): OldRead | undefined {
   if (model.move === undefined) return undefined;
-  const values = new Map<Key, Value>([[model.key(model.init()), { writes: 1, certainAt: -1 }]]);
+  const values = new Map<Key, Value>([
+    [model.key(model.init()), { writes: 1, writtenAt: -1, certainAt: -1 }],
+  ]);
   const seen = new Set<Key>();
   const keys = operations.map((operation) => stateKeys(model, operation));
-  operations.forEach(({ completedAt, result }, i) => {
+  operations.forEach(({ invokedAt, completedAt, result }, i) => {
     const { needs, leaves } = keys[i] ?? {};
     if (leaves !== undefined) {
       const { writes, certainAt } = values.get(leaves) ?? { writes: 0, certainAt: Infinity };
-      values.set(leaves, { writes: writes + 1, certainAt: Math.min(certainAt, completedAt) });
+      values.set(leaves, {
+        writes: writes + 1,
+        writtenAt: invokedAt,
+        certainAt: Math.min(certainAt, completedAt),
+      });
     }
     if (needs !== undefined && result !== undefined) seen.add(needs);
   });
@@ -65,13 +79,14 @@ export function oldestRead<State>(
   let oldest: OldRead | undefined;
   operations.forEach((read, i) => {
     const value = observedBy(i);
-    if (read.result === undefined || value?.writes !== 1) return;
+    if (read.result === undefined || value?.writes !== 1 || value.certainAt < value.writtenAt) return;
     const newer = firstDone[firstIndex(writes.length, (at) => writes[at]!.invokedAt > value.certainAt)];
     if (newer === undefined || newer.completedAt >= read.invokedAt) return;
     const age = history.time(read.invokedAt) - history.time(newer.completedAt);
-    if (oldest !== undefined && age <= oldest.age) return;
+    const faults = countSharedFaults(history, newer, read);
+    if (oldest !== undefined && ((inFault ? faults - oldest.faults : 0) || age - oldest.age) <= 0) return;
     const shrunk = { operations: [newer, read], culprit: read, start: 'any', shape: 'stale-read' } as const;
-    oldest = { shrunk, age };
+    oldest = { shrunk, age, faults };
   });
   return oldest;
 }

@@ -6,7 +6,6 @@ import {
   type ExplanationInput,
   isBefore,
   isDone,
-  timeAt,
 } from '../../linearizability/explain/explanation.ts';
 import { amountOf } from './amount.ts';
 
@@ -29,13 +28,15 @@ export function explainCounter<State>(input: ExplanationInput<State>): Explanati
   const least = sure + sum(open.filter((one) => amount(one) < 0));
   const most = sure + sum(open.filter((one) => amount(one) > 0));
   if (seen >= least && seen <= most) return undefined;
-  const possible = least === most ? valueText(least) : `from ${least} to ${most}`;
+  const possible = least === most ? valueText(least) : `between ${least} and ${most}`;
+  const concurrent =
+    least === most ? 'no other change was in progress' : `those in progress allow ${least} to ${most}`;
   return {
     shape: 'impossible-count',
     title: 'impossible count',
     happened: `${acted(culprit)}, though the count before was ${possible}`,
     because: [
-      `what had been added before ${timeAt(input, culprit.invokedAt)} makes ${sure}, and with what was open then it is ${possible}`,
+      `the changes that completed before operation ${culprit.id} began give a count of ${sure}, and ${concurrent}`,
     ],
   };
 }

@@ -1,9 +1,16 @@
 // Follows each element of a set through all reads: whether it stayed, and how long it took until every read had it.
 
+import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
-import { acted, actor, confirmed, earlier } from '../../linearizability/explain/explanation.ts';
+import {
+  acted,
+  actor,
+  confirmed,
+  describeWitness,
+  earlier,
+} from '../../linearizability/explain/explanation.ts';
 import {
   type Finding,
   type Findings,
@@ -18,7 +25,7 @@ import { elementsRead, listAnswer } from './elements-read.ts';
 export const setElements: ObjectAnalysis = {
   name: 'set',
   kinds: ['lost', 'unexpected', 'duplicated', 'stale'],
-  counts: ['elements', 'stable', 'unread'],
+  counts: ['elements', 'stable', 'unread', 'unpropagated'],
   promise: 'every element that was added is in all later reads',
   refuses: allowedCalls(
     'set',
@@ -26,7 +33,12 @@ export const setElements: ObjectAnalysis = {
     undefined,
     { read: listAnswer },
   ),
-  analyse: analyseSet,
+  analyse(object, found) {
+    const latencies = followElements(object, found);
+    if (typeof latencies === 'string') return latencies;
+    found.untilVisible = [...latencies.values()];
+    return undefined;
+  },
 };
 
 interface Element {
@@ -37,9 +49,16 @@ interface Element {
   known?: Operation;
   /** The reads that returned it, as numbers in order of invocation. */
   readonly seenIn: number[];
+  /** Each element is counted once, however many reads show its fault. */
+  isUnexpected?: true;
+  isDuplicated?: true;
 }
 
-function analyseSet(object: ObjectOperations, found: Findings): string | undefined {
+/**
+ * Returns the nanoseconds until every read had an element, by its {@link registerKey}, or why nothing could be checked. Elements that
+ * the last read lacks have no latency, and are counted as `unpropagated`.
+ */
+export function followElements(object: ObjectOperations, found: Findings): Map<unknown, number> | string {
   const { history, operations } = object;
   const elements = new Map<unknown, Element>();
   const reads: Operation[] = [];
@@ -64,11 +83,13 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
       const known = elements.get(id);
       const element: Element = known ?? { value, seenIn: [] };
       if (known === undefined) elements.set(id, element);
-      if (known === undefined || (known.add !== undefined && known.add.invokedAt > read.completedAt)) {
+      if (element.isUnexpected !== true && (element.add?.invokedAt ?? Infinity) > read.completedAt) {
         found.find('unexpected', () => unexpected(object, read, value));
+        element.isUnexpected = true;
       }
       if (element.seenIn.at(-1) === number) {
-        found.find('duplicated', () => duplicated(element, read));
+        if (element.isDuplicated !== true) found.find('duplicated', () => duplicated(element, read));
+        element.isDuplicated = true;
         continue;
       }
       element.seenIn.push(number);
@@ -76,8 +97,8 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
     }
   }
 
-  const untilVisible: number[] = [];
-  for (const element of elements.values()) {
+  const latencies = new Map<unknown, number>();
+  for (const [id, element] of elements) {
     const { known, seenIn } = element;
     if (known === undefined) {
       found.count('unread');
@@ -86,15 +107,32 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
     const missedBy = reads[lastMissing(seenIn, reads.length)];
     if (missedBy === undefined || missedBy.invokedAt < known.completedAt) {
       found.count(seenIn.length === 0 ? 'unread' : 'stable');
-      untilVisible.push(0);
+      if (seenIn.length > 0) latencies.set(id, 0);
       continue;
     }
     const isGone = seenIn.every((number) => (reads[number] as Operation).completedAt < missedBy.invokedAt);
-    if (!isGone) untilVisible.push(history.time(missedBy.invokedAt) - history.time(known.completedAt));
-    found.find(isGone ? 'lost' : 'stale', () => missing(object, element, known, missedBy, isGone));
+    if (missedBy === reads.at(-1)) found.count('unpropagated');
+    else latencies.set(id, history.time(missedBy.invokedAt) - history.time(known.completedAt));
+    if (isGone) found.find('lost', () => missing(object, element, known, missedBy));
+    else found.find('stale', () => staleRead(object, element, known, reads));
   }
-  found.untilVisible = untilVisible;
-  return undefined;
+  return latencies;
+}
+
+/** Shows the last read that missed the element, preferably inside the fault during which it was added. */
+function staleRead(
+  object: ObjectOperations,
+  element: Element,
+  known: Operation,
+  reads: readonly Operation[],
+): Finding {
+  const seenIn = new Set(element.seenIn);
+  const faultsOf = (read: Operation): number => countSharedFaults(object.history, known, read);
+  const missedBy = reads
+    .filter((read, number) => !seenIn.has(number) && read.invokedAt > known.completedAt)
+    .reduce((best, read) => (faultsOf(read) >= faultsOf(best) ? read : best));
+  const witnesses = reads.filter((_, number) => seenIn.has(number));
+  return missing(object, element, known, missedBy, describeWitness(element.value, missedBy, witnesses));
 }
 
 /** The last of `reads` that is not in the increasing list; -1 if all are. */
@@ -104,13 +142,15 @@ function lastMissing(seenIn: readonly number[], reads: number): number {
   return number;
 }
 
+/** `witness`: a clause about a read that shows that the element is not lost. */
 function missing(
   { history }: ObjectOperations,
   { value, add }: Element,
   known: Operation,
   missedBy: Operation,
-  isGone: boolean,
+  witness?: string,
 ): Finding {
+  const isGone = witness === undefined;
   const proof =
     known === add
       ? confirmed({ history }, known, missedBy)
@@ -119,7 +159,7 @@ function missing(
     shape: isGone ? 'lost-element' : 'stale-read',
     title: isGone ? 'lost element' : 'stale read',
     happened: `${acted(missedBy)} and missed ${proof}`,
-    because: [isGone ? 'no later read has it either' : 'a later read has it again, so it was never removed'],
+    because: [witness ?? `no later read returned ${valueText(value)} either`],
     operations: [add, known, missedBy],
     evidence: { element: value, addedBy: add },
   };

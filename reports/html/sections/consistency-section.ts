@@ -9,7 +9,9 @@ import {
   guaranteeNames,
   guarantees,
 } from '../../../checkers/consistency/guarantees.ts';
+import type { History } from '../../../checkers/history/history.ts';
 import { capitalized } from '../../model/describe-violation.ts';
+import { operationNumber } from '../../model/operation-numbers.ts';
 import { keyText } from '../../text/operation-text.ts';
 import { countText, plural } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
@@ -18,12 +20,12 @@ import { badge, validityLooks } from '../icons.ts';
 import { table } from '../table.ts';
 
 /** Undefined if there was no such violation, or nothing could be judged. */
-export function consistencySection({ consistency }: CheckResult): Html | undefined {
+export function consistencySection({ consistency }: CheckResult, history: History): Html | undefined {
   if (consistency?.guarantees === undefined) return undefined;
   const { staleReads, convergence } = consistency;
   return html`${guaranteeTable(consistency.guarantees)}
 ${staleReads === undefined ? undefined : ageTable(staleReads)}
-${convergence === undefined ? undefined : html`<p>${convergenceText(convergence)}</p>`}`;
+${convergence === undefined ? undefined : html`<p>${convergenceText(convergence, history)}</p>`}`;
 }
 
 const looks = { holds: validityLooks.valid, broken: validityLooks.invalid, unknown: validityLooks.unknown };
@@ -68,12 +70,12 @@ ${table(
 )}`;
 }
 
-function convergenceText({ judged, apart }: Convergence): string {
+function convergenceText({ judged, apart }: Convergence, history: History): string {
   const objects = plural(judged, 'object');
   if (apart.length === 0)
     return `After the last write and the last fault, all nodes returned the same for ${objects}.`;
   const names = apart.slice(0, 10).map(({ key, reads }) => {
-    const where = `operations ${reads.join(' and ')}`;
+    const where = `operations ${reads.map((id) => operationNumber(history, id)).join(' and ')}`;
     return key === undefined ? where : `${keyText(key)} (${where})`;
   });
   return `After the last write and the last fault, nodes still returned different results for ${apart.length} of ${objects}: ${names.join(', ')}.`;

@@ -92,9 +92,10 @@ function explanation(found: Counterexample, view: RunView): Html {
 ${found.evidence === undefined ? undefined : section('details', list)}
 ${section('mentioned', list)}
 ${section('faults', list)}
+${section('nodes', list)}
 ${section('causes', (each) => html`<div class="guesses">${list(each)}</div>`)}
 ${found.evidence === undefined ? section('details', ({ title, lines }) => folded(title, html`<ol>${items(lines)}</ol>`, found.shape === 'other')) : undefined}
-<p class="quiet">${reductionText(found)}</p>`;
+<p class="quiet">${reductionText(found, history)}</p>`;
 }
 
 function list({ title, lines }: ViolationSection): Html {

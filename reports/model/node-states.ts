@@ -1,0 +1,183 @@
+// The state of the nodes that answered the operations of a counterexample: their faults and their leadership claims. A state is
+// only stated for the time in which it is confirmed, from the completion of the injection to the start of the heal.
+
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import { type FaultOfNode, type NodeFaultKind, nodeFaults } from '../../checkers/faults/node-faults.ts';
+import type { History } from '../../checkers/history/history.ts';
+import type { Operation } from '../../checkers/history/operation.ts';
+import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { durationText, momentText } from '../text/time-text.ts';
+import { type LeadSpan, type NodeStrip, timelinesOf } from './node-timelines.ts';
+
+/** When an operation ran, relative to a fault of its node. */
+export type Timing = 'before' | 'injecting' | 'during' | 'overlapping' | 'healing' | 'after';
+
+export interface FaultAtOperation {
+  readonly operation: Operation;
+  readonly fault: FaultOfNode;
+  readonly timing: Timing;
+  /** Nanoseconds between the operation and the fault; 0 unless `timing` is `before` or `after`. */
+  readonly gap: number;
+}
+
+export interface NodeStates {
+  /** Those of the culprit first. */
+  readonly faults: readonly FaultAtOperation[];
+  /** The leadership that the culprit's node gained around the time of the culprit. */
+  readonly newLeadership?: LeadSpan;
+  /** The nodes that claimed leadership when the culprit began, if there were several. */
+  readonly rivals: readonly (LeadSpan & { readonly node: string })[];
+}
+
+/** Faults that are further from an operation are not mentioned. */
+const maxFaultGapNanos = 5e9;
+const maxFaults = 4;
+/** A node counts as a new leader for this long. */
+const newLeaderNanos = 1e9;
+/** Leaders are polled twice a second, so a claim can be recorded this much later than it was made. */
+const maxPollDelayNanos = 0.6e9;
+
+export function nodeStates(run: TestRun, found: Counterexample): NodeStates {
+  const { history, plan } = run;
+  const culprit = found.operations.find(({ id }) => id === found.culprit);
+  if (culprit === undefined || culprit.completedAt === Infinity) return { faults: [], rivals: [] };
+  const all = nodeFaults(history, plan.faults, plan.nodes, history.time(history.length - 1));
+  const others = found.operations.filter((one) => one !== culprit && one.completedAt !== Infinity);
+  const near = [culprit, ...others].flatMap((operation) => nearestFaults(history, all, operation, culprit));
+  const strips = timelinesOf(run);
+  const newLeadership = findNewLeadership(history, strips, culprit);
+  return {
+    faults: near
+      .filter(({ fault }, i) => near.findIndex((one) => one.fault === fault) === i)
+      .slice(0, maxFaults),
+    ...(newLeadership && { newLeadership }),
+    rivals: findRivals(strips, history.time(culprit.invokedAt)),
+  };
+}
+
+/** The nearest fault of each kind on the operation's node, among those that began before the culprit completed. */
+function nearestFaults(
+  history: History,
+  faults: readonly FaultOfNode[],
+  operation: Operation,
+  culprit: Operation,
+): FaultAtOperation[] {
+  const near = faults
+    .filter(({ node, kind }) => node === operation.node && kind !== 'links')
+    .filter(({ isConfirmed, startIndex }) => isConfirmed && startIndex < culprit.completedAt)
+    .map((fault): FaultAtOperation => ({ operation, fault, ...timingOf(history, operation, fault) }))
+    .filter(({ timing, gap }) => gap <= maxFaultGapNanos && (timing !== 'after' || operation === culprit))
+    // A stopped node cannot answer, so the client must have reached another one.
+    .filter(({ fault, timing }) => timing !== 'during' || !['dead', 'paused'].includes(fault.kind))
+    .sort((a, b) => a.gap - b.gap);
+  return near.filter(({ fault }, i) => near.findIndex((one) => one.fault.kind === fault.kind) === i);
+}
+
+function timingOf(
+  history: History,
+  { invokedAt, completedAt }: Operation,
+  { startIndex, appliedIndex, healIndex = Infinity, endIndex = Infinity }: FaultOfNode,
+): Pick<FaultAtOperation, 'timing' | 'gap'> {
+  if (completedAt < startIndex)
+    return { timing: 'before', gap: history.time(startIndex) - history.time(completedAt) };
+  if (invokedAt > endIndex) return { timing: 'after', gap: history.time(invokedAt) - history.time(endIndex) };
+  if (completedAt < appliedIndex) return { timing: 'injecting', gap: 0 };
+  if (invokedAt > healIndex) return { timing: 'healing', gap: 0 };
+  return { timing: invokedAt > appliedIndex && completedAt < healIndex ? 'during' : 'overlapping', gap: 0 };
+}
+
+function findNewLeadership(
+  history: History,
+  strips: readonly NodeStrip[],
+  { node, invokedAt, completedAt }: Operation,
+): LeadSpan | undefined {
+  const strip = strips.find((each) => each.node === node);
+  const [began, completed] = [history.time(invokedAt), history.time(completedAt)];
+  return strip?.leads.find(
+    (lead) =>
+      lead.from >= began - newLeaderNanos &&
+      lead.from <= completed + maxPollDelayNanos &&
+      lead.to >= began &&
+      isTakeover(lead, strip, strips),
+  );
+}
+
+/** The first claim of a run may be older than the run, and a leader that missed a poll repeats its old claim. */
+function isTakeover(lead: LeadSpan, own: NodeStrip, strips: readonly NodeStrip[]): boolean {
+  const previous = own.leads.findLast(({ from }) => from < lead.from);
+  if (previous !== undefined && lead.term !== 0) return lead.term !== previous.term;
+  const since = previous?.to ?? -Infinity;
+  const hadOtherLeader = strips.some(
+    (other) => other !== own && other.leads.some(({ from, to }) => from < lead.from && to > since),
+  );
+  const wasUnreachable = own.spans.some(
+    ({ kind, from, to }) => (kind === 'paused' || kind === 'cut-off') && from <= since && to >= since,
+  );
+  return hadOtherLeader && !wasUnreachable;
+}
+
+function findRivals(strips: readonly NodeStrip[], time: number): NodeStates['rivals'] {
+  const claims = strips
+    // The last claim of a killed node stays on record until the next poll.
+    .filter(({ spans }) => !spans.some(({ kind, from, to }) => kind === 'dead' && from <= time && time <= to))
+    .flatMap(({ node, leads }) =>
+      leads.filter(({ from, to }) => from <= time && time < to).map((lead) => ({ node, ...lead })),
+    );
+  return claims.length > 1 ? claims : [];
+}
+
+/** One clause for each fact. */
+export function describeNodeStates(history: History, found: Counterexample, states: NodeStates): string[] {
+  const { faults, newLeadership, rivals } = states;
+  const claims = list(rivals.map(({ node, term }) => `${node}${termText(term)}`));
+  return [
+    ...faults.map((each) => `${faultText(history, each.fault)}; ${timingText(each)}`),
+    ...(newLeadership === undefined ? [] : [leadershipText(history, found.culprit, newLeadership)]),
+    ...(rivals.length === 0
+      ? []
+      : [`several nodes were last seen as leader when operation ${found.culprit} began: ${claims}`]),
+  ];
+}
+
+const stateTexts: Readonly<Record<NodeFaultKind, string>> = {
+  dead: 'was down',
+  paused: 'was paused',
+  'cut-off': 'was cut off from the majority',
+  links: 'had faulty links',
+  clock: 'had a skewed clock',
+  other: 'was affected by a fault',
+};
+
+function faultText(
+  history: History,
+  { node, kind, fault, what, appliedIndex, healIndex }: FaultOfNode,
+): string {
+  const end = healIndex === undefined ? 'the end of the run' : momentText(history.time(healIndex));
+  const cause = kind === 'clock' || kind === 'other' ? what : fault;
+  return `${node} ${stateTexts[kind]} from ${momentText(history.time(appliedIndex))} to ${end} (${cause})`;
+}
+
+function timingText({ operation: { id }, timing, gap }: FaultAtOperation): string {
+  const texts: Record<Timing, string> = {
+    before: `it answered operation ${id} before the fault began (${durationText(gap)} earlier)`,
+    injecting: `it answered operation ${id} while the fault was being injected`,
+    during: `it answered operation ${id} during that time`,
+    overlapping: `operation ${id} overlapped that time`,
+    healing: `operation ${id} began while the fault was being healed`,
+    after: `operation ${id} began ${durationText(gap)} after the fault had ended`,
+  };
+  return texts[timing];
+}
+
+function leadershipText(history: History, id: number, { term, from }: LeadSpan): string {
+  const gap = history.time(history.partner(id)) - from;
+  const claim = `it was first seen as leader${termText(term)} at ${momentText(from)}`;
+  return gap >= 0
+    ? `${history.node(id)} had just become leader: ${claim}, ${durationText(gap)} before it answered operation ${id}`
+    : `${history.node(id)} became leader around that time: ${claim}, ${durationText(-gap)} after it answered operation ${id}`;
+}
+
+function termText(term: number): string {
+  return term === 0 ? '' : ` (term ${term})`;
+}
