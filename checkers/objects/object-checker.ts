@@ -82,6 +82,8 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   readonly kinds: readonly string[];
   /** Allowing a kind also allows these milder ones. */
   readonly implies?: Readonly<Record<string, readonly string[]>>;
+  /** The kinds that are counted each time a result shows them. The others are counted once for each wrong element. */
+  readonly countedPerResult?: readonly string[];
   readonly counts: readonly string[];
   /** Why a call, or the form of its result, is unknown; undefined if it is not. */
   readonly refuses: Refuses;
@@ -151,7 +153,7 @@ function objectsOf(history: History, isWhole: boolean): Map<string | undefined, 
 }
 
 function resultOf(
-  { name, kinds, counts, promise, inconclusive }: ObjectAnalysis,
+  { name, kinds, counts, countedPerResult, promise, inconclusive }: ObjectAnalysis,
   all: readonly Analysed[],
   allow: readonly string[],
   end?: { readonly stopped: GaveUp; readonly budget: Budget },
@@ -176,7 +178,8 @@ function resultOf(
     .map((kind) =>
       all.flatMap((one) => {
         const finding = one.found.first.get(kind);
-        return finding === undefined ? [] : [{ one, finding }];
+        const elements = countedPerResult?.includes(kind) ? 1 : (one.found.counts.get(kind) ?? 1);
+        return finding === undefined ? [] : [{ one, finding, elements }];
       }),
     );
   // Every kind is explained, also if a worse one is found on many keys.
@@ -185,7 +188,7 @@ function resultOf(
   if (violations.length > 0) {
     const counterexamples = violations
       .slice(0, Math.max(maxExplained, firsts.length))
-      .map(({ one, finding }) => counterexampleOf(one, finding));
+      .map(({ one, finding, elements }) => counterexampleOf(one, finding, elements));
     const others = violations.length === 1 ? '' : ` (in all: ${list(counted)})`;
     const summary = `${counterexamples[0]?.sentence ?? name}${others}`;
     return { validity: 'invalid', summary, details, counterexamples };
@@ -233,7 +236,7 @@ function countCalls(operations: readonly Operation[]): number {
   return new Set(operations.map((operation) => operation.id)).size;
 }
 
-function counterexampleOf({ key, object }: Analysed, finding: Finding): Counterexample {
+function counterexampleOf({ key, object }: Analysed, finding: Finding, elements: number): Counterexample {
   const { history, operations: all } = object;
   const { shape, title, happened, because } = finding;
   const shown = finding.operations.filter((one) => one !== undefined);
@@ -241,7 +244,7 @@ function counterexampleOf({ key, object }: Analysed, finding: Finding): Countere
   const uses = [...new Set(shown)].sort((a, b) => a.invokedAt - b.invokedAt);
   const operations = uses.filter((use, i) => uses.findIndex((other) => other.id === use.id) === i);
   return {
-    evidence: evidenceOf(finding, id),
+    evidence: evidenceOf(finding, id, elements),
     ...(key === undefined ? {} : { key }),
     shape,
     sentence: `${title}${key === undefined ? '' : ` on key ${key}`}: ${happened}`,
@@ -265,11 +268,11 @@ const faults: Partial<Record<ViolationShape, ElementFault['fault']>> = {
   'out-of-order': 'out-of-order',
 };
 
-function evidenceOf({ shape, evidence }: Finding, seenBy: number): ViolationEvidence {
+function evidenceOf({ shape, evidence }: Finding, seenBy: number, total: number): ViolationEvidence {
   if ('found' in evidence) return { kind: 'range', read: seenBy, ...evidence };
   const { element, addedBy, fault = faults[shape] ?? 'unexpected' } = evidence;
   const added = addedBy === undefined ? {} : { addedBy: addedBy.id };
-  return { kind: 'elements', elements: [{ element, fault, ...added, seenBy }], total: 1 };
+  return { kind: 'elements', elements: [{ element, fault, ...added, seenBy }], total };
 }
 
 function observed(history: History, operation: Operation): string {

@@ -60,16 +60,22 @@ function releasedByAnother<State>(input: ExplanationInput<State>): Explanation |
   const acquired = own.filter(({ call }) => call.f === 'acquire');
   const released = own.filter((one) => one.call.f === 'release' && one.completedAt <= culprit.completedAt);
   if (acquired.length >= released.length) return undefined;
-  const holder = all.findLast((one) => acquires(one) && isBefore(one, culprit) && !own.includes(one));
+  const last = all.findLast((one) => acquires(one) && isBefore(one, culprit) && !own.includes(one));
+  const mayEnd = (hold: Operation, { call, result }: Operation): boolean =>
+    call.f === 'release' && result?.mismatch !== true && sameValue(call.value, hold.call.value);
+  const holder =
+    last && !all.some((one) => mayEnd(last, one) && !isBefore(one, last) && !isBefore(culprit, one))
+      ? last
+      : undefined;
   const by = owner === undefined ? 'it' : valueText(owner);
+  const notHeld =
+    owner === undefined
+      ? { title: 'free lock released', why: 'nothing had acquired it since its last release' }
+      : { title: 'lock released without holding it', why: 'that owner did not hold it' };
   return {
     shape: 'released-by-another',
-    title: holder === undefined ? 'free lock released' : 'lock released by another than its holder',
-    happened:
-      `${acted(culprit)}, ` +
-      (holder === undefined
-        ? 'though nothing had acquired it since its last release'
-        : `though ${actor(holder)} had acquired it${earlier(input.history, holder, culprit)}`),
+    title: holder === undefined ? notHeld.title : 'lock released by another than its holder',
+    happened: `${acted(culprit)}, though ${holder === undefined ? notHeld.why : `${actor(holder)} had acquired it${earlier(input.history, holder, culprit)}`}`,
     because: [
       `by ${timeAt(input, culprit.completedAt)} ${by} had ${counted(acquired.length, 'acquire')} and ${counted(released.length, 'release')}, and each release needs an acquire before it`,
     ],

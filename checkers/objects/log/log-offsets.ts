@@ -34,6 +34,7 @@ export const logOffsets: ObjectAnalysis<LogOperations> = {
     if (neverSeen === 0) return 'every acknowledged record was delivered in order';
     return `polls returned ${counted(total('delivered'), 'record')} in order, but never saw ${counted(neverSeen, 'other acknowledged record')}`;
   },
+  countedPerResult: ['conflicting', 'unexpected', 'reordered', 'duplicated', 'skipped', 'repeated'],
   implies: { lost: ['unseen'] },
   inconclusive: undeliveredReason,
   refuses: refusesLogCall,
