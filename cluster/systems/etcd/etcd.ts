@@ -27,6 +27,8 @@ export function etcd({
   comparesReads = true,
   snapshotCount = 100,
 }: EtcdOptions = {}): Store {
+  /** The output of `etcd --version` on each node. */
+  const versions = new Map<string, string>();
   const lock = lockCalls(expires);
   const txn = transactionCall(comparesReads);
   const objects = {
@@ -44,10 +46,13 @@ export function etcd({
     dataFiles: ['etcd/member/wal/*.wal', 'etcd/member/snap/*'],
     // On a full disk, etcd ends itself with a panic, which is safe.
     neverLogged: [/^panic: (?!failed to save snapshot)|"level":"panic"(?!.*no space left on device)/],
+    async setUp({ name, run }) {
+      // A missing binary is reported by the start.
+      versions.set(name, await run(['etcd', '--version']).catch(() => ''));
+    },
     start: ({ name, data, listen, advertise, nodes }) => [
-      // A member that was away needs a snapshot to catch up. A version refuses flags that it does not know: from 3.6 on, and 3.5.
-      `ETCD_SNAPSHOT_CATCHUP_ENTRIES=${snapshotCount}`,
-      `ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES=${snapshotCount}`,
+      // Makes a member that was away catch up from a snapshot.
+      `${catchUpVariable(versions.get(name))}=${snapshotCount}`,
       'etcd',
       `--name=${name}`,
       `--data-dir=${data}/etcd`,
@@ -69,6 +74,15 @@ export function etcd({
     // With these words etcd refuses a request before it proposes it.
     definite: ['ECONNREFUSED', 'is too large', 'too many', 'duplicate key', 'not supported for learner'],
   };
+}
+
+/**
+ * etcd 3.6 renamed the setting and refuses to start if both names are set. A variable is used because versions that have neither
+ * name (3.4, early 3.5) ignore an unknown variable, but reject an unknown flag.
+ */
+function catchUpVariable(version = ''): string {
+  const isBefore36 = /etcd Version: v?3\.[0-5]\./.test(version);
+  return isBefore36 ? 'ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES' : 'ETCD_SNAPSHOT_CATCHUP_ENTRIES';
 }
 
 const registerCalls = (serializable: boolean) => ({

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import type { StoreNode } from '../custom-store/custom-store.ts';
+import { etcd } from './etcd.ts';
+
+test.each([
+  ['3.4.23', 'ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES=7'],
+  ['3.5.21', 'ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES=7'],
+  ['3.6.0', 'ETCD_SNAPSHOT_CATCHUP_ENTRIES=7'],
+  ['3.7.0-alpha.0', 'ETCD_SNAPSHOT_CATCHUP_ENTRIES=7'],
+  ['3.10.1', 'ETCD_SNAPSHOT_CATCHUP_ENTRIES=7'],
+])('etcd %s gets only %s', async (version, setting) => {
+  const ports = { client: 'localhost:1', peer: 'localhost:2' };
+  const run: StoreNode['run'] = async () =>
+    `etcd Version: ${version}\nGit SHA: 0000000\nGo Version: go1.23.5`;
+  const node = {
+    name: 'n1',
+    data: '/data',
+    listen: ports,
+    advertise: ports,
+    nodes: [],
+    run,
+  } as unknown as StoreNode;
+  const store = etcd({ snapshotCount: 7 });
+  await store.setUp?.(node, new AbortController().signal);
+  expect((store.start(node) as readonly string[]).filter((word) => /catchup/i.test(word))).toEqual([setting]);
+});
