@@ -15,13 +15,12 @@ import type {
   Signal,
   UnexpectedExit,
 } from '../harness/core/environment.ts';
-import { EnvironmentError, ImpossibleFaultError } from '../harness/core/errors.ts';
+import { EnvironmentError } from '../harness/core/errors.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
-import { quoted } from '../harness/core/process/shell.ts';
+import { quoted, type Shell } from '../harness/core/process/shell.ts';
 import type { Attached } from './engine/attach-stream.ts';
-import { commandsIn, reasonOutOfReach } from './machines/clock/clock-reach.ts';
-import type { NodeClockKit } from './machines/clock/node-clock.ts';
+import { type ClockRequest, type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
 import { dataDirectory, dataMount, type Machine, outOfMemoryKills } from './machines/machine.ts';
 import { MachineShell, type ProgramEnd } from './machines/machine-shell.ts';
@@ -47,7 +46,7 @@ interface DockerNodeParts {
   /** True if the engine is down. The exit of a program is not the fault of the system under test then. */
   readonly networkIsGone: () => boolean;
   /** Absent: programs see the time of the machine. */
-  readonly clock?: NodeClockKit;
+  readonly clock?: ClockRequest;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
 }
 
@@ -76,6 +75,7 @@ export class DockerNode implements Node {
   #lastWords = '';
   #shell: MachineShell | undefined;
   #program: Program | undefined;
+  #clock: ContainerClock | undefined;
   #isFrozen = false;
   #exitsAreExcused = false;
   #outOfMemoryKills = 0;
@@ -125,7 +125,8 @@ export class DockerNode implements Node {
     if (status !== 0) throw this.#error(`its data could not be wiped: ${stdout.trim()}`);
   }
 
-  async start({ argv, env = {} }: Command): Promise<void> {
+  async start(command: Command): Promise<void> {
+    const { argv } = command;
     if (this.#shell === undefined) await this.#switchOn();
     if ((await this.state()) !== 'dead')
       throw this.#error('its program is alive, and another was to be started');
@@ -139,15 +140,10 @@ export class DockerNode implements Node {
       throw this.#error(
         `cannot start ${file}: the node's machine has no such program, or its user may not execute it`,
       );
-    for (const program of this.#parts.clock === undefined ? [] : [file, ...commandsIn(argv)]) {
-      const reason = await reasonOutOfReach(shell, program);
-      if (reason !== undefined)
-        throw new ImpossibleFaultError(`${this.name}: ${reason}`, { node: this.name });
-    }
-    const variables = { ...env, ...this.#parts.clock?.environment() };
+    const withClock = (await this.#clock?.wrap(command)) ?? command;
     this.#outOfMemoryKills = await outOfMemoryKills(shell);
     this.#lastWords = '';
-    this.#program = begunProgram(await shell.start(scriptOf(argv, variables)));
+    this.#program = begunProgram(await shell.start(scriptOf(withClock.argv, withClock.env ?? {})));
   }
 
   async run({ argv, env = {} }: Command, limitMs?: number): Promise<string> {
@@ -239,7 +235,7 @@ export class DockerNode implements Node {
   });
 
   get clock(): NodeClock | undefined {
-    return this.#parts.clock?.clock(() => this.#onShell());
+    return this.#clock?.clock;
   }
 
   /** The published address of each port, as text. */
@@ -272,7 +268,10 @@ export class DockerNode implements Node {
     void this.#awaitEnd(attached, shell);
     const made = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
     if (made.status !== 0) throw this.#error(`its data folder cannot be made: ${made.stdout.trim()}`);
-    await this.#parts.clock?.prepare(shell);
+    if (this.#parts.clock === undefined) return;
+    const currentShell: Shell = { run: async (script, limitMs) => this.#onShell().run(script, limitMs) };
+    this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock);
+    await this.#clock.prepare();
   }
 
   async #awaitEnd(attached: Attached, shell: MachineShell): Promise<void> {

@@ -4,15 +4,17 @@
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Ledger, runMark } from '../harness/core/clean-up/ledger.ts';
+import { whyNotBuilt } from '../harness/core/clock-skew/clock-binary.ts';
 import type {
   Address,
+  Capability,
   Environment,
   EnvironmentProvider,
   NodeSoftware,
   PortName,
 } from '../harness/core/environment.ts';
 import { errorText } from '../harness/core/error-text.ts';
-import { EnvironmentError, throwIfAborted } from '../harness/core/errors.ts';
+import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
 import { DockerEnvironment, type UsedEngine } from './docker-environment.ts';
 import { DockerNode } from './docker-node.ts';
@@ -31,7 +33,9 @@ import type { Software } from './images/image-inputs.ts';
 import { awaitReachable } from './links/client-probe.ts';
 import { DockerNet } from './links/docker-net.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
-import { NodeClockKit } from './machines/clock/node-clock.ts';
+import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
+import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
+import type { ClockRequest } from './machines/clock/node-clock.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
 import { Stopwatch } from './stopwatch.ts';
@@ -58,7 +62,34 @@ const usualLimits: SignalLimits = {
 const firstPort = 7_000;
 
 export function dockerEnvironment(options: DockerOptions = {}): EnvironmentProvider {
-  return { name: 'docker', up: (wanted) => up(wanted, options) };
+  return {
+    name: 'docker',
+    never: (capability, software) => whyNoClock(clockRequest([capability]), software),
+    up: (wanted) => up(wanted, options),
+  };
+}
+
+/** Undefined if no clock is changed. Without an engine, assumes a suitable one. */
+function clockRequest(needs: readonly Capability[] = [], engine?: Engine): ClockRequest | undefined {
+  if (needs.includes('clock-monotonic'))
+    return { monotonic: true, whyFaketime: 'only libfaketime can change the monotonic clock in Docker' };
+  if (!needs.includes('clock')) return undefined;
+  return { monotonic: false, whyFaketime: engine === undefined ? whyNotBuilt() : whyNoClockBinary(engine) };
+}
+
+/** What is known before an image is built. */
+function whyNoClock(request: ClockRequest | undefined, software: Wanted['software']): string | undefined {
+  if (request?.whyFaketime === undefined) return undefined;
+  const installed = softwareOf(software);
+  const reason = installed === 'register' ? undefined : whyPackageOutOfReach(installed);
+  return reason && faketimeRefusal(reason, request.whyFaketime);
+}
+
+function refuseImpossibleClock({ needs, software }: Wanted, engines: readonly Engine[]): void {
+  for (const engine of engines) {
+    const reason = whyNoClock(clockRequest(needs, engine), software);
+    if (reason !== undefined) throw new ImpossibleFaultError(reason);
+  }
 }
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
@@ -69,6 +100,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   validateNodes(nodes);
   throwIfAborted(signal);
   const { engines, engineOf } = await openHosts(options.engines, nodes);
+  refuseImpossibleClock(wanted, engines);
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
   const folder = wanted.folder === undefined ? undefined : mountOf(wanted.folder, engine);
@@ -277,12 +309,12 @@ interface NodeParts {
 
 function startNodes(parts: Parts, { helpers, disks, inside, image, folder, namesHosts }: NodeParts) {
   const { wanted, options, engineOf, labelled, prefix, directory } = parts;
-  const { nodes, needs = [] } = wanted;
-  const changesMonotonic = needs.includes('clock-monotonic');
+  const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
   return Promise.all(
-    [...helperOf].map(([name, helper], index) =>
-      DockerNode.up({
+    [...helperOf].map(([name, helper], index) => {
+      const clock = clockRequest(needs, engineOf(name));
+      return DockerNode.up({
         name,
         lossyDisk: disks[index],
         ...(namesHosts ? { host: nameOf(engineOf(name)) } : {}),
@@ -294,6 +326,7 @@ function startNodes(parts: Parts, { helpers, disks, inside, image, folder, names
           volume: volumeOf(parts, name),
           ...(folder === undefined ? {} : { folder }),
           labels: labelled('node', name),
+          hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
           ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
         }),
         ports: publishedPorts(inside, helper),
@@ -302,10 +335,10 @@ function startNodes(parts: Parts, { helpers, disks, inside, image, folder, names
         limits: { ...usualLimits, ...options.limits },
         diskIsLimited: limitsDisk(parts),
         networkIsGone: () => helper.connection.isGone,
-        ...(changesMonotonic || needs.includes('clock') ? { clock: new NodeClockKit(changesMonotonic) } : {}),
+        ...(clock && { clock }),
         onUnexpectedExit: wanted.onUnexpectedExit,
-      }),
-    ),
+      });
+    }),
   );
 }
 

@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Ledger } from '../../harness/core/clean-up/ledger.ts';
-import type { Capability, Environment } from '../../harness/core/environment.ts';
+import type { Capability, Environment, NodeName } from '../../harness/core/environment.ts';
 import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { all } from '../../harness/core/settle-all.ts';
@@ -14,7 +14,7 @@ import { AttachedNode, type AttachedNodeParts } from './attached-node.ts';
 import { type ContainerEvent, watchContainers } from './container-events.ts';
 import { JoinedHelper } from './joined-helper.ts';
 import type { Target } from './target.ts';
-import { TargetClock } from './target-clock.ts';
+import { type ClockMethod, faketimeClock, patchedClock, TargetClock } from './target-clock.ts';
 
 interface AttachedParts {
   readonly name: string;
@@ -37,7 +37,8 @@ type JoinOptions = Pick<
   /** The image of the helpers. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
-  readonly changesClocks: boolean;
+  /** By node; empty if the run changes no clock. */
+  readonly clockMethods: ReadonlyMap<NodeName, ClockMethod>;
 };
 
 export class AttachedEnvironment implements Environment {
@@ -70,7 +71,8 @@ export class AttachedEnvironment implements Environment {
   }
 
   async #join(target: Target, options: JoinOptions): Promise<AttachedNode> {
-    const { image, labels, changesClocks, ...shared } = options;
+    const { image, labels, clockMethods, ...shared } = options;
+    const method = clockMethods.get(target.node);
     const { engine } = this.#parts;
     await options.record('joined', target);
     const helper = await JoinedHelper.join(engine, target, {
@@ -78,8 +80,11 @@ export class AttachedEnvironment implements Environment {
       network: options.network,
       labels: { ...labels, [roleLabel]: 'helper', [nodeLabel]: target.node },
       onLost: (reason) => this.#isLost(reason),
+      patchesClock: method === 'patch',
     });
-    const clock = changesClocks ? new TargetClock(engine, target, () => node.isOff) : undefined;
+    const prepared =
+      method === 'patch' ? await patchedClock(helper) : method && faketimeClock(engine, target);
+    const clock = prepared && new TargetClock(prepared, () => node.isOff);
     const node: AttachedNode = new AttachedNode({
       ...shared,
       engine,
@@ -89,10 +94,8 @@ export class AttachedEnvironment implements Environment {
       ...(clock === undefined ? {} : { clock }),
       reapply: (name) => this.net.reapply(name),
     });
-    if (clock !== undefined) {
-      await options.record('clock', target);
-      await clock.prepare();
-    }
+    if (method === 'libfaketime') await options.record('clock', target);
+    await clock?.prepare();
     return node;
   }
 

@@ -11,6 +11,7 @@ import { cgroupMount } from '../helper/container-processes.ts';
 import type { Hello } from '../helper/protocol.ts';
 import { HelperConnection } from '../links/helper-connection.ts';
 import { helperSettings } from '../links/helper-container.ts';
+import { copyClockBinary } from '../machines/clock/clock-in-container.ts';
 import { addressesOn, type Target } from './target.ts';
 
 interface JoinOptions {
@@ -19,6 +20,8 @@ interface JoinOptions {
   /** The network by which the nodes reach each other. */
   readonly network: string;
   readonly onLost: (reason: string) => void;
+  /** It gets `faultline-clock`, and the capabilities to trace the processes of any user and to write to their memory. */
+  readonly patchesClock: boolean;
 }
 
 const endLimitMs = 10_000;
@@ -109,7 +112,11 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
       // Numbers of processes and names of cgroups are those of the host.
       CgroupnsMode: 'host',
       UsernsMode: 'host',
-      CapAdd: [...settings.HostConfig.CapAdd, 'KILL'],
+      CapAdd: [
+        ...settings.HostConfig.CapAdd,
+        'KILL',
+        ...(options.patchesClock ? ['SYS_PTRACE', 'DAC_OVERRIDE'] : []),
+      ],
       SecurityOpt: [...settings.HostConfig.SecurityOpt, 'label=disable'],
       Binds: [`/sys/fs/cgroup:${cgroupMount}`],
     },
@@ -120,6 +127,7 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
     if (statusOf(error) === 409) await refuseHeld(engine, target);
     throw error;
   }
+  if (options.patchesClock) await copyClockBinary(engine, name);
 }
 
 /** Throws EnvironmentError if a run has the container. */

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { Ledger, runMark } from '../../harness/core/clean-up/ledger.ts';
 import type { Address, Environment, EnvironmentProvider, NodeName } from '../../harness/core/environment.ts';
 import { errorText } from '../../harness/core/error-text.ts';
-import { EnvironmentError } from '../../harness/core/errors.ts';
+import { EnvironmentError, ImpossibleFaultError } from '../../harness/core/errors.ts';
 import { acceptsConnections } from '../../harness/core/process/accepts-connections.ts';
 import { Engine } from '../engine/engine.ts';
 import { ownerLabel, runLabel } from '../engine/labels.ts';
@@ -29,7 +29,7 @@ import {
   targetOf,
 } from './target.ts';
 import { changeWords, type TargetChange, undoOfChange } from './target-changes.ts';
-import { whyNoClock } from './target-clock.ts';
+import { chooseClockMethods } from './target-clock.ts';
 
 export interface AttachOptions {
   readonly name: string;
@@ -103,6 +103,11 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   const reach = wanted.ports.includes('client')
     ? await wayToClients(engine, targets, network, portNumber('client', given, targets))
     : noClients;
+  const { methods, problem: clockless } = await chooseClockMethods(engine, targets);
+  const changesClocks = wanted.needs?.includes('clock') === true;
+  if (changesClocks && clockless !== undefined)
+    throw new ImpossibleFaultError(`the fault clock is not possible here: ${clockless}`);
+  const clockMethods = new Map(changesClocks ? methods : []);
   const { baseImage: base } = options;
   const image = await ensureImage(engine, {
     software: 'register',
@@ -111,8 +116,6 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
     signal,
   });
   signal.throwIfAborted();
-  const clockless = await whyNoClock(engine, targets);
-  const changesClocks = clockless === undefined && wanted.needs?.includes('clock') === true;
 
   const directory = resolve(wanted.directory);
   await mkdir(join(directory, 'nodes'), { recursive: true });
@@ -127,7 +130,8 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   });
   const labels = { [runLabel]: run, [ownerLabel]: currentOwner(engine) };
   const record = async (change: TargetChange, target: Target) => {
-    const undo = undoOfChange(change, target, { engine, run, image: image.name });
+    const patchesClock = clockMethods.get(target.node) === 'patch';
+    const undo = undoOfChange(change, target, { engine, run, image: image.name, patchesClock });
     const id = await ledger.record(`${changeWords[change]} of ${target.container}`, undo);
     const remove = await recordOnEngine(engine, undo, labels);
     return async () => {
@@ -152,7 +156,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
       image: image.name,
       network,
       labels,
-      changesClocks,
+      clockMethods,
       portNumber: (port) => portNumber(port, given, targets),
       reach,
       record,

@@ -10,15 +10,16 @@ import { ownerLabel, runLabel } from '../engine/labels.ts';
 import { engineOf } from '../engine/leftovers.ts';
 import { currentOwner } from '../engine/owner.ts';
 import { clockFolder } from '../helper/container-processes.ts';
-import { removeClock } from '../machines/clock/clock.ts';
+import { removeClock } from '../machines/clock/faketime-clock.ts';
 import { endHelper, helperName, JoinedHelper } from './joined-helper.ts';
 import { commonNetwork, type Target, targetOf } from './target.ts';
+import { patchedClock } from './target-clock.ts';
 
 /**
- * - `joined`: a helper is in its network, which adds rules, pauses processes and limits the processor.
+ * - `joined`: a helper is in its network, which adds rules, pauses processes, limits the CPU and patches the clock.
  * - `ended`: its program was killed or stopped.
  * - `frozen`: the engine has paused it.
- * - `clock`: files in its memory control the clock of its program.
+ * - `clock`: files in its memory control libfaketime.
  */
 export type TargetChange = 'joined' | 'ended' | 'frozen' | 'clock';
 
@@ -33,9 +34,10 @@ export const changeWords: Readonly<Record<TargetChange, string>> = {
 
 /** What undoes a change, in words that follow "would". */
 export function repairOf(undo: ForeignUndo): string {
-  const { id, container } = details(undo);
+  const { id, container, patchesClock } = details(undo);
+  const clock = patchesClock ? ', reset the clock' : '';
   const repairs: Readonly<Record<string, string>> = {
-    'docker:joined': `remove ${helperName({ id })} and its firewall rules, and resume what it paused in`,
+    'docker:joined': `remove ${helperName({ id })} and its firewall rules${clock}, and resume what it paused in`,
     'docker:ended': 'start',
     'docker:frozen': 'unpause',
     'docker:clock': 'set the right time in',
@@ -46,10 +48,20 @@ export function repairOf(undo: ForeignUndo): string {
 export function undoOfChange(
   change: TargetChange,
   { id, container }: Target,
-  { engine, run, image }: { readonly engine: Engine; readonly run: string; readonly image: string },
+  {
+    engine,
+    run,
+    image,
+    patchesClock,
+  }: {
+    readonly engine: Engine;
+    readonly run: string;
+    readonly image: string;
+    readonly patchesClock: boolean;
+  },
 ): ForeignUndo {
   const { DOCKER_HOST: address, DOCKER_CONTEXT: context } = engine.endpoint.selection;
-  return { kind: `docker:${change}`, id, container, run, image, engine: address, context };
+  return { kind: `docker:${change}`, id, container, run, image, engine: address, context, patchesClock };
 }
 
 /** Undoes a change on this engine, however the machine of the run has named it. Returns what it was; undefined if nothing was left. */
@@ -63,12 +75,14 @@ export async function undoChange(engine: Engine, undo: ForeignUndo): Promise<str
   return isUndone ? `${changeWords[change]} of ${container}` : undefined;
 }
 
-type Details = Readonly<Record<'id' | 'container' | 'image' | 'run', string>>;
+type Details = Readonly<Record<'id' | 'container' | 'image' | 'run', string>> & {
+  readonly patchesClock: boolean;
+};
 type UndoKind = `docker:${TargetChange}`;
 
 /** Each returns false if there was nothing to undo. */
 const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Promise<boolean>>> = {
-  'docker:joined': async (engine, { id, container, image, run }) => {
+  'docker:joined': async (engine, { id, container, image, run, patchesClock }) => {
     const held = await engine.look(helperName({ id }));
     // Another run has the container, and this one was refused.
     if (held !== undefined && held.Config.Labels[runLabel] !== run) return false;
@@ -83,9 +97,14 @@ const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Prom
       network: commonNetwork([target]),
       labels: { [runLabel]: run, [ownerLabel]: currentOwner(engine) },
       onLost: () => undefined,
+      patchesClock,
     });
-    helper.leave();
-    await endHelper(engine, helper.container);
+    try {
+      if (patchesClock) await patchedClock(helper);
+    } finally {
+      helper.leave();
+      await endHelper(engine, helper.container);
+    }
     return true;
   },
   'docker:ended': startTarget,
@@ -139,6 +158,6 @@ export async function thawTarget(
 function details(undo: ForeignUndo): Details {
   const { id, container, image, run } = undo;
   if ([id, container, image, run].every((text) => typeof text === 'string'))
-    return { id, container, image, run } as Details;
+    return { id, container, image, run, patchesClock: undo['patchesClock'] === true } as Details;
   throw new EnvironmentError('the ledger entry names no container');
 }

@@ -4,9 +4,9 @@ import { execShell } from '../engine/exec-shell.ts';
 import { describeDocker } from '../engine.fixture.ts';
 import { clockFolder } from '../helper/container-processes.ts';
 import { ensureImage } from '../images/image.ts';
-import { removeClock } from '../machines/clock/clock.ts';
+import { removeClock } from '../machines/clock/faketime-clock.ts';
 import { targetOf } from './target.ts';
-import { missingVariable, TargetClock, whyNoClock } from './target-clock.ts';
+import { chooseClockMethods, faketimeClock, missingVariable, TargetClock } from './target-clock.ts';
 
 const variables = {
   LD_PRELOAD: '/usr/$LIB/faketime/libfaketimeMT.so.1',
@@ -52,13 +52,13 @@ await describeDocker('the clock of a running container', (engine) => {
       return container.inspect();
     });
     const target = targetOf('db1', facts);
-    expect(await whyNoClock(engine, [target])).toBeUndefined();
+    expect((await chooseClockMethods(engine, [target])).methods.get('db1')).toBe('libfaketime');
     const shell = execShell(engine, target);
     const aheadMs = async (read: string): Promise<number> => {
       await sleep(500);
       return Number((await shell.run(read)).stdout) * 1000 - Date.now();
     };
-    const clock = new TargetClock(engine, target, () => false);
+    const clock = new TargetClock(faketimeClock(engine, target), () => false);
     await clock.prepare();
     const near = (ms: number) => expect.closeTo(ms, -5);
     await clock.bump(-3_600_000);

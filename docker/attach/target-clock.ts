@@ -1,14 +1,17 @@
-// The clock of a program that other tooling has started with libfaketime. The control file is in the memory of its container, so it ends with
-// the container, and the clock is right when that starts again. Without the file, libfaketime shows the real time.
+// The clock of a container that other tooling has started. Its helper patches the running processes, unless they were started with
+// libfaketime. libfaketime's control file is in the container's memory, so that clock is right again after a restart.
 
+import { SkewedClock } from '../../harness/core/clock-skew/skewed-clock.ts';
+import type { NodeClock, NodeName } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { eventually } from '../../harness/core/process/os-process.ts';
-import type { Shell } from '../../harness/core/process/shell.ts';
 import type { Engine } from '../engine/engine.ts';
 import { execShell } from '../engine/exec-shell.ts';
 import { clockFolder } from '../helper/container-processes.ts';
-import { FaketimeClock, prepareClock } from '../machines/clock/clock.ts';
-import { reasonOutOfReach } from '../machines/clock/clock-reach.ts';
+import { whyNoClockBinary } from '../machines/clock/clock-in-container.ts';
+import { FaketimeClock, prepareClock } from '../machines/clock/faketime-clock.ts';
+import { reasonOutOfReach } from '../machines/clock/faketime-reach.ts';
+import type { JoinedHelper } from './joined-helper.ts';
 import type { Target } from './target.ts';
 
 /** Variables of the container besides LD_PRELOAD. */
@@ -19,38 +22,62 @@ const neededVariables = {
 };
 
 const endReportMs = 2_000;
+const attachTimeoutMs = 20_000;
 
 const options = { monotonic: false, directory: clockFolder };
 
-/** A container that is off has no clock to change, and starts with the right one. */
-export class TargetClock extends FaketimeClock {
-  readonly #shell: Shell;
+/** How the clock of a container is changed: by the libfaketime that it has loaded, or by patching its processes. */
+export type ClockMethod = 'libfaketime' | 'patch';
+
+interface PreparedClock {
+  readonly clock: NodeClock;
+  /** Call it after each start of the container. */
+  readonly prepare: () => Promise<void>;
+}
+
+export function faketimeClock(engine: Engine, target: Target): PreparedClock {
+  const shell = execShell(engine, target);
+  return {
+    clock: new FaketimeClock(shell, { ...options, library: target.variables['LD_PRELOAD'] ?? '' }),
+    prepare: () => prepareClock(shell, options),
+  };
+}
+
+/** Patches and restores the processes once. That finds obstacles before the first fault, and undoes what a killed helper has left. */
+export async function patchedClock(helper: Pick<JoinedHelper, 'ask'>): Promise<PreparedClock> {
+  const clock = new SkewedClock((command) => helper.ask({ kind: 'clock', command }, attachTimeoutMs));
+  await clock.bump(0);
+  await clock.reset();
+  return { clock, prepare: () => clock.reapply() };
+}
+
+/** A container that is off has no clock to read or reset. */
+export class TargetClock implements NodeClock {
+  readonly prepare: () => Promise<void>;
+  readonly #clock: NodeClock;
   readonly #isOff: () => boolean;
 
-  constructor(engine: Engine, target: Target, isOff: () => boolean) {
-    const shell = execShell(engine, target);
-    super(shell, { ...options, library: target.variables['LD_PRELOAD'] ?? '' });
-    this.#shell = shell;
+  constructor({ clock, prepare }: PreparedClock, isOff: () => boolean) {
+    this.prepare = prepare;
+    this.#clock = clock;
     this.#isOff = isOff;
   }
 
-  /** Call it after each start of the container. */
-  prepare(): Promise<void> {
-    return prepareClock(this.#shell, options);
+  bump: NodeClock['bump'] = (byMs) => this.#clock.bump(byMs);
+  setRate: NodeClock['setRate'] = (rate) => this.#clock.setRate(rate);
+  strobe: NodeClock['strobe'] = (how) => this.#clock.strobe(how);
+
+  reset(): Promise<void> {
+    return this.#unlessOff(this.#clock.reset(), undefined);
   }
 
-  override reset(): Promise<void> {
-    return this.#unlessOff(() => super.reset(), undefined);
+  offsetMs(): Promise<number> {
+    return this.#unlessOff(this.#clock.offsetMs(), 0);
   }
 
-  override offsetMs(): Promise<number> {
-    return this.#unlessOff(() => super.offsetMs(), 0);
-  }
-
-  async #unlessOff<T>(act: () => Promise<T>, whenOff: T): Promise<T> {
-    if (this.#isOff()) return whenOff;
+  async #unlessOff<T>(result: Promise<T>, whenOff: T): Promise<T> {
     try {
-      return await act();
+      return await result;
     } catch (error) {
       // The engine reports the end a moment later.
       if (await eventually(async () => this.#isOff(), endReportMs)) return whenOff;
@@ -59,13 +86,24 @@ export class TargetClock extends FaketimeClock {
   }
 }
 
-/** Why the clocks of these programs cannot be changed; undefined if all can. Changes nothing. */
-export async function whyNoClock(engine: Engine, targets: readonly Target[]): Promise<string | undefined> {
+export interface ClockMethods {
+  /** By node. */
+  readonly methods: ReadonlyMap<NodeName, ClockMethod>;
+  /** Why the clock of some container cannot be changed; undefined if all can. */
+  readonly problem: string | undefined;
+}
+
+/** Changes nothing. */
+export async function chooseClockMethods(engine: Engine, targets: readonly Target[]): Promise<ClockMethods> {
+  const methods = new Map<NodeName, ClockMethod>();
+  const noBinary = whyNoClockBinary(engine);
   for (const target of targets) {
-    const reason = missingVariable(target.variables) ?? (await whyNotLoaded(engine, target));
-    if (reason !== undefined) return `${target.container}: ${reason}`;
+    const noFaketime = missingVariable(target.variables) ?? (await whyNotLoaded(engine, target));
+    if (noFaketime !== undefined && noBinary !== undefined)
+      return { methods, problem: `${target.container}: ${noBinary}, and ${noFaketime}` };
+    methods.set(target.node, noFaketime === undefined ? 'libfaketime' : 'patch');
   }
-  return undefined;
+  return { methods, problem: undefined };
 }
 
 /** Pure. */

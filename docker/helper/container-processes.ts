@@ -41,6 +41,10 @@ export class ContainerProcesses {
       .join('');
   }
 
+  pids(): readonly number[] {
+    return this.#living().map(({ pid }) => pid);
+  }
+
   /** A signal that ends the container goes to its first process only, as `docker stop` does it. */
   signal(signal: string): void {
     const isForAll = signal === 'SIGSTOP' || signal === 'SIGCONT';

@@ -4,6 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { all, inTurn } from '../../harness/core/settle-all.ts';
 import { families } from './address-family.ts';
+import { ContainerClock } from './container-clock.ts';
 import { ContainerProcesses } from './container-processes.ts';
 import { Firewalls } from './firewalls.ts';
 import { abilities } from './network-capabilities.ts';
@@ -25,6 +26,7 @@ export class NodeHelper {
   /** Resolves when "hello" has been handled; later requests wait for it. */
   #introduced: Promise<unknown> = Promise.resolve();
   readonly #inTurn = inTurn();
+  readonly #clock = new ContainerClock(() => processesOf(this.#tools).pids());
   #kept = false;
 
   /** True if the helper stays without its controller. Its rules are already removed. */
@@ -62,6 +64,8 @@ export class NodeHelper {
         return null;
       case 'limit-cpu':
         return processesOf(tools).limitCpu(ask.quotaUs);
+      case 'clock':
+        return this.#inTurn(() => this.#clock.send(ask.command));
       case 'keep':
         await this.undoAll();
         this.#kept = true;
@@ -74,6 +78,7 @@ export class NodeHelper {
     await this.#inTurn(async () => {
       const tools = this.#tools;
       if (tools === undefined) return;
+      await this.#clock.release();
       tools.processes?.release();
       await all([tools.firewalls, tools.shaper], (one) => one.remove());
     });
@@ -102,7 +107,8 @@ export class NodeHelper {
   }
 }
 
-function processesOf({ processes }: Tools): ContainerProcesses {
+function processesOf(tools: Tools | undefined): ContainerProcesses {
+  const processes = tools?.processes;
   if (processes === undefined) throw new Error('this helper has not joined a container');
   return processes;
 }

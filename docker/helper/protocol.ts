@@ -37,6 +37,9 @@ interface From {
   readonly fromAddresses: readonly string[];
 }
 
+/** Where containers whose clock is skewed, and their helpers, have `faultline-clock`. */
+export const clockBinaryInContainer = '/faultline-clock';
+
 export const noRules: Rules = { inbound: [], outbound: [], clientsCut: null, counted: [] };
 
 /** A share of the processor: so many microseconds of each period, -1 without a limit. */
@@ -106,6 +109,8 @@ export interface HelperProtocol {
   signal: { ask: { readonly signal: string }; reply: null };
   /** null: the container's own limit. */
   'limit-cpu': { ask: { readonly quotaUs: number | null }; reply: CpuQuota };
+  /** A command for the tracer of the joined container's clock, and its reply. */
+  clock: { ask: { readonly command: string }; reply: string };
   'set-rules': { ask: Rules; reply: null };
   /** Packets that each named rule has matched or counted since it came into force. Queues do not count. */
   counters: { ask: object; reply: Readonly<Record<string, number>> };

@@ -5,14 +5,15 @@ export interface PackedFile {
   /** With slashes; at most 255 bytes, of which at most 100 for the file name. */
   readonly path: string;
   readonly content: Buffer;
+  readonly isExecutable?: boolean;
 }
 
 const blockBytes = 512;
 
 /** Throws if a path is too long for the format. */
 export function tarball(files: readonly PackedFile[]): Buffer {
-  const parts = files.flatMap(({ path, content }) => [
-    header(path, content.length),
+  const parts = files.flatMap(({ path, content, isExecutable = false }) => [
+    header(path, content.length, isExecutable),
     content,
     Buffer.alloc((blockBytes - (content.length % blockBytes)) % blockBytes),
   ]);
@@ -20,11 +21,11 @@ export function tarball(files: readonly PackedFile[]): Buffer {
 }
 
 /** The header of a file that all users may read. Folders are created when the archive is unpacked. */
-function header(path: string, bytes: number): Buffer {
+function header(path: string, bytes: number, isExecutable: boolean): Buffer {
   const { name, prefix } = split(path);
   const block = Buffer.alloc(blockBytes);
   block.write(name, 0);
-  block.write('0000644\0', 100);
+  block.write(isExecutable ? '0000755\0' : '0000644\0', 100);
   block.write('0000000\0', 108);
   block.write('0000000\0', 116);
   block.write(`${bytes.toString(8).padStart(11, '0')}\0`, 124);

@@ -6,6 +6,7 @@ import type { Shell } from '../../harness/core/process/shell.ts';
 import { type Attached, createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
+import { copyClockBinary } from './clock/clock-in-container.ts';
 import { machineScript } from './machine-script.ts';
 
 export interface MachineParts {
@@ -21,6 +22,7 @@ export interface MachineParts {
   readonly labels: Readonly<Record<string, string>>;
   /** The kernel kills processes that use more memory. */
   readonly memoryBytes?: number;
+  readonly hasClockBinary?: boolean;
 }
 
 /** The mount point of the volume in every machine. */
@@ -66,6 +68,7 @@ export class Machine {
         ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
       },
     });
+    if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container);
   }
 
   /** Starts the container. */

@@ -1,12 +1,14 @@
 // Shell scripts that read or change the state of a node's program within its machine. They run in the node's container only.
 
 import type { ProgramState, Signal } from '../../harness/core/environment.ts';
+import { stateLetterFunction } from '../../harness/core/process/state-letter.ts';
 
 /**
  * Sets `pids`, and `letters`: their states. The program and all that it has started are in other sessions than the shell of the machine and the
  * commands of `docker exec`, whose first processes have no parent in the container. Reads /proc, since images may lack `ps`.
  */
-const findProgram = `find_program() {
+const findProgram = `${stateLetterFunction}
+find_program() {
   others=' ' pids= letters=
   for stat in /proc/[0-9]*/stat; do
     read -r line < "$stat" || continue
@@ -18,7 +20,8 @@ const findProgram = `find_program() {
     set -- \${line##*) }
     case $others in *" $4 "*) continue ;; esac
     case $1 in Z|X) continue ;; esac
-    stat=\${stat#/proc/} letters=$letters$1
+    state_letter "$@"
+    stat=\${stat#/proc/} letters=$letters$letter
     pids="$pids \${stat%/stat}"
   done
 } 2>/dev/null
@@ -31,7 +34,7 @@ echo "$letters"`;
 export function parseState(output: string): ProgramState {
   const found = output.trim();
   if (found === '') return 'dead';
-  return /^[Tt]+$/.test(found) ? 'paused' : 'running';
+  return /^T+$/.test(found) ? 'paused' : 'running';
 }
 
 /** The letters of processes that have obeyed. Those that have ended have none. */
@@ -39,8 +42,8 @@ const obeyed: Readonly<Record<Signal, string>> = {
   SIGKILL: '',
   SIGTERM: '',
   SIGINT: '',
-  SIGSTOP: '[Tt]',
-  SIGCONT: '[!Tt]',
+  SIGSTOP: 'T',
+  SIGCONT: '[!T]',
 };
 
 /**

@@ -72,8 +72,8 @@ export interface EnvironmentProvider {
       readonly areOurs: boolean;
     }>;
   };
-  /** Why a capability is missing on every machine; undefined: it may be there. */
-  never?(capability: Capability): string | undefined;
+  /** Why a capability is missing, as far as that is known before anything starts; undefined: it may be there. `software` is as for `up`. */
+  never?(capability: Capability, software?: string | NodeSoftware): string | undefined;
   /**
    * Brings the machines up, nothing running on them yet. `directory` is the run folder: each node's files go below
    * `nodes/<name>/`; empty for a run that is kept in memory alone, which only a simulated one can be. Throws
@@ -268,7 +268,7 @@ export interface NodeClock {
   }): Promise<void>;
   /** The right time at the right rate. */
   reset(): Promise<void>;
-  /** By how much the clock is ahead of the right time, read by a fresh program on the node. */
+  /** By how much the clock is ahead of the right time, read back on the node. */
   offsetMs(): Promise<number>;
 }
 

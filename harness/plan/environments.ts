@@ -6,6 +6,7 @@ import { type DockerOptions, dockerEnvironment } from '../../docker/provider.ts'
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { entryNamed } from '../core/unknown-name.ts';
+import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
@@ -29,6 +30,9 @@ export const environments: readonly NamedEnvironment[] = [
     about:
       'child processes on this machine; links between nodes go through user-space proxies; needs no privileges',
     runsOthers: false,
+    get all() {
+      return missingLocally('clock') === undefined ? [...usualFaults, 'clock'] : usualFaults;
+    },
     make: () => localEnvironment(),
   },
   {

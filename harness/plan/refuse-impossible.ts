@@ -51,7 +51,7 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
     const reason =
       excluded ??
       faultNeeds(fault)
-        .map((need) => environment.never?.(need))
+        .map((need) => environment.never?.(need, system.software))
         .find((why) => why !== undefined);
     if (reason !== undefined) yield `--nemesis: ${fault} is not possible with --env ${name}: ${reason}`;
   }

@@ -2,6 +2,7 @@
 
 import type { Node } from '../../../harness/core/environment.ts';
 import { quoted } from '../../../harness/core/process/shell.ts';
+import { stateLetterFunction } from '../../../harness/core/process/state-letter.ts';
 import type { ProgramAction } from '../../../harness/core/system.ts';
 
 /** By name: each program and its arguments. */
@@ -41,9 +42,10 @@ done
 wait`;
 
 /** Ends when the effect is seen. Says `dead` of a program that another fault has ended. */
-const actOnOne = `pid=$(cat "$2.pid")
+const actOnOne = `${stateLetterFunction}
+pid=$(cat "$2.pid")
 lives() { kill -0 -"$pid" 2>/dev/null; }
-stands() { read -r line <"/proc/$pid/stat" && case \${line##*) } in T*) ;; *) false ;; esac; }
+stands() { read -r line <"/proc/$pid/stat" && state_letter \${line##*) } && [ "$letter" = T ]; }
 [ "$1" = start ] || lives || { echo dead; exit; }
 case $1 in
   kill) : >"$2.down" && kill -9 -"$pid" && while lives; do sleep 0.02; done ;;

@@ -1,43 +1,77 @@
-// The fake clock of a node: the environment of its programs, and the control of the clock.
+// The clock of a node in a container. `faultline-clock` skews any binary. libfaketime, which only reaches programs that read the clock
+// through glibc, is used for the monotonic clock and wherever `faultline-clock` cannot run.
 
-import type { NodeClock } from '../../../harness/core/environment.ts';
-import { EnvironmentError } from '../../../harness/core/errors.ts';
-import type { Shell } from '../../../harness/core/process/shell.ts';
-import { FaketimeClock, faketimeEnvironment, faketimeLibrary, prepareClock } from './clock.ts';
+import { SkewedClock } from '../../../harness/core/clock-skew/skewed-clock.ts';
+import type { Command, NodeClock, NodeName } from '../../../harness/core/environment.ts';
+import { EnvironmentError, ImpossibleFaultError } from '../../../harness/core/errors.ts';
+import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
+import { clockBinaryInContainer } from '../../helper/protocol.ts';
+import { FaketimeClock, faketimeEnvironment, faketimeLibrary, prepareClock } from './faketime-clock.ts';
+import { commandsIn, faketimeRefusal, reasonOutOfReach } from './faketime-reach.ts';
 
-export class NodeClockKit {
-  readonly #monotonic: boolean;
-  #library: string | undefined;
+export interface ContainerClock {
+  readonly clock: NodeClock;
+  /** Call it after each start of the container, before its program starts. */
+  prepare(): Promise<void>;
+  /** The same command with this clock. Throws ImpossibleFaultError if its clock cannot be changed. */
+  wrap(command: Command): Promise<Command>;
+}
 
-  /** `monotonic`: also fakes the monotonic clock; see `NodeClock`. */
-  constructor(monotonic: boolean) {
-    this.#monotonic = monotonic;
-  }
+export interface ClockRequest {
+  readonly monotonic: boolean;
+  /** Why libfaketime has to be used; undefined if the container has `faultline-clock`. */
+  readonly whyFaketime: string | undefined;
+}
 
-  /** Call it after each start of the machine, before programs start. */
-  async prepare(shell: Shell): Promise<void> {
-    this.#library = await faketimeLibrary(shell);
-    if (this.#library === undefined) {
-      throw new EnvironmentError(
-        'libfaketime is not installed in the node’s image, so its clock cannot be changed',
-      );
-    }
-    await prepareClock(shell, { monotonic: this.#monotonic });
-  }
+const socket = '/run/faultline/tracer';
 
-  /** The environment variables for a program. */
-  environment(): Readonly<Record<string, string>> {
-    return faketimeEnvironment(this.#options());
-  }
+/** `shell` must reach the container also after it has restarted. Throws ImpossibleFaultError if there is no way to change the clock. */
+export async function chooseClock(
+  node: NodeName,
+  shell: Shell,
+  { monotonic, whyFaketime }: ClockRequest,
+): Promise<ContainerClock> {
+  const why = whyFaketime ?? (await whyCheckFails(shell));
+  if (why === undefined) return patchedClock(shell);
+  const refuse = (reason: string) =>
+    new ImpossibleFaultError(`${node}: ${faketimeRefusal(reason, why)}`, { node });
+  const library = await faketimeLibrary(shell);
+  if (library === undefined) throw refuse('libfaketime is not installed in the node’s image');
+  const options = { library, monotonic };
+  return {
+    clock: new FaketimeClock(shell, options),
+    prepare: () => prepareClock(shell, options),
+    async wrap({ argv, env }) {
+      for (const program of [argv[0] ?? '', ...commandsIn(argv)]) {
+        const reason = await reasonOutOfReach(shell, program);
+        if (reason !== undefined) throw refuse(reason);
+      }
+      return { argv, env: { ...env, ...faketimeEnvironment(options) } };
+    },
+  };
+}
 
-  /** `shell` is called for each command, since a machine gets a new shell when it is switched on. */
-  clock(shell: () => Shell): NodeClock {
-    const current: Shell = { run: async (script, limitMs) => shell().run(script, limitMs) };
-    return new FaketimeClock(current, this.#options());
-  }
+async function whyCheckFails(shell: Shell): Promise<string | undefined> {
+  const { stdout, status } = await shell.run(`${clockBinaryInContainer} check`);
+  return status === 0 ? undefined : `faultline-clock does not work in the container (${stdout.trim()})`;
+}
 
-  #options() {
-    if (this.#library === undefined) throw new EnvironmentError('the machine’s clock is not prepared');
-    return { library: this.#library, monotonic: this.#monotonic };
-  }
+function patchedClock(shell: Shell): ContainerClock {
+  const run = async (...args: readonly string[]): Promise<string> => {
+    const { stdout, status } = await shell.run([clockBinaryInContainer, ...args].map(quoted).join(' '));
+    if (status !== 0) throw new EnvironmentError(stdout.trim());
+    return stdout.trim();
+  };
+  const clock = new SkewedClock((command) => run('send', socket, command));
+  return {
+    clock,
+    async prepare() {
+      await run('daemon', socket);
+      await clock.reapply();
+    },
+    wrap: async (command) => ({
+      ...command,
+      argv: [clockBinaryInContainer, 'run', socket, '2', ...command.argv],
+    }),
+  };
 }

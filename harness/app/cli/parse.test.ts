@@ -47,7 +47,7 @@ describe('a flag without effect is rejected', () => {
     ['test register --env local --keep', '--keep is not possible with --env local'],
     ['test register --env local --system etcd', '--env docker'],
     ['test register --env docker --nodes 3 --system redis', '--nodes: 3 nodes; allowed for redis: 1'],
-    ['test register --env local --nemesis clock', '--env docker'],
+    ['test register --env local --nemesis monotonic', '--env docker'],
     ['test register --env ssh --nodes a --system etcd --nemesis kill', 'name it with --service NAME'],
     [
       'test register --env ssh --nodes a --system etcd --nemesis crash-loop',

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { whyNoLocalSkew } from '../../core/clock-skew/clock-binary.ts';
 import type { Environment, EnvironmentProvider, Evidence, Node } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { localEnvironment } from '../../environments/local/provider.ts';
@@ -115,8 +116,8 @@ describe('the table of faults', () => {
 
   it('assumes that an untried environment works', () => {
     const provider = { ...localEnvironment(), name: 'else' };
-    expect(assumedTrial(provider, ['clock', 'delay']).get('clock')?.verdict).toBe('not here');
-    expect(assumedTrial(provider, ['clock', 'delay']).get('delay')?.verdict).toBe('works');
+    expect(assumedTrial(provider, ['loss', 'delay']).get('loss')?.verdict).toBe('not here');
+    expect(assumedTrial(provider, ['loss', 'delay']).get('delay')?.verdict).toBe('works');
   });
 });
 
@@ -129,7 +130,7 @@ describe('a trial', () => {
     expect(trial.get('basics')).toEqual({ verdict: 'works' });
     expect(trial.get('delay')).toEqual({ verdict: 'works' });
     expect(trial.get('reset')).toEqual({ verdict: 'works' });
-    expect(trial.get('clock')?.verdict).toBe('not here');
+    expect(trial.get('clock')?.verdict).toBe(whyNoLocalSkew() === undefined ? 'works' : 'not here');
     expect(trial.get('loss')).toEqual({ verdict: 'not here', reason: localEnvironment().never?.('loss') });
   }, 60_000);
 

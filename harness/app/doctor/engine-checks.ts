@@ -66,7 +66,7 @@ export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', str
   freeze: 'the engine needs the cgroup freezer; for a rootless engine delegate it (systemd: Delegate=)',
   cpu: 'the engine needs the cgroup cpu with quotas; for a rootless engine delegate it (systemd: Delegate=)',
   'disk-full': 'the engine must support volumes in memory (driver local, type=tmpfs)',
-  clock: libfaketime,
+  clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
   'clock-monotonic': libfaketime,
 };
 

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ProgramState } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
+import { stateLetter } from './state-letter.ts';
 
 export interface ProcessIdentity {
   readonly pid: number;
@@ -43,7 +44,7 @@ export function rowOfStat(pid: number, text: string): ProcessRow {
   const fields = text.slice(text.lastIndexOf(')') + 2).split(' ');
   return {
     pid,
-    state: fields[0] ?? 'X',
+    state: stateLetter(fields),
     parent: Number(fields[1]),
     group: Number(fields[2]),
     threads: Number(fields[17] ?? 1),

@@ -3,6 +3,8 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { EnvironmentError } from '../errors.ts';
 import { identityOf, type ProcessIdentity } from './os-process.ts';
 
@@ -20,6 +22,8 @@ export interface Ended {
 
 export interface SpawnOptions {
   readonly argv: readonly string[];
+  /** A command that executes `argv` in its own place. It closes file descriptor 3 then, or writes the reason for a failure to it. */
+  readonly launcher?: readonly string[];
   /** Added to the environment of this process. */
   readonly env: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
@@ -32,15 +36,21 @@ export interface SpawnOptions {
 /** Many servers are installed there, and the search path of ordinary users has neither. */
 const moreFolders = ':/usr/sbin:/sbin';
 
-/** Throws EnvironmentError if the program cannot be started. Returns in the same turn of the event loop as the start. */
+/** Throws EnvironmentError if the program cannot be started. Without a launcher, returns in the same turn of the event loop as the start. */
 export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
-  const [file = '', ...args] = options.argv;
+  const { argv, launcher = [] } = options;
+  const [file = '', ...args] = [...launcher, ...argv];
+  const cannotStart = (reason: string) =>
+    new EnvironmentError(`cannot start ${argv[0] || 'nothing'}: ${reason}`);
   const log = openSync(options.logFile, 'a');
   const child = spawn(file, args, {
     cwd: options.workingDirectory,
     env: { ...process.env, PATH: (process.env['PATH'] ?? '') + moreFolders, ...options.env },
     detached: true,
-    stdio: options.talk === 'piped' ? ['pipe', 'pipe', log] : ['ignore', log, log],
+    stdio: [
+      ...(options.talk === 'piped' ? (['pipe', 'pipe', log] as const) : (['ignore', log, log] as const)),
+      ...(launcher.length > 0 ? (['pipe'] as const) : []),
+    ],
   });
   closeSync(log);
   const identity = child.pid === undefined ? undefined : identityOf(child.pid);
@@ -50,12 +60,14 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
         resolve(code === 'ENOENT' ? 'no such program, or its interpreter is missing' : message);
       });
     });
-    throw new EnvironmentError(`cannot start ${file === '' ? 'nothing' : file}: ${reason}`);
+    throw cannotStart(reason);
   }
   const ended = new Promise<Ended>((resolve) => {
     child.on('exit', (code, signal) => {
       resolve({ code, signal });
     });
   });
+  const failure = launcher.length > 0 ? await text(child.stdio[3] as Readable) : '';
+  if (failure !== '') throw cannotStart(failure.trim());
   return { identity, child, ended };
 }

@@ -17,7 +17,7 @@ const ofCapabilities: Partial<Record<Capability, string>> = {
   power: 'off and on again: SIGKILL to the processes',
   freeze: 'all processes frozen and thawed',
   cpu: 'the limit of the processor (cgroup)',
-  clock: 'the files of libfaketime in /dev/shm/faultline',
+  clock: 'ptrace and a patch of the processes’ vDSO (with libfaketime: files in /dev/shm/faultline)',
 };
 
 /** Faults that need no capability. */

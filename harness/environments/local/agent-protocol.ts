@@ -54,7 +54,14 @@ export interface AgentProtocol {
     };
     reply: Places;
   };
-  start: { ask: Program & { readonly node: NodeName; readonly logFile: string }; reply: ProcessIdentity };
+  start: {
+    ask: Program & {
+      readonly node: NodeName;
+      readonly logFile: string;
+      readonly launcher: readonly string[];
+    };
+    reply: ProcessIdentity;
+  };
   /** The reply has how the command ended, empty for success, and everything that it printed. */
   run: { ask: Program & { readonly limitMs: number }; reply: { output: string; status: string } };
   signal: {

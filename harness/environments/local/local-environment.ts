@@ -103,6 +103,7 @@ export class LocalEnvironment implements Environment {
     await eventually(() => living().length === 0, straggleLimitMs);
     // Processes that have left their group are found by their mark.
     await killWithVariable(markVariable, mark, straggleLimitMs, directory);
+    await Promise.all(this.nodes.map((node) => node.removeClock()));
     const marked = livingWithVariable(markVariable, mark, directory).map(({ pid }) => pid);
     const left = new Set([...(agentIsGone ? [] : [agent.identity.pid]), ...living(), ...marked]);
     if (left.size === 0) await this.#settleAll([agent.identity, ...groups].map(({ pid }) => pid));

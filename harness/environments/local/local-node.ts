@@ -2,10 +2,14 @@
 
 import { join } from 'node:path';
 import type { Ledger } from '../../core/clean-up/ledger.ts';
+import { clockBinary } from '../../core/clock-skew/clock-binary.ts';
+import { SkewedClock } from '../../core/clock-skew/skewed-clock.ts';
+import { startTracer, type Tracer } from '../../core/clock-skew/tracer.ts';
 import type {
   Address,
   Command,
   Node,
+  NodeClock,
   NodeName,
   PortName,
   ProgramState,
@@ -37,10 +41,13 @@ export class LocalNode implements Node {
   argv: readonly string[] = [];
   /** Absent: its data are on the controller's disk, which keeps its power. */
   power?: NonNullable<Node['power']>;
+  /** Absent: its processes see the machine's clock. */
+  clock?: NodeClock;
   /** The leaders of all process groups that were started for this node, dead or alive. */
   readonly groups: ProcessIdentity[] = [];
   readonly #parts: NodeParts;
   #program: ProcessIdentity | undefined;
+  #tracer: Tracer | undefined;
   #pauseEntry: string | undefined;
 
   constructor(parts: NodeParts) {
@@ -72,6 +79,17 @@ export class LocalNode implements Node {
     };
   }
 
+  /** Gives the processes that it starts from now on their own wall clock. */
+  async addClock(): Promise<void> {
+    this.#tracer = await startTracer(clockBinary);
+    this.clock = new SkewedClock(this.#tracer.send);
+  }
+
+  /** Call it after the node's processes have ended. */
+  async removeClock(): Promise<void> {
+    await this.#tracer?.stop();
+  }
+
   listen(port: PortName): Address {
     return this.peer(this.name, port);
   }
@@ -101,7 +119,8 @@ export class LocalNode implements Node {
   async start(command: Command): Promise<void> {
     const [logFile = ''] = this.logFiles;
     this.argv = command.argv;
-    const ask = { kind: 'start' as const, node: this.name, ...this.#asked(command), logFile };
+    const launcher = this.#tracer?.launcher ?? [];
+    const ask = { kind: 'start' as const, node: this.name, ...this.#asked(command), logFile, launcher };
     this.#program = await this.#parts.agent.ask(ask);
     this.groups.push(this.#program);
   }

@@ -1,5 +1,6 @@
 // What the local environment cannot do, and why.
 
+import { whyNoLocalSkew } from '../../core/clock-skew/clock-binary.ts';
 import type { Capability, LinkRule } from '../../core/environment.ts';
 import type { ProxyRule } from './agent-protocol.ts';
 
@@ -7,9 +8,8 @@ const packets = 'its proxies carry streams of bytes, not packets; --env docker c
 const machine =
   'its nodes are processes on the controller’s machine, not machines of their own; --env docker can';
 const disk = 'its nodes share the controller’s disk; --env docker can';
-const clock = 'its nodes share the controller’s clock; --env docker can';
 
-const reasons: Readonly<Record<Exclude<Capability, ProxyRule['kind'] | 'power'>, string>> = {
+const reasons: Readonly<Record<Exclude<Capability, ProxyRule['kind'] | 'power' | 'clock'>, string>> = {
   loss: packets,
   duplicate: packets,
   reorder: packets,
@@ -18,11 +18,14 @@ const reasons: Readonly<Record<Exclude<Capability, ProxyRule['kind'] | 'power'>,
   cpu: machine,
   'disk-full': disk,
   'disk-read-only': disk,
-  clock,
-  'clock-monotonic': clock,
+  'clock-monotonic': 'its nodes share the controller’s monotonic clock; --env docker or sim can',
 };
 
 export function missingLocally(capability: Capability): string | undefined {
+  if (capability === 'clock') {
+    const problem = whyNoLocalSkew();
+    return problem && `${problem}; use --env docker or --env sim`;
+  }
   return (reasons as Readonly<Partial<Record<Capability, string>>>)[capability];
 }
 

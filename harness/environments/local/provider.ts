@@ -1,5 +1,5 @@
 // The local environment, which needs only Node: nodes are processes on the controller's machine, and the links between them are
-// proxies. All nodes share the clock of the machine.
+// proxies.
 
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -92,8 +92,11 @@ async function up(
       limits: { ...usualLimits, ...limits },
     });
     if (wantsDisks) environment.noDisks = noMounts ?? (await addDisks(environment.nodes));
+    if (needs?.includes('clock') === true && missingLocally('clock') === undefined)
+      for (const node of environment.nodes) await node.addClock();
     return environment;
   } catch (error) {
+    for (const node of environment?.nodes ?? []) await node.removeClock();
     if (await agent.end()) for (const entry of entries) await ledger.settle(entry);
     ledger[Symbol.dispose]();
     throw error;

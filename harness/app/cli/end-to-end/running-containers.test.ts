@@ -4,11 +4,12 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { helperPrefix } from '../../../../docker/attach/joined-helper.ts';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { helperName, helperPrefix } from '../../../../docker/attach/joined-helper.ts';
 import type { Engine } from '../../../../docker/engine/engine.ts';
 import { describeDocker } from '../../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../../docker/images/image.ts';
+import { whyNoClockBinary } from '../../../../docker/machines/clock/clock-in-container.ts';
 import { programPath } from '../../../core/process/program-path.ts';
 import { exitCodes } from '../../../run/exit-codes.ts';
 import { decided, eventually, workplace } from './compiled-tool.fixture.ts';
@@ -68,6 +69,51 @@ await describeDocker('containers that run already', (engine) => {
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
     expect(await state()).toEqual(before);
+  });
+
+  describe.runIf(whyNoClockBinary(engine) === undefined)('clock skew', { timeout: 600_000 }, () => {
+    /** How far the Date header of the first server is ahead, to the nearest 30 seconds, which is what `inject clock` sets it back by. */
+    async function aheadSeconds(): Promise<number> {
+      const { NetworkSettings } = await engine.attempt('look', (docker) =>
+        docker.getContainer(nameOf('db1')).inspect(),
+      );
+      const address = NetworkSettings.Networks[nameOf('net')]?.IPAddress;
+      const reply = await fetch(`http://${address}:7000/alive`).catch(() => undefined);
+      return 30 * Math.round((Date.parse(reply?.headers.get('date') ?? '') - Date.now()) / 30_000) + 0;
+    }
+    const expectAhead = (seconds: number) => expect.poll(aheadSeconds, { timeout: 60_000 }).toBe(seconds);
+
+    it('needs no software in the containers, and works together with kills and pauses', async () => {
+      await using folder = await workplace();
+      const before = await state();
+      const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '25s', '--yes'];
+      const { stdout, stderr, exitCode } = await decided(() =>
+        folder.start('test', 'register', ...flags, ...faults),
+      );
+      expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+      expect(await state()).toEqual(before);
+      await expectAhead(0);
+    });
+
+    it('outlasts a restart of the container, and is undone after its helper was killed', async () => {
+      await using folder = await workplace();
+      const injection = folder.start('inject', 'clock', nameOf('db1'), ...place, '--yes');
+      let said = '';
+      injection.stdout.on('data', (text: Buffer) => {
+        said += text.toString('utf8');
+      });
+      await eventually(120_000, async () => (said.includes('injected') ? true : undefined));
+      await expectAhead(-30);
+      await engine.attempt('restart', (docker) => docker.getContainer(nameOf('db1')).restart({ t: 0 }));
+      await expectAhead(-30);
+      await engine.attempt('kill the helper', async (docker) => {
+        const { Id: id } = await docker.getContainer(nameOf('db1')).inspect();
+        await docker.getContainer(helperName({ id })).kill();
+      });
+      injection.kill('SIGINT');
+      await injection;
+      await expectAhead(0);
+    });
   });
 
   it('is held by one run, whose faults end when it is killed', { timeout: 600_000 }, async () => {

@@ -122,11 +122,19 @@ export class Programs {
     return { leftovers: ended.flat() };
   }
 
-  async #spawn({ node, argv, env, workingDirectory, logFile }: AskOf<'start'>): Promise<ProcessIdentity> {
+  async #spawn({
+    node,
+    argv,
+    launcher,
+    env,
+    workingDirectory,
+    logFile,
+  }: AskOf<'start'>): Promise<ProcessIdentity> {
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
     const mark = `${process.env[markVariable]}.${node}`;
     const leader = await spawnGroup({
       argv,
+      launcher,
       env: { ...env, [nodeVariable]: mark },
       workingDirectory,
       logFile,

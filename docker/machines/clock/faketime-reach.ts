@@ -2,7 +2,29 @@
 // replaces functions of glibc. Programs that do not use these see the real time, so a clock fault would have no effect.
 
 import { basename } from 'node:path';
+import type { NodeSoftware } from '../../../harness/core/environment.ts';
 import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
+
+const inGo = 'is written in Go, which reads the clock without the C library, so libfaketime cannot reach it';
+
+/** Debian packages that need not be installed to know that their servers are out of reach. */
+const unreachablePackages: ReadonlyMap<string, string> = new Map([
+  ['etcd-server', inGo],
+  ['go-dqlite', inGo],
+  ['nats-server', inGo],
+  ['redis-server', 'is linked against jemalloc, with which libfaketime hangs'],
+]);
+
+/** Why libfaketime cannot change the clock of this software; undefined if that is not known before it is installed. */
+export function whyPackageOutOfReach({ packages = [] }: NodeSoftware): string | undefined {
+  const name = packages.find((each) => unreachablePackages.has(each));
+  return name && `${name} ${unreachablePackages.get(name)}`;
+}
+
+/** The message for a clock that cannot be changed. `whyFaketime`: why `faultline-clock` is not used in its place. */
+export function faketimeRefusal(reason: string, whyFaketime: string): string {
+  return `${reason}, and ${whyFaketime}; on Linux x86-64, --env sim changes the clocks of any binary`;
+}
 
 /** Limits chains of scripts whose interpreters are scripts. */
 const mostInterpreters = 5;

@@ -1,5 +1,5 @@
 // The clock of the programs on a node, by libfaketime: programs show the time of a control file. The clock of the machine, which it shares
-// with its host, is never changed. See clock-script.ts for the control file.
+// with its host, is never changed. See faketime-script.ts for the control file.
 //
 // Limits:
 // - Reading the clock takes about a hundred times as long (Node 20: 120,000 instead of 13,500,000 calls of Date.now() per second), since
@@ -8,12 +8,12 @@
 //   busy machine.
 // - Programs that use libuv hang while their monotonic clock goes back. So if it is faked, bumps and strobes are impossible.
 // - A machine that is switched off loses these settings: its clock is right when it starts again.
-// - Programs that do not use the C library to read the clock are not affected, see clock-reach.ts.
+// - Programs that do not use the C library to read the clock are not affected, see faketime-reach.ts.
 
 import type { NodeClock } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
 import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
-import { clockScript } from './clock-script.ts';
+import { clockScript } from './faketime-script.ts';
 
 /**
  * The folder of the control file. The node's user must be able to create it, and a full data disk must not affect it, so /run must be a

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { localShell } from '../local-shell.fixture.ts';
-import { commandsIn, reasonOutOfReach } from './clock-reach.ts';
+import { commandsIn, reasonOutOfReach } from './faketime-reach.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'clock-reach-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -1,0 +1,43 @@
+// Compiles `faultline-clock` into dist/. Where that is not possible, the rest of Faultline works without it.
+
+import { readdirSync, renameSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { programPath } from '../process/program-path.ts';
+import { clockBinary } from './clock-binary.ts';
+
+const sources = programPath('../harness/core/clock-skew/native');
+const flags = ['-std=gnu11', '-D_GNU_SOURCE', '-Wall', '-Wextra', '-O2', '-s'];
+/** A static binary also runs in containers. */
+const compilers = [['musl-gcc', '-static'], ['cc', '-static'], ['gcc', '-static'], ['cc'], ['gcc']];
+
+/** Returns the reason for a failure. */
+async function build(): Promise<string | undefined> {
+  if (process.platform !== 'linux' || process.arch !== 'x64') return undefined;
+  const files = readdirSync(sources).toSorted();
+  const builtAt = statSync(clockBinary, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  if (files.every((file) => statSync(join(sources, file)).mtimeMs < builtAt)) return undefined;
+  const inputs = files.filter((file) => /\.[cS]$/.test(file));
+  let problem = 'there is no C compiler: install gcc, then run `npm run build:clock`';
+  for (const [compiler = '', ...linking] of compilers) {
+    const { exitCode, all } = await execa(
+      compiler,
+      [...flags, ...linking, '-o', `${clockBinary}.new`, ...inputs],
+      { cwd: sources, reject: false, all: true },
+    );
+    if (exitCode === 0) {
+      // A test may be running the previous binary.
+      renameSync(`${clockBinary}.new`, clockBinary);
+      return undefined;
+    }
+    if (exitCode !== undefined) problem = all;
+  }
+  return problem;
+}
+
+const problem = await build();
+if (problem !== undefined) {
+  process.stderr.write(
+    `faultline-clock is not built, so the clock fault needs --env sim, or libfaketime in Docker: ${problem}\n`,
+  );
+}

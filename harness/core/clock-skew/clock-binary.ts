@@ -1,0 +1,36 @@
+// `faultline-clock`, the program in native/ that skews the wall clock of any process by patching its vDSO.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { programPath } from '../process/program-path.ts';
+
+export const clockBinary: string = programPath('harness/core/clock-skew/faultline-clock');
+
+const canRunHere = process.platform === 'linux' && process.arch === 'x64';
+
+/** Why this installation lacks the binary; undefined if it has it. */
+export function whyNotBuilt(): string | undefined {
+  if (existsSync(clockBinary)) return undefined;
+  return canRunHere
+    ? 'faultline-clock is not built (install gcc, then run `npm run build:clock` in Faultline’s directory)'
+    : 'faultline-clock is only built on Linux x86-64';
+}
+
+let localCheck: { readonly problem: string | undefined } | undefined;
+
+/** Why processes on this machine cannot be skewed; undefined if they can. The first call tries it. */
+export function whyNoLocalSkew(): string | undefined {
+  localCheck ??= { problem: canRunHere ? (whyNotBuilt() ?? trySkew()) : 'clock skew needs Linux on x86-64' };
+  return localCheck.problem;
+}
+
+function trySkew(): string | undefined {
+  const { status, signal, error, stderr } = spawnSync(clockBinary, ['check'], {
+    encoding: 'utf8',
+    timeout: 30_000,
+  });
+  if (status === 0) return undefined;
+  return (
+    error?.message ?? (stderr.trim() || `faultline-clock failed with ${signal ?? `exit code ${status}`}`)
+  );
+}
