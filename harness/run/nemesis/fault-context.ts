@@ -93,19 +93,20 @@ export function lastWriters({ lastWriter }: FaultContext): readonly NodeName[] {
   return writer === undefined ? [] : [writer];
 }
 
-/** Chooses among all nodes of the cluster, and asks for the leaders only if `spec` needs them. */
+/** Chooses among the nodes that the fault can affect, by default the running ones. Asks for the leaders only if `spec` needs them. */
 export async function chooseNodes(
   context: FaultContext,
   spec: TargetSpec,
   random: Random,
   signal: AbortSignal,
+  isEligible: (node: NodeName) => boolean = (node) => context.nodeStates.state(node) === 'running',
 ): Promise<Targets> {
   const nodes = nodeNames(context.environment);
   // Users who name this target want a majority to stay up, whatever else is down.
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);
-  if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random);
+  if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random, isEligible);
   const leaders = spec === 'primaries' || spec === 'follower' ? await runningLeaders(context, signal) : [];
-  return chooseTargets(spec, nodes, leaders, random);
+  return chooseTargets(spec, nodes, leaders, random, isEligible);
 }
 
 /** With the nodes that other faults have stopped, a minority. */

@@ -62,8 +62,10 @@ export function scheduled(
   return { generator: faultSchedule(options), recovery: sequence([repair]) };
 }
 
-/** A skipped injection is followed by another one after this share of the interval: the run is worth nothing without the fault. */
-const RETRY_SHARE = 0.25;
+/** A skipped injection is soon followed by another one: the run is worth nothing without the fault. */
+export function retryDelayNanos(intervalMs: number): number {
+  return Math.round(intervalMs / 4) * nanosPerMs;
+}
 
 /**
  * Waits start at the end of the call before, so that a slow injection is not undone at once. The first wait is between zero and
@@ -101,9 +103,10 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
     },
     update(_context: Context, event: Op) {
       if (state.isInjected && isCompletionOf(options, event) && isSkipped(event)) {
-        const due = event.time + Math.round(options.intervalMs * RETRY_SHARE) * nanosPerMs;
+        const due = event.time + retryDelayNanos(options.intervalMs);
         const isInjected = choose(options, state.count).isLasting === true;
-        return scheduleFrom(options, { ...state, isInjected, due });
+        // The next injection is drawn anew, since this one may never be possible.
+        return scheduleFrom(options, { count: state.count + (isInjected ? 0 : 1), isInjected, due });
       }
       return state.due === undefined || isCompletionOf(options, event)
         ? scheduleFrom(options, { ...state, due: event.time + wait(options, state) })
@@ -119,7 +122,7 @@ function isCompletionOf({ repair, injections }: ScheduleOptions, event: Op): boo
 }
 
 /** For example because the chosen node was already dead. */
-function isSkipped({ value }: Op): boolean {
+export function isSkipped({ value }: Op): boolean {
   return typeof value === 'object' && value !== null && 'status' in value && value.status === 'skipped';
 }
 

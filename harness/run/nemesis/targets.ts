@@ -33,15 +33,17 @@ export function parseTargets(value: Json | undefined, fallback?: TargetSpec): Ta
  * `minority` is the largest number of nodes that leaves a majority, `majority` the smallest majority, `minority-third` the
  * largest number below a third, which Byzantine systems tolerate. Each is at least one node. `primaries` are all nodes that claim
  * to lead, since a deposed leader is as interesting as the current one. For `last-writer`, they are the node that acknowledged the last
- * write.
+ * write. Random choices are made among the eligible nodes, those that the fault can affect, unless there are none.
  */
 export function chooseTargets(
   spec: TargetSpec,
   nodes: readonly NodeName[],
   primaries: readonly NodeName[],
   random: Random,
+  isEligible: (node: NodeName) => boolean = () => true,
 ): Targets {
-  const some = (count: number): Targets => inOrder(nodes, random.shuffle(nodes).slice(0, Math.max(1, count)));
+  const shuffled = (candidates: readonly NodeName[]) => preferring(isEligible, random.shuffle(candidates));
+  const some = (count: number): Targets => inOrder(nodes, shuffled(nodes).slice(0, Math.max(1, count)));
   switch (spec) {
     case 'one':
       return some(1);
@@ -59,7 +61,7 @@ export function chooseTargets(
       return { ...some(1), note: 'no write was acknowledged yet; a random node instead' };
     case 'follower': {
       const followers = nodes.filter((node) => !primaries.includes(node));
-      return { nodes: random.shuffle(followers.length === 0 ? nodes : followers).slice(0, 1) };
+      return { nodes: shuffled(followers.length === 0 ? nodes : followers).slice(0, 1) };
     }
     case 'all':
       return { nodes };
@@ -69,6 +71,14 @@ export function chooseTargets(
       return { ...inOrder(nodes, spec), ...(unknown.length > 0 ? { note } : {}) };
     }
   }
+}
+
+/** The eligible nodes; all of them if none is, so that the fault reports why it skips them. */
+export function preferring(
+  isEligible: (node: NodeName) => boolean,
+  nodes: readonly NodeName[],
+): readonly NodeName[] {
+  return nodes.some(isEligible) ? nodes.filter(isEligible) : nodes;
 }
 
 function inOrder(nodes: readonly NodeName[], chosen: readonly NodeName[]): Targets {

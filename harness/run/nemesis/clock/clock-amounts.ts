@@ -4,7 +4,7 @@
 import * as v from 'valibot';
 import type { Json } from '../../../../checkers/json.ts';
 import type { Random } from '../../../core/random.ts';
-import { targetWords } from '../targets.ts';
+import { targetSchema } from '../targets.ts';
 
 /** A value between two bounds, with each power of ten equally likely; `point` is in [0, 1). */
 function exponential(least: number, most: number, point: number): number {
@@ -36,12 +36,11 @@ export function drawRate(random: Random): number {
   return Math.round((faster ? factor : 1 / factor) * 1000) / 1000;
 }
 
-const targets = v.union([v.picklist(targetWords), v.array(v.string())]);
 const positive = v.pipe(v.number(), v.finite(), v.gtValue(0));
 const strobe = v.strictObject({ deltaMs: v.number(), periodMs: positive, durationMs: positive });
 export type Strobe = v.InferOutput<typeof strobe>;
 const call = v.strictObject({
-  targets,
+  targets: targetSchema,
   byMs: v.exactOptional(v.pipe(v.number(), v.finite())),
   rate: v.exactOptional(positive),
   strobe: v.exactOptional(strobe),
@@ -52,7 +51,7 @@ export type ClockCall = v.InferOutput<typeof call>;
 
 /** Accepts a word, node names, or an object with one of them as `targets`. Undefined for any other value. */
 export function parseClockCall(value: Json | undefined): ClockCall | undefined {
-  const bare = v.safeParse(targets, value);
+  const bare = v.safeParse(targetSchema, value);
   if (bare.success) return { targets: bare.output };
   const whole = v.safeParse(call, value);
   return whole.success ? whole.output : undefined;

@@ -1,4 +1,4 @@
-// The faults of clocks. Most violations are found by making the clock of the leader slow or setting it back: it then trusts a
+// Clock faults. Most violations are found by making the clock of the leader slow or setting it back: it then trusts a
 // lease that has expired.
 
 import type { FaultType } from '../fault-context.ts';

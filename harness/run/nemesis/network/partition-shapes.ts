@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import type { Json } from '../../../../checkers/json.ts';
 import type { Grudge, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
+import { preferring } from '../targets.ts';
 import { bridge, components, describeGrudge, halves, majoritiesRing, oneAlone, oneWay } from './grudges.ts';
 
 export interface PlannedPartition {
@@ -13,32 +14,39 @@ export interface PlannedPartition {
   readonly note?: string;
 }
 
-type Plan = (nodes: readonly NodeName[], random: Random, leader: NodeName | undefined) => PlannedPartition;
+/** `pickOne` draws a node to isolate. */
+type Plan = (
+  nodes: readonly NodeName[],
+  random: Random,
+  leader: NodeName | undefined,
+  pickOne: PickOne,
+) => PlannedPartition;
+type PickOne = (candidates: readonly NodeName[]) => NodeName;
 
-function leaderAlone(nodes: readonly NodeName[], random: Random, leader?: NodeName): PlannedPartition {
+const leaderAlone: Plan = (nodes, _random, leader, pickOne) => {
   if (leader !== undefined) return { grudge: oneAlone(nodes, leader), note: `the leader ${leader} is alone` };
-  const alone = random.pick(nodes);
+  const alone = pickOne(nodes);
   const note = `no node claims to lead; a random node, ${alone}, is alone`;
   return { grudge: oneAlone(nodes, alone), note };
-}
+};
 
 const shapes = {
   halves: (nodes) => ({ grudge: halves(nodes) }),
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
-  one(nodes, random) {
-    const alone = random.pick(nodes);
+  one(nodes, _random, _leader, pickOne) {
+    const alone = pickOne(nodes);
     return { grudge: oneAlone(nodes, alone), note: `${alone} is alone` };
   },
   leader: leaderAlone,
   /** Then the next leader in its place, and so on. */
   'each-leader': leaderAlone,
-  'last-writer'(nodes, random, writer) {
-    const alone = writer ?? random.pick(nodes);
+  'last-writer'(nodes, _random, writer, pickOne) {
+    const alone = writer ?? pickOne(nodes);
     const note = writer === undefined ? 'no write was acknowledged yet; a random node' : 'the last writer';
     return { grudge: oneAlone(nodes, alone), note: `${note}, ${alone}, is alone` };
   },
-  follower(nodes, random, leader) {
-    const alone = random.pick(nodes.filter((node) => node !== leader));
+  follower(nodes, _random, leader, pickOne) {
+    const alone = pickOne(nodes.filter((node) => node !== leader));
     return { grudge: oneAlone(nodes, alone), note: `${alone} is alone` };
   },
   'majorities-ring'(nodes, random) {
@@ -77,14 +85,16 @@ export function needsLeader(shape: Shape): boolean {
   return ['leader', 'each-leader', 'follower', 'one-way'].some((name) => name === shape);
 }
 
-/** `leader` is the last writer for the shape of that name. */
+/** `leader` is the last writer for the shape of that name. A random node to isolate is a running one. */
 export function planPartition(
   shape: Shape,
   nodes: readonly NodeName[],
   leader: NodeName | undefined,
   random: Random,
+  isRunning: (node: NodeName) => boolean = () => true,
 ): PlannedPartition {
-  if (typeof shape === 'string') return shapes[shape](nodes, random, leader);
+  const pickOne: PickOne = (candidates) => random.pick(preferring(isRunning, candidates));
+  if (typeof shape === 'string') return shapes[shape](nodes, random, leader, pickOne);
   const grudge = Array.isArray(shape) ? components(shape) : named(shape, nodes);
   return { grudge, ...(grudge.size === 0 ? {} : { note: describeGrudge(grudge) }) };
 }

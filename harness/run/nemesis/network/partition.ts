@@ -43,6 +43,9 @@ const injections: readonly Injection[] = [
   { call: { f: 'start-partition', value: 'each-leader' }, weight: 0, isFollowed: true },
 ];
 
+/** These shapes cut nothing in a smaller cluster. */
+const needThreeNodes: readonly unknown[] = ['bridge', 'majorities-ring'];
+
 /** For the election of the next leader. */
 const electionMs = 10_000;
 const pollMs = 50;
@@ -55,6 +58,8 @@ function make(context: FaultContext): Fault {
   const nodes = nodeNames(context.environment);
   const links = cutLinks(context, description.name);
   const stream = context.stream.fork('nemesis/partition');
+  const isRunning = (name: NodeName) => context.nodeStates.state(name) === 'running';
+  const possible = injections.filter(({ call }) => nodes.length > 2 || !needThreeNodes.includes(call.value));
   let invocations = 0;
   let minority: readonly NodeName[] = [];
 
@@ -69,7 +74,7 @@ function make(context: FaultContext): Fault {
           : [];
     if (leaders === undefined) return skipped('the others have no leader');
     const random = stream.fork('shape').fork(invocations++).source();
-    const { grudge, note } = planPartition(shape, nodes, leaders[0], random);
+    const { grudge, note } = planPartition(shape, nodes, leaders[0], random, isRunning);
     const alone = withoutMajority(grudge, nodes);
     const clients = context.cutClients === true ? alone : [];
     const chosen = {
@@ -123,7 +128,7 @@ function make(context: FaultContext): Fault {
       },
       restore: stop,
     },
-    ...scheduled(context, stream, [...hostInjections(context, 'start-partition', 'links'), ...injections], {
+    ...scheduled(context, stream, [...hostInjections(context, 'start-partition', 'links'), ...possible], {
       f: 'stop-partition',
     }),
   };

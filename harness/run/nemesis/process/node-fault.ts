@@ -1,6 +1,6 @@
 // A fault that puts chosen nodes into a bad state and back: kill and start, pause and resume, fill a disk and free it.
 
-import type { Capability, Node } from '../../../core/environment.ts';
+import type { Capability, Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
@@ -84,7 +84,8 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     const choices = losesData
       ? context.stream.fork('nemesis/data loss')
       : stream.fork('targets').fork(invocation);
-    const { nodes: targets, note } = await chooseNodes(context, spec, choices.source(), signal);
+    const isEligible = (name: NodeName) => losesData || context.nodeStates.allows(name, action);
+    const { nodes: targets, note } = await chooseNodes(context, spec, choices.source(), signal, isEligible);
     const refused = f === injectName ? await recordIntent(context, { f, targets }) : undefined;
     if (refused !== undefined) return refused;
     const draws = stream.fork('how').fork(invocation);

@@ -142,9 +142,10 @@ export type NodeStates = ReturnType<typeof nodeStates>;
 
 /** Assumes that all nodes are running; observations correct that. */
 export function nodeStates(nodes: readonly NodeName[]) {
-  const known = new Map<NodeName, { state: ProgramState; readonly conditions: Set<Condition> }>(
-    nodes.map((name) => [name, { state: 'running', conditions: new Set() }]),
-  );
+  const known = new Map<
+    NodeName,
+    { state: ProgramState; readonly conditions: Set<Condition>; readonly pausedPrograms: Set<string> }
+  >(nodes.map((name) => [name, { state: 'running', conditions: new Set(), pausedPrograms: new Set() }]));
   const of = (name: NodeName) => {
     const found = known.get(name);
     if (found === undefined) throw new Error(`no such node: ${name}`);
@@ -160,12 +161,18 @@ export function nodeStates(nodes: readonly NodeName[]) {
       const node = of(name);
       const expected = node.state;
       node.state = seen;
+      if (seen === 'dead') node.pausedPrograms.clear();
       // A running program proves that its machine is neither frozen nor off, and that it was allowed to start.
       if (seen === 'running')
         for (const over of [...outOfReach, 'behind'] as const) node.conditions.delete(over);
       return expected === seen ? undefined : expected;
     },
     has: (name: NodeName, condition: Condition) => of(name).conditions.has(condition),
+    /** Whether the action is possible in the last known state. */
+    allows: (name: NodeName, action: NodeAction): boolean =>
+      permission(of(name).state, action, (condition) => of(name).conditions.has(condition)).allowed,
+    /** For nodes with several programs: those that are paused while the others run. */
+    pausedPrograms: (name: NodeName): Set<string> => of(name).pausedPrograms,
     /** `behind` is set while the program is dead. */
     set: (name: NodeName, condition: 'behind' | 'removed', holds: boolean) =>
       void (holds ? of(name).conditions.add(condition) : of(name).conditions.delete(condition)),

@@ -7,6 +7,7 @@ import type { Details, FaultContext } from '../fault-context.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { nodeFault } from './node-fault.ts';
 import { startProgram } from './start-program.ts';
+import { terminateNode } from './terminate-node.ts';
 
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */
 export const kill = nodeFault({
@@ -25,7 +26,7 @@ export const terminate = nodeFault({
   about: 'asks the programs of some nodes to end with SIGTERM and starts them again on their data',
   colour: '#E9C0A0',
   restoreOrder: restoreOrder.dead,
-  inject: { action: 'terminate', act: (node) => node.signal('SIGTERM') },
+  inject: { action: 'terminate', act: terminateNode },
   repair: { action: 'start', f: 'start-terminated', act: startProgram },
 });
 

@@ -8,11 +8,11 @@ import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   chooseNodes,
   type FaultContext,
-  failed,
   joinOutcomes,
   type NodeOutcome,
   reasonOf,
   recordIntent,
+  skipped,
 } from '../fault-context.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
@@ -45,11 +45,13 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
   const hit = new Map<string, Hit>();
 
   async function act({ node, program }: Hit, action: ProgramAction): Promise<NodeOutcome> {
-    const trouble = nodeStates.trouble(node.name);
-    if (trouble !== undefined) return { status: 'skipped', reason: trouble };
+    const state = nodeStates.state(node.name);
+    if (state !== 'running') return { status: 'skipped', reason: `it is ${state}` };
     const begun = timer.now();
     try {
       const isHit = await system.programs?.act(node, program, action);
+      if (action === 'pause' && isHit !== false) nodeStates.pausedPrograms(node.name).add(program);
+      else if (action !== 'start') nodeStates.pausedPrograms(node.name).delete(program);
       if (action === repair) hit.delete(`${node.name}/${program}`);
       else if (isHit === false) return { status: 'skipped', reason: `${program} is dead` };
       return { status: 'applied', program, ms: elapsedMs(timer, begun) };
@@ -63,7 +65,7 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
       chosen.map(async (one) => [one.node.name, await act(one, action)] as const),
     );
     const targets = seen.map(([name]) => name);
-    if (targets.length === 0) return failed('no node was chosen');
+    if (targets.length === 0) return skipped('no node was chosen');
     return { ...joinOutcomes(seen), evidence: { targets, nodes: Object.fromEntries(seen) } };
   }
 

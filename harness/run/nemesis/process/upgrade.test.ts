@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../core/environment.ts';
 import type { Releases } from '../../../core/system.ts';
 import { invocations, simulate } from '../../generator/simulate.ts';
+import { onNemesis } from '../../generator/threads.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
@@ -40,6 +41,20 @@ describe('an upgrade', () => {
       status: 'skipped',
       evidence: { nothingLeft: true },
     });
+  });
+
+  it('repeats a skipped step, but not forever', () => {
+    const skipped = { type: 'info', value: { status: 'skipped', evidence: {} } } as const;
+    const upgradesBeforeDowngrade = (skips: number): number => {
+      let calls = 0;
+      const reply = () => ({
+        afterNanos: 1,
+        outcome: calls++ < skips ? skipped : ({ type: 'info' } as const),
+      });
+      const ops = invocations(simulate(onNemesis(cluster().fault.generator), { maxOps: 100, reply }));
+      return ops.findIndex(({ f }) => f === 'downgrade');
+    };
+    expect([0, 2, Infinity].map(upgradesBeforeDowngrade)).toEqual([3, 5, 27]);
   });
 
   it('is undone at the end, also of nodes that are down then', async () => {

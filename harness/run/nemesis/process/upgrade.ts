@@ -18,7 +18,9 @@ import {
   skipped,
 } from '../fault-context.ts';
 import { type FaultOutcome, restoreOrder } from '../nemesis.ts';
+import { retrySkipped } from '../retry-skipped.ts';
 import { startProgram } from './start-program.ts';
+import { terminateNode } from './terminate-node.ts';
 import { parseVersionPair, type VersionPair } from './version-pair.ts';
 
 /** From the first upgraded node to the last one, in intervals of faults, so that a usual run has all of them. */
@@ -48,12 +50,11 @@ export const upgrade: FaultType = {
       if (f === settle.f) return cluster.settleAll(pair, signal);
       const random = stream.fork('targets').fork(invocations++).source();
       const version = f === 'upgrade' ? pair.to : pair.from;
-      const nodes = runningNodes(context).filter(
-        (node) =>
-          releases.of(node) !== version &&
-          context.nodeStates.trouble(node.name) === undefined &&
-          (!Array.isArray(value) || value.includes(node.name)),
+      const remaining = context.environment.nodes.filter(
+        (node) => releases.of(node) !== version && (!Array.isArray(value) || value.includes(node.name)),
       );
+      if (remaining.length === 0) return skipped(`no node is left to move to ${version}`, { done: true });
+      const nodes = remaining.filter((node) => context.nodeStates.trouble(node.name) === undefined);
       return cluster.moveNodes(random.shuffle(nodes).slice(0, 1), version, signal);
     };
     return {
@@ -69,6 +70,7 @@ export const upgrade: FaultType = {
         calls,
         cycle(back.length === 0 ? 1 : Infinity),
         stagger(everyMs, stream.fork('schedule')),
+        retrySkipped(['upgrade', 'downgrade'], context.intervalMs),
       ),
       recovery: sequence([settle]),
     };
@@ -96,7 +98,9 @@ function mover(context: FaultContext, releases: Releases) {
   async function move(node: Node, version: string, signal: AbortSignal): Promise<NodeOutcome> {
     const before = releases.of(node);
     // Some programs wait for others before they end.
-    await node.signal('SIGTERM').catch(() => node.signal('SIGKILL'));
+    await terminateNode(node, context).catch(async () => {
+      if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
+    });
     releases.choose(node, version);
     const details = await startProgram(node, context, signal);
     const now = await node.state();
