@@ -3,6 +3,7 @@
 import type { Counterexample } from '../counterexample.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
+import { sameValue } from '../json.ts';
 import { did, list, observation } from '../linearizability/explain/describe-operation.ts';
 import { keyText } from '../transactions/explain/value-text.ts';
 import { NEVER } from '../transactions/transaction-table.ts';
@@ -75,7 +76,9 @@ function readingText({ violation, older }: Reading, { table, reads }: Objects): 
 function sentenceOf(operations: readonly Operation[], guarantee: Guarantee, key: string | undefined): string {
   const happened = operations.map((operation) => {
     // Clients often record the value of a call as its result as well.
-    const repeats = operation.result?.value !== undefined && operation.call.value !== undefined;
+    const { call, result } = operation;
+    const repeats =
+      call.value !== undefined && sameValue(result?.value, call.value) && result?.mismatch !== true;
     return `process ${operation.process} ${did(repeats ? { ...operation, result: {} } : operation)}`;
   });
   const where = key === undefined ? '' : ` on key ${key}`;

@@ -66,7 +66,9 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     ]);
     await page.locator('nav a[href="#nodes"]').click();
     await expect.poll(() => page.locator('#nodes .picture').isVisible()).toBe(true);
-    expect(await page.locator('#nodes').innerText()).toContain('Each node was asked twice a second');
+    expect(await page.locator('#nodes').innerText()).toContain(
+      'Leadership is drawn as each node reported it',
+    );
     expect(await page.locator('#nodes svg').first().textContent()).toContain('term 4, 0.00 s to');
     const log = await page.locator('#logs tbody tr').allTextContents();
     expect(log.map((row) => /n[23]|nemesis|violation/.exec(row)?.[0])).toEqual([

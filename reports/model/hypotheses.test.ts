@@ -136,8 +136,11 @@ describe('hypotheses', () => {
       return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join('\n');
     };
     expect(saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n2', 4])).toContain(
-      'n2 had just become leader: it was first seen as leader (term 4) at 9.900 s, 105 ms before it answered operation 3.\nThe new leader may',
+      'n2 had just become leader: it was first seen as leader (term 4) at 9.900 s, 105 ms before operation 3 completed.\nThe new leader may',
     );
+    const elsewhere = saidWith([0, 'n1', 3], [9, 'n1'], [9.9, 'n4', 4]);
+    expect(elsewhere).toContain('n4 had just become leader');
+    expect(elsewhere).not.toContain('The new leader may');
     // It only missed a poll.
     expect(saidWith([0, 'n2', 3], [9, 'n2'], [9.9, 'n2', 3])).not.toContain('become leader');
     expect(saidWith([0, 'n1', 3], [4, 'n1'], [5, 'n2', 4])).not.toContain('become leader');

@@ -9,6 +9,8 @@ import { isImported } from './run-facts.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, found: Counterexample, states: NodeStates): string[] {
+  // A record that a consumer missed may still be in the log.
+  if (/^(?:skipped|undelivered) record/.test(found.sentence)) return noFault(run, found);
   const specific = [...missingWriteBack(run, found), ...causesOnNodes(found, states)];
   return [...(specific.length > 0 ? specific : commonCauses(found)), ...noFault(run, found)];
 }
@@ -26,15 +28,19 @@ function noFault(run: TestRun, found: Counterexample): string[] {
 const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'wrongly-empty'];
 const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
 
-function causesOnNodes({ shape, culprit }: Counterexample, { faults, newLeadership }: NodeStates): string[] {
+function causesOnNodes(
+  { shape, culprit, operations }: Counterexample,
+  { faults, newLeadership }: NodeStates,
+): string[] {
   if (lostShapes.includes(shape)) {
     const writes = faults.filter(({ operation }) => operation.id !== culprit && operation.call.f !== 'read');
     return [...new Set(writes.flatMap((each) => causeOfLoss(each) ?? []))];
   }
   if (!staleShapes.includes(shape)) return [];
   const own = faults.filter(({ operation }) => operation.id === culprit);
+  const node = operations.find(({ id }) => id === culprit)?.node;
   return [
-    ...(newLeadership === undefined
+    ...(newLeadership === undefined || newLeadership.node !== node
       ? []
       : ['The new leader may have answered before it had applied all writes of its predecessor.']),
     ...own.flatMap((each) => causeOfStaleness(each) ?? []),

@@ -21,13 +21,15 @@ export interface FaultAtOperation {
   readonly gap: number;
 }
 
+type Leadership = LeadSpan & { readonly node: string };
+
 export interface NodeStates {
-  /** Those of the culprit first. */
+  /** The culprit's faults come first. */
   readonly faults: readonly FaultAtOperation[];
-  /** The leadership that the culprit's node gained around the time of the culprit. */
-  readonly newLeadership?: LeadSpan;
+  /** A leadership that began around the time of the culprit, preferably on the culprit's node. */
+  readonly newLeadership?: Leadership;
   /** The nodes that claimed leadership when the culprit began, if there were several. */
-  readonly rivals: readonly (LeadSpan & { readonly node: string })[];
+  readonly rivals: readonly Leadership[];
 }
 
 /** Faults that are further from an operation are not mentioned. */
@@ -91,16 +93,18 @@ function findNewLeadership(
   history: History,
   strips: readonly NodeStrip[],
   { node, invokedAt, completedAt }: Operation,
-): LeadSpan | undefined {
-  const strip = strips.find((each) => each.node === node);
+): Leadership | undefined {
   const [began, completed] = [history.time(invokedAt), history.time(completedAt)];
-  return strip?.leads.find(
-    (lead) =>
-      lead.from >= began - newLeaderNanos &&
-      lead.from <= completed + maxPollDelayNanos &&
-      lead.to >= began &&
-      isTakeover(lead, strip, strips),
+  const recent = strips.flatMap((strip) =>
+    strip.leads
+      .filter(({ from, to }) => from >= began - newLeaderNanos && to >= began)
+      .filter(({ from }) => from <= completed + (strip.node === node ? maxPollDelayNanos : 0))
+      .filter((lead) => isTakeover(lead, strip, strips))
+      .map((lead) => ({ ...lead, node: strip.node })),
   );
+  const answering = recent.filter(({ from }) => from <= completed).sort((a, b) => b.from - a.from);
+  // A follower may have forwarded the operation to the new leader.
+  return [...answering, ...recent].find((lead) => lead.node === node) ?? answering[0];
 }
 
 /** The first claim of a run may be older than the run, and a leader that missed a poll repeats its old claim. */
@@ -170,12 +174,12 @@ function timingText({ operation: { id }, timing, gap }: FaultAtOperation): strin
   return texts[timing];
 }
 
-function leadershipText(history: History, id: number, { term, from }: LeadSpan): string {
+function leadershipText(history: History, id: number, { node, term, from }: Leadership): string {
   const gap = history.time(history.partner(id)) - from;
   const claim = `it was first seen as leader${termText(term)} at ${momentText(from)}`;
   return gap >= 0
-    ? `${history.node(id)} had just become leader: ${claim}, ${durationText(gap)} before it answered operation ${id}`
-    : `${history.node(id)} became leader around that time: ${claim}, ${durationText(-gap)} after it answered operation ${id}`;
+    ? `${node} had just become leader: ${claim}, ${durationText(gap)} before operation ${id} completed`
+    : `${node} became leader around that time: ${claim}, ${durationText(-gap)} after operation ${id} completed`;
 }
 
 function termText(term: number): string {

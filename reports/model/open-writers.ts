@@ -4,7 +4,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
-import { canonicalJson, type Json } from '../../checkers/json.ts';
+import { canonicalJson, type Json, sameValue } from '../../checkers/json.ts';
 
 export interface OpenWriter {
   readonly writer: Operation;
@@ -17,6 +17,7 @@ export function openWriters(found: Counterexample, history: History): OpenWriter
   const writerOf = new Map<Operation, Operation>();
   for (const [index, readers] of writersOf(found, history)) {
     const writer = history.operation(index);
+    if (writer?.result?.mismatch === true) continue;
     for (const read of readers)
       if (read.call.f === 'read' && writer !== undefined && writer.completedAt > read.invokedAt)
         writerOf.set(read, writer);
@@ -54,8 +55,11 @@ export function writersOf(
   return writers;
 }
 
-/** The value that a register has after the call. */
+/** The value to which the call changes a register. */
 function writtenBy(f: string, value: Json | undefined): Json | undefined {
-  if (f === 'cas' && Array.isArray(value)) return (value as readonly Json[])[1];
+  if (f === 'cas' && Array.isArray(value)) {
+    const [from, to] = value as readonly Json[];
+    return sameValue(from, to) ? undefined : to;
+  }
   return f === 'read' ? undefined : value;
 }

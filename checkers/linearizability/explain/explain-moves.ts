@@ -225,7 +225,7 @@ function possibleSources<State>({ model, all, shrunk: { culprit } }: Explanation
 function whyOver<State>(input: ExplanationInput<State>, newer: Operation): string {
   const sources = possibleSources(input);
   if (sources.length === 0) return wasThere(seenText(input));
-  if (needsOf(input, newer) === needsOf(input, input.shrunk.culprit))
+  if (sources.length === 1 && needsOf(input, newer) === needsOf(input, input.shrunk.culprit))
     return `${describeSources(input)}, and ${noun(newer)} replaced it`;
   return (
     `${describeSources(input)}, and ${sources.length === 1 ? 'it' : 'they'} took effect ` +

@@ -131,7 +131,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   const { type } = model;
   const explanation =
     (type?.explain === undefined ? explainMoves(plain) : type.explain(plain)) ?? explainNoOrder(plain);
-  const { shape, title, happened, because, observed = [], context = [] } = explanation;
+  const { shape, title, happened, because, observed = [], context = [], failed } = explanation;
   const on = culprit.call.key === undefined ? '' : ` on key ${culprit.call.key}`;
   const shown = refusals === undefined ? plain.shrunk.operations : [plain.shrunk.culprit];
   return {
@@ -148,7 +148,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
     longestOrder: orders[0]?.order ?? [],
     deadEnds: orders,
     operationsBefore: size,
-    ...spanOf(history, operations),
+    ...spanOf(history, failed === undefined ? operations : [failed, ...operations]),
   };
 }
 
@@ -232,7 +232,7 @@ function explainRefusals<State>(
     happened: `${acted(culprit)}, but in each order of the other ${counted(others, 'operation')} ${reasonsOf(refusals).join(' or ')}`,
     because: refusals.map(
       ({ why, since }) =>
-        `${refusals.length === 1 ? 'in each' : 'in some'} of these orders ${why}${since === undefined ? ', from the start on' : `: in one of them since ${noun(since)}`}`,
+        `${refusals.length === 1 ? 'in each' : 'in some'} of these orders ${why}${since === undefined ? ', starting with the initial state' : `, for example after ${noun(since)}`}`,
     ),
   };
 }

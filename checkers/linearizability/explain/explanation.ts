@@ -5,6 +5,7 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { Model } from '../../model.ts';
+import { sourcesOf } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { callNoun, did, noun, seconds, valueText } from './describe-operation.ts';
 import { lookalike, typedNoun } from './lookalike.ts';
@@ -29,6 +30,8 @@ export interface Explanation {
   readonly because: readonly string[];
   /** Observations in addition to the operations of the counterexample. */
   readonly observed?: readonly string[];
+  /** The failed operation that took effect. It is shown, but is not part of the counterexample. */
+  readonly failed?: Operation;
   /** Operations that the text does not name, but on which the title depends. */
   readonly context?: readonly Operation[];
 }
@@ -133,7 +136,9 @@ export function neverPut<State>(
   if (refused !== undefined) return refused;
   const text = `${valueText(value)}${at}`;
   const alike = lookalike(input.all, value);
-  const later = input.all.some((other) => other.call.f === call && sameValue(other.call.value, value));
+  const later =
+    sourcesOf(input.model, input.all, seen).length > 0 ||
+    input.all.some((other) => other.call.f === call && sameValue(other.call.value, value));
   const missing = later ? `${text} was ${verb} only later` : `${text} was never ${verb}`;
   const instead = alike && `${typedNoun(alike)} was ${verb}, not ${typedNoun(value)}`;
   return {
@@ -167,7 +172,8 @@ export function failedTookEffect<State>(
       observed: [
         `${seconds(history.time(id))} to ${seconds(history.time(end))}: ${noun(operation)} by process ${operation.process} failed${reason}`,
       ],
-      because: ['a failed operation has no effect, and nothing else that had begun could have had this one'],
+      because: ['a failed operation must have no effect, and no other operation explains this result'],
+      failed: operation,
     };
   }
   return undefined;

@@ -156,7 +156,9 @@ class Log {
         const seen = { ...record, value: missing.value };
         if (this.#polled.has(missing.offset)) {
           // Another consumer had it, so this one may have continued there.
-          if (!isFirst) this.#find('skipped', seen, `${what}, and ${next} without it`, missing.by);
+          const isReordered = recordsOf(record.by).some(([offset]) => offset === missing.offset);
+          if (!isFirst && !isReordered)
+            this.#find('skipped', seen, `${what}, and ${next} without it`, missing.by);
         } else {
           this.#lost.add(missing.offset);
           this.#find('lost', seen, `${what}, and no poll returned it, though ${next}`, missing.by);

@@ -145,10 +145,13 @@ export function withReaders(table: TransactionTable, anomaly: DirectAnomaly): Di
   return { ...anomaly, ...(read === undefined ? {} : { read }), ...(other === undefined ? {} : { other }) };
 }
 
-/** The first operation that read the value. */
-function firstReader(table: TransactionTable, { key, value }: DirectAnomaly): number | undefined {
+/** The first operation that read the value; for a duplicate, the first that read it twice. */
+function firstReader(table: TransactionTable, { name, key, value }: DirectAnomaly): number | undefined {
   for (let op = 0; op < table.opCount; op++) {
-    if (table.isWrite[op] === 0 && table.opKey[op] === key && table.listRead(op).includes(value)) return op;
+    if (table.isWrite[op] === 1 || table.opKey[op] !== key) continue;
+    const list = table.listRead(op);
+    const at = list.indexOf(value);
+    if (at !== -1 && (name !== 'duplicate elements' || list.includes(value, at + 1))) return op;
   }
   return undefined;
 }

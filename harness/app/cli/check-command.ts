@@ -7,6 +7,7 @@ import { standardStream } from '../../plan/input-name.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { isRunFolder } from '../../run/run-folder/is-run-folder.ts';
+import { withLeaders } from '../../run/run-folder/read-leaders.ts';
 import type { JudgeOptions } from '../judge/judge-options.ts';
 import { pageFile, writePage } from '../judge/write-page.ts';
 import type { CheckArguments } from './arguments/check-arguments.ts';
@@ -38,7 +39,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
     process.stdout.write(resultsJson(run));
   } else {
     const { printVerdict } = await import('./print-verdict.ts');
-    printVerdict(run, { folder });
+    printVerdict(folder === undefined ? run : await withLeaders(run, folder), { folder });
   }
   if (page !== undefined) {
     await writePage(run, page);

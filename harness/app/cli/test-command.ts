@@ -14,6 +14,7 @@ import { planArguments } from '../../plan/plan-arguments.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
 import { defaults, type TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
+import { withLeaders } from '../../run/run-folder/read-leaders.ts';
 import { runTest } from '../../run/run-test.ts';
 import { survivingErrors, type UncaughtErrors } from '../../run/uncaught-errors.ts';
 import { placeOfCell } from '../gate/cell-process.ts';
@@ -84,7 +85,11 @@ export async function testCommand(args: TestArguments, words: readonly string[])
     if (args.json) process.stdout.write(resultsJson(run));
     else {
       const isLatest = args.out === defaults.out;
-      printVerdict(run, { folder: folder.path, isLatest, isVerbose: args.verbose });
+      printVerdict(await withLeaders(run, folder.path), {
+        folder: folder.path,
+        isLatest,
+        isVerbose: args.verbose,
+      });
     }
     if (!isLive(process.stderr)) process.stderr.write(`Seed: ${run.plan.seed}\n`);
     return exitCodeOf(run.verdict.conclusion, interruption.by());

@@ -9,6 +9,7 @@ import type { PlannedArguments } from '../../plan/plan-arguments.ts';
 import { defaults, type TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
+import { withLeaders } from '../../run/run-folder/read-leaders.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import { onInterrupt } from '../cli/interrupt.ts';
 import { printVerdict } from '../cli/print-verdict.ts';
@@ -71,7 +72,7 @@ export async function simulatedTest(
       run = { ...run, notes };
     }
     await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
-    print(run, folder, args);
+    print(await withLeaders(run, folder), folder, args);
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   } finally {
     interruption.release();

@@ -2,6 +2,7 @@
 
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
+import type { TestRun } from '../finished-run.ts';
 import { type LeaderLine, leadersFile } from '../watch-leaders.ts';
 import { fileInFolder } from './file-in-folder.ts';
 
@@ -15,6 +16,12 @@ const lineSchema = v.pipe(
     term: v.exactOptional(v.number()),
   }),
 );
+
+/** Adds the leadership claims that the explanation of a violation refers to. */
+export async function withLeaders(run: TestRun, folder: string): Promise<TestRun> {
+  if (run.result.validity !== 'invalid') return run;
+  return { ...run, watched: { leaders: await readLeaders(folder), logs: [] } };
+}
 
 /** Runs of earlier versions have no such file; the last line may be cut off. */
 export async function readLeaders(

@@ -23,7 +23,7 @@ export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined
   return html`${nodesPicture(shown, spans, marks, end)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from the start of its injection to its confirmed heal. ${
     watched?.leaders.length
-      ? 'Each node was asked twice a second whether it is leader. Of two leaders at once, the one with the lower term has been deposed.'
+      ? 'Leadership is drawn as each node reported it, up to half a second late. Of two leaders at once, the one with the lower term has been deposed.'
       : 'The leaders were not recorded in this run.'
   }</p>`;
 }

@@ -1,0 +1,185 @@
+// Parses the text that `faultline explain` prints for each violation of a run, and checks every sentence against the history.
+
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { explanationText } from '../model/verdict-text.ts';
+import {
+  collectionHeadlines,
+  collectionReasons,
+  countWrongElements,
+  elementLines,
+} from './collection-forms.fixture.ts';
+import { faultLines, guesses, nodeLines } from './fault-forms.fixture.ts';
+import { guaranteeHeadlines, guaranteeLines } from './guarantee-forms.fixture.ts';
+import { orderLines } from './order-forms.fixture.ts';
+import { otherHeadlines, otherReasons, rangeLines } from './other-object-forms.fixture.ts';
+import { pairCalls, type RecordedCall } from './recorded-calls.fixture.ts';
+import {
+  mentions,
+  observations,
+  registerHeadlines,
+  registerReasons,
+  sharedHeadlines,
+  sharedReasons,
+} from './register-forms.fixture.ts';
+import {
+  checkSentence,
+  type Evidence,
+  type Form,
+  form,
+  integer,
+  oneOf,
+  pattern,
+} from './sentence-forms.fixture.ts';
+import {
+  transactionHeadlines,
+  transactionLines,
+  transactionObservations,
+} from './transaction-forms.fixture.ts';
+
+const objectHeadlines = [
+  ...registerHeadlines,
+  ...sharedHeadlines,
+  ...collectionHeadlines,
+  ...otherHeadlines,
+  ...guaranteeHeadlines,
+];
+const reasons = [
+  ...registerReasons,
+  ...sharedReasons,
+  ...collectionReasons,
+  ...otherReasons,
+  ...transactionLines,
+];
+const moreElements = form`${integer} more`(() => true);
+
+/** By heading. */
+const sections: readonly (readonly [RegExp, readonly Form[]])[] = [
+  [/^Observed$/, [...observations, ...transactionObservations]],
+  [/^Why /, reasons],
+  [/^Other operations mentioned$/, mentions],
+  [/^Longest valid order$/, orderLines],
+  [/^Cycle \(/, [...transactionLines, ...guaranteeLines]],
+  [/^Wrong element$|wrong elements of this kind$/, [...elementLines, moreElements]],
+  [/^Allowed: /, rangeLines],
+  [/^Faults at that time$/, faultLines],
+  [/^State of the nodes$/, nodeLines],
+  [/^Possible causes /, guesses],
+];
+
+const initial = pattern(
+  /(?:No initial value makes these operations valid\. |The key was absent at the start\. |The initial value was "(?:0|free|\[\]|\{\})"\. )?/,
+  () => true,
+);
+const where = oneOf('on this key', 'in the history');
+const reductions = [
+  form`${initial}Reduced from ${integer} operations ${where} to ${integer}.`(
+    ({ calls, shown }, _, before, _where, after) => before === calls.length && isProofSize(shown, after),
+  ),
+  form`Reduced from ${integer} operations ${where} to ${integer}, too many to show: the operation shown fits into no order of the others.`(
+    ({ calls }, before, _, after) => before === calls.length && after > 1 && after <= before,
+  ),
+  form`${initial}These are all ${integer} operations ${where}.`(
+    ({ calls, shown }, _, count) => count === calls.length && count === shown.length,
+  ),
+  form`${initial}This is the only operation ${where}.`(({ calls }) => calls.length === 1),
+];
+
+/** A failed operation that took effect is shown, but need not be counted as a part of the proof. */
+function isProofSize(shown: readonly RecordedCall[], size: number): boolean {
+  return size <= shown.length && size >= shown.filter(({ outcome }) => outcome !== 'fail').length;
+}
+
+export interface FactCheck {
+  /** Sentences that are false, or have a form that no check knows, each with the explanation that it is from. */
+  readonly problems: readonly string[];
+  /** The checked text of each violation. */
+  readonly explanations: readonly string[];
+}
+
+/** `edit` changes each explanation before it is checked. */
+export function checkExplanations(run: TestRun, edit = (text: string): string => text): FactCheck {
+  const ops = [...run.history];
+  const all = pairCalls(ops.filter(({ process }) => process !== 'nemesis'));
+  const nemesis = pairCalls(ops.filter(({ process }) => process === 'nemesis'));
+  const checks = (run.result.counterexamples ?? []).map((found) => {
+    const text = edit(explanationOf(run, found));
+    const numbered = (number: string | undefined): RecordedCall[] =>
+      all.filter((call) => call.number === Number(number));
+    const observed = /^Observed:\n((?: {2}- .*\n)+)/m.exec(text)?.[1] ?? '';
+    const evidence: Evidence = {
+      all,
+      calls: all.filter(({ key }) => found.key === undefined || key === found.key),
+      shown: [...observed.matchAll(/operation (\d+)/g)].flatMap(([, number]) => numbered(number)),
+      culprit: all.find(({ start }) => start === found.culprit) as RecordedCall,
+      transactions: new Map(
+        [...observed.matchAll(/(T\d+) is operation (\d+)/g)].flatMap(([, name = '', number]) =>
+          numbered(number).map((call) => [name, call] as const),
+        ),
+      ),
+      nemesis,
+      nodes: run.plan.nodes,
+      leaders: run.watched?.leaders ?? [],
+      section: [],
+    };
+    return {
+      text,
+      problems: findProblems(text, found.key, evidence).map((problem) => `${problem}\n\n${text}`),
+    };
+  });
+  return {
+    problems: checks.flatMap(({ problems }) => problems),
+    explanations: checks.map(({ text }) => text),
+  };
+}
+
+/** The text as if this were the only violation, without its title and diagram. */
+function explanationOf(run: TestRun, found: Counterexample): string {
+  const verdict = { conclusion: 'violation', sentence: found.sentence, partial: false } as const;
+  const text = explanationText({
+    ...run,
+    verdict,
+    result: { validity: 'invalid', summary: '', counterexamples: [found] },
+  });
+  const [headline, _title, _diagram, ...body] = text.split('\n\n');
+  return [headline, ...body].join('\n');
+}
+
+function findProblems(text: string, key: string | undefined, evidence: Evidence): string[] {
+  const [first = '', ...lines] = text.split('\n');
+  const headline = key === undefined ? first : first.replace(` on key ${key}:`, ':');
+  const check = (forms: readonly Form[], sentence: string, section: readonly string[] = []): string[] => {
+    const verdict = checkSentence(forms, sentence, { ...evidence, section });
+    return verdict === true
+      ? []
+      : [`${verdict === false ? 'False' : 'Unknown form, or no such operation'}: ${sentence}`];
+  };
+  const blocks = lines.join('\n').split(/\n(?! {2}- )/);
+  return [
+    ...check(evidence.transactions.size > 0 ? transactionHeadlines : objectHeadlines, headline),
+    ...blocks.flatMap((block) => {
+      const [title = '', ...items] = block.split('\n  - ');
+      if (items.length === 0) return check(reductions, title);
+      const heading = title.slice(0, -1);
+      const forms = sections.find(([name]) => name.test(heading))?.[1] ?? [];
+      const clauses = items.map(clauseOf);
+      return [
+        ...(heading.startsWith('Allowed: ') ? check(forms, clauseOf(heading)) : []),
+        ...checkElementCount(heading, headline, evidence),
+        ...clauses.flatMap((clause) => check(forms, clause, clauses)),
+      ];
+    }),
+  ];
+}
+
+function checkElementCount(heading: string, headline: string, evidence: Evidence): string[] {
+  const [, stated] = /^(\d+) wrong elements/.exec(heading) ?? [];
+  if (stated === undefined && heading !== 'Wrong element') return [];
+  const count = countWrongElements(evidence, headline) ?? 1;
+  return count === Number(stated ?? 1) ? [] : [`False, there are ${count}: ${heading}`];
+}
+
+/** Removes the capital and the full stop. */
+function clauseOf(sentence: string): string {
+  return sentence.replace(/^[A-Z](?!\d)/, (letter) => letter.toLowerCase()).replace(/\.$/, '');
+}

@@ -1,0 +1,85 @@
+// Every sentence of an explanation is true of the history. A new or reworded sentence fails here until it has a form in this directory.
+
+import { describe, expect, it } from 'vitest';
+import { budget } from '../../checkers/checker.ts';
+import { History } from '../../checkers/history/history.ts';
+import { builtInChecker } from '../../checkers/registry.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { runOf } from '../testdata/synthetic-run.ts';
+import { type ObjectUnderTest, objects } from './buggy-objects.fixture.ts';
+import { BuggyStore, bands, nodes } from './buggy-store.fixture.ts';
+import { checkExplanations } from './check-explanation.fixture.ts';
+
+const seeds = process.env['FAULTLINE_LONG'] === '1' ? 210 : 14;
+
+/** The runs of all seeds, once for each checker of the object. */
+async function* runsOf(object: ObjectUnderTest, count: number): AsyncGenerator<TestRun> {
+  for (let seed = 1; seed <= count; seed++) {
+    const { ops, leaders } = new BuggyStore(object, seed);
+    const history = History.of(ops);
+    for (const spec of object.checkers) {
+      const result = await builtInChecker(spec, { threads: 0 })?.check(history, budget({}));
+      if (result === undefined) throw new Error(`no checker for ${JSON.stringify(spec)}`);
+      yield runOf(history, {
+        conclusion: 'violation',
+        result,
+        plan: { nodes, faults: bands, seed },
+        watched: { leaders, logs: [] },
+      });
+    }
+  }
+}
+
+it.each(Object.entries(objects))(
+  'explanations state only facts: %s',
+  async (_, object) => {
+    let violations = 0;
+    for await (const run of runsOf(object, seeds)) {
+      const { problems, explanations } = checkExplanations(run);
+      expect(problems, `seed ${run.plan.seed}`).toEqual([]);
+      violations += explanations.length;
+    }
+    expect(violations).toBeGreaterThanOrEqual(seeds / 7);
+  },
+  900_000,
+);
+
+describe('the fact check notices', () => {
+  const increment = (_: string, before: string, number: string): string => `${before}${Number(number) + 1}`;
+  it.each<[string, string, (text: string) => string]>([
+    [
+      'a wrong witness',
+      'register',
+      (text) =>
+        text.replace(/((?:took effect|not lost): operation )(\d+)/, (_, before: string) => `${before}1`),
+    ],
+    ['a wrong value', 'register', (text) => text.replace(/(\) read )(\d+)/, increment)],
+    ['a wrong time', 'register', (text) => text.replace(/(acknowledged )(\d+)/, increment)],
+    ['a wrong state of a node', 'register', (text) => text.replace('was paused', 'was down')],
+    [
+      'a fault that is said to last',
+      'register',
+      (text) => text.replace(/to [\d.]+ s \(partition/, 'to the end of the run (partition'),
+    ],
+    ['a wrong count', 'set', (text) => text.replace(/^()(\d+)(?= wrong elements)/m, increment)],
+    [
+      'a wrong transaction',
+      'append',
+      (text) => text.replace(/(without the )(\d+)/, (_, before: string) => `${before}999`),
+    ],
+    [
+      'an unknown sentence',
+      'queue',
+      (text) => text.replace('Observed:\n', 'Observed:\n  - The queue was full.\n'),
+    ],
+  ])('%s', async (_, name, edit) => {
+    let edited = 0;
+    for await (const run of runsOf(objects[name] as ObjectUnderTest, 7)) {
+      const [original, changed] = [checkExplanations(run), checkExplanations(run, edit)];
+      if (changed.explanations.join() === original.explanations.join()) continue;
+      edited++;
+      expect(changed.problems).not.toEqual([]);
+    }
+    expect(edited).toBeGreaterThan(0);
+  });
+});

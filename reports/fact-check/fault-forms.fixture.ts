@@ -1,0 +1,260 @@
+// The sentences about faults, the state of nodes and possible causes, checked against a replay of the nemesis.
+
+import { isOk, precedes, type RecordedCall } from './recorded-calls.fixture.ts';
+import { observed, written } from './register-forms.fixture.ts';
+import {
+  type Evidence,
+  type Form,
+  form,
+  oneOf,
+  operation,
+  pattern,
+  rest,
+  time,
+  word,
+} from './sentence-forms.fixture.ts';
+
+interface Outcome {
+  readonly status: string;
+  readonly evidence: {
+    readonly nodes?: Readonly<Record<string, { readonly status: string; readonly now?: string }>>;
+    readonly grudge?: Readonly<Record<string, readonly string[]>>;
+    readonly note?: string;
+    readonly replaces?: boolean;
+    readonly nothingLeft?: boolean;
+  };
+}
+
+function outcomeOf({ reply }: RecordedCall): Outcome {
+  return (reply?.value ?? { status: 'unknown', evidence: {} }) as unknown as Outcome;
+}
+
+const states = ['was down', 'was paused', 'was cut off from the majority', 'had a skewed clock'] as const;
+type State = (typeof states)[number];
+
+/** Whether the node is in the state after the call; undefined if the call does not change that. */
+function isInState(
+  call: RecordedCall,
+  node: string,
+  state: State,
+  nodes: readonly string[],
+): boolean | undefined {
+  const { status, evidence } = outcomeOf(call);
+  if (state === 'was cut off from the majority') {
+    if (!call.f.endsWith('-partition') || status !== 'applied') return undefined;
+    const isBlocked = (a: string, b: string): boolean => evidence.grudge?.[a]?.includes(b) === true;
+    return (
+      nodes.filter((other) => !isBlocked(node, other) && !isBlocked(other, node)).length * 2 <= nodes.length
+    );
+  }
+  const seen = evidence.nodes?.[node];
+  if (seen?.status !== 'applied' || call.f.endsWith('-clock') !== (state === 'had a skewed clock'))
+    return undefined;
+  if (state === 'had a skewed clock') return call.f !== 'reset-clock';
+  return seen.now === (state === 'was down' ? 'dead' : 'paused');
+}
+
+interface Period {
+  readonly node: string;
+  readonly injection: RecordedCall;
+  readonly heal: RecordedCall | undefined;
+}
+
+function periodsOf({ nemesis, nodes }: Evidence, node: string, state: State): Period[] {
+  const changes = nemesis.filter((call) => isInState(call, node, state, nodes) !== undefined);
+  return changes.flatMap((injection, i) =>
+    isInState(injection, node, state, nodes) ? [{ node, injection, heal: changes[i + 1] }] : [],
+  );
+}
+
+const faultNames: Readonly<Record<string, readonly [name: string, heal: string]>> = {
+  'start-partition': ['partition', 'stop-partition'],
+  kill: ['kill', 'start'],
+  pause: ['pause', 'resume'],
+  'power-off': ['power', 'power-on'],
+  'bump-clock': ['clock', 'reset-clock'],
+  'strobe-clock': ['clock', 'reset-clock'],
+  'rate-clock': ['clock', 'reset-clock'],
+};
+
+/** `n1 was down from 1.0 s to 2.0 s (kill)`: the period that it describes, if there is one. */
+const period = pattern(
+  new RegExp(
+    String.raw`(\w+) (${states.join('|')}) from (\S+ s) to (\S+ s|the end of the run) \((\w+)[^)]*\)`,
+  ),
+  ([, node = '', state, from = '', to = '', fault], evidence) => {
+    const is = (text: string, nanos: number): boolean =>
+      time(text, evidence).some(([, isTime]) => isTime(nanos));
+    const isStopped = state === 'was down' || state === 'was paused';
+    return periodsOf(evidence, node, state as State).find(
+      ({ injection, heal }) =>
+        faultNames[injection.f]?.[0] === fault &&
+        is(from, injection.endTime) &&
+        (heal === undefined ? to === 'the end of the run' : is(to, heal.startTime)) &&
+        !(
+          isStopped &&
+          evidence.all.some(
+            (call) =>
+              call.node === node &&
+              isOk(call) &&
+              precedes(injection, call) &&
+              call.end < (heal?.start ?? Infinity),
+          )
+        ),
+    );
+  },
+);
+
+/** The claim of the node that was the latest at the time. */
+function claimAt({ leaders }: Evidence, node: string, nanos: number): number | undefined {
+  return leaders.findLast((line) => line.node === node && line.time <= nanos)?.term;
+}
+
+const term = pattern(/(?: \(term (\d+)\))?/, ([, number = '0']) => Number(number));
+
+export const nodeLines: readonly Form[] = [
+  form`${period}; it answered ${operation} before the fault began (${time} earlier)`(
+    (_, { node, injection }, call, is) =>
+      call.node === node && precedes(call, injection) && is(injection.startTime - call.endTime),
+  ),
+  form`${period}; it answered ${operation} while the fault was being injected`(
+    (_, { node, injection }, call) =>
+      call.node === node && injection.start < call.end && call.end < injection.end,
+  ),
+  form`${period}; it answered ${operation} during that time`(
+    (_, { node, injection, heal }, call) =>
+      call.node === node && precedes(injection, call) && call.end < (heal?.start ?? Infinity),
+  ),
+  form`${period}; ${operation} overlapped that time`(
+    (_, { node, injection, heal }, call) =>
+      call.node === node && call.end > injection.end && call.start < (heal?.start ?? Infinity),
+  ),
+  form`${period}; ${operation} began while the fault was being healed`(
+    (_, { node, heal }, call) =>
+      call.node === node && heal !== undefined && heal.start < call.start && call.start < heal.end,
+  ),
+  form`${period}; ${operation} began ${time} after the fault had ended`(
+    (_, { node, heal }, call, is) =>
+      call.node === node && heal !== undefined && precedes(heal, call) && is(call.startTime - heal.endTime),
+  ),
+  form`${word} ${oneOf('had just become leader', 'became leader around that time')}: it was first seen as leader${term} at ${time}, ${time} ${oneOf('before', 'after')} ${operation} completed`(
+    ({ leaders }, node, _, number, isTime, isGap, side, call) => {
+      const claims = leaders.filter((line) => line.node === node && line.term === number);
+      return (number === 0 ? claims : claims.slice(0, 1)).some(
+        ({ time: at }) => isTime(at) && isGap(side === 'before' ? call.endTime - at : at - call.endTime),
+      );
+    },
+  ),
+  form`several nodes were last seen as leader when ${operation} began: ${rest}`((evidence, call, text) => {
+    const claims = [...text.matchAll(/(n\d+)(?: \(term (\d+)\))?/g)];
+    return (
+      claims.length > 1 &&
+      claims.every(
+        ([, node = '', number = '0']) => claimAt(evidence, node, call.startTime) === Number(number),
+      )
+    );
+  }),
+];
+
+const targets = pattern(
+  /(?:: (.+?))?(?= \(\d[\d.]* s to )/,
+  ([, text]) =>
+    (injection: RecordedCall): boolean => {
+      const { nodes, note } = outcomeOf(injection).evidence;
+      const affected = Object.entries(nodes ?? {}).flatMap(([node, { status }]) =>
+        status === 'applied' ? [node] : [],
+      );
+      return nodes === undefined
+        ? text === note
+        : text?.split(', ').toSorted().join() === affected.toSorted().join();
+    },
+);
+
+function window({ shown }: Evidence): readonly [from: number, to: number] {
+  const moments = shown.flatMap(({ startTime, endTime }) => [startTime, endTime]).filter(Number.isFinite);
+  return [Math.min(...moments), Math.max(...moments)];
+}
+
+/** The injections that overlap the shown operations, with the calls that ended them. */
+function faultsInWindow(evidence: Evidence): Omit<Period, 'node'>[] {
+  const [from, to] = window(evidence);
+  const effective = evidence.nemesis.filter(
+    (call) => outcomeOf(call).status === 'applied' || outcomeOf(call).evidence.nothingLeft,
+  );
+  return effective
+    .filter(({ f }) => f in faultNames)
+    .map((injection) => ({
+      injection,
+      heal: effective.find(
+        (call) =>
+          precedes(injection, call) &&
+          (call.f === faultNames[injection.f]?.[1] ||
+            (call.f === injection.f && outcomeOf(call).evidence.replaces)),
+      ),
+    }))
+    .filter(({ injection, heal }) => injection.startTime <= to && (heal?.endTime ?? Infinity) >= from);
+}
+
+export const faultLines: readonly Form[] = [
+  form`${word}${targets} (${time} to ${time})`((evidence, name, areTargetsOf, isStart, isEnd) =>
+    faultsInWindow(evidence).some(
+      ({ injection, heal }) =>
+        faultNames[injection.f]?.[0] === name &&
+        areTargetsOf(injection) &&
+        isStart(injection.startTime) &&
+        heal !== undefined &&
+        isEnd(heal.endTime),
+    ),
+  ),
+  form`${word}${targets} (${time} to the end, not healed)`((evidence, name, areTargetsOf, isStart) =>
+    faultsInWindow(evidence).some(
+      ({ injection, heal }) =>
+        faultNames[injection.f]?.[0] === name &&
+        areTargetsOf(injection) &&
+        isStart(injection.startTime) &&
+        heal === undefined,
+    ),
+  ),
+  form`none`((evidence) => faultsInWindow(evidence).length === 0),
+];
+
+/** The state that a node must have been in for a guess about it to make sense. */
+const premises: Readonly<Record<string, State>> = {
+  'acknowledged the write before a majority had it, and discarded it after a failover':
+    'was cut off from the majority',
+  'acknowledged the write before it was replicated or written to disk': 'was down',
+  'acknowledged the write before it was replicated or synced to disk': 'was down',
+  'answered from its own state without contacting a majority': 'was cut off from the majority',
+  'relied on a leadership or lease that expired during the pause': 'was paused',
+  'relied on a lease that it measured with the skewed clock': 'had a skewed clock',
+  'answered after its restart before it had caught up': 'was down',
+};
+
+export const guesses: readonly Form[] = [
+  form`${pattern(/n\d+/, ([node]) => node)} may have ${oneOf(...Object.keys(premises))}`(
+    (evidence, node, guess) => {
+      const { shown, culprit } = evidence;
+      const isAboutWrite = guess.startsWith('acknowledged');
+      const answered = shown.some(
+        (call) => call.node === node && (isAboutWrite ? isOk(call) && call !== culprit : call === culprit),
+      );
+      return (
+        answered &&
+        periodsOf(evidence, node, premises[guess] as State).some(
+          ({ injection }) =>
+            injection.start < culprit.end && (!guess.includes('synced') || injection.f === 'power-off'),
+        )
+      );
+    },
+  ),
+  form`no fault had been applied yet, so the violation does not need one`(({ nemesis, culprit }) =>
+    nemesis.every((call) => !(call.f in faultNames) || precedes(culprit, call)),
+  ),
+  form`missing write-back: ${operation} had not completed when ${operation} began, so only some nodes may have had its value. A read must write its value to a majority before returning it`(
+    ({ shown }, write, read) =>
+      !precedes(write, read) &&
+      shown.some((first) => precedes(first, read) && observed(first) === written(write)),
+  ),
+  // The common causes of a kind of violation name no node, operation or time.
+  form`${pattern(/(?!no fault)\D+/, () => true)}`(() => true),
+];
