@@ -10,6 +10,9 @@ import { counterBounds } from './objects/counter/counter-bounds.ts';
 import { echoedValues } from './objects/echo/echoed-values.ts';
 import { fencedWrites } from './objects/fencing/fenced-writes.ts';
 import { uniqueIds } from './objects/ids/unique-ids.ts';
+import { kvAnalysis } from './objects/kv/kv-analysis.ts';
+import { kvChecker } from './objects/kv/kv-checker.ts';
+import { kv } from './objects/kv/kv-model.ts';
 import { logOffsets } from './objects/log/log-offsets.ts';
 import { type ObjectAnalysis, objectChecker } from './objects/object-checker.ts';
 import { queueElements } from './objects/queue/queue-elements.ts';
@@ -67,9 +70,19 @@ const analyses: Readonly<Record<ObjectCheckerName, ObjectAnalysis>> = {
   log: logOffsets,
   fencing: fencedWrites,
   echo: echoedValues,
+  kv: kvAnalysis,
 };
 
-export type ObjectCheckerName = 'set' | 'queue' | 'counter' | 'ids' | 'bank' | 'log' | 'fencing' | 'echo';
+export type ObjectCheckerName =
+  | 'set'
+  | 'queue'
+  | 'counter'
+  | 'ids'
+  | 'bank'
+  | 'log'
+  | 'fencing'
+  | 'echo'
+  | 'kv';
 export const objectCheckers = Object.keys(analyses) as readonly ObjectCheckerName[];
 
 /** The kinds of findings that can be allowed, worst first. */
@@ -103,6 +116,7 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
       return keepsConsistency(spec.model, spec.level);
     });
   }
+  if (spec.checker === 'kv') return kvChecker(linearizable({ ...options, model: kv() }), spec.allow);
   const model = modelNamed(spec.model ?? '')?.make();
   const order = model && linearizable({ ...options, model });
   if (spec.checker === 'linearizable') return order;

@@ -7,6 +7,7 @@ import { counterWorkload } from './counter.ts';
 import { echoWorkload } from './echo.ts';
 import { fencingWorkload } from './fencing.ts';
 import { idsWorkload } from './ids.ts';
+import { defaultKvOpsPerKey, kvWorkload } from './kv/kv.ts';
 import { lockWorkload } from './lock.ts';
 import { logWorkload } from './log.ts';
 import { queueWorkload } from './queue.ts';
@@ -100,6 +101,12 @@ export const workloads: readonly WorkloadEntry[] = [
   entry('ids', 'all generated ids are unique', idsWorkload),
   entry('bank', 'transfers between accounts; every read has the same total', bankWorkload),
   entry('log', 'an append-only log with offsets; no record is lost, reordered or skipped', logWorkload),
+  entry(
+    'kv',
+    'conditional writes and deletes, with lists and watches where the store has them; linearizable, no event missed',
+    kvWorkload,
+    { opsPerKey: defaultKvOpsPerKey },
+  ),
   entry(
     'append',
     'transactions that read lists and append to them; judged at every isolation level',

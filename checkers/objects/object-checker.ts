@@ -93,6 +93,8 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
   /** What was shown if there is no finding, such as "no element was lost". It must claim no more than `analyse` checks. */
   readonly promise: string | ((total: Total) => string);
+  /** A completed operation as a clause that follows the name of its process. Absent: general wording. */
+  readonly describe?: (operation: Operation) => string;
   /** Whether operations on different keys belong to one object. */
   readonly isWhole?: boolean;
   /** Splits a history whose calls may use several objects. Absent: each call uses that of its key. */
@@ -153,7 +155,7 @@ function objectsOf(history: History, isWhole: boolean): Map<string | undefined, 
 }
 
 function resultOf(
-  { name, kinds, counts, countedPerResult, promise, inconclusive }: ObjectAnalysis,
+  { name, kinds, counts, countedPerResult, promise, inconclusive, describe }: ObjectAnalysis,
   all: readonly Analysed[],
   allow: readonly string[],
   end?: { readonly stopped: GaveUp; readonly budget: Budget },
@@ -188,7 +190,7 @@ function resultOf(
   if (violations.length > 0) {
     const counterexamples = violations
       .slice(0, Math.max(maxExplained, firsts.length))
-      .map(({ one, finding, elements }) => counterexampleOf(one, finding, elements));
+      .map(({ one, finding, elements }) => counterexampleOf(one, finding, elements, describe));
     const others = violations.length === 1 ? '' : ` (in all: ${list(counted)})`;
     const summary = `${counterexamples[0]?.sentence ?? name}${others}`;
     return { validity: 'invalid', summary, details, counterexamples };
@@ -236,7 +238,12 @@ function countCalls(operations: readonly Operation[]): number {
   return new Set(operations.map((operation) => operation.id)).size;
 }
 
-function counterexampleOf({ key, object }: Analysed, finding: Finding, elements: number): Counterexample {
+function counterexampleOf(
+  { key, object }: Analysed,
+  finding: Finding,
+  elements: number,
+  describe: ObjectAnalysis['describe'],
+): Counterexample {
   const { history, operations: all } = object;
   const { shape, title, happened, because } = finding;
   const shown = finding.operations.filter((one) => one !== undefined);
@@ -248,7 +255,7 @@ function counterexampleOf({ key, object }: Analysed, finding: Finding, elements:
     ...(key === undefined ? {} : { key }),
     shape,
     sentence: `${title}${key === undefined ? '' : ` on key ${key}`}: ${happened}`,
-    observed: uses.map((operation) => observed(history, operation)),
+    observed: uses.map((operation) => observed(history, operation, describe)),
     because,
     operations,
     culprit: id,
@@ -275,11 +282,12 @@ function evidenceOf({ shape, evidence }: Finding, seenBy: number, total: number)
   return { kind: 'elements', elements: [{ element, fault, ...added, seenBy }], total };
 }
 
-function observed(history: History, operation: Operation): string {
+function observed(history: History, operation: Operation, describe: ObjectAnalysis['describe']): string {
   const { call, result, id, completedAt } = operation;
   if (result === undefined && completedAt !== Infinity) {
     return `${seconds(history.time(completedAt))}: the ${call.f} of ${valueText(call.value)} failed (operation ${id})`;
   }
+  if (describe !== undefined) return observation(history, operation, describe);
   // Clients often record the value of a call as its result as well.
   const repeats = result?.value !== undefined && sameValue(result.value, call.value);
   return observation(history, repeats ? { ...operation, result: {} } : operation);

@@ -81,7 +81,7 @@ export const systems: readonly SystemEntry[] = [
     'dqlite, SQLite replicated with Raft; not linearizable, since a deposed leader answers reads',
     dqlite,
   ),
-  etcdWith('etcd', 'etcd; linearizable', { objects: ['register', 'set'] }),
+  etcdWith('etcd', 'etcd; linearizable', { objects: ['register', 'set', 'kv'] }),
   etcdWith(
     'etcd-serializable',
     'etcd with reads that any member answers from its own state; not linearizable under a partition',

@@ -88,13 +88,13 @@ export function did({ call, result }: Operation): string {
 }
 
 /** One operation with its times: `12.280 s to 12.291 s: process 1 (at n2) wrote 2 (operation 118)`. */
-export function observation(history: History, operation: Operation): string {
+export function observation(history: History, operation: Operation, describe = did): string {
   const { invokedAt, completedAt, id, process, node, result } = operation;
   const by = `process ${process}${node === undefined ? '' : ` (at ${node})`}`;
   const from = seconds(history.time(invokedAt));
   return completedAt === Infinity || result === undefined
     ? `from ${from} on: ${by} began ${callNoun(operation)}, and its outcome is unknown (operation ${id})`
-    : `${from} to ${seconds(history.time(completedAt))}: ${by} ${did(operation)} (operation ${id})`;
+    : `${from} to ${seconds(history.time(completedAt))}: ${by} ${describe(operation)} (operation ${id})`;
 }
 
 export function counted(n: number, what: string): string {

@@ -21,9 +21,11 @@ import { CallSignals } from './call-signals.ts';
 import type { Store, StoreFunction, StoreNode } from './custom-store.ts';
 import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
+import { kvOutcome, kvReads } from './kv-functions.ts';
 import { placeOfCall } from './label-calls.ts';
 import { callsOf } from './store-calls.ts';
 import { mistakeText } from './until-done.ts';
+import { WatchStream } from './watch-stream.ts';
 
 /** Pause after a failed connection, so that clients of a dead node do not use up the rate of operations. */
 const afterFailureMs = 100;
@@ -45,7 +47,10 @@ export async function openStoreClient<Connection>(
   signal: AbortSignal,
   object = 'register',
 ): Promise<Client> {
-  const calls = callsOf(store)[object] ?? {};
+  const functions = callsOf(store)[object] ?? {};
+  const watch = object === 'kv' && functions['poll'] === undefined ? functions['watch'] : undefined;
+  const stream = watch && new WatchStream(watch, time);
+  const calls: typeof functions = { ...functions, ...(stream && { watch: stream.watch, poll: stream.poll }) };
   let connection: Connection;
   try {
     connection = await withFreshSignal(signal, (fresh) => openConnection(store, at, fresh));
@@ -66,7 +71,7 @@ export async function openStoreClient<Connection>(
       if (does === undefined) return failure(call, 'bad-request', `${store.name} has no ${call.f}`);
       if (call.f === 'write') written.add(kindOf(call.value));
       try {
-        const outcome = await invokeStore(does, connection, call, signals.next(late));
+        const outcome = await invokeStore(does, connection, call, object, signals.next(late));
         if (outcome.type === 'ok' && outcome.value !== undefined)
           refuseOtherKind(outcome.value, object, call.f, written);
         const node = store.answeredBy?.(connection);
@@ -77,7 +82,7 @@ export async function openStoreClient<Connection>(
         const isRefusal = definite && store.connect === undefined && !systemError.test(errorText(error));
         isSpent = !(error instanceof RefusedError || isRefusal);
         const place = placeOfCall(store, object, call.f);
-        const outcome = outcomeOfError(call, error, late.aborted, definite, place);
+        const outcome = outcomeOfError(call, error, { gaveUp: late.aborted, definite, place, object });
         if (store.clientsFollowLeader !== true) return outcome;
         if (error instanceof NoError) return { ...outcome, isAnswer: true };
         const { leader } = Object(error) as { readonly leader?: unknown };
@@ -86,6 +91,7 @@ export async function openStoreClient<Connection>(
     },
     async close() {
       signals[Symbol.dispose]();
+      stream?.[Symbol.dispose]();
       await store.disconnect?.(connection);
     },
   };
@@ -110,11 +116,13 @@ async function invokeStore<Connection>(
   does: StoreFunction<Connection>,
   connection: Connection,
   call: Call,
+  object: string,
   signal: AbortSignal,
 ): Promise<Outcome> {
   const { f, key = '', value } = call;
   const answer: unknown = await does(connection, { f, key, value }, signal);
   refuseNoAnswer(answer, f);
+  if (object === 'kv') return kvOutcome(call, answer);
   if (f === 'cas') {
     if (answer === true) return { type: 'ok' };
     if (answer === false) return failure(call, 'cas-mismatch');
@@ -138,7 +146,7 @@ export function isDefinite(error: unknown, table: Store['definite'] = []): boole
 }
 
 /** These calls change nothing, so that one without a result has certainly not happened. */
-const reads = new Set(['read', 'poll']);
+const reads = ['read', 'poll'];
 
 /**
  * After an error a write may still have happened: the request may have been sent, or a client library may have retried.
@@ -147,14 +155,13 @@ const reads = new Set(['read', 'poll']);
 function outcomeOfError(
   call: Call,
   error: unknown,
-  gaveUp: boolean,
-  definite: boolean,
-  place: string,
+  { gaveUp, definite, place, object }: { gaveUp: boolean; definite: boolean; place: string; object: string },
 ): Outcome {
+  const isRead = (object === 'kv' ? kvReads : reads).includes(call.f);
   const message = errorText(error);
   const mistake = definite ? undefined : mistakeText(call.f, error, place);
-  if (mistake !== undefined) return failedOutcome(call, 'client-mistake', mistake, reads.has(call.f));
+  if (mistake !== undefined) return failedOutcome(call, 'client-mistake', mistake, isRead);
   if (gaveUp && !definite) return failure(call, 'gave-up', message);
   const code = definite ? 'refused' : error instanceof RefusedError ? 'not-acknowledged' : 'store-error';
-  return failedOutcome(call, code, message, definite || reads.has(call.f));
+  return failedOutcome(call, code, message, definite || isRead);
 }

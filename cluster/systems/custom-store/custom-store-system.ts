@@ -29,7 +29,11 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
     () => cluster.nodes.map(viewOf),
   );
   const ports = ['client', 'peer', ...(store.ports ?? [])];
-  const objects = Object.entries(callsOf(store)).map(([object, calls]) => [object, Object.keys(calls)]);
+  const objects = Object.entries(callsOf(store)).map(([object, calls]) => [
+    object,
+    // A `poll` reads the stream that `watch` returns.
+    Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
+  ]);
   const cluster = new StoreCluster(store, ports);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);

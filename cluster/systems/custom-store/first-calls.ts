@@ -2,6 +2,8 @@
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';
+import { replyOf } from '../../../checkers/objects/kv/kv-calls.ts';
+import { valueOf } from './call-results.ts';
 
 export interface FirstCalls {
   readonly change: Call;
@@ -9,6 +11,8 @@ export interface FirstCalls {
   readonly look?: Call;
   /** Whether the value shows the change. */
   readonly shows: (value: Json | undefined) => boolean;
+  /** Whether the value shows an object that nobody has changed. Absent: it is nothing, 0 or an empty list. */
+  readonly isEmpty?: (value: Json | undefined) => boolean;
   /** What `shows` accepts. */
   readonly expected: string;
   /** Undoes the change where another client would have to wait. */
@@ -41,6 +45,13 @@ export const firstCalls: Readonly<Record<string, FirstCalls>> = {
       isList(value) &&
       value.some((one) => isList(one) && typeof one[0] === 'number' && sameValue(one[1] ?? null, 1)),
     expected: 'a list of records, each with its offset, [[0, 1]]',
+  },
+  kv: {
+    change: { f: 'put', value: 1 },
+    look: { f: 'get' },
+    shows: (value) => isOne(valueOf(replyOf('get', value).value).value),
+    isEmpty: (value) => replyOf('get', value).value === undefined,
+    expected: 'the value with its version, { value: 1, version }',
   },
   lock: {
     change: { f: 'acquire', value: 'first' },

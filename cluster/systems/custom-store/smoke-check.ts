@@ -58,11 +58,12 @@ export async function smokeCheck<Connection>(
     connection = (
       store.connect === undefined ? at : await within('connect', (fresh) => store.connect?.(at, fresh))
     ) as Connection;
-    if (first === undefined) return;
+    // A key-value store may have any subset of the calls.
+    if (first === undefined || [first.change, first.look].some((one) => one && !(one.f in calls))) return;
     const { change, expected, shows, undo } = first;
     if (first.look !== undefined) {
       const before = await look(first.look);
-      if (!isEmpty(object, before) && !tries.mayHaveWritten) {
+      if (!(first.isEmpty?.(before) ?? isEmpty(object, before)) && !tries.mayHaveWritten) {
         throw usageError(`${at.node} ${notEmpty(first.look.f, key, before)}`);
       }
     }

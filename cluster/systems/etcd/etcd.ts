@@ -1,4 +1,4 @@
-// Registers, sets, locks and transactions in etcd. Its JSON gateway has keys and values in base64, and leaves out what is empty or false.
+// Registers, sets, locks, transactions and the key-value API of etcd. Its JSON gateway has keys and values in base64, and leaves out what is empty or false.
 
 import type { Store, StoreCall, StoreNode } from '../custom-store/custom-store.ts';
 
@@ -34,6 +34,7 @@ export function etcd({
   const objects = {
     register: registerCalls(serializable),
     set: setCalls(serializable),
+    kv: kvCalls(serializable),
     lock,
     fencing: { ...lock, put: putWithToken },
     append: { txn },
@@ -109,6 +110,93 @@ const setCalls = (serializable: boolean) => ({
   },
 });
 
+const kvCalls = (serializable: boolean) => ({
+  async get({ url }: StoreNode, { key }: StoreCall, signal: AbortSignal) {
+    const { kvs: [found] = [], header } = await ask(
+      url,
+      'kv/range',
+      { key: base64(key), serializable },
+      signal,
+    );
+    return { ...(found && entryOf(found)), key: undefined, revision: header.revision };
+  },
+  async list({ url }: StoreNode, { key }: StoreCall, signal: AbortSignal) {
+    const { kvs = [], header } = await ask(url, 'kv/range', { ...prefixRange(key), serializable }, signal);
+    return { entries: kvs.map(entryOf), revision: header.revision };
+  },
+  put: async ({ url }: StoreNode, { key, value }: StoreCall, signal: AbortSignal) =>
+    (await ask(url, 'kv/put', { key: base64(key), value: encoded(value) }, signal)).header,
+  create: ({ url }: StoreNode, { key, value }: StoreCall, signal: AbortSignal) =>
+    putIfAt(url, { key, value, revision: 0 }, signal),
+  update: ({ url }: StoreNode, { key, value: { value, ifVersion } }: StoreCall, signal: AbortSignal) =>
+    putIfAt(url, { key, value, revision: ifVersion }, signal),
+  async delete({ url }: StoreNode, { key }: StoreCall, signal: AbortSignal) {
+    const { deleted = 0, header } = await ask(url, 'kv/deleterange', { key: base64(key) }, signal);
+    return { deleted, revision: header.revision };
+  },
+  async batch({ url }: StoreNode, { key: prefix, value: values }: StoreCall, signal: AbortSignal) {
+    const puts = Object.entries(values).map(([name, value]) => ({
+      requestPut: { key: base64(prefix + name), value: encoded(value) },
+    }));
+    return (await transact(url, [], puts, signal)).header;
+  },
+  compact: ({ url }: StoreNode, { value: revision }: StoreCall, signal: AbortSignal) =>
+    ask(url, 'kv/compaction', { revision }, signal),
+  watch,
+});
+
+/** An absent key is at revision 0. */
+async function putIfAt(
+  url: string,
+  { key, value, revision }: { key: string; value: unknown; revision: number },
+  signal: AbortSignal,
+) {
+  const isAt = { key: base64(key), target: 'MOD', mod_revision: revision };
+  const change = { requestPut: { key: base64(key), value: encoded(value) } };
+  const { succeeded, header } = await transact(url, [isAt], [change], signal);
+  return succeeded === true && header;
+}
+
+/** The gateway reads a request from each line of the body, and answers with a line for each response. */
+async function* watch(
+  { url }: StoreNode,
+  { key, value: { from, progress } }: StoreCall,
+  signal: AbortSignal,
+) {
+  const create = { create_request: { ...prefixRange(key), start_revision: from } };
+  const requests = progress ? [create, { progress_request: {} }] : [create];
+  const body = requests.map((request) => JSON.stringify(request)).join('\n');
+  const reply = await fetch(`${url}/v3/watch`, { method: 'POST', body, signal });
+  let rest = '';
+  for await (const chunk of reply.body ?? []) {
+    const lines = (rest + Buffer.from(chunk).toString()).split('\n');
+    rest = lines.pop() ?? '';
+    for (const line of lines) yield watchResponse(line);
+  }
+}
+
+function watchResponse(line: string): object {
+  const { result } = JSON.parse(line) as { result?: WatchReply };
+  if (result?.compact_revision !== undefined) return { compacted: result.compact_revision };
+  if (result === undefined || result.canceled) throw new Error(line);
+  if (result.created) return { started: result.header.revision };
+  if (result.events === undefined) return { progress: result.header.revision };
+  const events = result.events.map(({ type, kv }) => ({
+    key: decoded(kv.key),
+    revision: kv.mod_revision,
+    ...(type !== 'DELETE' && { value: valueOf(kv) }),
+  }));
+  return { events };
+}
+
+function prefixRange(prefix: string): object {
+  return { key: base64(prefix), range_end: base64(`${prefix}\u007f`) };
+}
+
+function entryOf(entry: Entry): object {
+  return { key: decoded(entry.key), value: valueOf(entry), version: Number(entry.mod_revision) };
+}
+
 const leaseSeconds = 2;
 
 const lockCalls = (expires: boolean) => ({
@@ -176,7 +264,16 @@ const transactionCall =
     return results;
   };
 
+interface WatchReply {
+  readonly header: { readonly revision: string };
+  readonly created?: boolean;
+  readonly canceled?: boolean;
+  readonly compact_revision?: string;
+  readonly events?: readonly { readonly type?: 'DELETE'; readonly kv: Entry }[];
+}
+
 interface Entry {
+  readonly key: string;
   readonly value: string;
   readonly mod_revision: string;
 }
@@ -187,6 +284,7 @@ interface Reply {
   readonly ID?: string;
   readonly kvs?: readonly Entry[];
   readonly succeeded?: boolean;
+  readonly deleted?: string;
   readonly responses?: readonly { readonly response_range: { readonly kvs?: readonly Entry[] } }[];
 }
 
@@ -210,12 +308,16 @@ function base64(text: string): string {
   return Buffer.from(text).toString('base64');
 }
 
+function decoded(text: string): string {
+  return Buffer.from(text, 'base64').toString();
+}
+
 function encoded(value: unknown): string {
   return base64(JSON.stringify(value));
 }
 
 function valueOf({ value }: Entry): unknown {
-  return JSON.parse(Buffer.from(value, 'base64').toString());
+  return JSON.parse(decoded(value));
 }
 
 export default etcd();

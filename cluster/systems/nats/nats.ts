@@ -1,9 +1,9 @@
-// Registers and logs in NATS JetStream. Registers are a key-value bucket as clients make it: any replica answers reads from its own copy.
+// Registers, keys with revisions and logs in NATS JetStream. Registers are a key-value bucket as clients make it: any replica answers reads from its own copy.
 
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall } from '../custom-store/custom-store.ts';
 
 const bucket = 'KV_registers';
 const mostRecords = 20;
@@ -59,6 +59,7 @@ export function nats(): Store<Connection> {
       return true;
     },
     objects: {
+      kv: kvCalls,
       log: {
         send: async (connection, { key, value }) =>
           (await request(connection, `logs.${key}`, String(value))).seq,
@@ -77,6 +78,31 @@ export function nats(): Store<Connection> {
     // Another client has changed the value, or is changing it (from 2.11 on).
     definite: [errors.wrongSequence, errors.concurrentWrite],
   };
+}
+
+/**
+ * The revision of a write is its sequence number in the bucket's stream. A delete stores an empty message. The bucket keeps only the last
+ * message of each key, so a watch could miss the others. Gets ask the leader of the stream.
+ */
+const kvCalls = {
+  async get(connection: Connection, { key }: StoreCall) {
+    const found = await message(connection, bucket, { last_by_subj: subjectOf(key) });
+    return found?.text ? { value: found.text, version: found.seq } : undefined;
+  },
+  put: async (connection: Connection, { key, value }: StoreCall) => ({
+    revision: (await request(connection, subjectOf(key), String(value))).seq,
+  }),
+  async update(connection: Connection, { key, value: { value, ifVersion } }: StoreCall) {
+    const expected = `Nats-Expected-Last-Subject-Sequence: ${ifVersion}`;
+    return { revision: (await request(connection, subjectOf(key), String(value), expected)).seq };
+  },
+  delete: async (connection: Connection, { key }: StoreCall) => ({
+    revision: (await request(connection, subjectOf(key), '', 'KV-Operation: DEL')).seq,
+  }),
+};
+
+function subjectOf(key: string): string {
+  return `$KV.registers.${key}`;
 }
 
 export default nats();

@@ -1,10 +1,10 @@
-// Registers in ZooKeeper: each is a node below the root. A server answers reads from its own state, which may be stale. A sync before
+// Registers and keys with versions in ZooKeeper: each is a node below the root. A server answers reads from its own state, which may be stale. A sync before
 // the read makes the server catch up with its leader. The leader does not ask a majority, so while a deposed leader still believes in
 // its role, such a read can be stale too.
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall } from '../custom-store/custom-store.ts';
 
 /** Without the second one, ZooKeeper ends without a reason. */
 const jars = '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar';
@@ -45,23 +45,53 @@ export function zookeeper({ syncsReads = false } = {}): Store<Socket> {
     },
     async write(socket, key, value) {
       // Each of these requests has no effect when it fails.
-      if ((await set(socket, key, value)) === errors.noNode) await create(socket, key, value);
+      const isAbsent = (await set(socket, key, value)).error === errors.noNode;
+      if (isAbsent && !(await create(socket, key, value))) await set(socket, key, value);
     },
     async cas(socket, key, from, to) {
       await request(socket, operations.sync, text(`/${key}`));
       const found = await get(socket, key);
       if (found?.value !== String(from)) return false;
-      const error = await set(socket, key, to, found.version);
+      const { error } = await set(socket, key, to, found.version);
       if (error === errors.badVersion) throw new Error('another client changed the value');
       return true;
     },
+    objects: { kv: kvCalls(syncsReads) },
     definite: ['another client'],
   };
 }
 
+/** A version counts the changes of a node from 0, and starts again when the node is created again. Watches fire only once, so there are none. */
+const kvCalls = (syncsReads: boolean) => ({
+  async get(socket: Socket, { key }: StoreCall) {
+    if (syncsReads) await request(socket, operations.sync, text(`/${nameOf(key)}`));
+    return get(socket, nameOf(key));
+  },
+  async put(socket: Socket, { key, value }: StoreCall) {
+    for (;;) {
+      const { error, version } = await set(socket, nameOf(key), value);
+      if (error === errors.none) return { version };
+      if (await create(socket, nameOf(key), value)) return { version: 0 };
+    }
+  },
+  create: async (socket: Socket, { key, value }: StoreCall) =>
+    (await create(socket, nameOf(key), value)) && { version: 0 },
+  async update(socket: Socket, { key, value: { value, ifVersion } }: StoreCall) {
+    const { error, version } = await set(socket, nameOf(key), value, ifVersion);
+    return error === errors.none && { version };
+  },
+  delete: async (socket: Socket, { key }: StoreCall) =>
+    (await request(socket, operations.delete, text(`/${nameOf(key)}`), int(-1))).error === errors.none,
+});
+
+/** A slash would need a parent node. */
+function nameOf(key: string): string {
+  return key.replaceAll('/', '.');
+}
+
 export default zookeeper();
 
-const operations = { create: 1, getData: 4, setData: 5, sync: 9 };
+const operations = { create: 1, delete: 2, getData: 4, setData: 5, sync: 9 };
 const errors = { none: 0, noNode: -101, badVersion: -103, nodeExists: -110 };
 
 async function openSession(host: string, port: number, signal: AbortSignal): Promise<Socket> {
@@ -85,16 +115,27 @@ async function get(socket: Socket, key: string): Promise<{ value: string; versio
   return { value: body.toString('utf8', 4, 4 + length), version: body.readInt32BE(4 + length + 32) };
 }
 
-async function set(socket: Socket, key: string, value: number, version = -1): Promise<number> {
-  return (await request(socket, operations.setData, text(`/${key}`), text(String(value)), int(version)))
-    .error;
+async function set(
+  socket: Socket,
+  key: string,
+  value: number,
+  ifVersion = -1,
+): Promise<{ error: number; version?: number }> {
+  const { error, body } = await request(
+    socket,
+    operations.setData,
+    text(`/${key}`),
+    text(String(value)),
+    int(ifVersion),
+  );
+  return error === errors.none ? { error, version: body.readInt32BE(32) } : { error };
 }
 
-async function create(socket: Socket, key: string, value: number): Promise<void> {
+/** False if the node exists. */
+async function create(socket: Socket, key: string, value: number): Promise<boolean> {
   const anyone = [int(1), int(31), text('world'), text('anyone')];
   const node = [text(`/${key}`), text(String(value)), ...anyone, int(0)];
-  const { error } = await request(socket, operations.create, ...node);
-  if (error === errors.nodeExists) await set(socket, key, value);
+  return (await request(socket, operations.create, ...node)).error === errors.none;
 }
 
 /** Throws for errors that the functions above do not expect. */

@@ -8,9 +8,12 @@ import { ownKeys, withOwnKeys } from './own-keys.ts';
 export function attachedSystem(system: System): System {
   const { administration: _, programs: _programs, warnings: _warnings, ...clients } = system;
   const keys = ownKeys();
+  const kv = system.objects?.['kv'];
   return {
     ...clients,
     mayLeadElsewhere: true,
+    // A compaction would discard the history of all keys, including those that are not ours.
+    ...(kv && { objects: { ...system.objects, kv: kv.filter((f) => f !== 'compact') } }),
     async setUp(node, nodes) {
       bypassProxies(node.endpoint('client').host);
       system.adopt?.(nodes);

@@ -27,7 +27,11 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
     async invoke(call, signal) {
       const operations =
         call.f === 'txn' && Array.isArray(call.value) ? (call.value as Operations) : undefined;
-      if (operations === undefined) return client.invoke(withPrefix(call, keys), signal);
+      if (operations === undefined) {
+        const outcome = await client.invoke(withPrefix(call, keys), signal);
+        const hasKeys = outcome.type === 'ok' && ['list', 'watch', 'poll'].includes(call.f);
+        return hasKeys && outcome.value ? { ...outcome, value: withoutPrefix(outcome.value, keys) } : outcome;
+      }
       const renamed = operations.map(([f, key, ...others]) => [f, keyOf(key, keys), ...others]);
       return withOldKeys(await client.invoke({ ...call, value: renamed }, signal), operations);
     },
@@ -43,6 +47,15 @@ type Operations = readonly (readonly [Json, Json, ...Json[]])[];
 
 function withPrefix(call: Call, { prefix }: OwnKeys): Call {
   return call.key === undefined ? call : { ...call, key: prefix + call.key };
+}
+
+/** Restores the keys in the entries of a list and in the events of a watch. */
+function withoutPrefix(result: Json, { prefix }: OwnKeys): Json {
+  return JSON.parse(JSON.stringify(result), (name, member: unknown) =>
+    name === 'key' && typeof member === 'string' && member.startsWith(prefix)
+      ? member.slice(prefix.length)
+      : member,
+  ) as Json;
 }
 
 function keyOf(key: Json, { prefix, offset }: OwnKeys): Json {

@@ -4,6 +4,7 @@ import type { Client } from '../../../../harness/core/system.ts';
 import { bankCalls } from './bank.ts';
 import { counterCalls, idCalls } from './counter.ts';
 import { fencingCalls } from './fencing.ts';
+import { kvCalls } from './kv.ts';
 import { lockCalls } from './lock.ts';
 import { logCalls } from './log.ts';
 import { queueCalls } from './queue.ts';
@@ -22,6 +23,7 @@ const objects: Readonly<Record<string, readonly [calls: readonly string[], answe
   ids: [['generate'], idCalls],
   bank: [['open', 'transfer', 'read'], bankCalls],
   log: [['send', 'poll'], logCalls],
+  kv: [['get', 'put', 'create', 'update', 'delete'], kvCalls],
   append: [['txn'], transactionCalls],
   wr: [['txn'], transactionCalls],
 };

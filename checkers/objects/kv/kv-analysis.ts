@@ -1,0 +1,176 @@
+// The checks of a key-value store that span several keys or need no search: revisions, lists and watches.
+
+import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
+import type { History } from '../../history/history.ts';
+import type { Operation } from '../../history/operation.ts';
+import { counted, list } from '../../linearizability/explain/describe-operation.ts';
+import type { Findings, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
+import { type Change, ChangeLog } from './change-log.ts';
+import { conditionFailed, refusesKvCall, replyOf } from './kv-calls.ts';
+import { kvClause } from './kv-text.ts';
+import { Lifetimes } from './lifetimes.ts';
+import { findDecreasing } from './monotonic-revisions.ts';
+import { observationsOf, strayEntry } from './observations.ts';
+import { checkSnapshot } from './snapshots.ts';
+import { Watch, watchKinds } from './watches.ts';
+import { Writes } from './writes.ts';
+
+export const kvAnalysis: ObjectAnalysis = {
+  name: 'kv',
+  kinds: ['unexpected', 'decreased', 'conflicting', 'stale', 'inconsistent', ...watchKinds],
+  countedPerResult: ['unexpected', 'decreased', 'conflicting', 'stale', 'inconsistent', ...watchKinds],
+  counts: ['gets', 'lists', 'watches', 'events'],
+  promise,
+  inconclusive,
+  isWhole: true,
+  refuses: refusesKvCall,
+  describe: kvClause,
+  analyse,
+};
+
+/** A call that fails this often and never succeeds was not tested. */
+const maxFailures = 10;
+
+function analyse(object: ObjectOperations, found: Findings): string | undefined {
+  const { history, operations } = object;
+  const writes = new Writes(operations);
+  const done = operations.filter(({ result }) => result !== undefined);
+  const reads = done.filter(({ call: { f } }) => f === 'get' || f === 'list');
+  const polls = done.filter(({ call: { f } }) => f === 'watch' || f === 'poll');
+  const obstacle = whyUncheckable(object, writes, polls);
+  if (obstacle !== undefined) return obstacle;
+  findDecreasing(history, done, found);
+  const log = writes.hasRevisions ? changeLogOf(writes, [...reads, ...polls], found) : undefined;
+  found.count('revisions', Number(writes.hasRevisions));
+  const lifetimes = new Lifetimes(history, writes);
+  for (const read of reads) {
+    const reply = replyOf(read.call.f, read.result?.value);
+    found.count(`${read.call.f}s`);
+    const stray = strayEntry(read, reply);
+    const seen = observationsOf(read, reply, writes);
+    if (stray !== undefined) found.find('unexpected', () => stray);
+    else if (log !== undefined && reply.revision !== undefined)
+      checkSnapshot(read, reply.revision, seen, log, found);
+    else lifetimes.check(read, seen, reply.atomic === true || reply.revision !== undefined, found);
+  }
+  if (log !== undefined) {
+    checkEmptyDeletes(done, log, found);
+    checkWatches(object, log, found);
+  }
+  return reads.length + polls.length === 0 ? 'no get, list or watch succeeded' : whyUntested(object);
+}
+
+function whyUncheckable(
+  { operations }: ObjectOperations,
+  writes: Writes,
+  polls: readonly Operation[],
+): string | undefined {
+  if (polls.length > 0 && writes.byKey.size > 0 && !writes.hasRevisions)
+    return 'no write returned a revision, without which watches cannot be checked';
+  const batched = new Set(
+    [...writes.byKey].flatMap(([key, { all }]) =>
+      all.some(({ operation }) => operation.call.f === 'batch') ? [key] : [],
+    ),
+  );
+  const shared = operations.find(({ call: { f, key = '' } }) => singleKeyCalls.has(f) && batched.has(key));
+  return (
+    shared &&
+    `key ${shared.call.key} is used by a batch and by a ${shared.call.f}, which cannot be checked together`
+  );
+}
+
+const singleKeyCalls = new Set(['get', 'put', 'create', 'update', 'delete']);
+
+function whyUntested({ history, operations, failed }: ObjectOperations): string | undefined {
+  const isAnswered = ({ id, result }: Operation): boolean =>
+    result !== undefined ||
+    (history.partner(id) !== -1 && history.error(history.partner(id))?.code === conditionFailed);
+  const failures = new Map<string, number>();
+  for (const operation of [...operations, ...failed]) {
+    const { f } = operation.call;
+    failures.set(f, isAnswered(operation) ? -Infinity : (failures.get(f) ?? 0) + 1);
+  }
+  const untested = [...failures].flatMap(([f, count]) => (count >= maxFailures ? [f] : []));
+  return untested.length === 0 ? undefined : `no ${untested.join(' or ')} succeeded`;
+}
+
+function changeLogOf(writes: Writes, observers: readonly Operation[], found: Findings): ChangeLog {
+  const log = new ChangeLog(writes, found);
+  for (const witness of observers) {
+    const { f, key = '' } = witness.call;
+    const reply = replyOf(f, witness.result?.value);
+    for (const { value, version, ...entry } of f === 'get'
+      ? [{ key, value: reply.value, version: reply.version }]
+      : (reply.entries ?? [])) {
+      if (value !== undefined && version !== undefined)
+        log.add({ key: entry.key, value, revision: Number(version), witness });
+    }
+    for (const { events = [] } of reply.responses ?? []) {
+      for (const event of events)
+        log.add({ key: event.key, value: event.value ?? undefined, revision: event.revision, witness });
+    }
+  }
+  log.seal();
+  return log;
+}
+
+/** A delete that found nothing has read the key at its revision. */
+function checkEmptyDeletes(operations: readonly Operation[], log: ChangeLog, found: Findings): void {
+  for (const operation of operations) {
+    const { f, key = '' } = operation.call;
+    const { deleted, revision } = f === 'delete' ? replyOf(f, operation.result?.value) : {};
+    if (deleted === false && revision !== undefined)
+      checkSnapshot(operation, revision, [{ key }], log, found);
+  }
+}
+
+function checkWatches(
+  { history, operations, failed }: ObjectOperations,
+  log: ChangeLog,
+  found: Findings,
+): void {
+  const open = new Map<number, Watch>();
+  const calls = [...operations, ...failed].filter(({ call: { f } }) => f === 'watch' || f === 'poll');
+  for (const operation of calls.sort((a, b) => a.invokedAt - b.invokedAt)) {
+    const { call, process, result } = operation;
+    // A poll that failed may have consumed responses.
+    if (result === undefined) open.delete(process);
+    else if (call.f === 'watch') {
+      open.set(process, new Watch(operation, log, found));
+      found.count('watches');
+    }
+    open.get(process)?.receive(operation, replyOf(call.f, result?.value).responses ?? []);
+  }
+  const finalFrom = timedOutFinalPhase(history);
+  if (finalFrom === undefined) return;
+  found.count('timeouts');
+  for (const watch of open.values())
+    watch.checkCaughtUp((change, poll) => isOverdue(history, finalFrom, change, poll));
+}
+
+/** Whether the change had been known for half of the final phase when the poll began. */
+function isOverdue(history: History, finalFrom: number, { witness }: Change, poll: Operation): boolean {
+  const start = history.time(finalFrom);
+  const waited = history.time(poll.invokedAt) - Math.max(start, history.time(witness.completedAt));
+  return waited >= (history.time(history.length - 1) - start) / 2;
+}
+
+function inconclusive(total: Total, allow: readonly string[]): Inconclusive | undefined {
+  if (total('watches') === 0 || allow.includes('unseen')) return undefined;
+  if (total('timeouts') > 0)
+    return { summary: 'the watches had not caught up at the final timeout', lack: { of: 'final-polls' } };
+  return total('events') === 0
+    ? { summary: 'no watch delivered an event', lack: { of: 'success' } }
+    : undefined;
+}
+
+function promise(total: Total): string {
+  const shown = [
+    ...(total('revisions') > 0 ? ['revisions never decreased'] : []),
+    ...(total('lists') > 0 ? [`${counted(total('lists'), 'list')} matched the writes`] : []),
+    ...(total('events') > 0
+      ? [`watches delivered ${counted(total('events'), 'event')} in order and without gaps`]
+      : []),
+  ];
+  return shown.length === 0 ? 'no read was stale' : list(shown);
+}

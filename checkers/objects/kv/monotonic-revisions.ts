@@ -1,0 +1,54 @@
+// Checks that revisions never decrease in real time, and that every write gets a new one.
+
+import type { History } from '../../history/history.ts';
+import type { Operation } from '../../history/operation.ts';
+import { actor, earlier } from '../../linearizability/explain/explanation.ts';
+import type { Finding, Findings } from '../object-checker.ts';
+import { keyWrites, replyOf } from './kv-calls.ts';
+
+interface Stamp {
+  readonly operation: Operation;
+  readonly revision: number;
+  readonly isNew: boolean;
+}
+
+/** `operations`: by invocation. Watches are left out, since they may lag. */
+export function findDecreasing(history: History, operations: readonly Operation[], found: Findings): void {
+  const stamps: Stamp[] = [];
+  for (const operation of operations) {
+    const { f } = operation.call;
+    const isWrite = f === 'batch' || keyWrites.includes(f);
+    const { revision, deleted } = replyOf(f, operation.result?.value);
+    if (revision === undefined || !(isWrite || f === 'get' || f === 'list')) continue;
+    stamps.push({ operation, revision, isNew: f === 'delete' ? deleted === true : isWrite });
+  }
+  const byCompletion = stamps.toSorted((a, b) => a.operation.completedAt - b.operation.completedAt);
+  let completed = 0;
+  let newest: Stamp | undefined;
+  for (const stamp of stamps) {
+    for (let next = byCompletion[completed]; next !== undefined; next = byCompletion[++completed]) {
+      if (next.operation.completedAt > stamp.operation.invokedAt) break;
+      if (newest === undefined || next.revision > newest.revision) newest = next;
+    }
+    const before = newest;
+    if (before !== undefined && stamp.revision < before.revision + Number(stamp.isNew))
+      found.find('decreased', () => decreased(history, before, stamp));
+  }
+}
+
+function decreased(history: History, before: Stamp, { operation, revision, isNew }: Stamp): Finding {
+  const { f, key = '' } = operation.call;
+  const when = earlier(history, before.operation, operation);
+  return {
+    shape: isNew ? 'lost-write' : 'stale-read',
+    title: revision === before.revision ? 'revision reused' : 'revision decreased',
+    happened: `${actor(operation)} returned revision ${revision} for the ${f} of ${key}, though ${actor(before.operation)} had returned revision ${before.revision}${when}`,
+    because: [
+      isNew
+        ? 'a write gets a higher revision than any before it'
+        : 'the revision of the store never decreases',
+    ],
+    operations: [before.operation, operation],
+    evidence: { found: `revision ${revision}`, least: before.revision + Number(isNew) },
+  };
+}

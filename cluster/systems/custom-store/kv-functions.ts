@@ -1,0 +1,48 @@
+// Turns what the `kv` functions of an adapter return into the results that the kv checker reads.
+
+import type { Call, Outcome } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { conditionFailed, refusesKvCall } from '../../../checkers/objects/kv/kv-calls.ts';
+import { failure } from '../../client/exchange.ts';
+import { ResultError, valueOf, valueOfReply } from './call-results.ts';
+
+/** These calls change nothing. */
+export const kvReads: readonly string[] = ['get', 'list', 'watch', 'poll'];
+
+/** Members that are integers, which many clients return as strings. A `version` is left as it is: a string is opaque. */
+const integers = new Set(['value', 'revision', 'started', 'progress', 'compacted']);
+
+/** Throws ResultError for a result in an unknown form, and RefusedError for a write that was not acknowledged. */
+export async function kvOutcome(call: Call, answer: unknown): Promise<Outcome> {
+  const { f } = call;
+  if (answer === false && (f === 'create' || f === 'update')) return failure(call, conditionFailed);
+  const value = kvReads.includes(f) ? readResult(f, answer) : await writeResult(f, answer);
+  const why = refusesKvCall(call, value);
+  if (why !== undefined) throw new ResultError(why);
+  return { type: 'ok', ...(value !== undefined && { value }) };
+}
+
+function readResult(f: string, answer: unknown): Json | undefined {
+  const isPlain = Array.isArray(answer) || Object.prototype.toString.call(answer) === '[object Object]';
+  return isPlain ? normalized(answer) : valueOf(answer, f).value;
+}
+
+/** Client libraries return all kinds of things from a write. Only the members that the checker reads are kept. */
+async function writeResult(f: string, answer: unknown): Promise<Json | undefined> {
+  if (f === 'delete' && typeof answer === 'boolean') return { deleted: answer };
+  await valueOfReply(answer, f);
+  const { version, revision, deleted } = Object(answer) as Record<string, unknown>;
+  const isEmpty = version === undefined && revision === undefined && deleted === undefined;
+  if (isEmpty || f === 'compact') return undefined;
+  // Some stores return the number of deleted keys.
+  return normalized({ version, revision, deleted: deleted === undefined ? undefined : Number(deleted) > 0 });
+}
+
+function normalized(result: unknown): Json {
+  const text = JSON.stringify(result, function (this: Record<string, unknown>, name, member: unknown) {
+    const raw = this[name];
+    if (raw === undefined || raw === null) return undefined;
+    return typeof raw === 'bigint' || integers.has(name) ? valueOf(raw, name).value : member;
+  });
+  return JSON.parse(text) as Json;
+}
