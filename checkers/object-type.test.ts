@@ -20,6 +20,9 @@ describe('the type of a model', () => {
   });
 
   it('can be declared by a model of your own', () => {
-    expect({ ...queue(), type: queueType() }.type?.monitors).toHaveLength(1);
+    expect({ ...queue(), type: queueType() }.type?.monitors?.map(({ name }) => name)).toEqual([
+      'unique-queue',
+      'sequential',
+    ]);
   });
 });

@@ -7,7 +7,7 @@ import type { Json } from './json.ts';
 import type { Algorithm } from './linearizability/algorithm.ts';
 import type { Explanation, ExplanationInput } from './linearizability/explain/explanation.ts';
 import type { Partition } from './linearizability/partition.ts';
-import type { Model } from './model.ts';
+import type { Done, Model } from './model.ts';
 
 /** The kind of an object: a queue, a set, a lock. Each folder below `objects/` defines one. */
 export interface ObjectType {
@@ -28,6 +28,11 @@ export interface ObjectType {
   readonly removable?: (operations: readonly Operation[]) => ReadonlySet<number>[];
   /** Whether the values in results are pairs of a version and a value. */
   readonly hasVersions?: boolean;
+  /**
+   * Makes a mutable object that applies a call like `step` and returns whether it was legal. It verifies long orders where `step`
+   * is slow for a large state. Set only by the library's models.
+   */
+  readonly makeMutable?: () => (operation: Done) => boolean;
   /** Set only by the library's models. */
   readonly source?: ModelSource;
 }

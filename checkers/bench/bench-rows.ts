@@ -1,6 +1,7 @@
 // The rows of the benchmark: the generated histories and the model for each.
 
 import type { History } from '../history/history.ts';
+import { simulatedBacklog } from './simulated-backlog.ts';
 import { type SimulationShape, simulatedHistory } from './simulated-history.ts';
 import { type QueueShape, simulatedQueue } from './simulated-queue.ts';
 
@@ -105,6 +106,29 @@ function queueRow(name: string, shape: Omit<QueueShape, 'operations'>): BenchRow
   };
 }
 
+/** Deep stacks and long queues, next to a register with the same clients. */
+function backlogRows(): BenchRow[] {
+  return [
+    { clients: 1, crashed: 0 },
+    { clients: 10, crashed: 0 },
+    { clients: 10, crashed: 0.01 },
+  ].flatMap((shape) => {
+    const words = `${shape.clients}-clients ${shape.crashed * 100}%-crashed good`;
+    return [
+      registerRow(`backlog register ${words}`, { ...calls['read-write'], ...shape }),
+      ...(['stack', 'queue'] as const).map(
+        (model): BenchRow => ({
+          name: `backlog ${model} ${words}`,
+          model,
+          lengths: POWERS,
+          seeds: 1,
+          history: (seed, operations) => simulatedBacklog(seed, { ...shape, model, operations }),
+        }),
+      ),
+    ];
+  });
+}
+
 export const rows: readonly BenchRow[] = [
   ...uniqueRows(),
   ...fiveValueRows(),
@@ -114,6 +138,7 @@ export const rows: readonly BenchRow[] = [
   queueRow('queue 10-clients 1%-crashed good', { clients: 10, crashed: 0.01 }),
   queueRow('queue 100-clients 0%-crashed good', { clients: 100 }),
   queueRow('queue 10-clients 0%-crashed swapped', { clients: 10, swapped: true }),
+  ...backlogRows(),
 ];
 
 export function rowNamed(name: string): BenchRow {

@@ -44,13 +44,15 @@ export interface Replay {
   step(row: number): boolean;
 }
 
-function replayOf<State>(subhistory: Subhistory<State>): Replay {
+export function replayOf<State>(subhistory: Subhistory<State>): Replay {
   const { model } = subhistory;
+  const apply = model.type?.makeMutable?.();
   let state = model.init();
   return {
     invokedAt: (row) => subhistory.operation(row).invokedAt,
     completedAt: (row) => subhistory.operation(row).completedAt,
     step: (row) => {
+      if (apply !== undefined) return apply(subhistory.operation(row));
       const { call, result } = subhistory.operation(row);
       const step = model.step(state, call, result);
       if (step.ok) state = step.state;

@@ -35,11 +35,20 @@ const queueCalls: Calls = {
 const stackCalls: Calls = { put: 'push', take: 'pop', verbs: ['pushed', 'popped'], rule: 'lay on top of it' };
 
 export function explainQueue<State>(input: ExplanationInput<State>): Explanation | undefined {
-  return takenTwice(input, queueCalls) ?? wronglyEmpty(input, queueCalls) ?? outOfOrder(input, queueCalls);
+  return explainTaken(input, queueCalls);
 }
 
 export function explainStack<State>(input: ExplanationInput<State>): Explanation | undefined {
-  return takenTwice(input, stackCalls) ?? wronglyEmpty(input, stackCalls) ?? outOfOrder(input, stackCalls);
+  return explainTaken(input, stackCalls);
+}
+
+/** Shrinking leaves more operations only if it ran out of time, and comparing them in pairs would take far longer. */
+const maxCompared = 100;
+
+function explainTaken<State>(input: ExplanationInput<State>, calls: Calls): Explanation | undefined {
+  const twice = takenTwice(input, calls);
+  if (twice !== undefined || input.shrunk.operations.length > maxCompared) return twice;
+  return wronglyEmpty(input, calls) ?? outOfOrder(input, calls);
 }
 
 /** Explains a value that was taken out more often than it had been put in. */

@@ -2,7 +2,7 @@
 
 import type { Operation } from '../history/operation.ts';
 import type { Algorithm } from '../linearizability/algorithm.ts';
-import { directAlgorithm, type FoundOrder } from '../linearizability/direct-algorithm.ts';
+import { directAlgorithm, type FoundOrder, type Poll } from '../linearizability/direct-algorithm.ts';
 import { NONE } from '../linearizability/subhistory.ts';
 import { registerKey } from './register/register-model.ts';
 import { isEmpty } from './unsupported-input.ts';
@@ -42,7 +42,7 @@ export interface Contents {
 export function uniqueValuesAlgorithm(
   name: string,
   put: string,
-  orderOf: (contents: Contents) => FoundOrder,
+  orderOf: (contents: Contents, poll: Poll) => FoundOrder,
 ): Algorithm {
   return directAlgorithm({
     name,
@@ -55,21 +55,27 @@ export function uniqueValuesAlgorithm(
         subhistory.operations().every((one) => one.result?.mismatch !== true && isNew(one))
       );
     },
-    orderAt(subhistory, end) {
-      const contents = contentsAt(subhistory.operations(), put, end);
-      return contents && orderOf(contents);
+    orderAt(subhistory, end, poll) {
+      const contents = contentsAt(subhistory.operations(), put, end, poll);
+      return typeof contents === 'number' ? contents : orderOf(contents, poll);
     },
   });
 }
 
-/** Undefined if a value was taken out twice, or before its put began. */
-function contentsAt(operations: readonly Operation[], put: string, now: number): Contents | undefined {
+/** Returns the position of an operation instead if it took a value out twice, or before its put began. */
+function contentsAt(
+  operations: readonly Operation[],
+  put: string,
+  now: number,
+  poll: Poll,
+): Contents | number {
   const stays = new Map<string | number, Stay>();
   const takes: (readonly [value: string | number, Span])[] = [];
   const empty: Span[] = [];
   const crashed: Span[] = [];
   for (const [row, { call, result, invokedAt: start, completedAt }] of operations.entries()) {
     if (start > now) break;
+    poll();
     const span = { row, start, end: completedAt <= now ? completedAt : Infinity };
     if (call.f === put) {
       const stay = { put: row, a: start, l: span.end, take: NONE, r: Infinity, b: Infinity };
@@ -80,7 +86,7 @@ function contentsAt(operations: readonly Operation[], put: string, now: number):
   }
   for (const [value, span] of takes) {
     const stay = stays.get(value);
-    if (stay === undefined || stay.take !== NONE || stay.a > span.end) return undefined;
+    if (stay === undefined || stay.take !== NONE || stay.a > span.end) return span.end;
     stays.set(value, takenBy(stay, span));
   }
   return { stays: [...stays.values()].filter(({ l }) => l < Infinity), empty, crashed };

@@ -67,7 +67,7 @@ function judgeEvents(table: TransactionTable, wanted: Level, budget: Budget): Ju
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
     return table.dataType === 'lists'
-      ? judgeLists(table, listVersions(table, writers))
+      ? judgeLists(table, listVersions(table, writers), isOverIn(budget))
       : judgeRegisters(table, registerReads(table, writers), wanted, budget);
   }
   const judgement = judgeEvents(

@@ -37,6 +37,8 @@ const READABLE = 8;
 const PATIENCE_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
 const LISTED = 64;
+/** In a shorter history, the first violation is located even if the time is up. */
+const LONG = 10_000;
 
 /** Whether the operations certainly have no order from `start`. */
 type IsBad = (operations: readonly Operation[], start: Start) => boolean;
@@ -51,8 +53,20 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
   const operations = subhistory.operations();
   const direct = algorithmsFor(model).find((one) => one.isInvalidAt !== undefined && one.applies(subhistory));
   const isBad = isBadWithin(model, limits);
+  if (
+    direct !== undefined &&
+    model.type?.removable !== undefined &&
+    model.move === undefined &&
+    operations.length >= LONG
+  ) {
+    // A prefix of a long backlog cannot be shrunk: its open operations may have taken any of the values that are left.
+    const few = withoutRemovable(model, operations, (some) => isBad(some, 'initial'), budget);
+    if (few.length < LONG)
+      return shrink(subhistoryOf(model, few), { validity: 'invalid', configurations: 0 }, budget);
+  }
   const isBadAt = (end: number): boolean =>
-    direct?.isInvalidAt?.(subhistory, end) ?? isBad(prefix(model, operations, end), 'initial');
+    (operations.length < LONG || budget.giveUp(0) === undefined) &&
+    (direct?.isInvalidAt?.(subhistory, end) ?? isBad(prefix(model, operations, end), 'initial'));
   const end = earliestBadEnd(operations, isBadAt, decision);
   const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
   const known = prefix(model, operations, end);
@@ -132,6 +146,7 @@ function latestBadSuffix<State>(
   isBad: IsBad,
   budget: Budget,
 ): readonly Operation[] | undefined {
+  if (fromAnyState(model) === undefined) return undefined;
   const starts = operations.map(({ invokedAt }) => invokedAt).sort((a, b) => b - a);
   const from = (index: number): Operation[] => suffix(model, operations, starts[index] ?? 0);
   const isBadFrom = (index: number): boolean => budget.giveUp(0) === undefined && isBad(from(index), 'any');

@@ -2,7 +2,8 @@
 
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
-import { illegal, legal, type Model, type Step } from '../../model.ts';
+import { sequentialOrder } from '../../linearizability/sequential-order.ts';
+import { type Done, illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { explainQueue } from '../explain-taken-values.ts';
 import { putsAndTakesOfOneValue } from '../removable-together.ts';
@@ -32,13 +33,17 @@ export function queue(initial?: Json): Model<QueueState> {
       (result.mismatch === true || (call.f === 'dequeue' && result.value === undefined)),
     refuses: allowedCalls(name, { enqueue: 'a value', dequeue: undefined }),
   };
-  return withType(model, { ...queueType(initial), source: { module: import.meta.url, make: queue } });
+  return withType(model, {
+    ...queueType(initial),
+    makeMutable: () => mutableQueue(start),
+    source: { module: import.meta.url, make: queue },
+  });
 }
 
 export function queueType(initial?: Json): ObjectType {
   return {
     initial,
-    monitors: [uniqueQueue],
+    monitors: [uniqueQueue, sequentialOrder],
     explain: explainQueue,
     ...(isEmpty(initial) ? { removable: putsAndTakesOfOneValue } : {}),
   };
@@ -57,4 +62,16 @@ function step(state: QueueState, call: Call, result: Result | undefined): Step<Q
     );
   }
   return legal(first === undefined ? state : state.slice(1));
+}
+
+function mutableQueue(start: QueueState): (operation: Done) => boolean {
+  const values = [...start];
+  let head = 0;
+  return ({ call, result }) => {
+    if (result?.mismatch === true) return true;
+    if (call.f === 'enqueue' && call.value !== undefined) values.push(call.value);
+    else if (result !== undefined && !sameValue(values[head], result.value)) return false;
+    else if (head < values.length) head++;
+    return true;
+  };
 }

@@ -17,7 +17,7 @@ import type { Algorithm } from '../../linearizability/algorithm.ts';
 import { NONE } from '../../linearizability/subhistory.ts';
 import { KeyedRows, type Stay, takenBy, uniqueValuesAlgorithm } from '../unique-values.ts';
 
-export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enqueue', (contents) => {
+export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enqueue', (contents, poll) => {
   const empty = contents.empty.toSorted((x, y) => x.end - y.end);
   const crashed = contents.crashed.values();
   const byEnqueue = contents.stays
@@ -31,6 +31,7 @@ export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enq
   const order = new KeyedRows();
   let [enqueuedAt, dequeuedAt] = [0, 0];
   for (let [i, j, k] = [0, 0, 0]; ; ) {
+    poll();
     while (placed.has(byEnqueue[i])) i++;
     while (placed.has(byDequeue[j])) j++;
     const [first, next] = [byEnqueue[i], byDequeue[j]];
@@ -41,9 +42,9 @@ export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enq
       order.add(one.row, at);
       [enqueuedAt, dequeuedAt] = [at, at];
     }
-    if (first === undefined || next === undefined) return k === empty.length ? order.sorted() : undefined;
+    if (first === undefined || next === undefined) return k === empty.length ? order.sorted() : empty[k]?.end;
     const stay = first.r <= next.b ? first : next;
-    if (stay.a > first.l) return undefined;
+    if (stay.a > first.l) return stay.b;
     placed.add(stay);
     enqueuedAt = Math.max(enqueuedAt, stay.a);
     dequeuedAt = Math.max(dequeuedAt, stay.r);

@@ -2,7 +2,7 @@
 
 import type { Call, Result } from '../../history/operation.ts';
 import { canonicalJson, type Json, sameValue } from '../../json.ts';
-import { illegal, legal, type Model, type Step } from '../../model.ts';
+import { type Done, illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { explainStack } from '../explain-taken-values.ts';
 import { type Sequence, sequenceModel } from '../persistent-sequence.ts';
@@ -24,7 +24,11 @@ export function stack(initial?: Json): Model<Sequence> {
       result !== undefined && (result.mismatch === true || (call.f === 'pop' && result.value === undefined)),
     refuses: allowedCalls(name, { push: 'a value', pop: undefined }),
   });
-  return withType(model, { ...stackType(initial), source: { module: import.meta.url, make: stack } });
+  return withType(model, {
+    ...stackType(initial),
+    makeMutable: () => mutableStack(model.init().values()),
+    source: { module: import.meta.url, make: stack },
+  });
 }
 
 export function stackType(initial?: Json): ObjectType {
@@ -49,4 +53,14 @@ function step(state: Sequence, call: Call, result: Result | undefined): Step<Seq
     );
   }
   return legal(state.before ?? state);
+}
+
+function mutableStack(values: Json[]): (operation: Done) => boolean {
+  return ({ call, result }) => {
+    if (result?.mismatch === true) return true;
+    if (call.f === 'push' && call.value !== undefined) values.push(call.value);
+    else if (result !== undefined && !sameValue(values.at(-1), result.value)) return false;
+    else values.pop();
+    return true;
+  };
 }

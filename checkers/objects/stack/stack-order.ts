@@ -15,14 +15,16 @@
 //    A. The same holds for its pop.
 //
 // The algorithm therefore finds the covered stretches, removes a possible bottom value from each, which may leave
-// gaps, and continues with the stretches between the gaps. The time is proportional to the number of values and to the
-// height of the stack.
+// gaps, and continues with the stretches between the gaps. With segment trees, n values take O(n log n) time however
+// deep the stack is.
 //
 // The approach of removing values whose absence changes nothing is from Lee and Mathur ("Efficient
 // decrease-and-conquer linearizability monitoring", 2025). The two facts and their proofs are not.
 
+import { firstIndex } from '../../first-index.ts';
 import type { Algorithm } from '../../linearizability/algorithm.ts';
-import { NONE } from '../../linearizability/subhistory.ts';
+import type { Poll } from '../../linearizability/direct-algorithm.ts';
+import { NEVER, NONE } from '../../linearizability/subhistory.ts';
 import {
   type Contents,
   KeyedRows,
@@ -31,94 +33,65 @@ import {
   takenBy,
   uniqueValuesAlgorithm,
 } from '../unique-values.ts';
+import { MinTree } from './min-tree.ts';
 
-export const uniqueStack: Algorithm = uniqueValuesAlgorithm('unique-stack', 'push', (contents) => {
+export const uniqueStack: Algorithm = uniqueValuesAlgorithm('unique-stack', 'push', (contents, poll) => {
   const { stays, empty, crashed } = contents;
-  const order = orderOf(withCrashedPops(contents), empty);
+  const order = orderOf(withCrashedPops(contents, poll), empty, poll);
   const [pop] = crashed;
-  if (order !== undefined || pop === undefined) return order;
+  if (typeof order !== 'number' || pop === undefined) return order;
   const withoutLimit = stays.map((stay) => (stay.take === NONE ? takenBy(stay, pop) : stay));
-  return orderOf(withoutLimit, empty) === undefined ? undefined : 'unclear';
+  const relaxed = orderOf(withoutLimit, empty, poll);
+  return typeof relaxed === 'number' ? relaxed : 'unclear';
 });
 
 /**
  * Lets crashed pops take the values that must be out by some time, the most urgent ones first: before the end of a later pop
  * that found the stack empty, or of one that returned a value below.
  */
-function withCrashedPops({ stays, empty, crashed }: Contents): readonly Stay[] {
+function withCrashedPops({ stays, empty, crashed }: Contents, poll: Poll): readonly Stay[] {
   if (crashed.length === 0) return stays;
-  const due = new Map<Stay, number>();
+  // A pop that found the stack empty counts as that of a value below all others.
+  const pops = [
+    ...empty.map(({ start, end }) => ({ l: -1, r: start, b: end })),
+    ...stays.filter(({ take }) => take !== NONE),
+  ].sort((x, y) => x.r - y.r);
+  const byPush = pops.map(({ l, b }, at) => ({ l, b, at })).sort((x, y) => x.l - y.l);
+  /** By pop: its end, once its value is certainly below the current one. */
+  const ends = new MinTree(new Float64Array(pops.length).fill(Infinity));
+  const due: (readonly [Stay, deadline: number])[] = [];
+  let next = 0;
   for (const stay of stays) {
+    poll();
+    for (let pop = byPush[next]; pop !== undefined && pop.l < stay.a; pop = byPush[++next])
+      ends.set(pop.at, pop.b);
     if (stay.take !== NONE) continue;
-    let end = Infinity;
-    for (const pop of empty) if (pop.start > stay.l) end = Math.min(end, pop.end);
-    for (const { l, r, b } of stays) if (l < stay.a && r > stay.l) end = Math.min(end, b);
-    if (end < Infinity) due.set(stay, end);
+    const deadline = ends.min(
+      firstIndex(pops.length, (at) => pops[at]!.r > stay.l),
+      pops.length,
+    );
+    if (deadline < Infinity) due.push([stay, deadline]);
   }
-  const urgent = [...due].sort(([, x], [, y]) => x - y).map(([stay]) => stay);
-  const pops = new Map(crashed.map((pop, i) => [urgent[i], pop]));
+  due.sort(([, x], [, y]) => x - y);
+  const popOf = new Map(crashed.map((pop, i) => [due[i]?.[0], pop]));
   return stays.map((stay) => {
-    const pop = pops.get(stay);
+    const pop = popOf.get(stay);
     return pop === undefined ? stay : takenBy(stay, pop);
   });
 }
 
-/** A covered stretch of time: of the values from one index to before another, up to the last r. */
-interface Stretch {
-  readonly from: number;
-  readonly to: number;
-  readonly last: number;
-}
-
-type Placeable = { -readonly [Member in keyof Stay]: Stay[Member] } & { isPlaced: boolean };
-
-/** `empty`: the pops that found the stack empty, by invocation. */
-function orderOf(values: readonly Stay[], empty: readonly Span[]): Int32Array | undefined {
-  const stays = values.map((stay): Placeable => ({ ...stay, isPlaced: stay.r < stay.l }));
-  stays.sort((x, y) => x.l - y.l);
+/** `empty`: the pops that found the stack empty, by invocation. Without an order, returns the position of a pop that prevents one. */
+function orderOf(values: readonly Stay[], empty: readonly Span[], poll: Poll): Int32Array | number {
   // Sort keys put pops before values that are pushed and popped at the same time, and pushes after them.
   const order = new KeyedRows();
-  for (const { put, take, r, isPlaced } of stays) {
-    if (!isPlaced) continue;
+  for (const { put, take, l, r } of values) {
+    if (r >= l) continue;
     order.add(put, 3 * r + 1);
     order.add(take, 3 * r + 1);
   }
-  /** The stretches that the remaining values cover, the last one first. */
-  const stretchesIn = ({ from, to, last }: Stretch): Stretch[] => {
-    const found: Stretch[] = [];
-    let [begin, until] = [-1, -1];
-    // Once the end is covered, all further values belong to the same stretch.
-    for (let i = from; i < to && until < last; i++) {
-      const { l, r, isPlaced } = stays[i] as Placeable;
-      if (isPlaced) continue;
-      if (l > until) {
-        if (begin !== -1) found.push({ from: begin, to: i, last: until });
-        begin = i;
-      }
-      until = Math.max(until, r);
-    }
-    if (begin !== -1) found.push({ from: begin, to, last: until });
-    return found.reverse();
-  };
-  /** Stretches of time, and values to pop at the end of one. */
-  const tasks: (Stretch | Stay)[] = stretchesIn({ from: 0, to: stays.length, last: Infinity });
-  for (let task = tasks.pop(); task !== undefined; task = tasks.pop()) {
-    if ('take' in task) {
-      if (task.r < Infinity) order.add(task.take, 3 * task.r);
-      continue;
-    }
-    const { from, to, last } = task;
-    const first = stays[from]?.l ?? 0;
-    let at = from;
-    const isBottom = ({ isPlaced, a, b }: Placeable): boolean => !isPlaced && a < first && last <= b;
-    while (at < to && !isBottom(stays[at] as Placeable)) at++;
-    if (at === to) return undefined;
-    const bottom = stays[at] as Placeable;
-    order.add(bottom.put, 3 * (first - 1) + 2);
-    bottom.isPlaced = true;
-    bottom.r = last;
-    tasks.push(bottom, ...stretchesIn(task));
-  }
+  const stays = values.filter(({ l, r }) => r >= l).sort((x, y) => x.l - y.l);
+  const conflict = addNested(stays, order, poll);
+  if (conflict !== undefined) return conflict;
   let [next, until] = [0, 0];
   for (const { row, start, end } of empty) {
     // The first instant at which no value is certainly in the stack.
@@ -127,8 +100,55 @@ function orderOf(values: readonly Stay[], empty: readonly Span[]): Int32Array | 
       until = Math.max(until, stay.r);
     }
     const at = Math.max(start, until);
-    if (at >= end) return undefined;
+    if (at >= end) return end;
     order.add(row, 3 * at + 1);
   }
   return order.sorted();
+}
+
+/** Adds the pushes and pops of values that are sorted by l. If a stretch has no bottom value, returns when the last candidate was popped. */
+function addNested(stays: readonly Stay[], order: KeyedRows, poll: Poll): number | undefined {
+  const size = stays.length;
+  /** Value i covers the l of the values after it and before this index. */
+  const reach = Int32Array.from(stays, ({ r }) => firstIndex(size, (at) => stays[at]!.l > r));
+  // In all three trees, placed values have Infinity. The last two hold negated times, so that the minimum is the latest.
+  const covers = new MinTree(countCovers(reach));
+  const popStarts = new MinTree(stays.map(({ r }) => -Math.min(r, NEVER)));
+  /** Only of values whose push began before the current stretch. */
+  const popEnds = new MinTree(new Float64Array(size).fill(Infinity));
+  const byStart = Int32Array.from(stays.keys()).sort((x, y) => stays[x]!.a - stays[y]!.a);
+  const isPlaced = new Uint8Array(size);
+  const pops: (readonly [row: number, at: number])[] = [];
+  let begun = 0;
+  for (let from = 0; from < size; ) {
+    poll();
+    const first = stays[from]!.l;
+    for (; begun < size && stays[byStart[begun]!]!.a < first; begun++)
+      popEnds.set(byStart[begun]!, -stays[byStart[begun]!]!.b);
+    const to = Math.min(covers.firstAtMost(from + 1, 0), size);
+    const last = -popStarts.min(from, to);
+    const bottom = popEnds.firstAtMost(from, -last);
+    if (bottom >= to) return -popEnds.min(from, to);
+    const { put, take } = stays[bottom]!;
+    order.add(put, 3 * (first - 1) + 2);
+    if (last < NEVER) pops.push([take, last]);
+    covers.add(bottom + 1, reach[bottom]!, -1);
+    for (const tree of [covers, popStarts, popEnds]) tree.set(bottom, Infinity);
+    isPlaced[bottom] = 1;
+    while (isPlaced[from] === 1) from++;
+  }
+  // Of two values that are popped at the same instant, the upper one was placed later.
+  for (const [row, at] of pops.reverse()) order.add(row, 3 * at);
+  return undefined;
+}
+
+/** By value: how many earlier values cover its l. */
+function countCovers(reach: Int32Array): Int32Array {
+  const counts = new Int32Array(reach.length + 1);
+  for (const [index, end] of reach.entries()) {
+    counts[index + 1]!++;
+    counts[end]!--;
+  }
+  for (let index = 1; index < counts.length; index++) counts[index]! += counts[index - 1]!;
+  return counts.subarray(0, reach.length);
 }

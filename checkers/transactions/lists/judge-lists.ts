@@ -24,8 +24,12 @@ const dependencies = writes | WR | RW;
 /** More transactions are not searched for an order of their blind writes where the replay finds none. */
 const mostForSeparation = 50_000;
 
-export function judgeLists(table: TransactionTable, versions: ListVersions = listVersions(table)): Judgement {
-  return new ListJudge(table, versions).judge();
+export function judgeLists(
+  table: TransactionTable,
+  versions: ListVersions = listVersions(table),
+  isOver = (): boolean => false,
+): Judgement {
+  return new ListJudge(table, versions).judge(isOver);
 }
 
 class ListJudge {
@@ -41,7 +45,8 @@ class ListJudge {
     this.#serial = replay(table, versions);
   }
 
-  judge(): Judgement {
+  /** `isOver` is polled between passes over the table. */
+  judge(isOver: () => boolean): Judgement {
     const { anomalies } = this.#versions;
     for (const name of anomalies.names) {
       for (const level of weakestBrokenBy[name]) this.#verdicts.set(level, 'broken');
@@ -53,18 +58,27 @@ class ListJudge {
       cycles: this.#cycles,
       writeOf: (edge: CycleEdge) => this.#writeOf(edge),
     };
+    const late = { ...judgement, isOutOfTime: true, reason: 'the time for the check ended' };
+    if (isOver()) return late;
     if (isProof(this.#serial, true) && anomalies.names.length === 0) {
       this.#verdicts.set('strict-serializable', 'holds');
       return { ...judgement, order: this.#serial.order };
     }
-    this.#judgeUntimed();
-    this.#judgeTimed('strong-session-snapshot-isolation', { snapshots: true, sessions: true });
-    this.#judgeTimed('strong-snapshot-isolation', { snapshots: true }, true);
-    this.#judgeTimed('strong-session-serializable', { sessions: true });
-    if (this.#verdicts.isOpen('strict-serializable')) {
-      this.#breakLevel('strict-serializable', this.#timedCycle(this.#serial, false, { realTime: true }));
+    const passes = [
+      () => this.#judgeUntimed(),
+      () => this.#judgeTimed('strong-session-snapshot-isolation', { snapshots: true, sessions: true }),
+      () => this.#judgeTimed('strong-snapshot-isolation', { snapshots: true }, true),
+      () => this.#judgeTimed('strong-session-serializable', { sessions: true }),
+      () => {
+        if (!this.#verdicts.isOpen('strict-serializable')) return;
+        this.#breakLevel('strict-serializable', this.#timedCycle(this.#serial, false, { realTime: true }));
+      },
+      () => this.#judgeWeak(),
+    ];
+    for (const pass of passes) {
+      if (isOver()) return late;
+      pass();
     }
-    this.#judgeWeak();
     return judgement;
   }
 
