@@ -37,6 +37,7 @@ export { map as mapModel, mapType } from '../checkers/objects/map/map-model.ts';
 export { queue, queueType } from '../checkers/objects/queue/queue-model.ts';
 export { casRegister, strictCasRegister } from '../checkers/objects/register/cas-register-model.ts';
 export { register } from '../checkers/objects/register/register-model.ts';
+export { revisionRegister } from '../checkers/objects/register/revision-register-model.ts';
 export {
   versionedRegister,
   versionedRegisterType,

@@ -12,6 +12,7 @@ import { map } from './map/map-model.ts';
 import { queue } from './queue/queue-model.ts';
 import { casRegister, strictCasRegister } from './register/cas-register-model.ts';
 import { register } from './register/register-model.ts';
+import { revisionRegister } from './register/revision-register-model.ts';
 import { versionedRegister } from './register/versioned-register-model.ts';
 import { set } from './set/set-model.ts';
 import { stack } from './stack/stack-model.ts';
@@ -51,6 +52,11 @@ export const models: readonly ModelEntry[] = [
     name: 'versioned-register',
     description: 'one value with its version per key: read, write, cas return [version, value]',
     make: versionedRegister,
+  },
+  {
+    name: 'revision-register',
+    description: 'a versioned-register whose versions may have gaps (etcd) or start at 0 (ZooKeeper)',
+    make: revisionRegister,
   },
   { name: 'kv-append', description: 'one string per key: get, put, append', make: kvAppend },
   { name: 'map', description: 'many keys at once: read [k], write {k: v}, cas {k: [from, to]}', make: map },

@@ -49,7 +49,7 @@ function strictRegister(dice: Dice): SimulatedObject {
   };
 }
 
-function versionedRegister(dice: Dice): SimulatedObject {
+function versionedRegister(dice: Dice, increment = () => 1): SimulatedObject {
   let version = 0;
   let state: Json | undefined;
   const values = [1, 2];
@@ -67,7 +67,7 @@ function versionedRegister(dice: Dice): SimulatedObject {
       if (f === 'read') return now();
       const [from, to] = f === 'cas' ? (value as [Json, Json]) : [state, value];
       if (from !== state) return { ...now(), mismatch: true };
-      version++;
+      version += increment();
       state = to;
       return dice.chance(told) ? now() : {};
     },
@@ -261,6 +261,7 @@ export const simulatedObjects: Readonly<Record<string, Make>> = {
   'cas-register': registerWith(['read', 'write', 'cas']),
   'strict-cas-register': strictRegister,
   'versioned-register': versionedRegister,
+  'revision-register': (dice) => versionedRegister(dice, () => 1 + dice.below(3)),
   'kv-append': kvAppend,
   map,
   mutex: lock(false),

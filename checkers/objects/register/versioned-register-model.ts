@@ -7,6 +7,7 @@ import { type Found, untilTold } from '../../linearizability/any-state.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { type ObjectType, withType } from '../../object-type.ts';
 import { isInteger } from '../counter/amount.ts';
+import type { Refuses } from '../refused-operation.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 import { casPair, casRegisterCalls, hasValue } from './cas-pair.ts';
 import { describeRegister, observe, registerKey } from './register-model.ts';
@@ -25,10 +26,7 @@ const name = 'versioned-register';
  * The model has no moves, because a write with a known version needs the previous version, whatever its value is.
  */
 export function versionedRegister(initial?: Json): Model<VersionedState> {
-  const start = initial === undefined ? undefined : versioned(initial);
-  if (initial !== undefined && start === undefined) {
-    throw refuseInitial(name, initial, '[version, value], the version an integer from 0');
-  }
+  const start = initialVersion(name, initial);
   const model: Model<VersionedState> = {
     name,
     keyed: true,
@@ -37,17 +35,29 @@ export function versionedRegister(initial?: Json): Model<VersionedState> {
     key: registerKey,
     describe: describeRegister,
     isObserver,
-    refuses: allowedCalls(name, casRegisterCalls, hasValue, {
-      read: {
-        allowed: '[version, value]',
-        fits: (answer) => answer === null || versioned(answer) !== undefined,
-      },
-    }),
+    refuses: versionedCalls(name),
   };
   return withType(
     { ...model, fromAnyState: () => untilTold(model, before) },
     { ...versionedRegisterType(initial), source: { module: import.meta.url, make: versionedRegister } },
   );
+}
+
+/** Throws an InitialValueError. */
+export function initialVersion(model: string, initial: Json | undefined): VersionedState {
+  const start = versioned(initial);
+  if (initial === undefined || start !== undefined) return start;
+  throw refuseInitial(model, initial, '[version, value], the version an integer from 0');
+}
+
+/** See {@link Model.refuses}. */
+export function versionedCalls(model: string): Refuses {
+  const form = {
+    allowed: '[version, value]',
+    fits: (answer: Json) => answer === null || versioned(answer) !== undefined,
+  };
+  const refuses = allowedCalls(model, casRegisterCalls, hasValue, { read: form, write: form, cas: form });
+  return (call, answer) => refuses(call, call.f === 'read' ? answer : reportedWrite(call, answer));
 }
 
 export function versionedRegisterType(initial?: Json): ObjectType {
@@ -63,7 +73,7 @@ function before(call: Call, { value, mismatch }: Result): Found<VersionedState> 
 }
 
 /** Undefined if the value is not a pair of a version and a value. */
-function versioned(value: Json | undefined): VersionedState {
+export function versioned(value: Json | undefined): VersionedState {
   if (!Array.isArray(value) || value.length !== 2) return undefined;
   const [version, of] = value as [Json, Json];
   return isInteger(version) && version >= 0 ? [version, of] : undefined;
@@ -103,7 +113,7 @@ function isObserver(call: Call, result: Result | undefined): boolean {
  * The version and value that a write or cas reported for its own change; undefined if it reported nothing or only
  * repeated its call.
  */
-function reportedWrite(call: Call, answer: Json | undefined): Json | undefined {
+export function reportedWrite(call: Call, answer: Json | undefined): Json | undefined {
   if (answer === undefined || sameValue(answer, call.value)) return undefined;
   const pair = casPair(call);
   if (
