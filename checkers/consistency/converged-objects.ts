@@ -53,19 +53,40 @@ const afterLastChange = 'the final reads began after the last acknowledged add, 
 const settlingNanos = 1e9;
 
 /** The last read of each node, if it came after the last change and the last fault. A text says why there is none. */
-function finalReads({ history, operations }: ObjectOperations): readonly Operation[] | string {
+function finalReads(object: ObjectOperations): readonly Operation[] | string {
+  const { history, operations } = object;
   if (faultIsOpen(history)) return 'the last fault was not repaired';
-  const lastAdd = operations.findLast(({ call, result }) => call.f !== 'read' && result !== undefined);
-  const changed = Math.max(lastNemesisEvent(history), ...operations.map(changedAt), -1);
+  const changed = operations.reduce(
+    (last, operation) => Math.max(last, changedAt(operation)),
+    lastNemesisEvent(history),
+  );
   const span = history.time(history.length - 1) - history.time(0);
   const since = changed < 0 ? 0 : history.time(changed) + Math.min(settlingNanos, span / 10);
-  const last = new Map<string, Operation>();
-  for (const read of operations) {
-    if (read.call.f !== 'read' || read.result === undefined) continue;
-    if (read.invokedAt > changed && history.time(read.invokedAt) >= since) last.set(actor(read), read);
-  }
-  if (last.size > 0) return [...last.values()];
-  return lastAdd === undefined ? 'no read succeeded' : 'no read came after the last add and the last fault';
+  const reads = operations.filter(({ call, result }) => call.f === 'read' && result !== undefined);
+  if (reads.length === 0) return 'no read succeeded';
+  const later = reads.filter(({ invokedAt }) => invokedAt > changed);
+  if (later.length === 0) return 'no read came after the last add and the last fault';
+  // Without times, as in Jepsen's history.txt, the last read of each client counts.
+  const endsEarly = history.hasTimes ? undefined : processesEndingEarly(object);
+  const settled = later.filter(
+    (read) =>
+      history.raw.ext.get(read.invokedAt)?.['final?'] === true ||
+      (endsEarly === undefined ? history.time(read.invokedAt) >= since : !endsEarly.has(read.process)),
+  );
+  if (settled.length === 0)
+    return 'the last reads came too soon after the last add or fault for the nodes to converge';
+  return [...new Map(settled.map((read) => [actor(read), read])).values()];
+}
+
+/** Processes whose last call did not succeed. Their last read came before the final phase. */
+function processesEndingEarly({ operations, failed }: ObjectOperations): ReadonlySet<number> {
+  const lastSuccess = new Map<number, number>();
+  for (const { process, result, invokedAt } of operations)
+    if (result !== undefined) lastSuccess.set(process, invokedAt);
+  const unfinished = [...operations, ...failed].filter(
+    ({ process, invokedAt }) => invokedAt > (lastSuccess.get(process) ?? -1),
+  );
+  return new Set(unfinished.map(({ process }) => process));
 }
 
 /** Nothing is known about the final state of a node that clients called, but that answered no final read. */

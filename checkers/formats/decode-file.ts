@@ -1,10 +1,11 @@
-// Decodes a file to UTF-8: unpacks gzip and converts UTF-16. The encoding is detected by the first bytes and not by the name, so
+// Decodes a file to UTF-8: unpacks gzip, and converts UTF-16 and CR line ends. The encoding is detected by the first bytes and not by the name, so
 // that pipes work too.
 
 import { Buffer } from 'node:buffer';
 import { once } from 'node:events';
 import { createGunzip } from 'node:zlib';
 import { HistoryFileError } from '../history/history-file-error.ts';
+import { LineEnds } from './line-ends.ts';
 
 /** Enough to detect a tar archive, whose signature has the highest offset. */
 const signatureBytes = 262;
@@ -28,6 +29,11 @@ const unreadable: readonly Signature[] = [
   },
   { bytes: [0xd0, 0xcf, 0x11, 0xe0], what: 'a workbook of a spreadsheet', fix: 'save the sheet as CSV' },
   { bytes: [0x75, 0x73, 0x74, 0x61, 0x72], at: 257, what: 'a tar archive', fix: 'unpack it with tar xf' },
+  {
+    bytes: [...Buffer.from('JEPSEN\0')],
+    what: "in Jepsen's binary format, which Faultline cannot read",
+    fix: 'pass the history.edn that Jepsen writes to the same directory when a test ends',
+  },
   { bytes: [0xff, 0xfe, 0, 0], what: 'text in UTF-32', fix: 'save it as UTF-8' },
   { bytes: [0, 0, 0xfe, 0xff], what: 'text in UTF-32', fix: 'save it as UTF-8' },
 ];
@@ -45,7 +51,10 @@ export class FileDecoder {
   /** In chunks, whatever the size of the file. Throws a HistoryFileError. */
   async *decode(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     const { beginning, whole } = await opened(chunks);
-    yield* this.#textOf(hasBytes(beginning, gzip) ? this.#unpacked(whole) : whole);
+    const lineEnds = new LineEnds();
+    for await (const chunk of this.#textOf(hasBytes(beginning, gzip) ? this.#unpacked(whole) : whole))
+      yield lineEnds.convert(chunk);
+    yield* lineEnds.end();
   }
 
   async *#textOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

@@ -7,6 +7,7 @@ import { FormatError, HistoryFileError } from '../history/history-file-error.ts'
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { bare } from '../json-flaws.ts';
 import { FileDecoder } from './decode-file.ts';
+import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
 import { JsonLines } from './lines/json-lines.ts';
 import { LogLines } from './lines/log-lines.ts';
@@ -115,7 +116,8 @@ function partial(source: Source): LoadedHistory {
 /** `name` stands for the file in messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
-  source.push(Buffer.from(text));
+  const lineEnds = new LineEnds();
+  for (const chunk of [lineEnds.convert(Buffer.from(text)), ...lineEnds.end()]) source.push(chunk);
   return judgeable(source.end(), name, options);
 }
 

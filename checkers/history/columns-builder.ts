@@ -29,6 +29,8 @@ export interface RareFields {
   readonly ext: ReadonlyMap<number, Ext>;
   /** Completions of failed calls that count as observations although they did not return the value that they found. */
   readonly untold?: ReadonlySet<number>;
+  /** The recording has no times, and those in the columns only give reports a scale. */
+  readonly hasMadeUpTimes?: true;
 }
 
 /** Stands for an absent `found`. ABSENT as a value of `found` means that the call saw an absent key. */
@@ -142,6 +144,11 @@ export class ColumnsBuilder {
     if (found !== UNSEEN) this.#found.set(index, found);
     this.#length = index + 1;
     return undefined;
+  }
+
+  /** Sets the extra fields of the last op, after {@link appendNumbers}. */
+  setLastExt(ext: Ext): void {
+    this.#ext.set(this.#length - 1, ext);
   }
 
   #breachText(breach: Breach, { process: number, f, key, time }: NewOp): string {

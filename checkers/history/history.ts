@@ -54,9 +54,10 @@ export class History implements Iterable<Op> {
     errors: Iterable<number>;
     found: ReadonlyMap<number, number>;
     untold: ReadonlySet<number>;
+    ext: RareFields['ext'];
   } {
-    const { error, found, untold = NONE } = this.#rare;
-    return { columns: this.#columns, dictionary: this.#dictionary, errors: error.keys(), found, untold };
+    const { error, found, ext, untold = NONE } = this.#rare;
+    return { columns: this.#columns, dictionary: this.#dictionary, errors: error.keys(), found, untold, ext };
   }
 
   /**
@@ -83,7 +84,13 @@ export class History implements Iterable<Op> {
   withTimes(): History {
     const { time } = this.#columns;
     if (time.length < 2 || time.some((nanos) => nanos !== 0)) return this;
-    return this.withColumns({ time: time.map((_, index) => index * 1e6) });
+    const columns = { ...this.#columns, time: time.map((_, index) => index * 1e6) };
+    return new History(this.#dictionary, columns, { ...this.#rare, hasMadeUpTimes: true });
+  }
+
+  /** False if the times come from {@link withTimes}. */
+  get hasTimes(): boolean {
+    return this.#rare.hasMadeUpTimes !== true;
   }
 
   /** The same history in which all operations of clients have this function. */

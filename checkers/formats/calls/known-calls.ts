@@ -4,38 +4,86 @@
 import { HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
+import type { Json } from '../../json.ts';
+import { isInteger } from '../../objects/counter/amount.ts';
 import { absentMembers } from './absent-members.ts';
+import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
+import { echoReplies } from './echo-replies.ts';
 import { emptyQueue } from './empty-queue.ts';
 import { functionNames } from './function-names.ts';
 import { lockOwners } from './lock-owners.ts';
 import { nullKeys } from './null-keys.ts';
 import { storedValues } from './stored-values.ts';
+import { type UpdateRule, updateResults } from './update-results.ts';
 
-/** What a read of nil saw: an absent key, or a value that the client did not record. */
-type NilReads = 'absent' | 'unknown' | undefined;
+interface CallSettings {
+  /** What a read of nil saw: an absent key, or a value that the client did not record. */
+  readonly nilReads?: 'absent' | 'unknown' | undefined;
+  /** Leaves the results of updates unchecked, to find the models that know the calls. */
+  readonly skipResults?: boolean;
+}
 
 /** Returns the same history if there is nothing to convert. Throws a HistoryError for what could mean two things. */
-export type CallReader = (loaded: LoadedHistory, nilReads?: NilReads) => LoadedHistory;
+export type CallReader = (loaded: LoadedHistory, settings: CallSettings) => LoadedHistory;
 
-const register = [functionNames({ get: 'read', put: 'write', set: 'write' }), storedValues, nullKeys];
-const lock = [functionNames({ lock: 'acquire', unlock: 'release' }), lockOwners];
+const conditional: UpdateRule = { canDecline: true };
+const write: UpdateRule = { hint: 'record a write that returns the previous value as a cas [previous, new]' };
+const withCount: UpdateRule = { isModeled: isInteger };
+const withBoolean: UpdateRule = { isModeled: (result) => typeof result === 'boolean' };
+
+const register = [
+  functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
+  storedValues,
+  updateResults({ write, cas: conditional, delete: {} }),
+  nullKeys,
+];
+
+const versionedRegister = [
+  updateResults({ write: { isModeled: Array.isArray }, cas: { ...conditional, isModeled: Array.isArray } }),
+];
+
+function lock(isToken: (result: Json) => boolean): readonly CallReader[] {
+  return [
+    functionNames({ lock: 'acquire', unlock: 'release' }),
+    booleanLockResults,
+    updateResults({
+      acquire: { ...conditional, isModeled: isToken },
+      release: conditional,
+      put: conditional,
+    }),
+    lockOwners,
+  ];
+}
 
 /** By the name of a model or of an object's checker. */
 const readers: Readonly<Record<string, readonly CallReader[]>> = {
   register,
   'cas-register': register,
   'strict-cas-register': register,
-  mutex: lock,
-  'fenced-lock': lock,
-  fencing: lock,
+  'versioned-register': versionedRegister,
+  'revision-register': versionedRegister,
+  'kv-append': [updateResults({ put: {}, append: {} })],
+  // A mutex has no use for tokens, but 0 may mean that the lock was taken.
+  mutex: lock((result) => isInteger(result) && result > 0),
+  'fenced-lock': lock(isInteger),
+  fencing: lock(isInteger),
   counter: [
     functionNames({ inc: 'increment', incr: 'increment', dec: 'decrement', decr: 'decrement' }),
     counterAmounts,
+    updateResults({ add: withCount, increment: withCount, decrement: withCount }),
   ],
-  set: [functionNames({ broadcast: 'add', insert: 'add' })],
-  queue: [emptyQueue],
-  map: [absentMembers],
+  set: [
+    functionNames({ broadcast: 'add', insert: 'add' }),
+    updateResults({ add: withBoolean, remove: withBoolean }),
+    containsResults,
+  ],
+  queue: [updateResults({ enqueue: conditional }), emptyQueue],
+  stack: [updateResults({ push: conditional })],
+  list: [updateResults({ append: {} })],
+  map: [updateResults({ write: {}, cas: conditional }), absentMembers],
+  bank: [updateResults({ open: {}, transfer: conditional })],
+  echo: [echoReplies],
 };
 
 /** `name` stands for the file, and `object` for what judges it. Throws a HistoryFileError. */
@@ -43,10 +91,10 @@ export function withKnownCalls(
   loaded: LoadedHistory,
   name: string,
   object: string,
-  nilReads?: NilReads,
+  settings: CallSettings = {},
 ): LoadedHistory {
   try {
-    return (readers[object] ?? []).reduce((read, reader) => reader(read, nilReads), loaded);
+    return (readers[object] ?? []).reduce((read, reader) => reader(read, settings), loaded);
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     throw new HistoryFileError(name, loaded.lineOf?.(error.index), error.message);

@@ -4,24 +4,48 @@ import type { Op } from '../../history/operation.ts';
 import type { CallReader } from './known-calls.ts';
 
 /**
- * A cas from null creates a key, and one to null deletes it. Then null is the value of an absent key, which each key has at first. Only
- * JSON lines can tell the two apart, and only where both occur.
+ * A cas from null creates a key. A cas to null, a delete and a write of nil delete it. Then null is the value of an absent key, which each
+ * key has at first. Only JSON lines can tell the two apart, and only where both occur.
  */
-export const nullKeys: CallReader = (loaded, nilReads) => {
+export const nullKeys: CallReader = (loaded, { nilReads }) => {
   const { history, format, notes } = loaded;
-  if (!someCall(history, 'cas', (value) => isPair(value) && value.includes(null))) return loaded;
+  const hasNullCas = someCall(history, 'cas', (value) => isPair(value) && value.includes(null));
+  const hasDelete = someCall(history, 'delete', isNil);
+  // If no write has a value, the values are probably in another field.
+  const hasNilWrite =
+    someCall(history, 'write', (value) => value === undefined) &&
+    (someCall(history, 'write', (value) => value !== undefined) || someCall(history, 'cas', isPair));
+  if (!hasNullCas && !hasDelete && !hasNilWrite) return loaded;
   const storesNull = casStoresNull(history) || someCall(history, 'write', (value) => value === null);
   if (format === 'jsonl' && storesNull && readsAbsent(history)) return loaded;
+  const isDeletion = ({ type, f, index }: Op): boolean => {
+    const argument = history.value(type === 'invoke' ? index : history.partner(index));
+    return f === 'delete' ? isNil(argument) : f === 'write' && hasNilWrite && argument === undefined;
+  };
   const withNull = (op: Op): Op => ({
     ...op,
+    ...(isDeletion(op) ? { f: 'write', value: null } : {}),
     ...(op.type === 'ok' && op.f === 'read' && op.value === undefined && nilReads !== 'unknown'
       ? { value: null }
       : {}),
     ...(op.found === undefined ? {} : { found: { value: op.found.value ?? null } }),
   });
-  const note = 'a cas from or to null is taken for one that creates or deletes the key';
-  return { ...loaded, history: history.changed(withNull), initial: { value: null }, notes: [...notes, note] };
+  const added = [
+    hasNullCas && 'a cas from or to null is taken for one that creates or deletes the key',
+    hasDelete && 'a delete is checked as a write of null, the value of an absent key',
+    hasNilWrite && 'a write without a value is checked as a write of null, the value of an absent key',
+  ].filter((note) => note !== false);
+  return {
+    ...loaded,
+    history: history.changed(withNull),
+    initial: { value: null },
+    notes: [...notes, ...added],
+  };
 };
+
+function isNil(value: Op['value']): boolean {
+  return (value ?? null) === null;
+}
 
 export function casStoresNull(history: History): boolean {
   return someCall(history, 'cas', (value) => isPair(value) && value[1] === null);
@@ -37,6 +61,10 @@ function someCall(history: History, f: string, test: (value: Op['value']) => boo
   const { columns, dictionary } = history.raw;
   const number = dictionary.intern(f);
   return columns.f.some(
-    (name, index) => name === number && history.type(index) === 'invoke' && test(history.value(index)),
+    (name, index) =>
+      name === number &&
+      history.type(index) === 'invoke' &&
+      !history.isNemesis(index) &&
+      test(history.value(index)),
   );
 }

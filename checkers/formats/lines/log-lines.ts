@@ -44,8 +44,14 @@ export class LogLines implements LineFormat {
     return this.#decoder.decode(bytes);
   }
 
+  /** A log may mix line ends. What follows a CR must not be read as the error of the op before it. */
   readLine(whole: string, line: number): true {
-    const text = plainLine(whole.trimEnd());
+    for (const part of whole.split('\r')) this.#readPart(part, line);
+    return true;
+  }
+
+  #readPart(part: string, line: number): void {
+    const text = plainLine(part.trimEnd());
     const op = this.#opIn(text);
     if (op !== undefined) {
       // Invalid UTF-8 is an error only in a line with an op.
@@ -54,12 +60,14 @@ export class LogLines implements LineFormat {
     } else if (!this.#isOther(prefixOfOp(text)) && prefixOfOp(text) !== undefined)
       throw new FormatError(`found ${bare(text)}; allowed: ${allowed}`, { line });
     else if (text !== '') this.#others++;
-    return true;
   }
 
   /** The last line may be cut off. */
-  readRest(whole: string, line: number): void {
+  readRest(rest: string, line: number): void {
     const history = this.#history;
+    const start = rest.trimEnd().lastIndexOf('\r') + 1;
+    this.readLine(rest.slice(0, start), line);
+    const whole = rest.slice(start);
     const text = plainLine(whole.trimEnd());
     const op = this.#opIn(text);
     if (op !== undefined) {

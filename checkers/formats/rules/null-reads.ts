@@ -16,12 +16,14 @@ export function withoutNullReads(loaded: LoadedHistory): LoadedHistory {
 function nullReads(history: History): number[] {
   const { columns, dictionary } = history.raw;
   const nothing = dictionary.intern(null);
-  const read = dictionary.intern('read');
+  const numbersOf = (...names: string[]) => new Set(names.map((name) => dictionary.intern(name)));
+  const queries = numbersOf('read', 'get', 'dequeue', 'pop');
+  const deletes = numbersOf('delete', 'del', 'remove');
   const reads: number[] = [];
   for (let index = 0; index < columns.value.length; index++) {
     if (columns.value[index] !== nothing || columns.process[index] === NEMESIS) continue;
-    if (columns.f[index] === read) reads.push(index);
-    else if (columns.type[index] === INVOKE) return [];
+    if (queries.has(columns.f[index]!)) reads.push(index);
+    else if (columns.type[index] === INVOKE && !deletes.has(columns.f[index]!)) return [];
   }
   return reads.length > 0 && casStoresNull(history) ? [] : reads;
 }

@@ -51,6 +51,8 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
       throw new FormatError('the operation contradicts an earlier one of its client', place);
     }
     lines[history.builder.length - 1] = line[call]!;
+    const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
+    if (ext !== undefined) history.builder.setLastExt(ext);
   };
   const events = sortEvents(calls);
   history.builder.reserve(events.length);

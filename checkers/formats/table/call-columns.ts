@@ -1,5 +1,6 @@
 // The calls of a table in columns, without an object for each.
 
+import type { Op } from '../../history/operation.ts';
 import { ABSENT, type Dictionary } from '../../history/value-dictionary.ts';
 
 export interface CallColumns {
@@ -13,6 +14,7 @@ export interface CallColumns {
   readonly value: Int32Array;
   /** Those of few calls, by the number of the call. */
   readonly error: Map<number, number>;
+  readonly ext: Map<number, NonNullable<Op['ext']>>;
   /** Of the completion. */
   readonly type: Uint8Array;
   /** Nanoseconds since the first call began; NaN if the call did not end. */
@@ -30,6 +32,7 @@ export function callColumns(length: number, hasNodes: boolean): CallColumns {
     node: new Int32Array(hasNodes ? length : 0),
     value: numbers(),
     error: new Map(),
+    ext: new Map(),
     type: new Uint8Array(length),
     start: new Float64Array(length),
     end: new Float64Array(length),

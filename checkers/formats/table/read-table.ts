@@ -192,6 +192,7 @@ function columnsOfCalls(
     columns.node[index] = call.node === '' ? ABSENT : dictionary.intern(call.node);
     columns.value[index] = dictionary.intern(importValue(values[index] ?? null));
     if (call.error !== '') columns.error.set(index, dictionary.intern({ code: call.error }));
+    if (call.ext !== undefined) columns.ext.set(index, call.ext);
   }
   countFromFirst(columns);
   return columns;
@@ -231,11 +232,11 @@ interface TableOp {
 }
 
 function addOp(
-  { f, key, node, line }: TableCall,
+  { f, key, node, line, ext }: TableCall,
   { process, type, time, value, error }: TableOp,
   history: ImportedHistory,
 ): void {
-  const fields = new Map<string, Json>();
+  const fields = new Map<string, Json>(Object.entries(ext ?? {}));
   fields.set('process', process).set('type', type).set('time', time).set('f', f);
   if (key !== '') fields.set('key', cellValue(key));
   if (node !== '') fields.set('node', node);

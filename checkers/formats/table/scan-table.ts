@@ -12,7 +12,7 @@ import { importValue } from '../rules/imported-value.ts';
 import { countFromFirst, noteOfUnsure } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
 import { noteOfPlaceholders, outcomes, questions } from './table-calls.ts';
-import { digitsOf, type Role, type TimeColumn } from './table-columns.ts';
+import { digitsOf, isAnswer, type Role, type TimeColumn } from './table-columns.ts';
 import { isMeasure, noteOfExtras } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import { likelyUnit } from './table-times.ts';
@@ -332,6 +332,13 @@ class TableScanner {
     if (name === '') return typeCode.ok + UNSAID;
     const type = outcomes.get(name);
     if (type === undefined || type === 'invoke') throw new UnusualTable();
+    const { header, columns } = this.#layout;
+    // What they mean depends on the function.
+    if (
+      (name === 'true' || name === 'false') &&
+      isAnswer(header.cells[columns.roles.get('type') ?? -1] ?? '')
+    )
+      throw new UnusualTable();
     return typeCode[type] + (name === 'false' ? UNSAID : 0);
   }
 

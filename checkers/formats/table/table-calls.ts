@@ -1,9 +1,12 @@
 // The cells of a table by their meaning.
 
 import { FormatError } from '../../history/history-file-error.ts';
+import type { Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-flaws.ts';
+import { conditionalCalls } from '../fields/field-roles.ts';
 import { isAnswer, type Role } from './table-columns.ts';
+import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
 import { isNothing, ValueReader } from './table-values.ts';
@@ -21,6 +24,8 @@ export interface TableCall extends Row {
   readonly type: Type | undefined;
   /** Whether only an error or the word `false` says that the call failed. It may still have taken effect. */
   readonly isUnsure: boolean;
+  /** The other cells that may change what the call means. */
+  readonly ext: Op['ext'];
 }
 
 /** Functions whose value is their result and not their argument. */
@@ -34,7 +39,13 @@ export const outcomes: ReadonlyMap<string, Type> = new Map([
 ]);
 
 /** Throws a FormatError. */
-export function callsOf({ columns: { roles }, header }: TableLayout, rows: readonly Row[]): TableCall[] {
+export function callsOf(
+  { columns: { roles, others }, header }: TableLayout,
+  rows: readonly Row[],
+): TableCall[] {
+  const extras = others.filter(({ name }) => isExtraField(name));
+  const typeName = header.cells[roles.get('type') ?? -1] ?? '';
+  const hasResults = isAnswer(typeName);
   return rows.map(({ line, cells }) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
     const known = (role: Role): string => (isNothing(cell(role)) ? '' : cell(role));
@@ -48,12 +59,21 @@ export function callsOf({ columns: { roles }, header }: TableLayout, rows: reado
     const [outcome, error] = [known('type').toLowerCase(), known('error')];
     const type = outcomes.get(outcome);
     if (type === undefined && outcome !== '') {
-      const name = header.cells[roles.get('type') ?? 0] ?? '';
-      const allowed = isAnswer(name)
+      const allowed = hasResults
         ? 'write what a read answered into the column value, and remove this one'
         : 'allowed: ok, fail (it certainly did not happen), info (nothing is known)';
-      throw new FormatError(`${bare(name)} is ${bare(cell('type'))}; ${allowed}`, { line });
+      throw new FormatError(`${bare(typeName)} is ${bare(cell('type'))}; ${allowed}`, { line });
     }
+    const fields = extras
+      .map(({ at, name }): [string, Json] => [name, cells[at] ?? ''])
+      .filter(([, text]) => text !== '' && !isNothing(text as string));
+    // For these functions, true and false are what the call returned.
+    const isResult =
+      hasResults &&
+      error === '' &&
+      /^(?:true|false)$/.test(outcome) &&
+      (conditionalCalls.has(f) || f === 'contains');
+    if (isResult) fields.push([typeName, outcome === 'true']);
     // Without an object spread, which takes several times the time and memory.
     return {
       line,
@@ -64,7 +84,8 @@ export function callsOf({ columns: { roles }, header }: TableLayout, rows: reado
       node: known('node'),
       error,
       value: cell('value'),
-      type: type ?? (error === '' ? undefined : 'info'),
+      ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
+      type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
       isUnsure: outcome === '' || outcome === 'false',
     };
   });

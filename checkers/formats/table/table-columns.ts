@@ -123,7 +123,7 @@ export function processNameOf(found: readonly string[]): string | undefined {
 }
 
 /** In lower case, with `_` between words. */
-function plainName(name: string): string {
+export function plainName(name: string): string {
   return name
     .replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2')
     .toLowerCase()

@@ -1,7 +1,9 @@
 // Handles columns whose names are not recognized. They are ignored with a note, unless a verdict could depend on them.
 
 import { FormatError } from '../../history/history-file-error.ts';
+import { isOpField } from '../../history/operation.ts';
 import { bare } from '../../json-flaws.ts';
+import { roleOf } from '../fields/field-roles.ts';
 import { isAnswer, isOutcome } from './table-columns.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
@@ -12,13 +14,19 @@ const measures =
 
 /** Whether a verdict never depends on the column, whatever its cells hold. */
 export function isMeasure(name: string): boolean {
-  return measures.test(name) && !isAnswer(name) && !isOutcome(name);
+  return measures.test(name) && !isAnswer(name) && !isOutcome(name) && !isExtraField(name);
+}
+
+/** Whether the column may change what an operation means. It then becomes a field of its events, see known-fields.ts. */
+export function isExtraField(name: string): boolean {
+  const role = roleOf(name);
+  return role !== undefined && role !== 'data' && !isOutcome(name) && !isOpField(name);
 }
 
 /** A note, or undefined if every column is used. Throws a FormatError. */
 export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Row[]): string | undefined {
   const used = columns.others.filter(({ at }) => rows.some(({ cells }) => (cells[at] ?? '') !== ''));
-  const answer = used.find(({ name }) => isAnswer(name));
+  const answer = used.find(({ name }) => isAnswer(name) || roleOf(name) === 'result');
   if (answer !== undefined) {
     throw new FormatError(
       `found a column ${bare(answer.name)}; write what a read answered into the column value, and remove this one`,
@@ -32,7 +40,7 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
       { line: header.line },
     );
   }
-  const suspects = used.filter(({ name }) => !measures.test(name));
+  const suspects = used.filter(({ name }) => !measures.test(name) && roleOf(name) !== 'success');
   const value = columns.roles.has('value') ? undefined : suspects.find(({ name }) => !/id$/i.test(name));
   const key = columns.roles.has('key')
     ? undefined
@@ -44,9 +52,9 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
       { line: header.line },
     );
   }
-  if (used.length === 0) return undefined;
-  const names = used.map(({ name }) => bare(name)).join(', ');
-  return `${used.length === 1 ? 'a column is' : 'columns are'} not used: ${names}`;
+  const names = used.filter(({ name }) => !isExtraField(name)).map(({ name }) => bare(name));
+  if (names.length === 0) return undefined;
+  return `${names.length === 1 ? 'a column is' : 'columns are'} not used: ${names.join(', ')}`;
 }
 
 /** Whether the column has several values that occur twice or more on average. Keys do, unlike row numbers and measurements. */

@@ -2,11 +2,12 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
+import { counted } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import { type Members, membersOf } from '../map/map-members.ts';
+import { type Members, memberName, membersOf } from '../map/map-members.ts';
 import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
-import { allowedCalls } from '../unsupported-input.ts';
+import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 
 export const bankTotal: ObjectAnalysis = {
   name: 'bank',
@@ -19,15 +20,53 @@ export const bankTotal: ObjectAnalysis = {
   analyse: analyseBank,
 };
 
-interface Balances {
-  readonly read: Operation;
+/** `initial`: the balance of every account, or the balances in the form of a read. Throws an InitialValueError. */
+export function bankTotalFrom(initial: Json): ObjectAnalysis {
+  const balances = accountsIn(initial);
+  if (!isInteger(initial) && balances?.every(([, balance]) => isInteger(balance)) !== true)
+    throw refuseInitial(
+      'bank',
+      initial,
+      'the balance of every account, such as 50, or a list or map of all balances',
+    );
+  const initialTotal = (operations: readonly Operation[]): Total => {
+    const accounts = Math.max(balances?.length ?? 0, countAccounts(operations));
+    return isInteger(initial)
+      ? { total: initial * accounts, accounts, origin: `${counted(accounts, 'account')} of ${initial}` }
+      : { total: sumOf(balances ?? []), accounts, origin: 'the initial balances' };
+  };
+  return {
+    ...bankTotal,
+    analyse: (object, found) => analyseBank(object, found, initialTotal(object.operations)),
+  };
+}
+
+/** Reads may leave out empty accounts, and transfers may name them differently. */
+function countAccounts(operations: readonly Operation[]): number {
+  const [read, named] = [new Set<string>(), new Set<string>()];
+  for (const { call, result } of operations) {
+    if (call.f === 'read') for (const [account] of accountsIn(result?.value) ?? []) read.add(account);
+    if (call.f !== 'transfer') continue;
+    for (const [name, account] of membersOf(call.value) ?? [])
+      if (/^:?(?:from|to)$/.test(name)) named.add(memberName(account));
+  }
+  return Math.max(read.size, named.size);
+}
+
+interface Total {
   readonly total: number;
   readonly accounts: number;
+  /** What the total was computed from, if it was not in the history. */
+  readonly origin?: string;
+}
+
+interface Balances extends Total {
+  readonly read: Operation;
   /** The first account with a negative balance. */
   readonly negative?: readonly [account: string, balance: number];
 }
 
-function analyseBank({ operations }: ObjectOperations, found: Findings): string | undefined {
+function analyseBank({ operations }: ObjectOperations, found: Findings, initial?: Total): string | undefined {
   const values = operations.flatMap((read): [Operation, Members][] => {
     const accounts = read.call.f === 'read' ? (accountsIn(read.result?.value) ?? []) : [];
     return accounts.length === 0 ? [] : [[read, accounts]];
@@ -42,7 +81,7 @@ function analyseBank({ operations }: ObjectOperations, found: Findings): string 
   }
   const opening = operations.find(({ call }) => call.f === 'open');
   const opened = accountsIn(opening?.call.value);
-  const right = opening && opened ? balancesOf(opening, opened) : mostFrequent(reads);
+  const right = initial ?? (opening && opened ? balancesOf(opening, opened) : mostFrequent(reads));
   for (const read of reads) {
     // A read may leave out accounts that are empty.
     if (read.total !== right?.total) found.find('wrong-total', () => wrongTotal(read, right));
@@ -63,8 +102,12 @@ function hasBalances(value: Json): boolean {
   return value === null || accountsIn(value)?.every(isBalance) === true;
 }
 
+function sumOf(accounts: Members): number {
+  return accounts.reduce((sum, [, balance]) => sum + Number(balance), 0);
+}
+
 function balancesOf(read: Operation, accounts: Members): Balances {
-  const total = accounts.reduce((sum, [, balance]) => sum + Number(balance), 0);
+  const total = sumOf(accounts);
   const negative = accounts.find(([, balance]) => Number(balance) < 0);
   const wrong = negative && { negative: [negative[0], Number(negative[1])] as const };
   return { read, total, accounts: accounts.length, ...wrong };
@@ -81,13 +124,13 @@ function mostFrequent(reads: readonly Balances[]): Balances | undefined {
   return [...counts.values()].sort((a, b) => b.count - a.count)[0]?.example;
 }
 
-function wrongTotal({ read, total, accounts }: Balances, right: Balances | undefined): Finding {
-  const { total: due = 0, accounts: all = accounts } = right ?? {};
+function wrongTotal({ read, total, accounts }: Balances, right: Total | undefined): Finding {
+  const { total: due = 0, accounts: all = accounts, origin } = right ?? {};
   const short = accounts === all ? '' : ` in ${accounts} of ${all} accounts`;
   return {
     shape: 'wrong-total',
     title: 'wrong total',
-    happened: `${actor(read)} read a total of ${total}${short}, and the total of all accounts is ${due}`,
+    happened: `${actor(read)} read a total of ${total}${short}, and the total of all accounts is ${due}${origin === undefined ? '' : ` (${origin})`}`,
     because: ['a transfer takes from one account what it adds to the other, in one step'],
     operations: [read],
     evidence: { found: String(total), least: due, most: due },

@@ -2,6 +2,7 @@
 // readers, which also explain what is wrong with a file. This reader makes no object for an operation.
 
 import { Buffer } from 'node:buffer';
+import { roleOf } from '../../formats/fields/field-roles.ts';
 import { marks } from '../../formats/rules/imported-operation.ts';
 import { INFO, INVOKE, NEMESIS, typeCode, types } from '../../history/columns.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
@@ -380,7 +381,6 @@ export class TransactionLineReader {
     while (isSeparator(bytes[this.#at]!)) this.#at++;
   }
 
-  /** The name of a field as a number of its first two letters. */
   #fieldName(): number {
     const bytes = this.#bytes;
     const isJson = bytes[this.#at] === quote;
@@ -389,6 +389,10 @@ export class TransactionLineReader {
     let byte = bytes[this.#at]!;
     while ((byte >= 97 && byte <= 122) || byte === 45 || byte === 95) byte = bytes[++this.#at]!;
     const name = fieldOf(bytes, start, this.#at);
+    // Keywords such as `:committed?` go on, and the general readers decide what such fields mean.
+    if (!isJson && !isSeparator(byte)) throw new UnusualText();
+    if (name === FIELD_OTHER && roleOf(bytes.toString('latin1', start, this.#at)) !== undefined)
+      throw new UnusualText();
     if (isJson) {
       this.#expect(quote);
       this.#skipSeparators();
@@ -521,6 +525,8 @@ const FIELD_PROCESS = 2;
 const FIELD_TIME = 3;
 const FIELD_VALUE = 4;
 const FIELD_F = 5;
+/** A frequent field that the checker does not need. */
+const FIELD_UNUSED = 6;
 
 /** By byte: whether it has no meaning within a value. */
 const isPlain = Uint8Array.from({ length: 256 }, (_, byte) =>
@@ -540,14 +546,21 @@ function hasName(bytes: Uint8Array, start: number, name: Uint8Array): boolean {
   return next === quote || isEnd(next);
 }
 
-/** The names differ in length and first letter. */
+const fieldsByName = Object.entries({
+  type: FIELD_TYPE,
+  time: FIELD_TIME,
+  process: FIELD_PROCESS,
+  value: FIELD_VALUE,
+  f: FIELD_F,
+  index: FIELD_UNUSED,
+  node: FIELD_UNUSED,
+}).map(([name, field]) => ({ name: Buffer.from(name), field }));
+
 function fieldOf(bytes: Uint8Array, start: number, end: number): number {
-  const length = end - start;
-  const first = bytes[start]!;
-  if (length === 1) return first === 102 ? FIELD_F : FIELD_OTHER;
-  if (length === 4 && first === 116) return bytes[start + 1] === 121 ? FIELD_TYPE : FIELD_TIME;
-  if (length === 5 && first === 118) return FIELD_VALUE;
-  return length === 7 && first === 112 ? FIELD_PROCESS : FIELD_OTHER;
+  for (const { name, field } of fieldsByName) {
+    if (name.length === end - start && hasName(bytes, start, name)) return field;
+  }
+  return FIELD_OTHER;
 }
 
 /** Whether a number may end before this byte. */

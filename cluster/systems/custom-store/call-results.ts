@@ -1,5 +1,6 @@
 // What the functions of a user's store return.
 
+import { reportsNoEffect } from '../../../checkers/formats/fields/field-roles.ts';
 import type { Json } from '../../../checkers/json.ts';
 
 /** The store answered that the call was not done. The connection stays good. */
@@ -87,9 +88,20 @@ export async function valueOfReply(answer: unknown, f: string): Promise<{ readon
     if (!answer.ok) throw new RefusedError(`${f}: HTTP ${answer.status}`, answer.status);
     return {};
   }
-  if (Array.isArray(answer)) return valueOf(answer, f);
+  if (Array.isArray(answer) || f === 'echo') return valueOf(answer, f);
+  // The adapter's contract does not say that such a call had no effect, so its outcome is unknown.
+  if (answer === 'false' || hasNegativeFlag(answer, f))
+    throw new RefusedError(`${f} returned ${describeResult(answer)}`);
   const isNumber = ['number', 'bigint', 'string'].includes(typeof answer) && /^-?\d+$/.test(String(answer));
   return isNumber ? valueOf(answer, f) : {};
+}
+
+/** Whether a client library's reply has a flag such as `success: false`. */
+function hasNegativeFlag(answer: unknown, f: string): boolean {
+  // Opening accounts that exist has no effect, and is no failure.
+  if (f === 'open' || typeof answer !== 'object' || answer === null || ArrayBuffer.isView(answer))
+    return false;
+  return Object.entries(answer).some(([name, value]) => value === false && reportsNoEffect(name, value, f));
 }
 
 /** A function's result, for a message. */

@@ -4,6 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import type { Checker } from '../../../checkers/checker.ts';
 import type { RecordingSettings } from '../../../checkers/consistency/objects.ts';
 import { withKnownCalls } from '../../../checkers/formats/calls/known-calls.ts';
+import { withKnownFields } from '../../../checkers/formats/fields/known-fields.ts';
 import {
   judgeable,
   type LoadedHistory,
@@ -12,15 +13,27 @@ import {
   readForConversion,
 } from '../../../checkers/formats/read-history-file.ts';
 import { nameTransactions } from '../../../checkers/formats/records/name-transactions.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { CheckOptions } from '../../../checkers/linearizability/check.ts';
+import { withoutNilReads } from '../../../checkers/linearizability/explain/nil-reads.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
-import { type BuiltInChecker, builtInChecker, type ConsistencyChecker } from '../../../checkers/registry.ts';
+import { objectChecker } from '../../../checkers/objects/object-checker.ts';
+import {
+  type BuiltInChecker,
+  builtInChecker,
+  type ConsistencyChecker,
+  type ObjectChecker,
+} from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { inputName, standardStream } from '../../plan/input-name.ts';
+import { requireLevel } from '../../plan/require-level.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { judgeLoadedHistory } from './judge-loaded-history.ts';
 import type { JudgeListener, JudgeOptions } from './judge-options.ts';
-import { hasVersions, modelOf, startOf } from './requested-model.ts';
+import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
 import { hasTransactions, judgesOf, refuseUnknownCalls, usualModel } from './suggest-models.ts';
+import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
+import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
 
 /** Reports of larger files have values only for the transactions of violations. */
 const largeBytes = 4 * 2 ** 20;
@@ -30,16 +43,19 @@ export async function judgeHistoryFile(
   requested: JudgeOptions,
   listener: JudgeListener,
 ): Promise<TestRun> {
-  const { model, checker, spec, read } = requested;
-  if (model !== undefined) modelOf(model);
+  const { model, checker, spec } = requested;
+  if (model !== undefined) await requestedModel(model);
   else if (checker === undefined && spec === undefined) return judgeByItsCalls(path, requested, listener);
-  return judgeRecorded(path, await readRecorded(path, read), requested, listener);
+  return judgeRecorded(path, await readRecorded(path, requested), requested, listener);
 }
 
-const readRecorded = (path: string, read: JudgeOptions['read']): Promise<LoadedHistory> =>
-  path === standardStream
+async function readRecorded(path: string, { read, checker }: JudgeOptions): Promise<LoadedHistory> {
+  const loaded = await (path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
-    : readFileForConversion(path, read);
+    : readFileForConversion(path, read));
+  // A custom checker sees all fields.
+  return checker === undefined ? withKnownFields(loaded, inputName(path)) : loaded;
+}
 
 /** Throws a UsageError if several models fit. */
 async function judgeByItsCalls(
@@ -55,16 +71,21 @@ async function judgeByItsCalls(
     const run = await judgeTransactionLines(path, options, listener);
     if (run !== undefined) return run;
   }
-  const recorded = await readRecorded(path, options.read);
+  const recorded = await readRecorded(path, options);
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
   if (hasTransactions(loaded.history)) {
     const { judgeLoadedTransactions } = await import('./judge-transaction-file.ts');
     return judgeLoadedTransactions(path, loaded, options, listener);
   }
-  const model = options.consistency === undefined ? usualModel(loaded) : undefined;
+  if (options.transactions === true)
+    throw new UsageError(`--workload: ${inputName(path)} has no transactions; allowed: ${judgesOf(loaded)}`);
+  const { consistency } = options;
+  const model = consistency === undefined || consistency === 'eventual' ? usualModel(loaded) : undefined;
   if (model === undefined) throw noTransactions(path, loaded, options);
   listener.note(`is judged as a ${model}; --model for another object`);
-  return judgeRecorded(path, recorded, { ...options, model }, listener);
+  if (consistency === undefined) return judgeRecorded(path, recorded, { ...options, model }, listener);
+  const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
+  return judgeRecorded(path, recorded, { ...options, spec }, listener);
 }
 
 function noTransactions(path: string, loaded: LoadedHistory, { consistency }: JudgeOptions): UsageError {
@@ -84,35 +105,50 @@ async function judgeRecorded(
   listener: JudgeListener,
 ): Promise<TestRun> {
   const { spec, initial } = requested;
-  const model = requested.model === undefined ? undefined : modelOf(requested.model);
+  const model = requested.model === undefined ? undefined : await requestedModel(requested.model);
   const read: ReadOptions = {
     ...(model !== undefined && hasVersions(model) ? { versioned: 'detect' } : {}),
     ...requested.read,
-    nullIsValue: typeof initial === 'object' && initial.value === null,
+    nullIsValue:
+      (typeof initial === 'object' && initial.value === null) || isModelFile(requested.model ?? ''),
   };
   const clean = judgeable(recorded, inputName(path), read);
   const named = { ...clean, history: nameTransactions(clean.history) };
   const judgedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
-  const loaded =
-    judgedBy === undefined
-      ? named
-      : withKnownCalls(named, inputName(path), objectOf(judgedBy), requested.nilReads);
+  const used = judgedBy ?? { checker: 'custom', file: requested.checker ?? '' };
+  reportSearchOptions(used, requested, listener);
+  reportReadOptions(used, requested, hasReads(named.history), listener);
+  if (judgedBy === undefined) {
+    const checker = (await import('../../plan/custom-checker.ts')).customChecker(requested.checker ?? '');
+    return judgeLoadedHistory(path, named, checker, checker.name, requested, listener);
+  }
+  const object = objectOf(judgedBy);
+  const loaded = withKnownCalls(named, inputName(path), object, { nilReads: requested.nilReads });
   const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
   const { algorithm, threads, nilReads } = options;
-  const { orders } = listener;
-  const start = model && startOf(model, options.initial);
+  const search = { algorithm, threads, nilReads, orders: listener.orders };
+  const exact =
+    model === undefined
+      ? await checkerOf(
+          spec as ObjectChecker | ConsistencyChecker,
+          { ...options, areClientsUnknown: loaded.areClientsUnknown },
+          search,
+        )
+      : linearizable({ ...search, model: startOf(model, options.initial), assumptions: true });
+  // The weaker checks start from empty objects.
   const checker =
-    start !== undefined
-      ? linearizable({ model: start, algorithm, threads, orders, nilReads, assumptions: true })
-      : spec !== undefined
-        ? spec.checker === 'consistency'
-          ? await guaranteeChecker(spec, { ...options, areClientsUnknown: loaded.areClientsUnknown })
-          : builtInChecker(spec, { algorithm, threads, orders, nilReads })
-        : (await import('../../plan/custom-checker.ts')).customChecker(options.checker ?? '');
+    judgedBy.checker === 'consistency' || initial !== undefined
+      ? exact
+      : suggestingWeakerCheck(exact, object);
   const run = await judgeLoadedHistory(path, loaded, checker, model?.name ?? checker.name, options, listener);
   // In a valid history, every result was understood.
-  if (run.result.validity !== 'valid' && judgedBy !== undefined) refuseUnknownCalls(path, loaded, judgedBy);
+  if (run.result.validity !== 'valid') refuseUnknownCalls(path, loaded, judgedBy);
   return run;
+}
+
+function hasReads(history: History): boolean {
+  const { columns, dictionary } = history.raw;
+  return ['read', 'get'].some((f) => columns.f.includes(dictionary.intern(f)));
 }
 
 /** The model, or the object whose checker it is. */
@@ -120,10 +156,24 @@ function objectOf(spec: BuiltInChecker): string {
   return spec.checker === 'linearizable' || spec.checker === 'consistency' ? spec.model : spec.checker;
 }
 
-async function guaranteeChecker(
-  { model, level }: ConsistencyChecker,
+/** Throws UsageError for an initial value that the checker cannot start from. */
+async function checkerOf(
+  spec: ObjectChecker | ConsistencyChecker,
   settings: RecordingSettings,
+  search: CheckOptions,
 ): Promise<Checker> {
-  const { keepsConsistency } = await import('../../../checkers/consistency/keeps-level.ts');
-  return keepsConsistency(model, level, settings);
+  const { initial, nilReads } = settings;
+  if (spec.checker === 'consistency' && spec.level !== 'eventual') {
+    const { keepsLevel } = await import('../../../checkers/consistency/keeps-level.ts');
+    return keepsLevel(spec.model, spec.level, settings);
+  }
+  const checker =
+    spec.checker === 'bank' && initial !== undefined
+      ? objectChecker(bankFrom(initial), spec)
+      : builtInChecker(spec, search);
+  if (nilReads !== 'unknown') return checker;
+  return {
+    name: checker.name,
+    check: (history, budget) => checker.check(hasReads(history) ? withoutNilReads(history) : history, budget),
+  };
 }

@@ -8,7 +8,10 @@ import type { RequiredLevel } from '../../plan/require-level.ts';
 import type { Repetition } from '../../run/finished-run.ts';
 
 export interface JudgeOptions {
+  /** The name of a model, or a JavaScript file with one. */
   readonly model?: string;
+  /** The history must consist of transactions. */
+  readonly transactions?: true;
   /** A JavaScript file with a checker, in place of a model. */
   readonly checker?: string;
   /** A checker that needs no model, in place of one. */

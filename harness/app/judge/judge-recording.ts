@@ -17,7 +17,8 @@ export async function judgeRecording(
     if (options.allow !== undefined)
       throw new UsageError('--allow: only with --workload, which names what is judged, or for a run folder');
     const file = historyOfJepsen(path);
-    if (file !== undefined) listener.note(`is a folder of Jepsen, of which ${file} is judged`);
+    if (file?.endsWith('.jepsen') === false)
+      listener.note(`is a folder of Jepsen, of which ${file} is judged`);
     return judgeHistoryFile(file ?? path, options, listener);
   }
   const { read, initial, nilReads } = options;

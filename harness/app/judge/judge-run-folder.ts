@@ -26,7 +26,8 @@ import { readSavedRun, type SavedRun } from '../../run/run-folder/read-run.ts';
 import { countInvocations } from '../../run/run-state.ts';
 import { checkerFlags } from './judge-loaded-history.ts';
 import { budgetOf, type JudgeListener, type JudgeOptions, repetitionOf } from './judge-options.ts';
-import { modelOf } from './requested-model.ts';
+import { modelOf, requestedModel } from './requested-model.ts';
+import { reportSearchOptions } from './unused-options.ts';
 
 export async function judgeRunFolder(
   path: string,
@@ -41,7 +42,7 @@ export async function judgeRunFolder(
   const result = await judge(
     history,
     {
-      ...checkersOf(own, plan, options, listener),
+      ...(await checkersOf(own, plan, options, listener)),
       model: options.model ?? plan.model,
       isPartial: saved.partial,
       allow: options.allow,
@@ -92,8 +93,9 @@ export async function judgeRunFolder(
 /** The checker of the run with what the options require or allow. Throws UsageError. */
 function requiredChecker(
   { checker }: PlanSummary,
-  { model, checker: file, consistency, allow }: JudgeOptions,
+  { model, checker: file, consistency, allow, transactions }: JudgeOptions,
 ): CheckerSpec | undefined {
+  if (transactions === true && checker?.checker !== 'transactions') return { checker: 'transactions' };
   const spec = consistency === undefined ? checker : requireLevel(checker, consistency);
   // Another model or checker has no kinds of findings.
   return allow === undefined
@@ -102,20 +104,25 @@ function requiredChecker(
 }
 
 /** The checker of the run. Where it cannot be built again: a placeholder that says so, and the run's model. */
-function checkersOf(
+async function checkersOf(
   own: UnavailableChecker | undefined,
   { model: planned, checker: spec }: PlanSummary,
-  { model: requested, checker: file, spec: wanted, algorithm, threads }: JudgeOptions,
-  { orders }: JudgeListener,
-): { readonly checker: Checker; readonly besides?: readonly Checker[] } {
-  if (file !== undefined) return { checker: customChecker(file) };
-  if (wanted !== undefined) return { checker: builtInChecker(wanted, { algorithm, threads, orders }) };
-  if (own === undefined && requested === undefined && spec !== undefined && spec.checker !== 'linearizable')
-    return { checker: spec.checker === 'custom' ? customChecker(spec.file) : builtInChecker(spec) };
+  options: JudgeOptions,
+  listener: JudgeListener,
+): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
+  const { model: requested, checker: file, algorithm, threads } = options;
+  const search = { algorithm, threads, orders: listener.orders };
+  const saved = own === undefined && requested === undefined ? spec : undefined;
+  const used = file === undefined ? (options.spec ?? saved) : ({ checker: 'custom', file } as const);
+  if (used !== undefined && used.checker !== 'linearizable') {
+    reportSearchOptions(used, options, listener);
+    return { checker: used.checker === 'custom' ? customChecker(used.file) : builtInChecker(used, search) };
+  }
   const name = requested ?? planned;
   if (own !== undefined && requested === undefined && modelNamed(name) === undefined)
     return { checker: placeholderChecker(own, 'crashes, coverage') };
-  const checker = linearizable({ model: modelOf(name).make(), algorithm, threads, orders });
+  const model = requested === undefined ? modelOf(planned) : await requestedModel(requested);
+  const checker = linearizable({ ...search, model: model.make() });
   if (own === undefined) return { checker };
   const judged = `linearizability (model ${name}), crashes, coverage`;
   return { checker: placeholderChecker(own, judged), besides: [checker] };

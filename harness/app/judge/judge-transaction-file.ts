@@ -4,7 +4,7 @@ import type { Checker } from '../../../checkers/checker.ts';
 import { readTransactionLines } from '../../../checkers/formats/read-transaction-lines.ts';
 import { HistoryFileError } from '../../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../../checkers/history/history-reader.ts';
-import type { Json } from '../../../checkers/json.ts';
+import { type Json, sameValue } from '../../../checkers/json.ts';
 import type { Judgement } from '../../../checkers/transactions/judgement.ts';
 import { type Level, levels } from '../../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../../checkers/transactions/micro-operation.ts';
@@ -35,6 +35,7 @@ export async function judgeTransactionLines(
   if (lines === undefined) return undefined;
   const { table, events, cutLine } = lines;
   setInitial(table, initialOf(options, listener));
+  refuseInitialList(table, options);
   const judgement = judgeTransactions(table, isolationLevel(options), budgetOf(options, listener));
   const history = historyOfEvents(events, table, violatingTransactions(judgement));
   const truncated = cutLine === undefined ? {} : { truncated: { line: cutLine, text: '' } };
@@ -49,6 +50,7 @@ export function judgeLoadedTransactions(
   listener: JudgeListener,
 ): Promise<TestRun> {
   const table = tableOf(path, loaded, initialOf(options, listener));
+  refuseInitialList(table, options);
   const judge = loaded.areClientsUnknown === true ? judgeWithoutClients : judgeTransactions;
   const judgement = judge(table, isolationLevel(options), budgetOf(options, listener));
   return report(path, loaded, judgement, options, listener);
@@ -86,6 +88,12 @@ function initialOf({ initial, nilReads, algorithm, threads }: JudgeOptions, { or
   if (unused !== undefined) throw new UsageError(`--${unused[0]}: only with --model, not for transactions`);
   if (initial === 'unknown') throw new UsageError('--initial: transactions need a value, such as 0 or null');
   return initial?.value ?? null;
+}
+
+function refuseInitialList({ dataType }: TransactionTable, { initial }: JudgeOptions): void {
+  const value = typeof initial === 'object' ? initial.value : null;
+  if (dataType === 'lists' && value !== null && !sameValue(value, []))
+    throw new UsageError('--initial: lists in transactions always start empty; leave it out');
 }
 
 function tableOf(path: string, { history, lineOf }: LoadedHistory, initial: Json): TransactionTable {

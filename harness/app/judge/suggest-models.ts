@@ -41,6 +41,7 @@ function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
       loaded,
       '',
       spec.checker === 'linearizable' ? spec.model : spec.checker,
+      { skipResults: true },
     );
     return refuses !== undefined && refusedOperation(history, refuses) === undefined;
   } catch (error) {

@@ -3,8 +3,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The most detailed format comes first. */
-const names = ['history.edn', 'history.txt', 'jepsen.log'].flatMap((name) => [name, `${name}.gz`]);
+/** The most detailed format comes first. The binary `test.jepsen` is found only so that the reader can say what to pass instead. */
+const names = ['history.edn', 'history.txt', 'jepsen.log', 'test.jepsen'].flatMap((name) => [
+  name,
+  `${name}.gz`,
+]);
 
 /** The path of the history file; undefined if this is not a folder of Jepsen. */
 export function historyOfJepsen(folder: string): string | undefined {

@@ -21,7 +21,7 @@ import { requireLevel } from '../../../plan/require-level.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import type { JudgeOptions, OnOrder } from '../../judge/judge-options.ts';
 import { judgeRecording } from '../../judge/judge-recording.ts';
-import { hasVersions, modelOf, startOf } from '../../judge/requested-model.ts';
+import { hasVersions, requestedModel, startOf } from '../../judge/requested-model.ts';
 import { StatusLine } from '../status-line.ts';
 import type { JudgeFlags } from './judge-flags.ts';
 
@@ -61,9 +61,10 @@ export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
   const initial = args.initial === undefined ? undefined : initialOf(args.initial);
   const spec = args.workload === undefined ? undefined : await specOf(args.workload, args.allow);
   const model = args.model ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
-  if (model !== undefined) startOf(modelOf(model), initial);
-  if (args.versioned !== undefined && (model === undefined || !hasVersions(modelOf(model))))
-    throw new UsageError('--versioned: only with --model versioned-register');
+  const entry = model === undefined ? undefined : await requestedModel(model);
+  if (entry !== undefined) startOf(entry, initial);
+  if (args.versioned !== undefined && (entry === undefined || !hasVersions(entry)))
+    throw new UsageError('--versioned: only with --model versioned-register or revision-register');
   if (args.algorithm !== undefined && !everyAlgorithm().includes(currentName(args.algorithm)))
     throw unknownName('--algorithm', args.algorithm, everyAlgorithm());
   const required =
@@ -74,6 +75,7 @@ export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
   return defined({
     model: required === undefined ? model : undefined,
     spec: judgedBy === undefined || isGeneral(judgedBy) ? undefined : judgedBy,
+    transactions: spec?.checker === 'transactions' || undefined,
     checker: args.checker,
     consistency: required === undefined ? args.consistency : undefined,
     initial,

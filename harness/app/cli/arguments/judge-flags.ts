@@ -18,7 +18,7 @@ export const readFlags = {
 
 export const judgeFlags = {
   model: text(
-    'model to check against (see "faultline list models") [that of the run, or the one whose calls the history has]',
+    'model to check against (see "faultline list models"), or a JavaScript file with one [that of the run, or the one whose calls the history has]',
   ),
   checker: {
     ...text('a JavaScript file whose default export judges the history, in place of a model'),
@@ -35,7 +35,9 @@ export const judgeFlags = {
     ...text('judge the history like a run of this workload (see "faultline list")'),
     conflicts: ['model', 'checker', 'consistency'],
   },
-  initial: text('initial value of every key, as JSON, or unknown [that of the model, usually absent]'),
+  initial: text(
+    'initial value of every key, as JSON, or unknown; for bank: the balance of every account [that of the model, usually absent]',
+  ),
   'nil-reads': choice(
     'meaning of a read that returned nil: the key was absent, or the value is unknown, as in Knossos [absent]',
     ['absent', 'unknown'],

@@ -1,0 +1,14 @@
+import { sameValue } from '../../json.ts';
+import { membersOf } from '../../objects/map/map-members.ts';
+import type { CallReader } from './known-calls.ts';
+
+/** Maelstrom records the whole body of a reply, such as `{:type "echo_ok", :echo "text"}`. */
+export const echoReplies: CallReader = (loaded) => {
+  const { history } = loaded;
+  const changed = history.changed((op) => {
+    if (op.type !== 'ok' || sameValue(op.value, history.value(history.partner(op.index)))) return op;
+    const echo = membersOf(op.value)?.find(([name]) => name === 'echo' || name === ':echo');
+    return echo === undefined ? op : { ...op, value: echo[1] };
+  });
+  return { ...loaded, history: changed };
+};

@@ -1,0 +1,69 @@
+// Models take a completed update for one that took effect, whatever it returned. This applies a result that says otherwise, and
+// refuses one that it does not understand.
+
+import { type History, HistoryError } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
+import { textOf } from '../rules/versioned-values.ts';
+import { classifyResult } from './classify-result.ts';
+import { withFailedCalls } from './failed-calls.ts';
+import type { CallReader } from './known-calls.ts';
+
+export interface UpdateRule {
+  /** Whether false means that the call had no effect. */
+  readonly canDecline?: boolean;
+  /** Whether the model knows results of this form. */
+  readonly isModeled?: (result: Json) => boolean;
+  /** More advice for an unknown result. */
+  readonly hint?: string;
+}
+
+/** `rules`: by function. */
+export function updateResults(rules: Readonly<Record<string, UpdateRule>>): CallReader {
+  return (loaded, { skipResults }) => {
+    if (skipResults === true) return loaded;
+    const { history, notes } = loaded;
+    const declined = Object.entries(rules).flatMap(([f, rule]) => findDeclined(history, f, rule));
+    if (declined.length === 0) return loaded;
+    const names = [...new Set(declined.map((index) => history.f(index)))];
+    const added = names.map((f) => `each ${f} that returned false is treated as failed`);
+    return { ...loaded, history: withFailedCalls(history, declined), notes: [...notes, ...added] };
+  };
+}
+
+/** The completions of `f` that report no effect. Throws a HistoryError. */
+function findDeclined(history: History, f: string, { canDecline, isModeled, hint }: UpdateRule): number[] {
+  const { columns, dictionary } = history.raw;
+  const name = dictionary.intern(f);
+  const declined: number[] = [];
+  let [acknowledged, silent] = [-1, -1];
+  for (let index = 0; index < history.length; index++) {
+    if (columns.f[index] !== name || history.type(index) !== 'ok' || history.isNemesis(index)) continue;
+    const result = history.value(index) ?? null;
+    if (result === null && silent === -1) silent = index;
+    const invocation = history.partner(index);
+    if (result === null || columns.value[index] === columns.value[invocation] || isModeled?.(result) === true)
+      continue;
+    const argument = history.value(invocation);
+    const kind = classifyResult(f, argument, result);
+    if (kind === 'acknowledged' && typeof result !== 'object') acknowledged = index;
+    else if (kind === 'declined' && canDecline === true) declined.push(index);
+    else if (kind === 'declined' || kind === 'unknown') {
+      const call = argument === undefined ? f : `${f} of ${textOf(argument)}`;
+      throw new HistoryError(
+        index,
+        `the ${call} returned ${textOf(result)}, which the checker cannot interpret; ${outcomeAdvice}${hint === undefined ? '' : `; ${hint}`}`,
+      );
+    }
+  }
+  // Redis answers SET NX with OK or nil.
+  if (acknowledged !== -1 && silent !== -1) {
+    const other = textOf(history.value(acknowledged));
+    throw new HistoryError(
+      silent,
+      `the ${f} returned nothing while another returned ${other}, so it may have had no effect; ${outcomeAdvice}`,
+    );
+  }
+  return declined;
+}
+
+const outcomeAdvice = "repeat the invocation's value if it took effect, or use the type fail if it did not";

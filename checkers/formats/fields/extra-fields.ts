@@ -1,0 +1,23 @@
+import type { History } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
+import { marks } from '../rules/imported-operation.ts';
+
+/** A field that client operations have in addition to those of the format. */
+export interface ExtraField {
+  readonly name: string;
+  /** By the index of the event, in increasing order. */
+  readonly values: ReadonlyMap<number, Json>;
+}
+
+export function extraFields(history: History): ExtraField[] {
+  const fields = new Map<string, Map<number, Json>>();
+  for (const [index, ext] of history.raw.ext) {
+    if (history.isNemesis(index)) continue;
+    for (const [recorded, value] of Object.entries(ext)) {
+      const name = recorded === marks.otherFound ? 'found' : recorded;
+      if (name.startsWith('faultline/')) continue;
+      fields.set(name, (fields.get(name) ?? new Map<number, Json>()).set(index, value));
+    }
+  }
+  return Array.from(fields, ([name, values]) => ({ name, values }));
+}

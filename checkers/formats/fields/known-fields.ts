@@ -1,0 +1,127 @@
+// Applies the extra fields of a recording that change what its operations mean, or refuses them. Models see only the function,
+// the key and the value, so any other field would be ignored.
+
+import { type History, HistoryError } from '../../history/history.ts';
+import { HistoryFileError } from '../../history/history-file-error.ts';
+import type { LoadedHistory } from '../../history/history-reader.ts';
+import { isPair } from '../../history/keys.ts';
+import { type Json, sameValue } from '../../json.ts';
+import { bare } from '../../json-flaws.ts';
+import { withFailedCalls } from '../calls/failed-calls.ts';
+import { textOf } from '../rules/versioned-values.ts';
+import { plainName, processNameOf } from '../table/table-columns.ts';
+import { type ExtraField, extraFields } from './extra-fields.ts';
+import {
+  conditionalCalls,
+  isFalse,
+  readCalls,
+  reportsError,
+  reportsNoEffect,
+  roleOf,
+} from './field-roles.ts';
+import { keyField } from './key-field.ts';
+import { resultField } from './result-field.ts';
+
+/** Returns undefined if it does not use the field. Throws a HistoryError if the field's meaning is unclear. */
+export type FieldReader = (loaded: LoadedHistory, field: ExtraField) => LoadedHistory | undefined;
+
+/** Faultline records `returned`. The checker of logs reads the others. */
+const knownElsewhere = new Set(['returned', 'rebalance-log', 'seek-to-beginning?', 'final?']);
+
+/** `file` is the name for messages. Throws a HistoryFileError. */
+export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHistory {
+  let loaded = recorded;
+  const unused: string[] = [];
+  try {
+    refuseErrors(recorded.history);
+    for (const field of extraFields(recorded.history)) {
+      const { name } = field;
+      refuseUnsupported(loaded.history, field);
+      const read = successField(loaded, field) ?? resultField(loaded, field) ?? keyField(loaded, field);
+      if (read !== undefined) loaded = read;
+      else if (!knownElsewhere.has(name) && processNameOf([name]) === undefined) unused.push(bare(name));
+    }
+  } catch (error) {
+    if (!(error instanceof HistoryError)) throw error;
+    throw new HistoryFileError(file, loaded.lineOf?.(error.index), error.message);
+  }
+  if (unused.length === 0) return loaded;
+  const note = `${unused.length === 1 ? 'a field is' : 'fields are'} not used: ${unused.join(', ')}`;
+  return { ...loaded, notes: [...loaded.notes, note] };
+}
+
+const successField: FieldReader = (loaded, { name, values }) => {
+  if (roleOf(name) !== 'success') return undefined;
+  const { history, notes } = loaded;
+  const failed = [...values]
+    .filter(
+      ([index, value]) => history.type(index) === 'ok' && reportsNoEffect(name, value, history.f(index)),
+    )
+    .map(([index]) => index);
+  if (failed.length === 0) return loaded;
+  const unclear = failed.find((index) => !conditionalCalls.has(history.f(index)));
+  if (unclear !== undefined) throw contradiction(history, unclear, name, values.get(unclear));
+  const note = `operations with ${bare(name)} false are treated as failed`;
+  return { ...loaded, history: withFailedCalls(history, failed), notes: [...notes, note] };
+};
+
+/** Jepsen tests also record harmless errors in an ok, such as `:not-found` for a read. */
+function refuseErrors(history: History): void {
+  for (const index of history.raw.errors) {
+    if (
+      history.type(index) !== 'ok' ||
+      !/^(?:read|get|write|put|cas|acquire|enqueue)$/.test(history.f(index))
+    )
+      continue;
+    const code = history.error(index)?.code ?? '';
+    if (/mismatch|precondition|conflict|abort|time[d_ -]*out/i.test(code))
+      throw contradiction(history, index, 'error', code);
+  }
+}
+
+function refuseUnsupported(history: History, { name, values }: ExtraField): void {
+  const role = roleOf(name);
+  if (role === undefined) return;
+  for (const [index, value] of values) {
+    const f = history.f(index);
+    const isInvocation = history.type(index) === 'invoke';
+    const [invocation, completion] = isInvocation
+      ? [index, history.partner(index)]
+      : [history.partner(index), index];
+    if (completion !== -1 && history.type(completion) === 'fail') continue;
+    const isOk = history.type(index) === 'ok';
+    if (isOk && reportsError(name, value, f)) throw contradiction(history, index, name, value);
+    const argument = history.value(invocation);
+    let fix: string | undefined;
+    if (role === 'modifier' && !readCalls.has(f) && isModifier(name, value, f, argument))
+      fix =
+        'which no model checks; record a conditional write as a cas with the value [from, to], or remove the field';
+    else if (role === 'amount' && /^(?:inc|dec|add)/.test(f) && (argument ?? 1) !== Number(value))
+      fix = 'which would be ignored; put the amount in value';
+    else if (
+      role === 'presence' &&
+      isOk &&
+      isFalse(value) &&
+      /^(?:read|get|dequeue|pop)$/.test(f) &&
+      (history.value(index) ?? null) !== null
+    )
+      fix = 'but also a value; leave out the value if nothing was found';
+    if (fix !== undefined)
+      throw new HistoryError(index, `the ${f} has ${bare(name)} ${textOf(value)}, ${fix}`);
+  }
+}
+
+/** False for a default such as a TTL of 0, and for the expected value of a cas that also has it in its pair. */
+function isModifier(name: string, value: Json, f: string, argument: Json | undefined): boolean {
+  if (value === null || value === false || value === '' || value === 'false') return false;
+  if (/^(?:ttl|expir|priority)/.test(plainName(name))) return !(Number(value) <= 0);
+  const from = f === 'cas' && isPair(argument) ? argument[0] : undefined;
+  return !sameValue(from, value) && textOf(from) !== value;
+}
+
+function contradiction(history: History, index: number, name: string, value: Json | undefined): HistoryError {
+  return new HistoryError(
+    index,
+    `the ${history.f(index)} is ok, but has ${bare(name)} ${textOf(value)}; use the type fail if it certainly had no effect or info if that is unknown, or remove the field`,
+  );
+}

@@ -1,0 +1,76 @@
+// Reads results that a recorder wrote to a field such as `result` instead of `value`.
+
+import { type History, HistoryError } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
+import { bare } from '../../json-flaws.ts';
+import { membersOf } from '../../objects/map/map-members.ts';
+import { isAcknowledgement } from '../calls/classify-result.ts';
+import { textOf } from '../rules/versioned-values.ts';
+import { roleOf } from './field-roles.ts';
+import type { FieldReader } from './known-fields.ts';
+
+export const resultField: FieldReader = (loaded, { name, values }) => {
+  const role = roleOf(name);
+  if (role !== 'result' && role !== 'data' && name !== 'found') return undefined;
+  const { history, format, notes } = loaded;
+  const { withOwnResults, hasMaps } = describeValues(history);
+  const { dictionary } = history.raw;
+  const column = history.raw.columns.value.slice();
+  let isUsed = false;
+  for (const [index, result] of values) {
+    if (history.type(index) !== 'ok' || hasOwnResult(history, index)) continue;
+    const f = history.f(index);
+    const hasArgument = (history.value(history.partner(index)) ?? null) !== null;
+    // Faultline keeps in `returned` what an adapter returned in addition to its acknowledgement.
+    const isAside =
+      role !== 'result' || (name === 'returned' && history.value(index) !== undefined && result !== false);
+    if (hasArgument && isAside) continue;
+    const isQuery = /^(?:read|get|dequeue|pop|drain|poll|generate|txn)$/.test(f);
+    const isStatus =
+      name === 'found'
+        ? typeof result === 'boolean'
+        : isQuery && typeof result === 'string' && isAcknowledgement(result);
+    if (isStatus || (role !== 'result' && !isQuery)) continue;
+    const isMap = membersOf(result) !== undefined;
+    // A raw response next to the values that were taken from it.
+    if (isQuery && withOwnResults.has(f) && (isMap || result === null || role !== 'result')) continue;
+    if (isQuery && (withOwnResults.has(f) || (isMap && !hasMaps)))
+      throw unclearResult(index, f, name, result);
+    column[index] = dictionary.intern(result === null && format !== 'jsonl' ? undefined : result);
+    isUsed = true;
+  }
+  if (!isUsed) return undefined;
+  const note = `the field ${bare(name)} is read as the result of an operation`;
+  return { ...loaded, history: history.withColumns({ value: column }), notes: [...notes, note] };
+};
+
+/** Whether the completion has a value other than that of its invocation. */
+function hasOwnResult(history: History, completion: number): boolean {
+  const { value } = history.raw.columns;
+  return (
+    value[completion] !== value[history.partner(completion)] && (history.value(completion) ?? null) !== null
+  );
+}
+
+/** The functions that have results in `value`, and whether any argument is a map. */
+function describeValues(history: History): {
+  readonly withOwnResults: ReadonlySet<string>;
+  readonly hasMaps: boolean;
+} {
+  const withOwnResults = new Set<string>();
+  let hasMaps = false;
+  for (let index = 0; index < history.length; index++) {
+    if (history.isNemesis(index)) continue;
+    if (history.type(index) === 'invoke') hasMaps ||= membersOf(history.value(index)) !== undefined;
+    else if (history.type(index) === 'ok' && hasOwnResult(history, index))
+      withOwnResults.add(history.f(index));
+  }
+  return { withOwnResults, hasMaps };
+}
+
+function unclearResult(index: number, f: string, name: string, result: Json): HistoryError {
+  return new HistoryError(
+    index,
+    `the ${f} has ${bare(name)} ${textOf(result)}, but no result in value; put what it returned in value, or remove the field`,
+  );
+}
