@@ -27,18 +27,24 @@ const attempts: readonly (readonly string[])[] = isSanitized
 
 async function build(): Promise<string | undefined> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return undefined;
-  const all = readdirSync(sources);
+  const all = readdirSync(sources, { recursive: true, encoding: 'utf8' }).filter(
+    (file) => !file.startsWith('testdata'),
+  );
   const target = join(root, 'dist', folder, `faultline-machines${isSanitized ? '-sanitized' : ''}`);
   const built = statSync(target, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (all.every((file) => statSync(join(sources, file)).mtimeMs < built)) return undefined;
   const files = all.filter((file) => file.endsWith('.c')).toSorted();
   let problem = 'there is no C compiler: install gcc, then run `npm run build`';
   for (const [compiler = '', ...flags] of attempts) {
-    const result = await execa(compiler, [...common, ...flags, '-o', `${target}.new`, ...files], {
-      cwd: sources,
-      reject: false,
-      all: true,
-    });
+    const result = await execa(
+      compiler,
+      [...common, '-iquote', '.', ...flags, '-o', `${target}.new`, ...files],
+      {
+        cwd: sources,
+        reject: false,
+        all: true,
+      },
+    );
     if (result.exitCode === 0) {
       // A run may be starting the earlier one at this moment.
       renameSync(`${target}.new`, target);

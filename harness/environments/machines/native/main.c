@@ -13,22 +13,22 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "calls.h"
-#include "check.h"
-#include "core.h"
-#include "disk.h"
-#include "fail.h"
-#include "files.h"
-#include "instructions.h"
-#include "mounts.h"
-#include "network.h"
-#include "output.h"
-#include "program-start.h"
-#include "sandbox.h"
-#include "scheduler.h"
-#include "summary.h"
-#include "system-files.h"
-#include "trace.h"
+#include "disk/disk.h"
+#include "network/tcp.h"
+#include "sandbox/cpu-affinity.h"
+#include "sandbox/mounts.h"
+#include "sandbox/preflight.h"
+#include "sandbox/sandbox.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+#include "support/output.h"
+#include "support/summary.h"
+#include "support/trace.h"
+#include "syscalls/files.h"
+#include "syscalls/system-files.h"
+#include "syscalls/table.h"
+#include "tracing/instructions.h"
+#include "tracing/program-start.h"
 
 static struct {
   const char *seed, *root, *out, *trace, *summary;
@@ -74,8 +74,8 @@ static void readArguments(int count, char **arguments) {
       case KEEP: keepPath(optarg); break;
       case TRACE: options.trace = optarg; break;
       case SUMMARY: options.summary = optarg; break;
-      case PROCESSORS: processorCount = (int)readNumber("--processors", optarg, 1, 64); break;
-      case LOOP: longestLoop = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
+      case PROCESSORS: cpuCount = (int)readNumber("--processors", optarg, 1, 64); break;
+      case LOOP: maxLoopSeconds = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
       case IN_PLACE: options.hasNamespaces = false; break;
       case CHECK: options.isCheck = true; break;
       default: fail("%s: unknown, or its value is missing. %s", arguments[optind - 1], usage);

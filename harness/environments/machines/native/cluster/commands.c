@@ -1,0 +1,261 @@
+#include "cluster/commands.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/triggers.h"
+#include "disk/disk.h"
+#include "network/tcp.h"
+#include "sandbox/mounts.h"
+#include "scheduler/pauses.h"
+#include "scheduler/scheduler.h"
+#include "support/trace.h"
+
+enum { MAX_WORDS = MAX_MACHINES * MAX_MACHINES + 8, INVALID = -1, DONE = 0 };
+
+typedef struct {
+  char *words[MAX_WORDS + 1]; // without the name of the command
+  int count;
+  char *answer;
+  int size;
+} Command;
+
+/** A number that is the whole word. */
+static bool readNumber(const char *word, double *number) {
+  char *end;
+  if (word == NULL || *word == 0) return false;
+  *number = strtod(word, &end);
+  return *end == 0 && *number == *number;
+}
+
+static bool readMachine(const char *word, Machine **machine) {
+  *machine = word == NULL ? NULL : existingMachine(word);
+  return *machine != NULL;
+}
+
+static int addMachines(Command *command) {
+  int length = 0;
+  for (int i = 0; i < command->count; i++) {
+    const Machine *machine = machineNamed(command->words[i]);
+    length += snprintf(command->answer + length, (size_t)(command->size - length), "%s %s\n", machine->name,
+                       addressText(machine));
+  }
+  return length;
+}
+
+/** `A>B C>D`, from the word `first` on. */
+static int setRules(const Command *command, int first, Rule rule) {
+  if (command->count <= first) return INVALID;
+  for (int i = first; i < command->count; i++) {
+    char *to = strchr(command->words[i], '>');
+    Machine *a, *b;
+    if (to == NULL) return INVALID;
+    *to++ = 0;
+    if (!readMachine(command->words[i], &a) || !readMachine(to, &b)) return INVALID;
+    linkBetween(a, b)->rule = rule;
+    if (rule.resets) resetConnections(a, b);
+  }
+  releaseMessages();
+  return DONE;
+}
+
+static int drop(Command *command) {
+  return setRules(command, 0, (Rule){.drops = true});
+}
+static int reset(Command *command) {
+  return setRules(command, 0, (Rule){.resets = true});
+}
+static int pass(Command *command) {
+  return setRules(command, 0, (Rule){0});
+}
+static int delay(Command *command) {
+  double delay, jitter;
+  if (command->count < 3 || !readNumber(command->words[0], &delay) || !readNumber(command->words[1], &jitter)) return INVALID;
+  if (delay < 0 || jitter < 0) return INVALID;
+  return setRules(command, 2, (Rule){.delay = (u64)(delay * MILLISECONDS), .jitter = (u64)(jitter * MILLISECONDS)});
+}
+static int limit(Command *command) {
+  double bytes;
+  if (!readNumber(command->words[0], &bytes) || bytes < 1) return INVALID;
+  return setRules(command, 1, (Rule){.bytesPerSecond = (u64)bytes});
+}
+static int loss(Command *command) {
+  double lost;
+  if (!readNumber(command->words[0], &lost) || lost < 0 || lost >= 1) return INVALID;
+  return setRules(command, 1, (Rule){.lost = lost});
+}
+static int heal(Command *command) {
+  (void)command;
+  clearRules();
+  releaseMessages();
+  return DONE;
+}
+
+static int traffic(Command *command) {
+  int length = 0;
+  for (int i = 0; i < machineCount; i++) {
+    for (int k = 0; k < machineCount; k++) {
+      const Link *link = linkBetween(&machines[i], &machines[k]);
+      if (link->carried == 0) continue;
+      length +=
+          snprintf(command->answer + length, (size_t)(command->size - length), "%s %s %llu %llu %llu\n", machines[i].name,
+                   machines[k].name, (unsigned long long)(link->firstUse / MILLISECONDS),
+                   (unsigned long long)(link->lastUse / MILLISECONDS), (unsigned long long)(now() / MILLISECONDS));
+      if (length >= command->size) return INVALID;
+    }
+  }
+  return length;
+}
+
+static int freezeOrThaw(const Command *command, bool isFrozen) {
+  Machine *machine;
+  for (int i = 0; i < command->count; i++) {
+    if (!readMachine(command->words[i], &machine) || isLab(machine)) return INVALID;
+    setFrozen(machine, isFrozen);
+    expectMoment(now()); // of its timers
+  }
+  return command->count > 0 ? DONE : INVALID;
+}
+static int freeze(Command *command) {
+  return freezeOrThaw(command, true);
+}
+static int thaw(Command *command) {
+  return freezeOrThaw(command, false);
+}
+
+static int killPrograms(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine) || isLab(machine)) return INVALID;
+  forgetTriggers(machine);
+  killMachine(machine);
+  return DONE;
+}
+
+/** The numbers of its living processes, a line each. */
+static int listProcesses(Command *command) {
+  Machine *machine;
+  int length = 0;
+  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  for (int i = 0; i < processCount; i++) {
+    if (!processes[i]->isAlive || processes[i]->machine != machine) continue;
+    length += snprintf(command->answer + length, (size_t)(command->size - length), "%d\n", processes[i]->pid);
+    if (length >= command->size) return INVALID;
+  }
+  return length;
+}
+
+/** `clock N` tells by how many milliseconds its wall clock is ahead, `clock N MS` lets it jump. */
+static int clockCommand(Command *command) {
+  Machine *machine;
+  double jump = 0;
+  if (!readMachine(command->words[0], &machine) || command->count > 2) return INVALID;
+  if (command->count == 2 && !readNumber(command->words[1], &jump)) return INVALID;
+  shiftWallClock(machine->clock, (int64_t)(jump * MILLISECONDS));
+  const int64_t ahead = (int64_t)(readClock(machine->clock, 0) - now() - WALL_START);
+  return command->count == 2 ? DONE
+                           : snprintf(command->answer, (size_t)command->size, "%.6f\n", (double)ahead / MILLISECONDS);
+}
+
+static int setClockRate(const Command *command, bool isWall) {
+  Machine *machine;
+  double factor;
+  if (command->count != 2 || !readMachine(command->words[0], &machine)) return INVALID;
+  if (!readNumber(command->words[1], &factor) || factor < 0.001 || factor > 1000) return INVALID;
+  setRate(isWall ? &machine->clock->wall : &machine->clock->monotonic, factor);
+  return DONE;
+}
+static int rate(Command *command) {
+  return setClockRate(command, true);
+}
+static int monotonicRate(Command *command) {
+  return setClockRate(command, false);
+}
+
+static int prepareDisks(Command *command) {
+  Machine *machine;
+  for (int i = 0; i < command->count; i++) {
+    if (!readMachine(command->words[i], &machine) || isLab(machine)) return INVALID;
+    prepareDisk(machine);
+  }
+  return command->count > 0 ? DONE : INVALID;
+}
+
+/** Other machines get no answer from it while it is off, and its programs have no time to end their connections. */
+static int power(Command *command) {
+  Machine *machine;
+  if (command->count != 2 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
+  if (strcmp(command->words[1], "off") == 0) {
+    machine->isOff = true;
+    forgetTriggers(machine);
+    killMachine(machine);
+    loseUnsynced(machine);
+    renewMounts(&machine->mounts);
+    return DONE;
+  }
+  if (strcmp(command->words[1], "on") != 0) return INVALID;
+  machine->isOff = false;
+  releaseMessages();
+  return DONE;
+}
+
+static int seed(Command *command) {
+  return snprintf(command->answer, (size_t)command->size, "%llu\n", (unsigned long long)draw(&randomState));
+}
+
+static const struct {
+  const char *name;
+  int (*execute)(Command *);
+} commands[] = {
+    {"machines", addMachines},
+    {"drop", drop},
+    {"reset", reset},
+    {"delay", delay},
+    {"limit", limit},
+    {"loss", loss},
+    {"pass", pass},
+    {"heal", heal},
+    {"traffic", traffic},
+    {"freeze", freeze},
+    {"thaw", thaw},
+    {"kill", killPrograms},
+    {"processes", listProcesses},
+    {"clock", clockCommand},
+    {"rate", rate},
+    {"monotonic-rate", monotonicRate},
+    {"disk", prepareDisks},
+    {"power", power},
+    {"seed", seed},
+};
+
+/** `at N EVENT COUNT: ORDER`. */
+static int addTriggerCommand(const char *text) {
+  char name[64], event[16];
+  unsigned count;
+  int start = 0;
+  Machine *machine;
+  if (sscanf(text, "%63s %15s %u: %n", name, event, &count, &start) != 3 || start == 0) return INVALID;
+  if (!readMachine(name, &machine) || text[start] == 0) return INVALID;
+  return addTrigger(machine, event, count, text + start) ? DONE : INVALID;
+}
+
+int executeCommand(const char *text, char *answer, int size) {
+  char copy[65536];
+  Command command = {.answer = answer, .size = size};
+  trace("order %s", text);
+  if (strncmp(text, "at ", 3) == 0) return addTriggerCommand(text + 3);
+  snprintf(copy, sizeof copy, "%s", text);
+  const char *name = strtok(copy, " ");
+  for (char *word; (word = strtok(NULL, " ")) != NULL; command.words[command.count++] = word)
+    if (command.count == MAX_WORDS) return INVALID;
+  if (name == NULL) return INVALID;
+  if (strcmp(name, "kill-at-reply") == 0 && command.count == 1) {
+    char kill[64];
+    Machine *machine;
+    snprintf(kill, sizeof kill, "kill %s", command.words[0]);
+    return readMachine(command.words[0], &machine) && addTrigger(machine, "replies", 1, kill) ? DONE : INVALID;
+  }
+  for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+    if (strcmp(name, commands[i].name) == 0) return commands[i].execute(&command);
+  return INVALID;
+}

@@ -1,0 +1,63 @@
+#include "cluster/machine.h"
+
+#include <arpa/inet.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sandbox/mounts.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+
+enum { FIRST_PORT = 32768, LAST_PORT = 60999, LAST_BYTE_OF_LAB = 100 };
+
+Machine machines[MAX_MACHINES];
+int machineCount;
+
+Machine *existingMachine(const char *name) {
+  for (int i = 0; i < machineCount; i++)
+    if (strcmp(machines[i].name, name) == 0) return &machines[i];
+  return NULL;
+}
+
+Machine *machineNamed(const char *name) {
+  Machine *known = existingMachine(name);
+  if (known != NULL) return known;
+  if (machineCount == MAX_MACHINES) fail("there can be %d machines at most", MAX_MACHINES);
+  Machine *machine = &machines[machineCount];
+  *machine = (Machine){
+      .number = machineCount,
+      .address = htonl(0x0a000000u + (uint32_t)(machineCount == 0 ? LAST_BYTE_OF_LAB : machineCount)),
+      .random = draw(&randomState),
+      .nextPort = FIRST_PORT,
+      .clock = clockOfMachine(machineCount),
+      .mounts = openMounts(),
+  };
+  snprintf(machine->name, sizeof machine->name, "%s", name);
+  machineCount++;
+  return machine;
+}
+
+static bool isLoopback(uint32_t address) {
+  return address == 0 || ntohl(address) >> 24 == 127;
+}
+
+Machine *machineAt(Machine *from, uint32_t address) {
+  if (isLoopback(address)) return from;
+  for (int i = 0; i < machineCount; i++)
+    if (machines[i].address == address) return &machines[i];
+  return NULL;
+}
+
+bool isLab(const Machine *machine) {
+  return machine->number == 0;
+}
+
+const char *addressText(const Machine *machine) {
+  return inet_ntoa((struct in_addr){machine->address});
+}
+
+int takePort(Machine *machine) {
+  const int port = machine->nextPort;
+  machine->nextPort = port == LAST_PORT ? FIRST_PORT : port + 1;
+  return port;
+}

@@ -1,0 +1,72 @@
+#include "cluster/triggers.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/commands.h"
+#include "scheduler/events.h"
+#include "support/fail.h"
+#include "support/trace.h"
+
+typedef struct Trigger {
+  Machine *machine;
+  EventKind kind;
+  unsigned left;
+  char *command;
+  struct Trigger *next;
+} Trigger;
+
+static const char *const names[EVENT_KINDS] = {"sends", "replies", "writes", "syncs"};
+static Trigger *triggers;
+
+bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command) {
+  for (int kind = 0; kind < EVENT_KINDS; kind++) {
+    if (strcmp(event, names[kind]) != 0 || count == 0) continue;
+    Trigger *trigger = allocate(sizeof *trigger);
+    *trigger = (Trigger){machine, (EventKind)kind, count, strdup(command), triggers};
+    triggers = trigger;
+    return true;
+  }
+  return false;
+}
+
+bool isAwaited(const Machine *machine, EventKind kind) {
+  for (const Trigger *trigger = triggers; trigger != NULL; trigger = trigger->next)
+    if (trigger->machine == machine && trigger->kind == kind) return true;
+  return false;
+}
+
+void forgetTriggers(const Machine *machine) {
+  for (Trigger **place = &triggers; *place != NULL;) {
+    Trigger *trigger = *place;
+    if (trigger->machine != machine) {
+      place = &trigger->next;
+      continue;
+    }
+    *place = trigger->next;
+    free(trigger->command);
+    free(trigger);
+  }
+}
+
+static void execute(void *command, u64 detail) {
+  char answer[4096];
+  (void)detail;
+  trace("triggered: %s", (char *)command);
+  executeCommand(command, answer, sizeof answer);
+  free(command);
+}
+
+// The command runs before any program goes on, but not within the call that caused it: it may end that program.
+void noticeEvent(Machine *machine, EventKind kind) {
+  for (Trigger **place = &triggers; *place != NULL;) {
+    Trigger *trigger = *place;
+    if (trigger->machine != machine || trigger->kind != kind || --trigger->left > 0) {
+      place = &trigger->next;
+      continue;
+    }
+    *place = trigger->next;
+    scheduleEvent(now(), execute, trigger->command, 0);
+    free(trigger);
+  }
+}

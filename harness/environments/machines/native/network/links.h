@@ -1,0 +1,30 @@
+// The links of the simulated network: one for each ordered pair of machines, with the rule that is in force.
+#ifndef NETWORK_LINKS_H
+#define NETWORK_LINKS_H
+
+#include "cluster/machine.h"
+
+typedef struct {
+  bool drops, resets;
+  u64 delay, jitter;  // nanoseconds
+  u64 bytesPerSecond; // 0: no limit
+  double lost;        // the share of packets
+} Rule;
+
+typedef struct {
+  Rule rule;
+  u64 carried, firstUse, lastUse;
+  u64 busyUntil; // with a limit
+} Link;
+
+Link *linkBetween(const Machine *from, const Machine *to);
+bool isCut(const Machine *from, const Machine *to);
+/** The moment at which something sent now arrives. */
+u64 arrivalOver(const Machine *from, const Machine *to, size_t bytes);
+/** The same for a part of a stream, which is sent again when it was lost. */
+u64 arrivalInStream(const Machine *from, const Machine *to, size_t bytes);
+bool isLost(const Machine *from, const Machine *to);
+void noteTraffic(const Machine *from, const Machine *to, size_t bytes);
+void clearRules(void);
+
+#endif

@@ -1,0 +1,145 @@
+#include "sandbox/mounts.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "support/fail.h"
+#include "tracing/tracee.h"
+
+static const char **kept;
+static int keptCount;
+static bool hasMounts;
+
+void keepPath(const char *path) {
+  // A whole path stays as it is: programs use that name, which may lead through links.
+  const char *whole = path[0] == '/' ? path : realpath(path, NULL);
+  if (whole == NULL || access(whole, F_OK) != 0) failCall(path);
+  kept = grow(kept, keptCount, sizeof *kept);
+  kept[keptCount++] = whole;
+}
+
+void useMounts(void) {
+  hasMounts = true;
+}
+
+static void makeFolders(const char *path) {
+  char part[4096];
+  snprintf(part, sizeof part, "%s", path);
+  for (char *slash = strchr(part + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+    *slash = 0;
+    if (mkdir(part, 0755) != 0 && errno != EEXIST) failCall(part);
+    *slash = '/';
+  }
+}
+
+static void showAgain(const char *path, int original) {
+  char source[64];
+  struct stat file;
+  makeFolders(path);
+  if (fstat(original, &file) != 0) failCall(path);
+  if (S_ISDIR(file.st_mode)) {
+    if (mkdir(path, 0755) != 0 && errno != EEXIST) failCall(path);
+  } else {
+    close(open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644));
+  }
+  snprintf(source, sizeof source, "/proc/self/fd/%d", original);
+  if (mount(source, path, NULL, MS_BIND | MS_REC, NULL) != 0) failCall(path);
+  close(original);
+}
+
+static bool isBelow(const char *path, const char *folder) {
+  const size_t length = strlen(folder);
+  return strncmp(path, folder, length) == 0 && path[length] == '/';
+}
+
+void mountMemory(const char *path, const char *mode) {
+  int *originals = allocate((size_t)(keptCount + 1) * sizeof *originals);
+  for (int i = 0; i < keptCount; i++) {
+    originals[i] = isBelow(kept[i], path) ? open(kept[i], O_PATH | O_CLOEXEC) : -1;
+    if (originals[i] < 0 && isBelow(kept[i], path)) failCall(kept[i]);
+  }
+  if (mount("tmpfs", path, "tmpfs", MS_NOSUID | MS_NODEV, mode) != 0) failCall(path);
+  for (int i = 0; i < keptCount; i++)
+    if (originals[i] >= 0) showAgain(kept[i], originals[i]);
+  free(originals);
+}
+
+/** Services expect their folders in /run, which packages make at installation: they are there, and empty. */
+static void mountRun(void) {
+  typedef struct {
+    char name[256];
+    struct stat file;
+  } Folder;
+  Folder *folders = NULL;
+  int count = 0;
+  DIR *run = opendir("/run");
+  if (run == NULL) return;
+  for (const struct dirent *entry; (entry = readdir(run)) != NULL;) {
+    Folder folder;
+    snprintf(folder.name, sizeof folder.name, "%s", entry->d_name);
+    if (entry->d_name[0] == '.' || fstatat(dirfd(run), entry->d_name, &folder.file, AT_SYMLINK_NOFOLLOW) != 0) continue;
+    if (!S_ISDIR(folder.file.st_mode)) continue;
+    folders = grow(folders, count, sizeof *folders);
+    folders[count++] = folder;
+  }
+  closedir(run);
+  mountMemory("/run", "mode=755");
+  for (int i = 0; i < count; i++) {
+    char path[300];
+    snprintf(path, sizeof path, "/run/%s", folders[i].name);
+    if (mkdir(path, 0755) != 0 && errno == EEXIST) continue; // it was kept
+    if (chmod(path, folders[i].file.st_mode & 07777) != 0) failCall(path);
+    if (chown(path, folders[i].file.st_uid, folders[i].file.st_gid) != 0 && errno != EINVAL && errno != EPERM)
+      failCall(path);
+  }
+  free(folders);
+}
+
+int openMounts(void) {
+  int ready[2], status;
+  char path[64], byte;
+  if (!hasMounts) return -1;
+  if (pipe2(ready, O_CLOEXEC) != 0) failCall("pipe");
+  const pid_t child = fork();
+  if (child < 0) failCall("fork");
+  if (child == 0) {
+    if (unshare(CLONE_NEWNS) != 0) failCall("make a mount namespace");
+    mountMemory("/tmp", "mode=1777");
+    mountMemory("/dev/shm", "mode=1777");
+    mountRun();
+    if (write(ready[1], "", 1) != 1) failCall("pipe");
+    for (;;) pause();
+  }
+  close(ready[1]);
+  ssize_t size;
+  // The simulator's own timer interrupts it.
+  do size = read(ready[0], &byte, 1);
+  while (size < 0 && errno == EINTR);
+  if (size != 1) fail("a machine's folders could not be mounted");
+  close(ready[0]);
+  snprintf(path, sizeof path, "/proc/%d/ns/mnt", child);
+  const int mounts = open(path, O_RDONLY | O_CLOEXEC);
+  if (mounts < 0) failCall(path);
+  kill(child, SIGKILL);
+  awaitStop(child, &status);
+  return mounts;
+}
+
+void renewMounts(int *mounts) {
+  if (*mounts >= 0) close(*mounts);
+  *mounts = openMounts();
+}
+
+void enterMounts(int mounts) {
+  if (mounts >= 0 && setns(mounts, CLONE_NEWNS) != 0) failCall("enter a machine's mount namespace");
+}

@@ -1,0 +1,194 @@
+#include "sandbox/sandbox.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/capability.h>
+#include <sched.h>
+#include <signal.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/mount.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sandbox/mounts.h"
+#include "support/fail.h"
+#include "tracing/tracee.h"
+
+static pid_t inner;
+static bool hasUserNamespace;
+
+static void passOn(int signal) {
+  kill(inner, signal);
+}
+
+static void writeLine(const char *path, const char *line) {
+  const int file = open(path, O_WRONLY | O_CLOEXEC);
+  if (file < 0 || write(file, line, strlen(line)) != (ssize_t)strlen(line)) failCall(path);
+  close(file);
+}
+
+/** Only in a user namespace does an ordinary user have the rights that are needed. The user's number stays the same
+ * there. */
+static void becomeOwner(void) {
+  const uid_t user = geteuid();
+  const gid_t group = getegid();
+  char line[64];
+  if (user == 0) return;
+  if (unshare(CLONE_NEWUSER) != 0)
+    fail("ordinary users cannot make namespaces here (%s): run it with sudo", strerror(errno));
+  writeLine("/proc/self/setgroups", "deny");
+  snprintf(line, sizeof line, "%u %u 1", user, user);
+  writeLine("/proc/self/uid_map", line);
+  snprintf(line, sizeof line, "%u %u 1", group, group);
+  writeLine("/proc/self/gid_map", line);
+  prctl(PR_SET_DUMPABLE, 1); // otherwise /proc/PID belongs to root
+  hasUserNamespace = true;
+}
+
+void keepRights(void) {
+  const unsigned rights[] = {CAP_SYS_ADMIN, CAP_SYS_CHROOT, CAP_SYS_PTRACE};
+  struct __user_cap_header_struct header = {_LINUX_CAPABILITY_VERSION_3, 0};
+  struct __user_cap_data_struct data[2];
+  if (!hasUserNamespace) return;
+  if (syscall(SYS_capget, &header, data) != 0) failCall("capget");
+  for (int i = 0; i < 3; i++) data[0].inheritable |= 1u << rights[i];
+  if (syscall(SYS_capset, &header, data) != 0) failCall("capset");
+  for (int i = 0; i < 3; i++)
+    if (prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, rights[i], 0, 0) != 0) failCall("PR_CAP_AMBIENT_RAISE");
+}
+
+/** Returns a descriptor of the folder, which stays reachable when something is mounted over its path. */
+static int openOut(const char *out) {
+  if (mkdir(out, 0777) != 0 && errno != EEXIST) failCall(out);
+  const int folder = open(out, O_PATH | O_DIRECTORY | O_CLOEXEC);
+  if (folder < 0) failCall(out);
+  return folder;
+}
+
+static bool runTool(char *const arguments[]) {
+  int status;
+  const pid_t child = fork();
+  if (child < 0) failCall("fork");
+  if (child == 0) {
+    execvp(arguments[0], arguments);
+    _exit(127);
+  }
+  awaitStop(child, &status);
+  return status == 0;
+}
+
+static void copyTo(int out, const char *root) {
+  char from[300], to[64];
+  snprintf(from, sizeof from, "%s/lab/.", root);
+  snprintf(to, sizeof to, "/proc/self/fd/%d/", out);
+  fcntl(out, F_SETFD, 0); // `cp` inherits it
+  if (!runTool((char *[]){"cp", "-a", from, to, NULL}))
+    fail("the files of the run could not be copied out of %s/lab", root);
+}
+
+/** Of an earlier run, or of this one. */
+static void removeFiles(const char *root) {
+  char lab[300], hidden[300];
+  snprintf(lab, sizeof lab, "%s/lab", root);
+  snprintf(hidden, sizeof hidden, "%s/.machines", root);
+  if (!runTool((char *[]){"rm", "-rf", lab, hidden, NULL})) fail("%s cannot be emptied", root);
+}
+
+static void makeLab(const char *root) {
+  char path[300];
+  umask(0);
+  snprintf(path, sizeof path, "%s/lab", root);
+  if (mkdir(path, 0777) != 0 && errno != EEXIST) failCall(path);
+  umask(022);
+}
+
+/** As `fork`, but the child is the first process of a new process namespace. */
+static pid_t forkInto(unsigned long namespaces) {
+  return (pid_t)syscall(SYS_clone, namespaces | SIGCHLD, 0, 0, 0, 0);
+}
+
+static void beginInner(void) {
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
+  setsid();
+  if (mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0) failCall("mount /proc");
+  const int queue = open("/proc/sys/net/unix/max_dgram_qlen", O_WRONLY | O_CLOEXEC);
+  if (queue >= 0 && write(queue, "10000", 5) < 0) errno = 0; // more datagrams are lost then
+  close(queue);
+}
+
+static int awaitEnd(void) {
+  int status;
+  const int signals[] = {SIGINT, SIGTERM, SIGHUP};
+  for (int i = 0; i < 3; i++) signal(signals[i], passOn);
+  awaitStop(inner, &status);
+  return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
+
+/** `root` becomes an empty folder in memory. */
+static void enterNamespaces(const char *root) {
+  becomeOwner();
+  // AppArmor lets ordinary users make a namespace of users, but gives them no rights in it.
+  if (unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS) != 0 ||
+      mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
+    fail("namespaces cannot be made here (%s): run it with sudo, or in a fresh container with --no-namespaces",
+         strerror(errno));
+  mountMemory(root, "mode=777");
+}
+
+void tryNamespaces(const char *root) {
+  int status;
+  enterNamespaces(root);
+  const pid_t child = forkInto(CLONE_NEWPID | CLONE_NEWNS);
+  if (child < 0) failCall("make a process namespace");
+  if (child == 0) {
+    beginInner();
+    _exit(0);
+  }
+  awaitStop(child, &status);
+  if (status != 0) exit(SIMULATOR_FAILED); // the child has said why
+}
+
+int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
+  const int folder = openOut(out);
+  enterNamespaces(root);
+  makeLab(root);
+  useMounts();
+  inner = forkInto(CLONE_NEWPID | CLONE_NEWNS);
+  if (inner < 0) failCall("make a process namespace");
+  if (inner == 0) {
+    beginInner();
+    _exit(simulate());
+  }
+  const int code = awaitEnd();
+  copyTo(folder, root);
+  return code;
+}
+
+bool hasFixedProcessNumbers(void) {
+  return getpid() == 1;
+}
+
+int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
+  const int folder = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  // Programs see the same path in all runs, which therefore come one after the other.
+  if (place < 0 || flock(place, LOCK_EX) != 0) failCall(root);
+  removeFiles(root);
+  makeLab(root);
+  inner = fork();
+  if (inner < 0) failCall("fork");
+  if (inner == 0) {
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    _exit(simulate());
+  }
+  const int code = awaitEnd();
+  copyTo(folder, root);
+  removeFiles(root);
+  return code;
+}

@@ -1,0 +1,67 @@
+#include "scheduler/busy-threads.h"
+
+#include "scheduler/scheduler.h"
+
+// 20,000 calls are free. After 100,000 the thread has rested for 2.4 s, after 250,000 for 15 s.
+#define FREE_TIME (10 * MILLISECONDS)
+#define FIRST_SLICE (50 * MICROSECONDS)
+#define MIN_SLICE (4 * MICROSECONDS)
+#define REST MILLISECONDS
+// To notice a loop without calls takes about 40 ms of real time.
+#define MIN_LOOP_REST (3 * MILLISECONDS)
+#define MAX_LOOP_REST (24 * MILLISECONDS)
+#define REAL_COST_OF_CALL (30 * MICROSECONDS)
+enum { WAIT_PER_BUSY_TIME = 16 }; // so much waiting makes up for it
+
+/** The virtual time between two rests. */
+static u64 sliceOf(const Pace *pace) {
+  if (pace->busyTime < FREE_TIME) return pace->sinceRest + FREE_TIME - pace->busyTime;
+  const u64 slice = FIRST_SLICE * FREE_TIME / pace->busyTime;
+  return slice < MIN_SLICE ? MIN_SLICE : slice;
+}
+
+static void rest(Pace *pace, u64 duration) {
+  pace->sinceRest = 0;
+  pace->restsUntil = now() + duration;
+  expectMoment(pace->restsUntil);
+}
+
+u64 beginTurn(Thread *thread) {
+  Pace *pace = &thread->pace;
+  if (isController(thread) && pace->hasParked) pace->busyTime = 0;
+  const u64 waitsSince = pace->restsUntil > pace->countedUntil ? pace->restsUntil : pace->countedUntil;
+  if (pace->hasParked && now() > waitsSince) {
+    const u64 relief = (now() - waitsSince) / WAIT_PER_BUSY_TIME;
+    pace->busyTime -= relief < pace->busyTime ? relief : pace->busyTime;
+  }
+  pace->hasParked = false;
+  pace->countedUntil = now();
+  if (isController(thread)) return FOREVER;
+  const u64 slice = sliceOf(pace);
+  return now() + (slice > pace->sinceRest ? slice - pace->sinceRest : 0);
+}
+
+void paceThread(Thread *thread) {
+  Pace *pace = &thread->pace;
+  pace->busyTime += now() - pace->countedUntil;
+  pace->sinceRest += now() - pace->countedUntil;
+  pace->countedUntil = now();
+  if (isController(thread)) { // its rests would lower the rate of a test
+    pace->busyTime += REAL_COST_OF_CALL;
+    refuseEndlessLoop(pace->busyTime);
+    return;
+  }
+  // Otherwise it would take back a lock, such as that of Python's interpreter, before those that it has woken.
+  if (pace->busyTime >= FREE_TIME) thread->yields = true;
+  if (pace->sinceRest >= sliceOf(pace)) rest(pace, REST);
+}
+
+void restAfterLoop(Thread *thread) {
+  Pace *pace = &thread->pace;
+  pace->busyTime += MIN_LOOP_REST;
+  rest(pace, pace->busyTime < MAX_LOOP_REST ? pace->busyTime : MAX_LOOP_REST);
+}
+
+bool isResting(const Thread *thread) {
+  return thread->pace.restsUntil > now();
+}

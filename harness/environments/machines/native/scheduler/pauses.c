@@ -1,0 +1,61 @@
+// A leader that was replaced during its pause gives stale answers only until a timer or a message tells it so. On a real machine
+// these nearly always come before the requests of clients. Here they are often late, which no store can rule out.
+
+#include "scheduler/pauses.h"
+
+#include "scheduler/scheduler.h"
+
+#define LATEST_THREAD (50 * MILLISECONDS)
+#define LATEST_MESSAGE (100 * MILLISECONDS)
+
+/** For each paused machine, a bit for each machine whose messages are late. Its own bit is for its threads. */
+static u64 lateOnes[MAX_MACHINES];
+
+/** All are late, or only some: an answer from before the pause can then renew a lease before the news arrives. */
+static void beginPause(const Machine *machine) {
+  lateOnes[machine->number] = draw(&randomState) % 2 == 0 ? ~0ull : draw(&randomState);
+}
+
+static bool isLate(const Machine *from, const Machine *paused) {
+  return (lateOnes[paused->number] >> from->number & 1) != 0;
+}
+
+static void resume(const Process *process) {
+  if (!isLate(process->machine, process->machine)) return;
+  for (int i = 0; i < threadCount; i++)
+    if (threads[i]->process == process) threads[i]->pace.restsUntil = now() + draw(&randomState) % LATEST_THREAD;
+}
+
+void setStopped(Process *process, bool isStopped) {
+  if (process->isStopped == isStopped) return;
+  process->isStopped = isStopped;
+  if (isStopped)
+    beginPause(process->machine);
+  else
+    resume(process);
+}
+
+void setFrozen(Machine *machine, bool isFrozen) {
+  if (machine->isFrozen == isFrozen) return;
+  machine->isFrozen = isFrozen;
+  if (isFrozen) beginPause(machine);
+  for (int i = 0; i < processCount && !isFrozen; i++)
+    if (processes[i]->machine == machine) resume(processes[i]);
+}
+
+/** Not while one of its programs runs, which the bytes may be for. */
+static bool isPaused(const Machine *machine) {
+  bool hasProgram = false;
+  for (int i = 0; i < processCount; i++) {
+    const Process *process = processes[i];
+    if (!process->isAlive || process->machine != machine) continue;
+    if (!process->isStopped && !machine->isFrozen) return false;
+    hasProgram = true;
+  }
+  return hasProgram;
+}
+
+u64 delayForPause(const Machine *from, const Machine *to) {
+  if (!isLate(from, to) || isLab(from) || !isPaused(to)) return 0;
+  return LATEST_THREAD + draw(&randomState) % (LATEST_MESSAGE - LATEST_THREAD);
+}

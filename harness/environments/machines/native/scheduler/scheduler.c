@@ -1,0 +1,370 @@
+#include "scheduler/scheduler.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/time.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "network/tcp.h"
+#include "scheduler/busy-threads.h"
+#include "scheduler/events.h"
+#include "scheduler/pauses.h"
+#include "scheduler/waiting-loops.h"
+#include "support/fail.h"
+#include "support/output.h"
+#include "support/trace.h"
+#include "syscalls/poll.h"
+#include "syscalls/signals.h"
+#include "syscalls/table.h"
+#include "tracing/instructions.h"
+#include "tracing/program-start.h"
+#include "tracing/tracee.h"
+
+enum {
+  SYSCALL_STOP = SIGTRAP | 0x80,
+  CALLS_BETWEEN_MESSAGES = 64,
+  TICKS_PER_SECOND = 100, // of processor time in /proc
+  PAUSE = 250, // milliseconds between looks at the running thread
+  SHORT_PAUSE = 20,
+  MAX_KERNEL_WAIT = 10000,
+};
+#define MAX_TURN (3 * MILLISECONDS) // of a thread that only reads the clock
+
+u64 randomState;
+Thread *running, *pinned;
+int interruptions;
+const Machine *firstInterrupted;
+bool wasSignalledFromOutside;
+int maxLoopSeconds = 10;
+
+static volatile sig_atomic_t outsideSignal;
+static bool isInterrupting;
+static int pauseOfLooks;
+/** Another thread goes on after one of so many stops. Seeds differ: some mistakes need few switches, others many. */
+static u64 switchOdds;
+
+static void keepSignal(int signal) {
+  if (signal != SIGALRM) outsideSignal = signal;
+}
+
+/** Programs that wait in loops do it again and again, so that more frequent looks save time. They change no run. */
+static void lookEvery(int milliseconds) {
+  const struct timeval interval = {0, milliseconds * 1000};
+  pauseOfLooks = milliseconds;
+  setitimer(ITIMER_REAL, &(struct itimerval){interval, interval}, NULL);
+}
+
+static void awaitSignals(void) {
+  const struct sigaction action = {.sa_handler = keepSignal}; // interrupts `waitpid`
+  const int signals[] = {SIGALRM, SIGINT, SIGTERM, SIGHUP};
+  for (int i = 0; i < 4; i++) sigaction(signals[i], &action, NULL);
+  // The kernel sends no signal for each stop of a program.
+  sigaction(SIGCHLD, &(struct sigaction){.sa_handler = SIG_DFL, .sa_flags = SA_NOCLDSTOP}, NULL);
+  lookEvery(PAUSE);
+}
+
+static void interrupt(const Thread *thread) {
+  isInterrupting = true;
+  syscall(SYS_tgkill, thread->process->pid, thread->tid, SIGSTOP);
+}
+
+/** How long a thread has gone on without any call that is handled here. */
+typedef struct {
+  int milliseconds;
+  unsigned long cpuTime, spent;
+  bool isNoWait; // it computes
+} Watch;
+
+/** Once a loop has been interrupted, the run does not repeat in any case, and no more time is spent on others. */
+static bool isPatient(const Thread *thread) {
+  return interruptions == 0 || isController(thread);
+}
+
+/** Processor time counts, not the clock: a busy machine must not change the run. */
+static bool isTooLong(const Thread *thread, const Watch *watch) {
+  return watch->spent > (isPatient(thread) ? (unsigned long)maxLoopSeconds * TICKS_PER_SECOND : 0);
+}
+
+void refuseEndlessLoop(u64 duration) {
+  const int longest = 3 * maxLoopSeconds;
+  if (duration < (u64)longest * SECONDS) return;
+  fail("the code of the clients has not yielded for %d s; with --env local, the line of the loop is named", longest);
+}
+
+static void countLoop(Thread *thread, const Watch *watch) {
+  thread->loopTime += watch->spent;
+  if (isController(thread)) refuseEndlessLoop(thread->loopTime * SECONDS / TICKS_PER_SECOND);
+}
+
+static void checkLoop(const Thread *thread, Watch *watch) {
+  char path[64], text[1024], state;
+  unsigned long user, system;
+  snprintf(path, sizeof path, "/proc/%d/task/%d/stat", thread->process->pid, thread->tid);
+  if (readFile(path, text, sizeof text) < 0) return;
+  const char *end = strrchr(text, ')');
+  if (end == NULL ||
+      sscanf(end + 1, " %c %*d %*d %*d %*d %*d %*u %*u %*u %*u %*u %lu %lu", &state, &user, &system) != 3)
+    return;
+  if (watch->milliseconds == 0) watch->cpuTime = user + system;
+  watch->milliseconds += pauseOfLooks;
+  watch->spent = user + system - watch->cpuTime;
+  const bool mayWait = watch->spent > 0 && !watch->isNoWait && !thread->stopsAtExit;
+  if (state == 'R' && !isInterrupting && (mayWait || isTooLong(thread, watch))) interrupt(thread);
+  if (state == 'S' && watch->milliseconds > MAX_KERNEL_WAIT) {
+    snprintf(path, sizeof path, "/proc/%d/syscall", thread->tid);
+    long number = -1;
+    if (readFile(path, text, sizeof text) > 0) sscanf(text, "%ld", &number);
+    fail("%s waits in %s, which is not simulated", programName(thread), callName(number));
+  }
+}
+
+/** After an interruption. False: the thread goes on at once, as if nothing had happened. */
+static bool endsTurn(Thread *thread, Watch *watch, int *status) {
+  const int interruption = *status;
+  if (outsideSignal != 0) return true;
+  if (!thread->stopsAtExit && !watch->isNoWait && isPatient(thread) && reachEndOfTurn(thread, status)) {
+    countLoop(thread, watch);
+    lookEvery(SHORT_PAUSE);
+    return true;
+  }
+  if (*status == interruption && isTooLong(thread, watch)) {
+    countLoop(thread, watch);
+    if (interruptions++ == 0) firstInterrupted = thread->process->machine;
+    lookEvery(SHORT_PAUSE);
+    return true;
+  }
+  isInterrupting = false;
+  watch->isNoWait = true;
+  if (*status != interruption) return true;
+  const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
+  if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("let a loop go on");
+  return false;
+}
+
+/** Another thread than the first has called exec: it goes on under the number of the process. */
+static void renameThread(Thread *thread) {
+  for (int i = 0; i < threadCount; i++) {
+    Thread *other = threads[i];
+    if (other == thread || other->process != thread->process || other->state == DEAD) continue;
+    returnBorrowed(other);
+    other->state = DEAD;
+    thread->process->livingThreads--;
+  }
+  thread->tid = thread->process->pid;
+}
+
+static int awaitThread(Thread *thread) {
+  Watch watch = {0};
+  int status;
+  // The kernel finds one thread faster than any. The end of a thread may have to wait for that of others.
+  pid_t awaited = thread->mayEnd ? -1 : thread->tid;
+  for (;; awaited = -1) {
+    const pid_t tid = waitpid(awaited, &status, __WALL);
+    const bool isInterruption = isInterrupting && WIFSTOPPED(status) && status >> 8 == SIGSTOP;
+    if (tid == thread->tid && (!isInterruption || endsTurn(thread, &watch, &status))) return status;
+    if (tid == thread->tid) continue;
+    if (tid < 0 && errno == EINTR) {
+      passOutput();
+      if (outsideSignal != 0 && !isInterrupting)
+        interrupt(thread);
+      else
+        checkLoop(thread, &watch);
+    } else if (tid < 0 && awaited < 0) {
+      failCall("waitpid");
+    } else if (tid < 0) {
+      continue;
+    } else if (tid == thread->process->pid && WIFSTOPPED(status) && status >> 16 == PTRACE_EVENT_EXEC) {
+      renameThread(thread);
+      return status;
+    } else {
+      noticeOther(tid, status);
+    }
+  }
+}
+
+static void endOfCall(Thread *thread) {
+  Registers registers = readRegisters(thread);
+  const Registers *call = &thread->call;
+  void (*finish)(Thread *, long) = thread->finish;
+  registers.rdi = call->rdi;
+  registers.rsi = call->rsi;
+  registers.rdx = call->rdx;
+  registers.r10 = call->r10;
+  registers.r8 = call->r8;
+  registers.r9 = call->r9;
+  writeRegisters(thread, &registers);
+  thread->finish = NULL;
+  thread->stopsAtExit = false;
+  if (finish != NULL) finish(thread, (long)registers.rax);
+}
+
+static void addChild(Thread *parent, int event) {
+  enum { SHARES_PROCESS = 0x10000, CLEARS_TID = 0x200000 };
+  unsigned long tid;
+  ptrace(PTRACE_GETEVENTMSG, parent->tid, 0, &tid);
+  awaitFirstStop((pid_t)tid);
+  const Registers call = readRegisters(parent);
+  u64 clone3[3] = {0}; // flags, pidfd, address of the thread's number
+  u64 flags = event == PTRACE_EVENT_CLONE ? call.rdi : 0, clearTid = call.r10;
+  if (call.orig_rax == SYS_clone3 && readMemory(parent, call.rdi, clone3, sizeof clone3)) {
+    flags = clone3[0];
+    clearTid = clone3[2];
+  }
+  const bool isThread = (flags & SHARES_PROCESS) != 0;
+  Process *process = isThread ? parent->process : addProcess((pid_t)tid, parent->process->machine, parent->process);
+  Thread *child = addThread((pid_t)tid, process);
+  if (isThread && (flags & CLEARS_TID) != 0) child->clearTid = clearTid;
+  if (event != PTRACE_EVENT_VFORK) return;
+  parent->state = ON_VFORK;
+  process->vforkParent = parent;
+}
+
+static void receiveSignal(Thread *thread, int signal) {
+  if (signal == SIGSTOP && isInterrupting) {
+    isInterrupting = false;
+    trace("%s: a loop is interrupted", thread->process->machine->name);
+    thread->yields = true;
+    restAfterLoop(thread);
+    return;
+  }
+  if ((signal == SIGTRAP || signal == SIGSEGV) && answerInstruction(thread, signal)) return;
+  trace("%s: process %d gets signal %d", thread->process->machine->name, thread->process->number, signal);
+  if (signal == SIGSTOP)
+    setStopped(thread->process, true);
+  else
+    thread->signal = signal;
+}
+
+static void handleStop(Thread *thread, int status) {
+  const int event = status >> 16, signal = WSTOPSIG(status);
+  if (event == PTRACE_EVENT_SECCOMP)
+    handleCall(thread);
+  else if (signal == SYSCALL_STOP)
+    endOfCall(thread);
+  else if (event == PTRACE_EVENT_EXEC)
+    startProgram(thread);
+  else if (event != 0)
+    addChild(thread, event);
+  else
+    receiveSignal(thread, signal);
+}
+
+static bool endsThreads(long call) {
+  return call == SYS_exit || call == SYS_exit_group || call == SYS_execve || call == SYS_execveat;
+}
+
+static void letRun(Thread *thread) {
+  virtualTime[2] = beginTurn(thread);
+  thread->mayEnd = thread->signal != 0 || endsThreads((long)thread->call.orig_rax);
+  const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
+  if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("let a program go on");
+  thread->signal = 0;
+  if (thread->state == LEAVING) return; // its end is reported after that of all other threads
+  const int status = awaitThread(thread);
+  if (WIFSTOPPED(status)) {
+    handleStop(thread, status);
+    return;
+  }
+  const bool endsProcess = WIFSIGNALED(status) || thread->call.orig_rax == SYS_exit_group;
+  noticeOther(thread->tid, status);
+  if (endsProcess) reapProcess(thread->process);
+}
+
+static bool canRun(const Thread *thread) {
+  return thread->state == RUNNABLE && !isHeld(thread) && !isResting(thread);
+}
+
+bool canAnyRun(void) {
+  for (int i = 0; i < threadCount; i++)
+    if (canRun(threads[i])) return true;
+  return false;
+}
+
+static bool isWaiting(const Thread *thread) {
+  return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL && !isHeld(thread);
+}
+
+static u64 findNextMoment(void) {
+  u64 next = nextEvent();
+  for (int i = 0; i < threadCount; i++) {
+    const Thread *thread = threads[i];
+    if (isWaiting(thread) && thread->deadline < next) next = thread->deadline;
+    if (isResting(thread) && thread->pace.restsUntil < next) next = thread->pace.restsUntil;
+  }
+  return next;
+}
+
+static void runDue(void) {
+  runEvents();
+  for (int i = 0; i < threadCount; i++)
+    if (isWaiting(threads[i]) && threads[i]->deadline <= now()) threads[i]->atDeadline(threads[i]);
+  virtualTime[1] = findNextMoment();
+}
+
+static Thread *choose(Thread *last) {
+  int count = 0;
+  for (int i = 0; i < threadCount; i++) count += canRun(threads[i]);
+  if (count == 0) return NULL;
+  if (count > 1) expectMoment(now() + MAX_TURN);
+  if (last != NULL && canRun(last) && !last->yields && draw(&randomState) % switchOdds != 0) return last;
+  if (last != NULL) last->yields = false;
+  int chosen = (int)(draw(&randomState) % (u64)count);
+  for (int i = 0;; i++)
+    if (canRun(threads[i]) && chosen-- == 0) return threads[i];
+}
+
+/** Nothing can go on: the next thing that will happen does. */
+static void skipTime(void) {
+  collectMessages();
+  checkDescriptors();
+  if (canAnyRun()) return;
+  const u64 next = findNextMoment();
+  if (next == FOREVER) fail("all programs wait for each other, and nothing will ever happen");
+  if (next > now()) passTime(next - now());
+  runDue();
+}
+
+static void passOutsideSignal(Process *first) {
+  const int signal = outsideSignal;
+  outsideSignal = 0;
+  wasSignalledFromOutside = true;
+  kill(first->pid, signal);
+  noticeSignal(first, NULL, signal);
+}
+
+int runUntilEnd(Process *first) {
+  Thread *last = NULL;
+  switchOdds = 4ull << (2 * (draw(&randomState) % 3)); // 4, 16 or 64
+  awaitSignals();
+  while (first->isAlive) {
+    forgetDeadThreads();
+    if (last != NULL && last->state == DEAD) last = NULL;
+    if (outsideSignal != 0) passOutsideSignal(first);
+    if (virtualTime[1] <= now()) runDue();
+    if (callCount % CALLS_BETWEEN_MESSAGES == 0) {
+      collectMessages();
+      checkDescriptors();
+    }
+    Thread *next = choose(last);
+    if (next == NULL) {
+      skipTime();
+      continue;
+    }
+    running = last = next;
+    if (next->looksAgain) lookAgain(next);
+    const bool writes = next->call.orig_rax == SYS_write;
+    do {
+      pinned = NULL;
+      letRun(next);
+    } while (pinned == next);
+    running = NULL;
+    // Taking a message makes its socket report that it can be written to. Later, that would wake the program again.
+    if (writes && next->call.orig_rax == SYS_read) collectMessages();
+  }
+  return first->status;
+}

@@ -1,0 +1,43 @@
+#include "support/summary.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sandbox/sandbox.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+#include "support/trace.h"
+#include "syscalls/table.h"
+#include "tracing/program-start.h"
+#include "tracing/tracee.h"
+
+/** Programs choose code by what the processor can do. Returns the rest of a line of /proc/cpuinfo. */
+static const char *processorLine(char *information, const char *name) {
+  char *line = strstr(information, name);
+  if (line == NULL || (line = strstr(line, ": ")) == NULL) return "";
+  line += 2;
+  line[strcspn(line, "\n\"\\")] = 0;
+  return line;
+}
+
+void writeSummary(const char *path, const char *seed, int exitCode) {
+  static char model[16384], flags[16384];
+  readFile("/proc/cpuinfo", model, sizeof model);
+  memcpy(flags, model, sizeof flags);
+  const char *features = processorLine(flags, "\nflags");
+  FILE *file = fopen(path, "we");
+  if (file == NULL) failCall(path);
+  fprintf(file, "{\"seed\":\"%s\",\"exitCode\":%d,\"simulatedMs\":%llu,\"calls\":%llu,\"hash\":\"%016llx\",", seed,
+          exitCode, (unsigned long long)(now() / MILLISECONDS), (unsigned long long)callCount,
+          (unsigned long long)traceHash());
+  const bool isRepeatable = interruptions == 0 && !wasSignalledFromOutside && hasFixedAddresses;
+  fprintf(file, "\"repeatable\":%s,\"interrupted\":%d,\"fixedAddresses\":%s,", isRepeatable ? "true" : "false",
+          interruptions, hasFixedAddresses ? "true" : "false");
+  fprintf(file, "\"fixedProcessNumbers\":%s,", hasFixedProcessNumbers() ? "true" : "false");
+  if (firstInterrupted != NULL) fprintf(file, "\"loopOn\":\"%s\",", firstInterrupted->name);
+  fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
+          processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));
+  writeCheckpoints(file);
+  fputs("}\n", file);
+  if (fclose(file) != 0) failCall(path);
+}

@@ -1,0 +1,7 @@
+// A file about the run, for `replay` and for people.
+#ifndef SUPPORT_SUMMARY_H
+#define SUPPORT_SUMMARY_H
+
+void writeSummary(const char *path, const char *seed, int exitCode);
+
+#endif

@@ -1,0 +1,162 @@
+#include "syscalls/futex.h"
+
+#include <errno.h>
+#include <linux/futex.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "support/fail.h"
+#include "syscalls/waits.h"
+#include "tracing/tracee.h"
+
+enum { PAGE = 4096, CACHED_PAGES = 4096 };
+
+/** Where a page of a process comes from. Found in /proc, which is slow, and kept. */
+typedef struct {
+  int process; // its number and 1; 0: empty
+  u64 page, space, offset;
+} SharedPage;
+static SharedPage cache[CACHED_PAGES];
+
+FutexKey privateFutex(const Thread *thread, u64 address) {
+  return (FutexKey){(u64)thread->process->number, address};
+}
+
+void forgetSharedPages(void) {
+  memset(cache, 0, sizeof cache);
+}
+
+static void findSharedPage(const Thread *thread, u64 address, SharedPage *page) {
+  char path[64], line[512], rights[8];
+  snprintf(path, sizeof path, "/proc/%d/maps", thread->tid);
+  FILE *maps = fopen(path, "re");
+  if (maps == NULL) return;
+  unsigned long start, end, offset, inode;
+  unsigned major, minor;
+  while (fgets(line, sizeof line, maps) != NULL) {
+    if (sscanf(line, "%lx-%lx %7s %lx %x:%x %lu", &start, &end, rights, &offset, &major, &minor, &inode) != 7) continue;
+    if (address < start || address >= end) continue;
+    if (rights[3] == 's') {
+      page->space = 1ull << 63 | (u64)minor << 40 | inode;
+      page->offset = offset + (address - start) / PAGE * PAGE;
+    }
+    break;
+  }
+  fclose(maps);
+}
+
+static FutexKey keyOf(const Thread *thread, u64 address) {
+  if ((thread->call.rsi & FUTEX_PRIVATE_FLAG) != 0) return privateFutex(thread, address);
+  const int process = thread->process->number + 1;
+  const u64 number = address / PAGE;
+  SharedPage *page = &cache[(number * 31 + (u64)process) % CACHED_PAGES];
+  if (page->page != number || page->process != process) {
+    *page = (SharedPage){.process = process, .page = number};
+    findSharedPage(thread, address, page);
+  }
+  if (page->space == 0) return privateFutex(thread, address);
+  return (FutexKey){page->space, page->offset + address % PAGE};
+}
+
+static bool waitsFor(const Thread *thread, FutexKey key) {
+  return thread->state == ON_FUTEX && thread->futex.address == key.address && thread->futex.space == key.space;
+}
+
+static Thread *firstWaiter(FutexKey key, uint32_t bits) {
+  Thread *first = NULL;
+  for (int i = 0; i < threadCount; i++) {
+    Thread *thread = threads[i];
+    if (!waitsFor(thread, key) || (thread->futexBits & bits) == 0) continue;
+    if (first == NULL || thread->waitOrder < first->waitOrder) first = thread;
+  }
+  return first;
+}
+
+int wakeFutex(FutexKey key, int count, uint32_t bits) {
+  int woken = 0;
+  for (Thread *thread; woken < count && (thread = firstWaiter(key, bits)) != NULL; woken++) wake(thread, 0);
+  return woken;
+}
+
+static void timeIsUp(Thread *thread) {
+  wake(thread, -ETIMEDOUT);
+}
+
+static void waitOnFutex(Thread *thread, int operation) {
+  const Registers *call = &thread->call;
+  int value;
+  if (!readMemory(thread, call->rdi, &value, sizeof value)) {
+    answerCall(thread, -EFAULT);
+    return;
+  }
+  if (value != (int)call->rdx) {
+    answerCall(thread, -EAGAIN);
+    return;
+  }
+  thread->futex = keyOf(thread, call->rdi);
+  thread->futexBits = operation == FUTEX_WAIT ? ~0u : (uint32_t)call->r9;
+  const int clockId = (call->rsi & FUTEX_CLOCK_REALTIME) != 0 ? 0 : 1;
+  const u64 deadline = deadlineOf(thread, clockId, operation == FUTEX_WAIT_BITSET, call->r10);
+  park(thread, ON_FUTEX, keptDeadline(thread, deadline), timeIsUp);
+}
+
+static void requeueFutex(Thread *thread, int operation) {
+  const Registers *call = &thread->call;
+  int value;
+  const bool compares = operation == FUTEX_CMP_REQUEUE;
+  if (compares && (!readMemory(thread, call->rdi, &value, sizeof value) || value != (int)call->r9)) {
+    answerCall(thread, -EAGAIN);
+    return;
+  }
+  const FutexKey from = keyOf(thread, call->rdi), to = keyOf(thread, call->r8);
+  int count = wakeFutex(from, (int)call->rdx, ~0u);
+  const bool isSame = from.space == to.space && from.address == to.address;
+  for (int moved = 0; moved < (int)call->r10 && !isSame; moved++, count++) {
+    Thread *next = firstWaiter(from, ~0u);
+    if (next == NULL) break;
+    next->futex = to;
+  }
+  answerCall(thread, count);
+}
+
+/** FUTEX_WAKE_OP: changes a second futex, and wakes its waiters if its old value compares. */
+static void wakeWithOperation(Thread *thread) {
+  const Registers *call = &thread->call;
+  const uint32_t code = (uint32_t)call->r9;
+  const int operation = code >> 28 & 7, comparison = code >> 24 & 15;
+  int argument = (int)(code << 8) >> 20, old;
+  const int compared = (int)(code << 20) >> 20;
+  if ((code >> 28 & FUTEX_OP_OPARG_SHIFT) != 0) argument = 1 << (argument & 31);
+  if (!readMemory(thread, call->r8, &old, sizeof old)) {
+    answerCall(thread, -EFAULT);
+    return;
+  }
+  const int results[] = {argument, old + argument, old | argument, old & ~argument, old ^ argument};
+  const bool isTrue[] = {old == compared, old != compared, old<compared, old <= compared, old> compared,
+                         old >= compared};
+  if (operation > FUTEX_OP_XOR || comparison > FUTEX_OP_CMP_GE) {
+    answerCall(thread, -ENOSYS);
+    return;
+  }
+  writeMemory(thread, call->r8, &results[operation], sizeof old);
+  int woken = wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, ~0u);
+  if (isTrue[comparison]) woken += wakeFutex(keyOf(thread, call->r8), (int)call->r10, ~0u);
+  answerCall(thread, woken);
+}
+
+void callFutex(Thread *thread) {
+  const Registers *call = &thread->call;
+  const int operation = (int)call->rsi & FUTEX_CMD_MASK;
+  switch (operation) {
+    case FUTEX_WAIT:
+    case FUTEX_WAIT_BITSET: waitOnFutex(thread, operation); return;
+    case FUTEX_WAKE: answerCall(thread, wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, ~0u)); return;
+    case FUTEX_WAKE_BITSET:
+      answerCall(thread, wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, (uint32_t)call->r9));
+      return;
+    case FUTEX_REQUEUE:
+    case FUTEX_CMP_REQUEUE: requeueFutex(thread, operation); return;
+    case FUTEX_WAKE_OP: wakeWithOperation(thread); return;
+    default: fail("%s calls futex with operation %d, which is not simulated", programName(thread), operation);
+  }
+}

@@ -1,0 +1,17 @@
+// Calls that ask for the time or about the machine, and are answered without the kernel.
+#ifndef SYSCALLS_MACHINE_INFO_H
+#define SYSCALLS_MACHINE_INFO_H
+
+#include "scheduler/thread.h"
+
+void callClockGettime(Thread *thread);
+void callGettimeofday(Thread *thread);
+void callTime(Thread *thread);
+void callTimes(Thread *thread);
+void callGetrusage(Thread *thread);
+void callGetcpu(Thread *thread);
+void callGetaffinity(Thread *thread);
+void callUname(Thread *thread);
+void callSysinfo(Thread *thread);
+
+#endif

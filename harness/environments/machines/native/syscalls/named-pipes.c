@@ -1,0 +1,33 @@
+#include "syscalls/named-pipes.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+
+#include "tracing/tracee.h"
+
+#define LOOK_AGAIN (100 * MILLISECONDS)
+
+/** A reader waits when it reads: the pipe has no end before somebody has written. */
+static void finishOpen(Thread *thread, long result) {
+  if (result == -ENXIO) { // there is no reader
+    park(thread, ASLEEP, now() + LOOK_AGAIN, wakeToRepeat);
+    return;
+  }
+  CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)result);
+  if (descriptor >= 0) fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) & ~O_NONBLOCK);
+}
+
+bool openNamedPipe(Thread *thread, const char *path, u64 flags) {
+  Registers registers = thread->call;
+  char seen[4200];
+  struct stat file;
+  if ((flags & (O_NONBLOCK | O_RDWR | O_PATH)) != 0) return false;
+  snprintf(seen, sizeof seen, "/proc/%d/%s/%s", thread->tid, path[0] == '/' ? "root" : "cwd", path);
+  if (stat(seen, &file) != 0 || !S_ISFIFO(file.st_mode)) return false;
+  *(registers.orig_rax == SYS_open ? &registers.rsi : &registers.rdx) |= O_NONBLOCK;
+  changeCall(thread, &registers, finishOpen);
+  return true;
+}

@@ -1,0 +1,255 @@
+#include "syscalls/poll.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/select.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "scheduler/busy-threads.h"
+#include "scheduler/go-runtime.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+#include "syscalls/signals.h"
+#include "syscalls/waits.h"
+#include "tracing/tracee.h"
+
+void watchDescriptor(Thread *thread, int borrowed, short events) {
+  thread->watched = grow(thread->watched, thread->watchedCount, sizeof *thread->watched);
+  thread->watched[thread->watchedCount++] = (struct pollfd){borrowed, events, 0};
+}
+
+/** A descriptor of `signalfd` shows each process its own signals, so that the simulator cannot poll it. */
+static bool hasSignal(const Thread *thread, int descriptor) {
+  char path[64], text[256];
+  snprintf(path, sizeof path, "/proc/self/fdinfo/%d", descriptor);
+  if (descriptor < 0 || readFile(path, text, sizeof text) < 0) return false;
+  const char *mask = strstr(text, "sigmask:");
+  return mask != NULL && (strtoull(mask + strlen("sigmask:"), NULL, 16) & pendingSignals(thread)) != 0;
+}
+
+/** How many of the watched descriptors are ready. */
+static int look(Thread *thread) {
+  int ready = poll(thread->watched, (nfds_t)thread->watchedCount, 0);
+  if (!thread->process->usesSignalfd || ready < 0) return ready;
+  for (int i = 0; i < thread->watchedCount; i++) {
+    struct pollfd *each = &thread->watched[i];
+    if ((each->events & POLLIN) == 0 || each->revents != 0 || !hasSignal(thread, each->fd)) continue;
+    each->revents = POLLIN;
+    ready++;
+  }
+  return ready;
+}
+
+/** After a pause, both have often happened. Linux then reports what is ready, and a program answers before its timers run. */
+static void timeIsUp(Thread *thread) {
+  const int ready = now() > thread->deadline + MILLISECONDS ? look(thread) : 0;
+  thread->whenReady(thread, ready > 0 ? ready : 0);
+}
+
+void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *, int)) {
+  const u64 until = keptDeadline(thread, deadline);
+  const int ready = look(thread);
+  thread->whenReady = whenReady;
+  if (ready > 0 || until <= now())
+    whenReady(thread, ready > 0 ? ready : 0);
+  else
+    park(thread, ON_DESCRIPTORS, until, timeIsUp);
+}
+
+static bool isWatching(const Thread *thread) {
+  return thread->state == ON_DESCRIPTORS && thread->watchedCount > 0 && !isHeld(thread);
+}
+
+// One poll for all threads. Waking one can change what others would find, so each looks again when it is woken.
+void checkDescriptors(void) {
+  static struct pollfd *all;
+  static int room;
+  int count = 0;
+  for (int i = 0; i < threadCount; i++)
+    if (isWatching(threads[i])) count += threads[i]->watchedCount;
+  if (count > room) {
+    free(all);
+    all = allocate((size_t)(room = count * 2) * sizeof *all);
+  }
+  count = 0;
+  for (int i = 0; i < threadCount; i++) {
+    if (!isWatching(threads[i])) continue;
+    memcpy(all + count, threads[i]->watched, (size_t)threads[i]->watchedCount * sizeof *all);
+    count += threads[i]->watchedCount;
+  }
+  if (count == 0 || poll(all, (nfds_t)count, 0) <= 0) return;
+  const struct pollfd *next = all;
+  for (int i = 0; i < threadCount; i++) {
+    Thread *thread = threads[i];
+    if (!isWatching(thread)) continue;
+    int ready = 0;
+    for (int k = 0; k < thread->watchedCount; k++) {
+      thread->watched[k].revents = next++->revents;
+      ready += thread->watched[k].revents != 0;
+    }
+    if (ready > 0) thread->whenReady(thread, ready);
+  }
+}
+
+void callNow(Thread *thread, int readyCount) {
+  (void)readyCount;
+  thread->state = RUNNABLE;
+  thread->looksAgain = thread != running || isResting(thread);
+  if (thread->looksAgain) return;
+  returnBorrowed(thread);
+  pinned = thread;
+}
+
+void lookAgain(Thread *thread) {
+  thread->looksAgain = false;
+  if (look(thread) > 0)
+    returnBorrowed(thread);
+  else
+    wakeToRepeat(thread); // after signals that have come since
+}
+
+static u64 deadlineInMilliseconds(const Thread *thread, int milliseconds) {
+  if (milliseconds < 0) return FOREVER;
+  return momentAfter(thread->process->machine->clock, (u64)milliseconds * MILLISECONDS);
+}
+
+static void answerPoll(Thread *thread, int readyCount) {
+  for (int i = 0; i < thread->watchedCount; i++)
+    writeMemory(thread, thread->call.rdi + (u64)i * 8 + 6, &thread->watched[i].revents, 2);
+  wake(thread, readyCount);
+}
+
+void callPoll(Thread *thread) {
+  const Registers *call = &thread->call;
+  const size_t count = call->rsi;
+  const bool isPpoll = call->orig_rax == SYS_ppoll;
+  if (isPpoll && isInterruptedWith(thread, call->r10)) return;
+  struct pollfd *asked = allocate((count + 1) * sizeof *asked);
+  const bool isReadable = count == 0 || readMemory(thread, call->rdi, asked, count * sizeof *asked);
+  bool isClosed = false;
+  for (size_t i = 0; i < count && isReadable; i++) {
+    watchDescriptor(thread, borrowDescriptor(thread, asked[i].fd), asked[i].events);
+    isClosed |= asked[i].fd >= 0 && thread->watched[i].fd < 0;
+  }
+  free(asked);
+  if (!isReadable || isClosed) { // the kernel says so, and does not wait
+    returnBorrowed(thread);
+    return;
+  }
+  const u64 deadline =
+      isPpoll ? deadlineOf(thread, 1, false, call->rdx) : deadlineInMilliseconds(thread, (int)call->rdx);
+  waitForDescriptors(thread, deadline, answerPoll);
+}
+
+typedef struct {
+  unsigned char bits[FD_SETSIZE / 8];
+} Set;
+enum { SETS = 3 }; // to read, to write, exceptional conditions
+
+static const short askedEvents[SETS] = {POLLIN, POLLOUT, POLLPRI};
+static const short foundEvents[SETS] = {POLLIN | POLLHUP | POLLERR, POLLOUT | POLLERR, POLLPRI};
+
+static bool has(const Set *set, int descriptor) {
+  return (set->bits[descriptor / 8] >> (descriptor % 8) & 1) != 0;
+}
+
+static int readSets(const Thread *thread, Set sets[SETS], u64 addresses[SETS]) {
+  const Registers *call = &thread->call;
+  const int count = call->rdi > FD_SETSIZE ? FD_SETSIZE : (int)call->rdi;
+  memcpy(addresses, (u64[SETS]){call->rsi, call->rdx, call->r10}, SETS * sizeof *addresses);
+  memset(sets, 0, SETS * sizeof *sets);
+  for (int i = 0; i < SETS; i++)
+    if (addresses[i] != 0) readMemory(thread, addresses[i], sets[i].bits, (size_t)(count + 7) / 8);
+  return count;
+}
+
+static void answerSelect(Thread *thread, int readyCount) {
+  (void)readyCount;
+  Set asked[SETS], found[SETS];
+  u64 addresses[SETS];
+  const int count = readSets(thread, asked, addresses);
+  memset(found, 0, sizeof found);
+  int bits = 0;
+  const struct pollfd *next = thread->watched;
+  for (int fd = 0; fd < count; fd++) {
+    if (!has(&asked[0], fd) && !has(&asked[1], fd) && !has(&asked[2], fd)) continue;
+    const short events = next++->revents;
+    for (int i = 0; i < SETS; i++) {
+      if (!has(&asked[i], fd) || (events & foundEvents[i]) == 0) continue;
+      found[i].bits[fd / 8] |= (unsigned char)(1 << (fd % 8));
+      bits++;
+    }
+  }
+  for (int i = 0; i < SETS; i++)
+    if (addresses[i] != 0) writeMemory(thread, addresses[i], found[i].bits, (size_t)(count + 7) / 8);
+  wake(thread, bits);
+}
+
+void callSelect(Thread *thread) {
+  const Registers *call = &thread->call;
+  const bool isSelect = call->orig_rax == SYS_select;
+  u64 mask = 0, time[2];
+  if (!isSelect && call->r9 != 0) readMemory(thread, call->r9, &mask, sizeof mask);
+  if (isInterruptedWith(thread, mask)) return;
+  Set sets[SETS];
+  u64 addresses[SETS];
+  const int count = readSets(thread, sets, addresses);
+  for (int fd = 0; fd < count; fd++) {
+    short events = 0;
+    for (int i = 0; i < SETS; i++) events |= has(&sets[i], fd) ? askedEvents[i] : 0;
+    if (events != 0) watchDescriptor(thread, borrowDescriptor(thread, fd), events);
+  }
+  u64 deadline = FOREVER;
+  if (call->r8 != 0 && readMemory(thread, call->r8, time, sizeof time))
+    deadline =
+        momentAfter(thread->process->machine->clock, time[0] * SECONDS + time[1] * (isSelect ? MICROSECONDS : 1));
+  waitForDescriptors(thread, deadline, answerSelect);
+}
+
+static void waitForEpoll(Thread *thread, void (*whenReady)(Thread *, int)) {
+  watchDescriptor(thread, borrowDescriptor(thread, (int)thread->call.rdi), POLLIN);
+  thread->whenReady = whenReady;
+  park(thread, ON_DESCRIPTORS, thread->deadline, timeIsUp);
+}
+
+static void answerEpoll(Thread *thread, int readyCount) {
+  if (readyCount > 0)
+    callNow(thread, readyCount);
+  else
+    wake(thread, 0);
+}
+
+/** The kernel has ended the call, so that the program has to make it again. */
+static void repeatEpoll(Thread *thread, int readyCount) {
+  (void)readyCount;
+  wakeToRepeat(thread);
+}
+
+static void finishEpoll(Thread *thread, long result) {
+  if (result == 0 && thread->deadline > now()) waitForEpoll(thread, repeatEpoll);
+}
+
+/** A look from outside finds nothing at a descriptor of `signalfd`, and takes its event off the list. */
+static void askEpoll(Thread *thread) {
+  Registers registers = thread->call;
+  registers.r10 = 0; // without waiting
+  returnBorrowed(thread);
+  changeCall(thread, &registers, finishEpoll);
+  thread->state = RUNNABLE;
+}
+
+void callEpollWait(Thread *thread) {
+  const Registers *call = &thread->call;
+  if (call->orig_rax == SYS_epoll_pwait && isInterruptedWith(thread, call->r8)) return;
+  thread->deadline = keptDeadline(thread, deadlineInMilliseconds(thread, joinedTimeout(thread, (int)call->r10)));
+  if (thread->process->usesSignalfd) {
+    askEpoll(thread);
+    return;
+  }
+  waitForEpoll(thread, answerEpoll);
+  // Otherwise the descriptors of all threads are polled next.
+  if (canAnyRun() && poll(thread->watched, 1, 0) > 0) callNow(thread, 1);
+}

@@ -1,0 +1,22 @@
+// Waits until descriptors are ready: poll, select, epoll, and reads and writes that would block.
+#ifndef SYSCALLS_POLL_H
+#define SYSCALLS_POLL_H
+
+#include "scheduler/thread.h"
+
+/** One borrowed descriptor, which is returned at the end of the wait. */
+void watchDescriptor(Thread *thread, int borrowed, short events);
+/** `whenReady` runs as soon as one of the watched is ready, or at the deadline. */
+void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *, int readyCount));
+/** Wakes threads whose descriptors have become ready. */
+void checkDescriptors(void);
+/** For `whenReady`: the kernel does the call, now or at the thread's next turn. */
+void callNow(Thread *thread, int readyCount);
+/** At that turn. */
+void lookAgain(Thread *thread);
+
+void callPoll(Thread *thread);
+void callSelect(Thread *thread);
+void callEpollWait(Thread *thread);
+
+#endif

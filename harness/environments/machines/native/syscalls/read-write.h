@@ -1,0 +1,11 @@
+// Reads and writes of files, pipes and sockets that could wait in the kernel.
+#ifndef SYSCALLS_READ_WRITE_H
+#define SYSCALLS_READ_WRITE_H
+
+#include "scheduler/thread.h"
+
+void callRead(Thread *thread);
+void callWrite(Thread *thread);
+void callGetrandom(Thread *thread);
+
+#endif

@@ -1,0 +1,202 @@
+#include "syscalls/system-files.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tracing/tracee.h"
+
+int cpuCount = 1;
+
+typedef struct {
+  char *to;
+  int size, length;
+} Text;
+
+__attribute__((format(printf, 2, 3))) static void add(Text *text, const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  const int room = text->size - text->length;
+  const int length = vsnprintf(text->to + text->length, (size_t)room, format, arguments);
+  va_end(arguments);
+  text->length += length < room ? length : room - 1;
+}
+
+static void writeHosts(Thread *thread, Text *text) {
+  (void)thread;
+  add(text, "127.0.0.1 localhost\n");
+  for (int i = 0; i < machineCount; i++) add(text, "%s %s\n", addressText(&machines[i]), machines[i].name);
+}
+
+static void writeProcessors(Thread *thread, Text *text) {
+  (void)thread;
+  if (cpuCount > 1)
+    add(text, "0-%d\n", cpuCount - 1);
+  else
+    add(text, "0\n");
+}
+
+static void writeUptime(Thread *thread, Text *text) {
+  const double seconds = (double)readClock(thread->process->machine->clock, 7) / SECONDS;
+  add(text, "%.2f %.2f\n", seconds, seconds);
+}
+
+static void writeLoad(Thread *thread, Text *text) {
+  add(text, "0.00 0.00 0.00 1/100 %d\n", thread->process->pid);
+}
+
+static void writeStatistics(Thread *thread, Text *text) {
+  (void)thread;
+  add(text, "cpu  0 0 0 0 0 0 0 0 0 0\n");
+  for (int i = 0; i < cpuCount; i++) add(text, "cpu%d 0 0 0 0 0 0 0 0 0 0\n", i);
+  add(text, "btime %llu\n", (unsigned long long)((WALL_START - UPTIME_AT_START) / SECONDS));
+}
+
+static void writeProcessorInfo(Thread *thread, Text *text) {
+  (void)thread;
+  for (int i = 0; i < cpuCount; i++) {
+    add(text, "processor\t: %d\nvendor_id\t: Simulated\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\n", i);
+    add(text, "physical id\t: 0\nsiblings\t: %d\ncore id\t\t: %d\ncpu cores\t: %d\nflags\t\t: fpu\n\n", cpuCount,
+        i, cpuCount);
+  }
+}
+
+static void writeUuid(Thread *thread, Text *text) {
+  u64 *random = &thread->process->machine->random;
+  const u64 a = draw(random), b = draw(random);
+  add(text, "%08x-%04x-4%03x-a%03x-%012llx\n", (unsigned)a, (unsigned)(a >> 32) & 0xffff, (unsigned)(a >> 48) & 0xfff,
+      (unsigned)b & 0xfff, (unsigned long long)b >> 16);
+}
+
+static void writeBootId(Thread *thread, Text *text) {
+  add(text, "00000000-0000-4000-a000-%012d\n", thread->process->machine->number);
+}
+
+/** With the same text for all programs, or a function that writes it. */
+static const struct {
+  const char *path, *text;
+  void (*write)(Thread *, Text *);
+} files[] = {
+    {"/etc/hosts", NULL, writeHosts},
+    {"/etc/resolv.conf", "", NULL},
+    {"/sys/devices/system/cpu/online", NULL, writeProcessors},
+    {"/sys/devices/system/cpu/possible", NULL, writeProcessors},
+    {"/sys/devices/system/cpu/present", NULL, writeProcessors},
+    {"/sys/kernel/mm/transparent_hugepage/enabled", "always madvise [never]\n", NULL},
+    {"/proc/uptime", NULL, writeUptime},
+    {"/proc/loadavg", NULL, writeLoad},
+    {"/proc/meminfo",
+     "MemTotal:        8000000 kB\nMemFree:         6000000 kB\nMemAvailable:    7000000 kB\n"
+     "Buffers:               0 kB\nCached:          1000000 kB\nSwapCached:            0 kB\n"
+     "SwapTotal:             0 kB\nSwapFree:              0 kB\nHugePages_Total:       0\n"
+     "Hugepagesize:       2048 kB\n",
+     NULL},
+    {"/proc/stat", NULL, writeStatistics},
+    {"/proc/cpuinfo", NULL, writeProcessorInfo},
+    {"/proc/version", "Linux version 6.1.0\n", NULL},
+    {"/proc/sys/kernel/random/uuid", NULL, writeUuid},
+    {"/proc/sys/kernel/random/boot_id", NULL, writeBootId},
+    {"/proc/sys/net/core/somaxconn", "4096\n", NULL},
+    {"/proc/sys/kernel/pid_max", "32768\n", NULL},
+};
+
+static char stateLetter(const Process *process, const Process *reader) {
+  if (process->isStopped || process->machine->isFrozen) return 'T';
+  return process == reader ? 'R' : 'S';
+}
+
+static int writeProcessStat(const Process *process, const Process *reader, Text *text) {
+  char path[64], real[4096];
+  snprintf(path, sizeof path, "/proc/%d/stat", process->pid);
+  if (readFile(path, real, sizeof real) < 0) return NO_SUCH_FILE;
+  char *end = strrchr(real, ')'); // of the name, which may hold anything
+  int parent, group, session;
+  if (end == NULL || sscanf(end + 1, " %*c %d %d %d", &parent, &group, &session) != 3) return NO_SUCH_FILE;
+  end[1] = 0;
+  const u64 started = (process->startedAt + UPTIME_AT_START) / (10 * MILLISECONDS);
+  add(text, "%s %c %d %d %d 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 %d 0 %llu 200000000 10000 18446744073709551615", real,
+      stateLetter(process, reader), parent, group, session, process->livingThreads, (unsigned long long)started);
+  for (int i = 0; i < 27; i++) add(text, " %d", i == 12 ? 17 : 0);
+  add(text, "\n");
+  return text->length;
+}
+
+static bool startsWith(const char *line, const char *start) {
+  return strncmp(line, start, strlen(start)) == 0;
+}
+
+static bool isMeasured(const char *line) {
+  static const char *const starts[] = {"Vm",   "Rss",    "Cpus_",          "Mems_",
+                                       "Huge", "Specul", "voluntary_ctxt", "nonvoluntary_ctxt"};
+  for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
+    if (startsWith(line, starts[i])) return true;
+  return false;
+}
+
+static int writeProcessStatus(const Process *process, const Process *reader, Text *text) {
+  char path[64], real[8192];
+  snprintf(path, sizeof path, "/proc/%d/status", process->pid);
+  if (readFile(path, real, sizeof real) < 0) return NO_SUCH_FILE;
+  for (char *line = strtok(real, "\n"); line != NULL; line = strtok(NULL, "\n")) {
+    if (startsWith(line, "State:"))
+      add(text, "State:\t%c\n", stateLetter(process, reader));
+    else if (startsWith(line, "TracerPid:"))
+      add(text, "TracerPid:\t0\n");
+    else if (startsWith(line, "VmRSS:") || startsWith(line, "VmHWM:"))
+      add(text, "%.6s\t   40000 kB\n", line);
+    else if (startsWith(line, "VmSize:") || startsWith(line, "VmPeak:"))
+      add(text, "%.7s\t  200000 kB\n", line);
+    else if (!isMeasured(line))
+      add(text, "%s\n", line);
+  }
+  return text->length;
+}
+
+/** Files of a process with the same text for all. NULL: not here, since they hold what the kernel has measured. */
+static const struct {
+  const char *name, *text;
+} processFiles[] = {
+    {"cgroup", "0::/\n"},
+    {"mountinfo", "1 0 0:1 / / rw - tmpfs tmpfs rw\n"},
+    {"mounts", "tmpfs / tmpfs rw 0 0\n"},
+    {"statm", "50000 10000 1000 1000 0 10000 0\n"},
+    {"io", NULL},
+    {"schedstat", NULL},
+    {"smaps", NULL},
+    {"smaps_rollup", NULL},
+    {"sched", NULL},
+};
+
+/** `/proc/PID/…` and `/proc/self/…`. */
+static int processFile(Thread *thread, const char *path, Text *text) {
+  char name[64] = "";
+  int pid = thread->process->pid, tid;
+  if (sscanf(path, "/proc/self/%63s", name) != 1 && sscanf(path, "/proc/%d/%63s", &pid, name) != 2) return REAL_FILE;
+  if (sscanf(name, "task/%d/%63s", &tid, name) == 2 && strcmp(name, "comm") == 0) return REAL_FILE;
+  const Process *process = processOf(pid);
+  if (process == NULL) return NO_SUCH_FILE; // dead, or outside the simulation
+  if (strcmp(name, "stat") == 0) return writeProcessStat(process, thread->process, text);
+  if (strcmp(name, "status") == 0) return writeProcessStatus(process, thread->process, text);
+  for (size_t i = 0; i < sizeof processFiles / sizeof *processFiles; i++) {
+    if (strcmp(name, processFiles[i].name) != 0) continue;
+    if (processFiles[i].text == NULL) return NO_SUCH_FILE;
+    add(text, "%s", processFiles[i].text);
+    return text->length;
+  }
+  return REAL_FILE;
+}
+
+int systemFile(Thread *thread, const char *path, char *to, int size) {
+  Text text = {to, size, 0};
+  for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+    if (strcmp(path, files[i].path) != 0) continue;
+    if (files[i].text == NULL)
+      files[i].write(thread, &text);
+    else
+      add(&text, "%s", files[i].text);
+    return text.length;
+  }
+  if (startsWith(path, "/sys/")) return NO_SUCH_FILE;
+  return startsWith(path, "/proc/") ? processFile(thread, path, &text) : REAL_FILE;
+}

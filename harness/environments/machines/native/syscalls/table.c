@@ -1,0 +1,290 @@
+#include "syscalls/table.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/audit.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
+#include <signal.h>
+#include <stddef.h>
+#include <stdio.h>
+#include <sys/ioctl.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "disk/disk-calls.h"
+#include "network/interface-calls.h"
+#include "network/socket-calls.h"
+#include "network/udp.h"
+#include "scheduler/busy-threads.h"
+#include "support/fail.h"
+#include "support/trace.h"
+#include "syscalls/aio.h"
+#include "syscalls/files.h"
+#include "syscalls/futex.h"
+#include "syscalls/known-streams.h"
+#include "syscalls/machine-info.h"
+#include "syscalls/poll.h"
+#include "syscalls/read-write.h"
+#include "syscalls/signals.h"
+#include "syscalls/timers.h"
+#include "syscalls/waits.h"
+#include "tracing/instructions.h"
+#include "tracing/tracee.h"
+
+enum { CALL_NUMBERS = 512, FIRST_NEW_CALL = 424 };
+#define COST_OF_CALL 500ull // virtual nanoseconds, so that loops which look at a clock end
+
+typedef enum { ALWAYS, IS, IS_NOT, IS_BELOW, HAS_BIT } Test;
+
+typedef struct {
+  int number;
+  const char *name;
+  void (*handle)(Thread *); // NULL: the filter answers, and the program does not stop
+  int error;                // of that answer; 0: success
+  /** The entry is for calls with such a value in an argument. Others are for later entries of the same call, or
+   * harmless. */
+  struct {
+    Test test;
+    int argument; // from 0
+    uint32_t value;
+  } when;
+} Call;
+
+/** Of memory that is executable or shared. */
+static void callMmap(Thread *thread) {
+  if ((thread->call.r10 & MAP_SHARED) != 0) {
+    forgetSharedPages();
+    beforeMap(thread);
+  }
+  if ((thread->call.rdx & PROT_EXEC) != 0) patchMapped(thread);
+}
+
+static void callFcntl(Thread *thread) {
+  ((uint32_t)thread->call.rsi == F_SETFL ? callSetBlocking : callLockRange)(thread);
+}
+
+static void callIoctl(Thread *thread) {
+  ((uint32_t)thread->call.rsi == FIONBIO ? callSetBlocking : callInterfaceIoctl)(thread);
+}
+
+/** The filter would also refuse it to the simulator, which moves programs to their machine. */
+static void callSetns(Thread *thread) {
+  answerCall(thread, -EPERM);
+}
+
+static void letKernel(Thread *thread) {
+  (void)thread;
+}
+
+static void refuseCall(Thread *thread) {
+  fail("%s calls %s, which is not simulated", programName(thread), callName((long)thread->call.orig_rax));
+}
+
+// Tables: several calls to a line.
+// clang-format off
+#define HANDLED(name, function) {SYS_##name, #name, function, 0, {ALWAYS, 0, 0}}
+#define ERROR(name, error) {SYS_##name, #name, NULL, error, {ALWAYS, 0, 0}}
+#define ONLY(name, function, argument, test, value) {SYS_##name, #name, function, 0, {test, argument, value}}
+#define IGNORED(name, argument, test, value) {SYS_##name, #name, NULL, 0, {test, argument, value}}
+
+static const Call calls[] = {
+    // time
+    HANDLED(clock_gettime, callClockGettime), HANDLED(gettimeofday, callGettimeofday), HANDLED(time, callTime),
+    HANDLED(times, callTimes), HANDLED(getrusage, callGetrusage), HANDLED(nanosleep, callNanosleep),
+    HANDLED(clock_nanosleep, callClockNanosleep), HANDLED(setitimer, callItimer), HANDLED(getitimer, callItimer),
+    HANDLED(alarm, callItimer), HANDLED(timerfd_create, callTimerfdCreate),
+    HANDLED(timerfd_settime, callTimerfdTime), HANDLED(timerfd_gettime, callTimerfdTime),
+    // threads and children
+    HANDLED(futex, callFutex), HANDLED(sched_yield, callYield), HANDLED(wait4, callWait4), HANDLED(waitid, callWaitid),
+    HANDLED(exit, callExit), HANDLED(exit_group, letKernel), HANDLED(execve, letKernel), HANDLED(execveat, letKernel),
+    HANDLED(set_tid_address, callSetTidAddress),
+    ONLY(prctl, callPrctl, 0, IS, PR_SET_PDEATHSIG),
+    // signals
+    HANDLED(rt_sigaction, callSigaction), HANDLED(rt_sigsuspend, callSigsuspend), HANDLED(pause, callPause),
+    HANDLED(rt_sigtimedwait, callSigtimedwait), HANDLED(signalfd, callSignalfd), HANDLED(signalfd4, callSignalfd),
+    HANDLED(kill, callKill), HANDLED(rt_sigqueueinfo, callKill), HANDLED(tgkill, callThreadKill),
+    HANDLED(tkill, callThreadKill),
+    HANDLED(rt_tgsigqueueinfo, callThreadKill),
+    // descriptors
+    HANDLED(read, callRead), HANDLED(readv, callRead), HANDLED(write, callWrite), HANDLED(writev, callWrite),
+    ONLY(close, callClose, 0, IS_BELOW, KNOWN_STREAMS), HANDLED(close_range, callClose), HANDLED(dup2, callClose),
+    HANDLED(dup3, callClose), ONLY(fcntl, callFcntl, 1, IS, F_SETFL), ONLY(ioctl, callIoctl, 1, IS, FIONBIO),
+    // without a time limit, the kernel does not wait
+    ONLY(poll, callPoll, 2, IS_NOT, 0), HANDLED(ppoll, callPoll), HANDLED(select, callSelect), HANDLED(pselect6, callSelect),
+    ONLY(epoll_wait, callEpollWait, 3, IS_NOT, 0), ONLY(epoll_pwait, callEpollWait, 3, IS_NOT, 0),
+    // network
+    HANDLED(socket, callSocket), HANDLED(bind, callBind), HANDLED(connect, callConnect), HANDLED(accept, callAccept),
+    HANDLED(accept4, callAccept), HANDLED(getsockname, callGetsockname), HANDLED(getpeername, callGetsockname),
+    IGNORED(setsockopt, 1, IS_NOT, SOL_SOCKET), IGNORED(setsockopt, 2, IS, SO_REUSEADDR),
+    IGNORED(setsockopt, 2, IS, SO_KEEPALIVE), IGNORED(setsockopt, 2, IS, SO_BROADCAST),
+    HANDLED(setsockopt, callSetsockopt), HANDLED(getsockopt, callGetsockopt), HANDLED(recvfrom, callRead),
+    HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite),
+    HANDLED(sendmmsg, callSendmmsg), ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
+    // files
+    HANDLED(open, callOpen), HANDLED(openat, callOpen), HANDLED(stat, callStat), HANDLED(lstat, callStat),
+    HANDLED(fstat, callStat), HANDLED(newfstatat, callStat), HANDLED(statx, callStatx), HANDLED(statfs, callStatfs),
+    HANDLED(fstatfs, callStatfs), HANDLED(fsync, callSync), HANDLED(fdatasync, callSync), HANDLED(sync, callSync),
+    HANDLED(syncfs, callSync), HANDLED(msync, callMsync), HANDLED(flock, callFlock),
+    ONLY(fcntl, callFcntl, 1, IS, F_SETLKW), ONLY(fcntl, callFcntl, 1, IS, F_OFD_SETLKW),
+    HANDLED(io_submit, callIoSubmit), HANDLED(io_getevents, callIoGetevents), HANDLED(io_destroy, callIoDestroy),
+    HANDLED(pwrite64, callWriteAt), HANDLED(pwritev, callWriteAt), HANDLED(pwritev2, callWriteAt),
+    HANDLED(truncate, callTruncate), HANDLED(ftruncate, callTruncate), HANDLED(fallocate, callFallocate),
+    HANDLED(mkdir, callMakeName), HANDLED(mkdirat, callMakeName), HANDLED(link, callMakeName),
+    HANDLED(linkat, callMakeName), HANDLED(symlink, callMakeName), HANDLED(symlinkat, callMakeName),
+    HANDLED(unlink, callRemoveName), HANDLED(unlinkat, callRemoveName), HANDLED(rmdir, callRemoveName),
+    HANDLED(rename, callRename), HANDLED(renameat, callRename), HANDLED(renameat2, callRename),
+    // the machine
+    HANDLED(getrandom, callGetrandom), HANDLED(getcpu, callGetcpu), HANDLED(sched_getaffinity, callGetaffinity),
+    ERROR(sched_setaffinity, 0), ERROR(sched_setscheduler, 0),
+    ERROR(sched_setparam, 0),
+    ERROR(sched_setattr, 0), HANDLED(uname, callUname), HANDLED(sysinfo, callSysinfo),
+    ONLY(mmap, callMmap, 2, HAS_BIT, PROT_EXEC), ONLY(mmap, callMmap, 3, HAS_BIT, MAP_SHARED),
+    // Programs have another way where these are missing.
+    ERROR(rseq, ENOSYS), ERROR(timer_create, ENOSYS), ERROR(recvmmsg, ENOSYS),
+    ERROR(splice, EINVAL), ERROR(tee, EINVAL),
+    ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM), ERROR(bpf, EPERM), ERROR(add_key, ENOSYS),
+    ERROR(request_key, ENOSYS), ERROR(keyctl, ENOSYS), ERROR(fanotify_init, EPERM), ERROR(copy_file_range, ENOSYS),
+    // As for a user without these rights.
+    ERROR(settimeofday, EPERM), ERROR(clock_settime, EPERM), ERROR(adjtimex, EPERM), ERROR(clock_adjtime, EPERM),
+    ERROR(syslog, EPERM), ERROR(mount, EPERM), ERROR(umount2, EPERM), ERROR(pivot_root, EPERM), ERROR(unshare, EPERM),
+    HANDLED(setns, callSetns), ERROR(sethostname, EPERM), ERROR(setdomainname, EPERM), ERROR(reboot, EPERM),
+    ERROR(swapon, EPERM), ERROR(swapoff, EPERM), ERROR(acct, EPERM), ERROR(iopl, EPERM), ERROR(ioperm, EPERM),
+    ERROR(init_module, EPERM), ERROR(finit_module, EPERM), ERROR(delete_module, EPERM), ERROR(kexec_load, EPERM),
+    ERROR(quotactl, EPERM), ERROR(vhangup, EPERM), ERROR(open_by_handle_at, EPERM),
+    // They may wait in the kernel, or need other work.
+    HANDLED(semop, refuseCall), HANDLED(semtimedop, refuseCall), HANDLED(msgrcv, refuseCall),
+    HANDLED(msgsnd, refuseCall), HANDLED(mq_timedreceive, refuseCall), HANDLED(mq_timedsend, refuseCall),
+    HANDLED(mq_notify, refuseCall), ERROR(io_pgetevents, ENOSYS), ERROR(io_cancel, EINVAL),
+    HANDLED(vmsplice, refuseCall), HANDLED(ptrace, refuseCall),
+    HANDLED(modify_ldt, refuseCall), HANDLED(restart_syscall, refuseCall),
+};
+
+#define KERNEL(name) {SYS_##name, #name}
+static const struct {
+  int number;
+  const char *name;
+} harmless[] = {
+    KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
+    KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(access), KERNEL(pipe), KERNEL(mremap),
+    KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup),
+    KERNEL(getpid), KERNEL(sendfile), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair), KERNEL(clone), KERNEL(fork),
+    KERNEL(vfork), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
+    KERNEL(fcntl), KERNEL(getdents), KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir),
+    KERNEL(creat),
+    KERNEL(readlink), KERNEL(chmod), KERNEL(fchmod), KERNEL(chown), KERNEL(fchown), KERNEL(lchown), KERNEL(umask),
+    KERNEL(getrlimit), KERNEL(getuid), KERNEL(getgid), KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid),
+    KERNEL(setpgid), KERNEL(getppid), KERNEL(getpgrp), KERNEL(setsid), KERNEL(setreuid), KERNEL(setregid),
+    KERNEL(getgroups), KERNEL(setgroups), KERNEL(setresuid), KERNEL(getresuid), KERNEL(setresgid), KERNEL(getresgid),
+    KERNEL(getpgid), KERNEL(setfsuid), KERNEL(setfsgid), KERNEL(getsid), KERNEL(capget), KERNEL(capset),
+    KERNEL(rt_sigpending), KERNEL(sigaltstack), KERNEL(utime), KERNEL(mknod), KERNEL(personality), KERNEL(getpriority),
+    KERNEL(setpriority), KERNEL(sched_getparam), KERNEL(sched_getscheduler), KERNEL(sched_get_priority_max),
+    KERNEL(sched_get_priority_min), KERNEL(sched_rr_get_interval), KERNEL(mlock), KERNEL(munlock), KERNEL(mlockall),
+    KERNEL(munlockall), KERNEL(prctl), KERNEL(arch_prctl), KERNEL(setrlimit), KERNEL(chroot), KERNEL(gettid),
+    KERNEL(epoll_wait), KERNEL(epoll_pwait), KERNEL(poll), KERNEL(readahead), KERNEL(setxattr), KERNEL(lsetxattr), KERNEL(fsetxattr), KERNEL(getxattr), KERNEL(lgetxattr),
+    KERNEL(fgetxattr), KERNEL(listxattr), KERNEL(llistxattr), KERNEL(flistxattr), KERNEL(removexattr),
+    KERNEL(lremovexattr), KERNEL(fremovexattr), KERNEL(io_setup), KERNEL(epoll_create), KERNEL(getdents64),
+    KERNEL(fadvise64), KERNEL(clock_getres), KERNEL(epoll_ctl), KERNEL(utimes), KERNEL(mbind), KERNEL(set_mempolicy),
+    KERNEL(get_mempolicy), KERNEL(mq_open), KERNEL(mq_unlink), KERNEL(mq_getsetattr), KERNEL(ioprio_set),
+    KERNEL(ioprio_get), KERNEL(inotify_init), KERNEL(inotify_add_watch), KERNEL(inotify_rm_watch),
+    KERNEL(mknodat), KERNEL(fchownat), KERNEL(futimesat),
+    KERNEL(readlinkat), KERNEL(fchmodat), KERNEL(faccessat), KERNEL(set_robust_list),
+    KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(utimensat), KERNEL(eventfd),
+    KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2), KERNEL(inotify_init1), KERNEL(preadv),
+    KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
+    KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
+    KERNEL(membarrier), KERNEL(mlock2), KERNEL(preadv2),
+    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(clone3),
+    KERNEL(faccessat2),
+};
+// clang-format on
+
+enum { HANDLED_CALLS = sizeof calls / sizeof *calls, HARMLESS_CALLS = sizeof harmless / sizeof *harmless };
+
+u64 callCount;
+static const Call *byNumber[CALL_NUMBERS];
+
+void prepareCalls(void) {
+  for (int i = 0; i < HANDLED_CALLS; i++)
+    if (calls[i].handle != NULL) byNumber[calls[i].number] = &calls[i];
+}
+
+const char *callName(long number) {
+  static char unnamed[32];
+  for (int i = 0; i < HANDLED_CALLS; i++)
+    if (calls[i].number == number) return calls[i].name;
+  for (int i = 0; i < HARMLESS_CALLS; i++)
+    if (harmless[i].number == number) return harmless[i].name;
+  snprintf(unnamed, sizeof unnamed, "system call %ld", number);
+  return unnamed;
+}
+
+static struct sock_filter *addStatement(struct sock_filter *next, uint16_t code, uint32_t value) {
+  *next = (struct sock_filter)BPF_STMT(code, value);
+  return next + 1;
+}
+
+/** Skips so many of the next statements if the test fails, or if it succeeds. */
+static struct sock_filter *addSkip(struct sock_filter *next, uint16_t test, uint32_t value, uint8_t ifFalse,
+                                   uint8_t ifTrue) {
+  *next = (struct sock_filter)BPF_JUMP(BPF_JMP | test | BPF_K, value, ifTrue, ifFalse);
+  return next + 1;
+}
+
+static uint32_t actionOf(const Call *call) {
+  return call->handle != NULL ? SECCOMP_RET_TRACE : SECCOMP_RET_ERRNO | (uint32_t)call->error;
+}
+
+static struct sock_filter *addCall(struct sock_filter *next, const Call *call) {
+  const uint32_t argument = (uint32_t)offsetof(struct seccomp_data, args) + 8 * (uint32_t)call->when.argument;
+  if (call->when.test == ALWAYS) {
+    next = addSkip(next, BPF_JEQ, (uint32_t)call->number, 1, 0);
+    return addStatement(next, BPF_RET | BPF_K, actionOf(call));
+  }
+  static const uint16_t jumps[] = {[IS] = BPF_JEQ, [IS_NOT] = BPF_JEQ, [IS_BELOW] = BPF_JGE, [HAS_BIT] = BPF_JSET};
+  const bool isNegated = call->when.test == IS_NOT || call->when.test == IS_BELOW;
+  next = addSkip(next, BPF_JEQ, (uint32_t)call->number, 4, 0);
+  next = addStatement(next, BPF_LD | BPF_W | BPF_ABS, argument);
+  next = addSkip(next, jumps[call->when.test], call->when.value, !isNegated, isNegated);
+  next = addStatement(next, BPF_RET | BPF_K, actionOf(call));
+  return addStatement(next, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
+}
+
+/** What is not known to be harmless stops. */
+void installFilter(void) {
+  struct sock_filter filter[HARMLESS_CALLS * 2 + HANDLED_CALLS * 5 + 4], *next = filter;
+  next = addStatement(next, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
+  for (int i = 0; i < HANDLED_CALLS; i++) next = addCall(next, &calls[i]);
+  for (int i = 0; i < HARMLESS_CALLS; i++) {
+    next = addSkip(next, BPF_JEQ, (uint32_t)harmless[i].number, 1, 0);
+    next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
+  }
+  next = addSkip(next, BPF_JGE, FIRST_NEW_CALL, 1, 0);
+  next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS); // as an older kernel does
+  next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_TRACE);
+  const struct sock_fprog program = {(unsigned short)(next - filter), filter};
+  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) failCall("PR_SET_NO_NEW_PRIVS");
+  if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0) failCall("PR_SET_SECCOMP");
+}
+
+void handleCall(Thread *thread) {
+  thread->call = readRegisters(thread);
+  thread->finish = NULL;
+  thread->stopsAtExit = false;
+  thread->hasOwnMask = false;
+  thread->written = 0;
+  thread->loopTime = 0;
+  passTime(COST_OF_CALL);
+  callCount++;
+  paceThread(thread);
+  const long number = (long)thread->call.orig_rax;
+  const Call *call = number >= 0 && number < CALL_NUMBERS ? byNumber[number] : NULL;
+  traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
+  if (call == NULL)
+    refuseCall(thread);
+  else
+    call->handle(thread);
+}

@@ -1,0 +1,212 @@
+#include "tracing/program-start.h"
+
+#include <elf.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/auxv.h>
+#include <sys/mman.h>
+#include <sys/personality.h>
+#include <sys/ptrace.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "sandbox/mounts.h"
+#include "sandbox/sandbox.h"
+#include "support/fail.h"
+#include "support/output.h"
+#include "support/trace.h"
+#include "syscalls/known-streams.h"
+#include "syscalls/table.h"
+#include "tracing/instructions.h"
+#include "tracing/tracee.h"
+#include "tracing/vdso.h"
+
+enum { MACHINE_NAME_SIZE = 48, OPEN_FILES = 4096, MAX_OPEN_FILES = 65536, STACK = 8 << 20 };
+static const char machineVariable[] = "SIM_MACHINE=";
+
+bool hasFixedAddresses;
+
+/** The limits of the shell would change where memory lies, and how many files a program opens. */
+static void setLimits(void) {
+  struct rlimit files;
+  getrlimit(RLIMIT_NOFILE, &files);
+  if (files.rlim_max > MAX_OPEN_FILES) files.rlim_max = MAX_OPEN_FILES;
+  files.rlim_cur = files.rlim_max < OPEN_FILES ? files.rlim_max : OPEN_FILES;
+  setrlimit(RLIMIT_NOFILE, &files);
+  setrlimit(RLIMIT_STACK, &(struct rlimit){STACK, RLIM_INFINITY});
+  setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
+}
+
+_Noreturn static void becomeProgram(char *const arguments[], const char *folder) {
+  const int nothing = open("/dev/null", O_RDONLY);
+  dup2(nothing, STDIN_FILENO);
+  useOutputs();
+  syscall(SYS_close_range, 3, ~0u, 0);
+  umask(022);
+  setsid();
+  setLimits();
+  trapCounter();
+  keepRights();
+  if (chdir(folder) != 0) failCall(folder);
+  if (ptrace(PTRACE_TRACEME) != 0) failCall("PTRACE_TRACEME");
+  raise(SIGSTOP);
+  installFilter();
+  execvp(arguments[0], arguments);
+  fprintf(stderr, "faultline-machines: cannot start %s: %s\n", arguments[0], strerror(errno));
+  _exit(SIMULATOR_FAILED);
+}
+
+Process *startFirstProgram(char *const arguments[], const char *folder) {
+  int status;
+  hasFixedAddresses = personality(ADDR_NO_RANDOMIZE) != -1; // all programs inherit it
+  Machine *lab = machineNamed("lab");
+  const pid_t pid = fork();
+  if (pid < 0) failCall("fork");
+  if (pid == 0) {
+    enterMounts(lab->mounts);
+    becomeProgram(arguments, folder);
+  }
+  awaitStop(pid, &status);
+  const long events =
+      PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESECCOMP;
+  if (ptrace(PTRACE_SETOPTIONS, pid, 0, PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL | events) != 0)
+    failCall("trace the first program");
+  Process *process = addProcess(pid, lab, NULL);
+  addThread(pid, process);
+  return process;
+}
+
+/** The stack of a new program: number of arguments, arguments, 0, environment, 0, pairs of key and value. */
+static u64 environmentOf(const Thread *thread) {
+  const u64 stack = thread->call.rsp;
+  u64 count = 0;
+  readMemory(thread, stack, &count, sizeof count);
+  return stack + 8 * (count + 2);
+}
+
+/** Only programs on `lab` can start one on another machine. */
+static Machine *wantedMachine(const Thread *thread) {
+  Machine *current = thread->process->machine;
+  char text[sizeof machineVariable + MACHINE_NAME_SIZE];
+  if (!isLab(current)) return current;
+  u64 variable;
+  for (u64 at = environmentOf(thread); readMemory(thread, at, &variable, 8) && variable != 0; at += 8) {
+    const size_t length = sizeof machineVariable - 1;
+    if (!readMemory(thread, variable, text, length) || memcmp(text, machineVariable, length) != 0) continue;
+    if (readText(thread, variable + length, text, MACHINE_NAME_SIZE) && text[0] != 0) return machineNamed(text);
+  }
+  return current;
+}
+
+static void moveTo(const Injection *injection, Machine *machine) {
+  Thread *thread = injection->thread;
+  char path[64], folder[4096];
+  if (machine == thread->process->machine) return;
+  trace("process %d moves to %s", thread->process->number, machine->name);
+  thread->process->machine = machine;
+  if (machine->mounts < 0) return;
+  snprintf(path, sizeof path, "/proc/%d/cwd", thread->tid);
+  const ssize_t length = readlink(path, folder, sizeof folder - 1);
+  if (length < 0) failCall(path);
+  folder[length] = 0;
+  snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), machine->mounts);
+  const u64 place = scratchMemory(thread, path, sizeof path);
+  const long mounts = injectCall(injection, SYS_open, place, O_RDONLY | O_CLOEXEC, 0, 0, 0, 0);
+  const long result = mounts < 0 ? mounts : injectCall(injection, SYS_setns, (u64)mounts, 0, 0, 0, 0, 0);
+  if (result < 0) fail("%s cannot move to %s: %s", programName(thread), machine->name, strerror((int)-result));
+  injectCall(injection, SYS_close, (u64)mounts, 0, 0, 0, 0, 0);
+  injectCall(injection, SYS_chdir, scratchMemory(thread, folder, (size_t)length + 1), 0, 0, 0, 0, 0);
+}
+
+/** By a file and not an inherited descriptor: some programs close all descriptors that they do not know. */
+static void mapClocks(const Injection *injection) {
+  Thread *thread = injection->thread;
+  const struct {
+    u64 address, rights, offset;
+  } pages[] = {
+      {TIME_PAGE, PROT_READ | PROT_WRITE, 0},
+      {CLOCKS_PAGE, PROT_READ, clockOffset(thread->process->machine->number)},
+      {CODE_PAGE, PROT_READ | PROT_EXEC, 4096},
+  };
+  const u64 path = scratchMemory(thread, clockFile(), strlen(clockFile()) + 1);
+  const long file = injectCall(injection, SYS_open, path, O_RDWR | O_CLOEXEC, 0, 0, 0, 0);
+  if (file < 0) fail("%s cannot open %s: %s", programName(thread), clockFile(), strerror((int)-file));
+  for (int i = 0; i < 3; i++) {
+    const long place = injectCall(injection, SYS_mmap, pages[i].address, 4096, pages[i].rights, MAP_SHARED | MAP_FIXED,
+                                  (u64)file, pages[i].offset);
+    if (place != (long)pages[i].address) fail("%s cannot map the time: %s", programName(thread), strerror((int)-place));
+  }
+  injectCall(injection, SYS_close, (u64)file, 0, 0, 0, 0, 0);
+}
+
+/** The functions of the vDSO become jumps to code of the simulator. It is the same for all programs of a machine. */
+static void replaceVdso(const Thread *thread, u64 vdso) {
+  const char *image = (const char *)getauxval(AT_SYSINFO_EHDR);
+  if (image == NULL) return;
+  const Elf64_Ehdr *header = (const void *)image;
+  const Elf64_Phdr *segments = (const void *)(image + header->e_phoff);
+  const Elf64_Sym *symbols = NULL;
+  const char *names = NULL;
+  for (int i = 0; i < header->e_phnum; i++) {
+    if (segments[i].p_type != PT_DYNAMIC) continue;
+    for (const Elf64_Dyn *entry = (const void *)(image + segments[i].p_offset); entry->d_tag != DT_NULL; entry++) {
+      if (entry->d_tag == DT_SYMTAB) symbols = (const void *)(image + entry->d_un.d_ptr);
+      if (entry->d_tag == DT_STRTAB) names = image + entry->d_un.d_ptr;
+    }
+  }
+  // The names follow the symbols.
+  for (const Elf64_Sym *symbol = symbols; symbols != NULL && (const char *)(symbol + 1) <= names; symbol++) {
+    const u64 replacement = replacementOf(names + symbol->st_name);
+    unsigned char jump[12] = {0x48, 0xb8, [10] = 0xff, 0xe0}; // mov rax, address; jmp rax
+    memcpy(jump + 2, &replacement, 8);
+    if (replacement != 0) patchMemory(thread, vdso + symbol->st_value, jump, sizeof jump);
+  }
+}
+
+/** What the kernel hands to a program: random bytes, and where the vDSO is. */
+static void changeAuxiliaryVector(Thread *thread) {
+  u64 at = environmentOf(thread), entry[2], bytes[2];
+  u64 *random = &thread->process->machine->random;
+  do {
+    if (!readMemory(thread, at, entry, 8)) return;
+    at += 8;
+  } while (entry[0] != 0);
+  for (; readMemory(thread, at, entry, sizeof entry) && entry[0] != AT_NULL; at += sizeof entry) {
+    if (entry[0] == AT_SYSINFO_EHDR) replaceVdso(thread, entry[1]);
+    if (entry[0] != AT_RANDOM) continue;
+    bytes[0] = draw(random);
+    bytes[1] = draw(random);
+    writeMemory(thread, entry[1], bytes, sizeof bytes);
+  }
+}
+
+/** The trace names processes by number. */
+static void traceProgram(const Thread *thread) {
+  char link[64], path[4096];
+  snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
+  const ssize_t length = readlink(link, path, sizeof path - 1);
+  path[length < 0 ? 0 : length] = 0;
+  trace("%s: process %d runs %s", thread->process->machine->name, thread->process->number, path);
+}
+
+void startProgram(Thread *thread) {
+  Process *process = thread->process;
+  releaseVforkParent(process);
+  process->handled = process->restarting = 0;
+  process->usesSignalfd = false;
+  forgetStreams(process);
+  thread->clearTid = 0;
+  const Injection injection = beginInjection(thread);
+  moveTo(&injection, wantedMachine(thread));
+  traceProgram(thread);
+  mapClocks(&injection);
+  endInjection(&injection);
+  changeAuxiliaryVector(thread);
+  patchProgram(thread);
+}

@@ -1,0 +1,184 @@
+#include "tracing/tracee.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "support/fail.h"
+
+enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128 };
+
+pid_t awaitStop(pid_t pid, int *status) {
+  pid_t found;
+  do found = waitpid(pid, status, __WALL);
+  while (found < 0 && errno == EINTR);
+  return found;
+}
+
+bool readMemory(const Thread *thread, u64 from, void *to, size_t size) {
+  const struct iovec local = {to, size}, remote = {(void *)from, size};
+  return process_vm_readv(thread->tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
+}
+
+bool writeMemory(const Thread *thread, u64 to, const void *from, size_t size) {
+  const struct iovec local = {(void *)(uintptr_t)from, size}, remote = {(void *)to, size};
+  return process_vm_writev(thread->tid, &local, 1, &remote, 1, 0) == (ssize_t)size;
+}
+
+bool readText(const Thread *thread, u64 from, char *to, size_t size) {
+  for (size_t length = 0; length < size;) {
+    size_t part = 4096 - (from + length) % 4096; // the next page may not exist
+    if (part > 256) part = 256;
+    if (part > size - length) part = size - length;
+    if (!readMemory(thread, from + length, to + length, part)) return false;
+    if (memchr(to + length, 0, part) != NULL) return true;
+    length += part;
+  }
+  return false;
+}
+
+void patchMemory(const Thread *thread, u64 to, const void *from, size_t size) {
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/mem", thread->tid);
+  const int memory = open(path, O_RDWR | O_CLOEXEC);
+  if (memory < 0 || pwrite(memory, from, size, (off_t)to) != (ssize_t)size) failCall("change a program's code");
+  close(memory);
+}
+
+u64 scratchMemory(const Thread *thread, const void *from, size_t size) {
+  const u64 place = (thread->call.rsp - RED_ZONE - size) & ~15ull;
+  writeMemory(thread, place, from, size);
+  return place;
+}
+
+int borrowDescriptor(const Thread *thread, int descriptor) {
+  return descriptor < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, thread->process->pidfd, descriptor, 0);
+}
+
+void closeDescriptor(const int *descriptor) {
+  if (*descriptor >= 0) close(*descriptor);
+}
+
+void returnBorrowed(Thread *thread) {
+  for (int i = 0; i < thread->watchedCount; i++)
+    if (thread->watched[i].fd >= 0) close(thread->watched[i].fd);
+  free(thread->watched);
+  thread->watched = NULL;
+  thread->watchedCount = 0;
+}
+
+Registers readRegisters(const Thread *thread) {
+  Registers registers = {0};
+  if (ptrace(PTRACE_GETREGS, thread->tid, 0, &registers) != 0 && errno != ESRCH) failCall("PTRACE_GETREGS");
+  return registers;
+}
+
+// ESRCH: a thread of a program that was killed is gone already.
+void writeRegisters(const Thread *thread, const Registers *registers) {
+  if (ptrace(PTRACE_SETREGS, thread->tid, 0, registers) != 0 && errno != ESRCH) failCall("PTRACE_SETREGS");
+}
+
+void answerCall(Thread *thread, long result) {
+  Registers registers = thread->call;
+  registers.orig_rax = -1ull;
+  registers.rax = (u64)result;
+  writeRegisters(thread, &registers);
+  thread->finish = NULL;
+  thread->stopsAtExit = false;
+}
+
+void changeCall(Thread *thread, const Registers *registers, void (*finish)(Thread *, long)) {
+  writeRegisters(thread, registers);
+  finishCall(thread, finish);
+}
+
+void finishCall(Thread *thread, void (*finish)(Thread *, long)) {
+  thread->finish = finish;
+  thread->stopsAtExit = true;
+}
+
+void setResult(const Thread *thread, long result) {
+  Registers registers = readRegisters(thread);
+  registers.rax = (u64)result;
+  writeRegisters(thread, &registers);
+}
+
+void repeatCall(Thread *thread) {
+  Registers registers = thread->call;
+  registers.rip -= 2; // the instruction `syscall`
+  registers.rax = registers.orig_rax;
+  registers.orig_rax = -1ull;
+  writeRegisters(thread, &registers);
+  thread->finish = NULL;
+  thread->stopsAtExit = false;
+}
+
+/** Lets the thread go on until the start or the end of a call. */
+static void step(const Thread *thread) {
+  int status;
+  do {
+    if (ptrace(PTRACE_SYSCALL, thread->tid, 0, 0) != 0) failCall("PTRACE_SYSCALL");
+    awaitStop(thread->tid, &status);
+  } while (WIFSTOPPED(status) && status >> 16 == PTRACE_EVENT_SECCOMP); // the filter sees these calls too
+  if (!WIFSTOPPED(status) || WSTOPSIG(status) != SYSCALL_STOP) fail("a program ended while it was started");
+}
+
+Injection beginInjection(Thread *thread) {
+  step(thread); // the end of `exec`
+  thread->call = readRegisters(thread);
+  Injection injection = {.thread = thread, .registers = thread->call};
+  const u64 at = injection.registers.rip;
+  if (!readMemory(thread, at, injection.code, 2)) failCall("read a program's code");
+  patchMemory(thread, at, "\x0f\x05", 2);
+  return injection;
+}
+
+long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u64 d, u64 e, u64 f) {
+  Registers registers = injection->registers;
+  registers.orig_rax = -1ull;
+  registers.rax = (u64)number;
+  registers.rdi = a;
+  registers.rsi = b;
+  registers.rdx = c;
+  registers.r10 = d;
+  registers.r8 = e;
+  registers.r9 = f;
+  writeRegisters(injection->thread, &registers);
+  step(injection->thread);
+  step(injection->thread);
+  return (long)readRegisters(injection->thread).rax;
+}
+
+void endInjection(const Injection *injection) {
+  Registers registers = injection->registers;
+  patchMemory(injection->thread, registers.rip, injection->code, 2);
+  registers.orig_rax = -1ull;
+  writeRegisters(injection->thread, &registers);
+}
+
+const char *programName(const Thread *thread) {
+  static char name[64];
+  char path[64];
+  snprintf(path, sizeof path, "/proc/%d/comm", thread->process->pid);
+  if (readFile(path, name, sizeof name) < 0) return "a program";
+  name[strcspn(name, "\n")] = 0;
+  return name;
+}
+
+int readFile(const char *path, char *to, int size) {
+  const int file = open(path, O_RDONLY | O_CLOEXEC);
+  if (file < 0) return -1;
+  int length = 0;
+  for (ssize_t part; length < size - 1 && (part = read(file, to + length, (size_t)(size - 1 - length))) > 0;)
+    length += (int)part;
+  to[length] = 0;
+  close(file);
+  return length;
+}

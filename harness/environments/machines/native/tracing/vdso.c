@@ -1,0 +1,90 @@
+#include "tracing/vdso.h"
+
+#include <string.h>
+#include <sys/syscall.h>
+
+#include "cluster/clock.h"
+
+// It is copied to another address: no calls, no global data, nothing that a sanitizer adds.
+#define IN_PROGRAMS                                                                               \
+  __attribute__((section("programs"), noinline, used, no_sanitize_address, no_sanitize_undefined, \
+                 optimize("O2", "no-stack-protector")))
+#define CLOCKS (*(const volatile MachineClock *)CLOCKS_PAGE)
+
+/** A program that makes no call may go past a moment at which others are due by 2 to the power of so many nanoseconds.
+ */
+enum { PATIENCE = 20 };
+
+/** Each reading takes time, so that loops which wait for a moment end. */
+static inline __attribute__((always_inline)) u64 tick(void) {
+  volatile u64 *const time = (volatile u64 *)TIME_PAGE;
+  time[0] += 100;
+  if (time[0] >> PATIENCE > time[1] >> PATIENCE || time[0] > time[2]) {
+    long yield = SYS_sched_yield;
+    __asm__ volatile("syscall" : "+a"(yield) : : "rcx", "r11", "memory");
+  }
+  return time[0];
+}
+
+IN_PROGRAMS static long clockGettime(int id, u64 *to) {
+  const u64 t = tick();
+  const u64 shown = isWallClock(id) ? DIAL_AT(CLOCKS.wall, t) : isCpuClock(id) ? t : DIAL_AT(CLOCKS.monotonic, t);
+  to[0] = shown / SECONDS;
+  to[1] = shown % SECONDS;
+  return 0;
+}
+
+IN_PROGRAMS static long getTimeOfDay(u64 *to, const void *zone) {
+  (void)zone;
+  const u64 t = tick();
+  const u64 shown = DIAL_AT(CLOCKS.wall, t);
+  if (to) {
+    to[0] = shown / SECONDS;
+    to[1] = shown % SECONDS / MICROSECONDS;
+  }
+  return 0;
+}
+
+IN_PROGRAMS static long timeInSeconds(u64 *to) {
+  const u64 t = tick();
+  const u64 shown = DIAL_AT(CLOCKS.wall, t) / SECONDS;
+  if (to) *to = shown;
+  return (long)shown;
+}
+
+IN_PROGRAMS static long getCpu(unsigned *cpu, unsigned *node) {
+  if (cpu) *cpu = 0;
+  if (node) *node = 0;
+  return 0;
+}
+
+// Programs ask the kernel instead, which is where random numbers are answered.
+IN_PROGRAMS static long notImplemented(void) {
+  return -38;
+}
+
+extern const char __start_programs[], __stop_programs[];
+
+const char *programCode(void) {
+  return __start_programs;
+}
+
+u64 programCodeSize(void) {
+  return (u64)(__stop_programs - __start_programs);
+}
+
+u64 replacementOf(const char *vdsoFunction) {
+  const struct {
+    const char *name;
+    const void *code;
+  } replacements[] = {
+      {"__vdso_clock_gettime", (const void *)clockGettime}, {"__vdso_gettimeofday", (const void *)getTimeOfDay},
+      {"__vdso_time", (const void *)timeInSeconds},         {"__vdso_getcpu", (const void *)getCpu},
+      {"__vdso_getrandom", (const void *)notImplemented},
+  };
+  for (size_t i = 0; i < sizeof replacements / sizeof *replacements; i++) {
+    if (strcmp(vdsoFunction, replacements[i].name) == 0)
+      return CODE_PAGE + (u64)((const char *)replacements[i].code - __start_programs);
+  }
+  return 0;
+}
