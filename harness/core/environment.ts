@@ -200,8 +200,8 @@ export interface Node {
   excuseExits(excused: boolean): void;
   /** The machine as a whole. What its disk had not synced is lost, except in clusters that other tooling has started. */
   readonly power?: {
-    /** The program is dead afterwards. */
-    off(): Promise<void>;
+    /** The program is dead afterwards. `lost` describes what the disk lost, where the environment knows it. */
+    off(): Promise<{ readonly lost: readonly string[] } | void>;
     /** Nothing runs yet. `start` does it too, where the machine is off. */
     on(): Promise<void>;
   };

@@ -18,6 +18,7 @@ import { replaceJson } from '../../run/run-folder/series-folder.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { judgeRecording } from '../judge/judge-recording.ts';
 import { rememberStore } from './store-of-run.ts';
+import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
   extends Pick<Simulation, 'words' | 'directory' | 'trace' | 'signal' | 'onLine'> {
@@ -65,12 +66,16 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   // What is not known inside: the real date and machine, and why the simulator ended the run.
   const problem = { stage: 'simulation', message: failure };
   const loopOn = ended.facts?.loopOn;
+  const unsupported = ended.facts?.unsupportedCalls ?? [];
+  const added = [loopOn && loopNote(loopOn), unsupportedCallsNote(unsupported)].filter(
+    (note) => note !== undefined,
+  );
   const real = await provenance();
-  changeRun(folder, ({ versions, notes = [] }) => ({
+  changeRun(folder, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),
     versions: { ...real, ...versions },
-    ...(loopOn !== undefined && { notes: [...notes, loopNote(loopOn)] }),
-    ...(hasFailed && { problems: [problem] }),
+    ...(added.length > 0 && { notes: [...notes, ...added] }),
+    problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));
   return { ...ended, folder };
 }
@@ -96,12 +101,11 @@ function variablesNamedIn(file: string): Readonly<Record<string, string>> {
   );
 }
 
+type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 'problems'>>;
+
 /** Replaces members of the run's description. */
-export function changeRun(
-  folder: string,
-  members: (run: Pick<TestRun, 'versions' | 'notes'>) => object,
-): void {
+export function changeRun(folder: string, members: (run: SavedMembers) => object): void {
   const file = join(folder, 'run.json');
-  const run = JSON.parse(readFileSync(file, 'utf8')) as Pick<TestRun, 'versions' | 'notes'>;
+  const run = JSON.parse(readFileSync(file, 'utf8')) as SavedMembers;
   replaceJson(file, { ...run, ...members(run) });
 }

@@ -1,6 +1,5 @@
 // Starts Faultline in the simulation of machines, and copies its run folder out.
 
-import { existsSync } from 'node:fs';
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -10,6 +9,7 @@ import { programPath } from '../../core/process/program-path.ts';
 import { replaceJson } from '../../run/run-folder/series-folder.ts';
 import { keptFolders, refuseLostFile } from './kept-folders.ts';
 import { insideVariable } from './orders.ts';
+import { ensureSimulator } from './simulator-binary.ts';
 
 export interface Simulation {
   /** The arguments of `faultline`, relative to the folder `directory`. */
@@ -46,6 +46,17 @@ export interface SimulationFacts {
   readonly fixedAddresses?: boolean;
   /** False where no namespaces can be made; absent in runs of earlier versions. */
   readonly fixedProcessNumbers?: boolean;
+  /** Absent in runs of earlier versions. */
+  readonly unsupportedCalls?: readonly UnsupportedCall[];
+}
+
+/** A system call of a node that failed because the simulator lacks it. */
+export interface UnsupportedCall {
+  readonly node: string;
+  readonly program: string;
+  readonly call: string;
+  /** Such as `ENOSYS`. */
+  readonly error: string;
 }
 
 export interface EndedSimulation {
@@ -66,9 +77,11 @@ export const simulatorFailure = 125;
 export async function launch(simulation: Simulation): Promise<EndedSimulation> {
   const { words, directory, seed, folder, variables, trace, signal, onLine } = simulation;
   const copied = join(folder, '.simulation');
+  binary ??= ensureSimulator();
+  const simulator = await binary;
   await mkdir(root, { recursive: true });
   await chmod(root, 0o1777).catch(() => {}); // another user may have made it
-  separation ??= findSeparation();
+  separation ??= findSeparation(simulator);
   const separate = await separation;
   const flags: readonly (readonly [flag: string, value: string])[] = [
     ['seed', String(seed)],
@@ -79,7 +92,7 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
     ...keptFolders(neededFolders(simulation)).map((path) => ['keep', path] as const),
   ];
   const child = execa(
-    simulatorPath(),
+    simulator,
     [
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
       ...separate,
@@ -166,30 +179,21 @@ function labEnvironment(variables: Readonly<Record<string, string>>): Record<str
   return Object.fromEntries(Object.entries(all).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** The same for all runs of this process. */
+// The same for all runs of this process.
+let binary: Promise<string> | undefined;
 let separation: Promise<readonly string[]> | undefined;
 
 /**
  * How runs are kept apart from this machine: in namespaces, or in a container that refuses those but lets programs be traced,
  * without. Throws EnvironmentError where neither works.
  */
-async function findSeparation(): Promise<readonly string[]> {
+async function findSeparation(simulator: string): Promise<readonly string[]> {
   let firstProblem: string | undefined;
   for (const flags of [[], ['--no-namespaces']]) {
     const check = ['--check', '--root', root, ...flags];
-    const { exitCode, stderr } = await execa(simulatorPath(), check, { reject: false });
+    const { exitCode, stderr } = await execa(simulator, check, { reject: false });
     if (exitCode === 0) return flags;
     firstProblem ??= stderr.split('\n')[0]?.replace(/^faultline-machines: /, '');
   }
   throw new EnvironmentError(firstProblem ?? 'the simulator of machines does not start');
-}
-
-function simulatorPath(): string {
-  const path = programPath('harness/environments/machines/faultline-machines');
-  if (existsSync(path)) return path;
-  throw new EnvironmentError(
-    process.platform === 'linux'
-      ? 'the simulator of machines is not built: install a C compiler (Debian: apt install gcc), then npm rebuild faultline'
-      : 'stores can be simulated on Linux only; --env local runs them here, --env docker in containers',
-  );
 }

@@ -24,14 +24,17 @@ import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts'
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { refuseLostProgram } from './kept-folders.ts';
 import { order, randomBelow } from './orders.ts';
+import { describeLosses } from './power-losses.ts';
 import { simulatedClock } from './simulated-clock.ts';
 
 /** In the environment of a program: the simulator starts it on this machine, and its children too. */
 const machineVariable = 'SIM_MACHINE';
 /** etcd waits 7 s for another leader before it ends. */
 const signalLimitMs = 20_000;
-/** As an answer leaves, between a write and its sync, among messages to other nodes; the last ones are any moment. */
-const moments: readonly (readonly [event: string, mostEvents: number] | undefined)[] = [
+/** An event of the simulator and how many of them may pass; undefined: any moment. */
+type Moment = readonly [event: string, maxEvents: number] | undefined;
+/** As a reply leaves, between a write and its sync, or among messages to other nodes. */
+const killMoments: readonly Moment[] = [
   ['replies', 3],
   ['writes', 5],
   ['syncs', 2],
@@ -39,6 +42,8 @@ const moments: readonly (readonly [event: string, mostEvents: number] | undefine
   undefined,
   undefined,
 ];
+/** Also during a write that can be torn, and as a reply leaves while nothing syncs the unsynced data. */
+const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
 /** Idle programs have no such moments. */
 const momentLimitMs = 300;
 /** Programs that started less than this ago often end as their first message leaves, which may be a vote. */
@@ -49,7 +54,7 @@ export class SharedMoment {
   #drawn: { readonly event?: string } | undefined;
 
   /** Such as `n1 replies 2`; undefined: at once. */
-  draw(name: NodeName): string | undefined {
+  draw(name: NodeName, moments: readonly Moment[]): string | undefined {
     if (this.#drawn === undefined) {
       const [event, most] = moments[randomBelow(moments.length)] ?? [];
       this.#drawn =
@@ -113,6 +118,8 @@ export class SimulatedMachine implements Node {
 
   async wipe(): Promise<void> {
     if (this.#program !== undefined) throw this.#error('its data cannot be wiped while its program lives');
+    // A later power loss must not bring removed files back.
+    if (this.#parts.hasDisk) order('disk', this.name);
     for (const file of await readdir(this.dataDirectory)) {
       await rm(join(this.dataDirectory, file), { recursive: true });
     }
@@ -201,12 +208,15 @@ export class SimulatedMachine implements Node {
 
   /** What its disk had not synced is lost. Absent without `disk` when the environment came up. */
   readonly power = {
-    off: async (): Promise<void> => {
+    off: async (): Promise<{ readonly lost: readonly string[] }> => {
       this.#isExitExpected = true;
       this.#isOff = true;
-      await this.#endAt(this.#parts.moment.draw(this.name), `power ${this.name} off`);
+      await this.#endAt(this.#parts.moment.draw(this.name, powerMoments), `power ${this.name} off`);
       if (!(await eventually(() => this.#program === undefined, signalLimitMs)))
         throw this.#error('its program is alive without power');
+      // The process may have exited before the drawn moment came.
+      order('power', this.name, 'off');
+      return { lost: describeLosses(order('losses', this.name), this.#parts.directory) };
     },
     on: (): Promise<void> => {
       this.#isOff = false;
@@ -229,7 +239,7 @@ export class SimulatedMachine implements Node {
   }
 
   #momentToKill(): string | undefined {
-    if (Date.now() - this.#startedAt >= youthMs) return this.#parts.moment.draw(this.name);
+    if (Date.now() - this.#startedAt >= youthMs) return this.#parts.moment.draw(this.name, killMoments);
     return randomBelow(4) > 0 ? `${this.name} sends 1` : undefined;
   }
 

@@ -7,11 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { built, canSimulate, simulator } from './simulator.fixture.ts';
+import { builds, buildTimeoutMs, canSimulate, ensureBuild, simulator } from './simulator.fixture.ts';
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-/** CI runs them with the build as well that finds wrong memory accesses. */
-const builds = process.env['CI'] === 'true' ? ['', '-sanitized'] : [''];
 
 interface Run {
   readonly lines: readonly string[];
@@ -23,7 +21,7 @@ interface Run {
 describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s', (build) => {
   let folder: string;
   beforeAll(async () => {
-    if (build !== '') await execa(process.execPath, [`${built}/native/build-program.js`, '--sanitize']);
+    await ensureBuild(build);
     folder = await mkdtemp(join(tmpdir(), 'faultline-machines-'));
     await execa('cc', [
       '-O1',
@@ -33,7 +31,7 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
       join(folder, 'calls'),
       at('testdata/calls.c'),
     ]);
-  });
+  }, buildTimeoutMs);
   afterAll(() => rm(folder, { recursive: true, force: true }));
 
   async function run(program: string, seed = 1, more: readonly string[] = []): Promise<Run> {
@@ -206,14 +204,14 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
     for (const { lines } of runs) {
       expect(lines.slice(0, 4)).toEqual(['n1 10.0.0.1', 'without a disk -22', 'off 0', 'store -9']);
       expect(lines[4]).toMatch(/^log: line [4-9]$/);
-      expect(lines[5]).toMatch(/^state: line [12]$/);
+      // The replacement was not synced, so it may be empty.
+      expect(lines[5]).toMatch(/^state: (line [12]|nothin)$/);
       // The file was removed after the other had been replaced.
-      if (lines[6] !== 'removed: line 1')
-        expect(lines.slice(5, 7)).toEqual(['state: line 2', 'removed: nothin']);
-      // What was there before the last order "disk" is durable. A file is never shorter than what was written through memory.
+      if (lines[6] !== 'removed: line 1') expect(lines[5]).not.toBe('state: line 1');
+      // What was there before the last command "disk" is durable. The mapped file was extended without a sync.
       expect(lines.slice(7)).toEqual([
         'configuration: line 1',
-        'mapped 10000',
+        expect.stringMatching(/^mapped (0|10000)$/),
         'files of others 0',
         'order -2',
         'again 0',

@@ -100,11 +100,12 @@ static int simulate(void) {
   snprintf(lab, sizeof lab, "%s/lab", options.root);
   if (mkdir(hidden, 0755) != 0 && errno != EEXIST) failCall(hidden);
   if (options.trace != NULL) openTrace(options.trace);
-  randomState = readNumber("--seed", options.seed, 0, UINT64_MAX) * 7919 + 1;
+  runSeed = readNumber("--seed", options.seed, 0, UINT64_MAX);
+  randomState = runSeed * 7919 + 1;
   requireTracing();
   tryCounter();
   openClocks(hidden);
-  setDiskFolder(options.root);
+  setDiskRoot(options.root);
   raiseFileLimit();
   prepareFiles(hidden);
   openOutputs(hidden);

@@ -1,8 +1,12 @@
 // The built simulator of machines, for tests.
 
 import { existsSync } from 'node:fs';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { execaSync } from 'execa';
+import { execa, execaSync } from 'execa';
+import type { SimulationFacts } from '../launch.ts';
 
 export const built = fileURLToPath(
   new URL('../../../../dist/harness/environments/machines', import.meta.url),
@@ -23,4 +27,54 @@ function findProblem(): string {
     return 'only Linux on x86-64 can simulate machines';
   if (!existsSync(simulator)) return 'faultline-machines is not built: install gcc, then run `npm run build`';
   return execaSync(simulator, ['--check'], { reject: false }).stderr;
+}
+
+/** CI also runs tests with the build that reports invalid memory accesses. */
+export const builds = process.env['CI'] === 'true' ? ['', '-sanitized'] : [''];
+
+/** Compiling with sanitizers is slow on a busy machine. */
+export const buildTimeoutMs = 600_000;
+
+/** Test files that run at the same time compile it only once. */
+export async function ensureBuild(build: string): Promise<void> {
+  if (build !== '')
+    await execa('flock', [built, process.execPath, `${built}/native/build-program.js`, '--sanitize']);
+}
+
+/** A C program of `testdata/`, compiled into a temporary directory. */
+export interface TestProgram extends AsyncDisposable {
+  readonly directory: string;
+  readonly path: string;
+  /** Runs it on the machine `lab`, and throws if it fails. */
+  simulate(args: readonly string[], seed?: number): Promise<Simulated>;
+}
+
+export interface Simulated {
+  readonly lines: readonly string[];
+  readonly facts: SimulationFacts;
+}
+
+export async function compileTestProgram(name: string, build = ''): Promise<TestProgram> {
+  await ensureBuild(build);
+  const directory = await mkdtemp(join(tmpdir(), `faultline-${name}-`));
+  const path = join(directory, name);
+  const source = fileURLToPath(new URL(`testdata/${name}.c`, import.meta.url));
+  await execa('cc', ['-O1', '-D_GNU_SOURCE', '-pthread', '-o', path, source]);
+  return {
+    directory,
+    path,
+    async simulate(args, seed = 1) {
+      const out = await mkdtemp(join(directory, 'run-'));
+      const flags = ['--seed', String(seed), '--out', out, '--summary', `${out}.json`, '--keep', directory];
+      const { stdout } = await execa(simulator + build, [...flags, '--', path, ...args], {
+        extendEnv: false,
+        env: { PATH: '/usr/bin:/bin' },
+      });
+      return {
+        lines: stdout.split('\n'),
+        facts: JSON.parse(await readFile(`${out}.json`, 'utf8')) as SimulationFacts,
+      };
+    },
+    [Symbol.asyncDispose]: () => rm(directory, { recursive: true, force: true }),
+  };
 }

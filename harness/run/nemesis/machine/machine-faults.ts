@@ -32,8 +32,9 @@ export const power = nodeFault({
     action: 'power-off',
     require: (node, context) => void (reliesOnCopies(context) && intactNodes(context, node)),
     async act(node, context) {
-      await requireCapability(node, 'power').off();
+      const disk = await requireCapability(node, 'power').off();
       context.nodeStates.set(node.name, 'behind', reliesOnCopies(context));
+      return disk ? { lost: disk.lost.length > 0 ? disk.lost : 'nothing' } : undefined;
     },
   },
   repair: {

@@ -57,8 +57,9 @@ u64 readClock(const MachineClock *clock, int clockId) {
   return DIAL_AT(*dial, now());
 }
 
+/** Rounds up, so that no wait ends early. */
 static u64 inRealTime(u64 duration, u64 rate) {
-  const unsigned __int128 moments = ((unsigned __int128)duration << 32) / rate;
+  const unsigned __int128 moments = (((unsigned __int128)duration << 32) + rate - 1) / rate;
   return moments > FOREVER / 2 ? FOREVER / 2 : (u64)moments;
 }
 

@@ -3,6 +3,7 @@
 #define CLUSTER_CLOCK_H
 
 #include <stdbool.h>
+#include <time.h>
 
 #include "support/random.h"
 
@@ -15,6 +16,8 @@
 #define WALL_START (1700000000ull * SECONDS)
 /** The machines have run for so long before. */
 #define UPTIME_AT_START (1000ull * SECONDS)
+/** The time that a reboot takes before processes start. */
+#define UPTIME_AFTER_BOOT (10ull * SECONDS)
 
 /** A clock that showed `base` at the moment `since`, and goes at `rate`: 1 << 32 is right. */
 typedef struct {
@@ -42,6 +45,16 @@ static inline void passTime(u64 nanoseconds) {
 }
 static inline void expectMoment(u64 moment) {
   if (moment < virtualTime[1]) virtualTime[1] = moment;
+}
+
+/** Negative times become 0, and very large ones are capped so that sums cannot overflow. */
+static inline u64 nanosecondsOf(struct timespec time) {
+  const u64 maxSeconds = FOREVER / SECONDS / 4;
+  if (time.tv_sec < 0) return 0;
+  return ((u64)time.tv_sec > maxSeconds ? maxSeconds : (u64)time.tv_sec) * SECONDS + (u64)time.tv_nsec;
+}
+static inline struct timespec timespecOf(u64 nanoseconds) {
+  return (struct timespec){(time_t)(nanoseconds / SECONDS), (long)(nanoseconds % SECONDS)};
 }
 
 /** Makes the file below `folder` that all programs map. */

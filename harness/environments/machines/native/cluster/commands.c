@@ -11,6 +11,8 @@
 #include "scheduler/pauses.h"
 #include "scheduler/scheduler.h"
 #include "support/trace.h"
+#include "syscalls/timers.h"
+#include "syscalls/waits.h"
 
 enum { MAX_WORDS = MAX_MACHINES * MAX_MACHINES + 8, INVALID = -1, DONE = 0 };
 
@@ -71,7 +73,8 @@ static int pass(Command *command) {
 }
 static int delay(Command *command) {
   double delay, jitter;
-  if (command->count < 3 || !readNumber(command->words[0], &delay) || !readNumber(command->words[1], &jitter)) return INVALID;
+  if (command->count < 3 || !readNumber(command->words[0], &delay) || !readNumber(command->words[1], &jitter))
+    return INVALID;
   if (delay < 0 || jitter < 0) return INVALID;
   return setRules(command, 2, (Rule){.delay = (u64)(delay * MILLISECONDS), .jitter = (u64)(jitter * MILLISECONDS)});
 }
@@ -99,8 +102,8 @@ static int traffic(Command *command) {
       const Link *link = linkBetween(&machines[i], &machines[k]);
       if (link->carried == 0) continue;
       length +=
-          snprintf(command->answer + length, (size_t)(command->size - length), "%s %s %llu %llu %llu\n", machines[i].name,
-                   machines[k].name, (unsigned long long)(link->firstUse / MILLISECONDS),
+          snprintf(command->answer + length, (size_t)(command->size - length), "%s %s %llu %llu %llu\n",
+                   machines[i].name, machines[k].name, (unsigned long long)(link->firstUse / MILLISECONDS),
                    (unsigned long long)(link->lastUse / MILLISECONDS), (unsigned long long)(now() / MILLISECONDS));
       if (length >= command->size) return INVALID;
     }
@@ -145,16 +148,23 @@ static int listProcesses(Command *command) {
   return length;
 }
 
+static void followClocks(const Machine *machine, const MachineClock *before) {
+  rescheduleWaits(machine, before);
+  rescheduleTimers(machine);
+}
+
 /** `clock N` tells by how many milliseconds its wall clock is ahead, `clock N MS` lets it jump. */
 static int clockCommand(Command *command) {
   Machine *machine;
   double jump = 0;
   if (!readMachine(command->words[0], &machine) || command->count > 2) return INVALID;
   if (command->count == 2 && !readNumber(command->words[1], &jump)) return INVALID;
+  const MachineClock before = *machine->clock;
   shiftWallClock(machine->clock, (int64_t)(jump * MILLISECONDS));
-  const int64_t ahead = (int64_t)(readClock(machine->clock, 0) - now() - WALL_START);
+  if (jump != 0) followClocks(machine, &before);
+  const int64_t ahead = (int64_t)(readClock(machine->clock, CLOCK_REALTIME) - now() - WALL_START);
   return command->count == 2 ? DONE
-                           : snprintf(command->answer, (size_t)command->size, "%.6f\n", (double)ahead / MILLISECONDS);
+                             : snprintf(command->answer, (size_t)command->size, "%.6f\n", (double)ahead / MILLISECONDS);
 }
 
 static int setClockRate(const Command *command, bool isWall) {
@@ -162,7 +172,9 @@ static int setClockRate(const Command *command, bool isWall) {
   double factor;
   if (command->count != 2 || !readMachine(command->words[0], &machine)) return INVALID;
   if (!readNumber(command->words[1], &factor) || factor < 0.001 || factor > 1000) return INVALID;
+  const MachineClock before = *machine->clock;
   setRate(isWall ? &machine->clock->wall : &machine->clock->monotonic, factor);
+  followClocks(machine, &before);
   return DONE;
 }
 static int rate(Command *command) {
@@ -181,22 +193,39 @@ static int prepareDisks(Command *command) {
   return command->count > 0 ? DONE : INVALID;
 }
 
-/** Other machines get no answer from it while it is off, and its programs have no time to end their connections. */
+static void powerOff(Machine *machine) {
+  if (machine->isOff) return;
+  collectMessages(); // what its processes have sent is on the wire
+  forgetTriggers(machine);
+  machine->isOff = true;
+  silenceConnections(machine);
+  killMachine(machine);
+  loseUnsynced(machine->disk);
+  renewMounts(&machine->mounts);
+}
+
+static void powerOn(Machine *machine) {
+  if (!machine->isOff) return;
+  bootMachine(machine);
+  releaseMessages();
+  resetAfterReboot(machine);
+}
+
 static int power(Command *command) {
   Machine *machine;
   if (command->count != 2 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
-  if (strcmp(command->words[1], "off") == 0) {
-    machine->isOff = true;
-    forgetTriggers(machine);
-    killMachine(machine);
-    loseUnsynced(machine);
-    renewMounts(&machine->mounts);
-    return DONE;
-  }
-  if (strcmp(command->words[1], "on") != 0) return INVALID;
-  machine->isOff = false;
-  releaseMessages();
+  const bool isOff = strcmp(command->words[1], "off") == 0;
+  if (!isOff && strcmp(command->words[1], "on") != 0) return INVALID;
+  (isOff ? powerOff : powerOn)(machine);
   return DONE;
+}
+
+/** What the machine's last power loss took. */
+static int losses(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
+  const char *lines = machine->disk->losses;
+  return snprintf(command->answer, (size_t)command->size, "%s", lines == NULL ? "" : lines);
 }
 
 static int seed(Command *command) {
@@ -225,16 +254,17 @@ static const struct {
     {"monotonic-rate", monotonicRate},
     {"disk", prepareDisks},
     {"power", power},
+    {"losses", losses},
     {"seed", seed},
 };
 
 /** `at N EVENT COUNT: ORDER`. */
 static int addTriggerCommand(const char *text) {
-  char name[64], event[16];
+  char name[64], event[32];
   unsigned count;
   int start = 0;
   Machine *machine;
-  if (sscanf(text, "%63s %15s %u: %n", name, event, &count, &start) != 3 || start == 0) return INVALID;
+  if (sscanf(text, "%63s %31s %u: %n", name, event, &count, &start) != 3 || start == 0) return INVALID;
   if (!readMachine(name, &machine) || text[start] == 0) return INVALID;
   return addTrigger(machine, event, count, text + start) ? DONE : INVALID;
 }

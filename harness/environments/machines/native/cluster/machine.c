@@ -56,6 +56,13 @@ const char *addressText(const Machine *machine) {
   return inet_ntoa((struct in_addr){machine->address});
 }
 
+void bootMachine(Machine *machine) {
+  Dial *monotonic = &machine->clock->monotonic;
+  *monotonic = (Dial){UPTIME_AFTER_BOOT, now(), monotonic->rate};
+  machine->isOff = false;
+  machine->reboots++;
+}
+
 int takePort(Machine *machine) {
   const int port = machine->nextPort;
   machine->nextPort = port == LAST_PORT ? FIRST_PORT : port + 1;

@@ -20,6 +20,7 @@ typedef struct Machine {
   MachineClock *clock;
   struct Disk *disk; // NULL: it never loses power
   bool isOff;
+  unsigned reboots;
 } Machine;
 
 extern Machine machines[MAX_MACHINES];
@@ -34,6 +35,8 @@ Machine *machineAt(Machine *from, uint32_t address);
 bool isLab(const Machine *machine);
 /** `10.0.0.2`, valid until the next call. */
 const char *addressText(const Machine *machine);
+/** Starts a machine that was off: it gets a new boot ID, and its monotonic clock starts again. */
+void bootMachine(Machine *machine);
 /** A port for a socket that asked for none. */
 int takePort(Machine *machine);
 

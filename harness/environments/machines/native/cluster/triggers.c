@@ -16,7 +16,8 @@ typedef struct Trigger {
   struct Trigger *next;
 } Trigger;
 
-static const char *const names[EVENT_KINDS] = {"sends", "replies", "writes", "syncs"};
+static const char *const names[EVENT_KINDS] = {"sends",           "replies", "writes", "syncs", "multi-sector-writes",
+                                               "unsynced-replies"};
 static Trigger *triggers;
 
 bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command) {

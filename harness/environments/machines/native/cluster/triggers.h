@@ -5,10 +5,12 @@
 #include "cluster/machine.h"
 
 typedef enum {
-  SENDS,   // to another machine than `lab`; the message has left
-  REPLIES, // to `lab`, where the clients are; the answer has left
-  WRITES,  // to a file; it is written, and not synced
-  SYNCS,   // of a file; it has not begun
+  SENDS,               // to another machine than `lab`; the message has left
+  REPLIES,             // to `lab`, where the clients are; the answer has left
+  WRITES,              // to a file; it is written, and not synced
+  SYNCS,               // of a file; it has not begun
+  MULTI_SECTOR_WRITES, // a write that a power loss can tear
+  UNSYNCED_REPLIES,    // a reply while the disk has unsynced changes and no sync is running
   EVENT_KINDS
 } EventKind;
 

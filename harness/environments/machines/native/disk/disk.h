@@ -1,44 +1,41 @@
-// The disk of a machine: what was changed and not synced can be lost. Rules as on ext4: a sync makes the content of its
-// file durable, and all earlier changes of names. Of the others, the first few survive, by chance.
+// The disk of a machine. The real files always show what processes would see; the disk keeps what is needed to undo
+// the changes that are not durable yet. docs/simulator-and-fuzzing.md has the rules.
 #ifndef DISK_DISK_H
 #define DISK_DISK_H
 
-#include <sys/types.h>
+#include <sys/stat.h>
 
 #include "cluster/machine.h"
 
-typedef struct Disk Disk;
+typedef struct Disk {
+  Machine *machine;
+  struct File **files; // those that have unsynced changes or a writable mapping
+  int fileCount;
+  struct NameChange *names; // unsynced, the oldest first
+  int nameCount;
+  u64 lastSequence; // numbers the changes of content and of names
+  bool isWritebackScheduled;
+  char *losses; // what the last power loss took, one JSON object per line
+} Disk;
 
-/** From now on, changes are kept until they are synced. All earlier ones are durable. `folder`: files outside are not
- * the machine's. */
+/** Only files below this directory belong to disks. */
+void setDiskRoot(const char *directory);
+const char *diskRoot(void);
+dev_t diskDevice(void);
+/** `path` is canonical. */
+bool isDiskPath(const char *path);
+
+/** Makes all earlier changes durable. Later ones are tracked until they are synced. */
 void prepareDisk(Machine *machine);
-void setDiskFolder(const char *folder);
-/** Programs on the machine must have ended. */
-void loseUnsynced(Machine *machine);
+/** Numbers a new change, and makes sure that it is written back in time. */
+u64 nextSequence(Disk *disk);
+/** Makes all changes up to this one durable. */
+void syncDisk(Disk *disk, u64 sequence);
+bool hasUnsyncedChanges(const Disk *disk);
 
-/** A program of the machine has opened this file for writing. Files that it has only inherited (its log) are not its
- * own. */
-void adoptFile(Machine *machine, int descriptor);
-/** For a new file. In a container it may have the inode of a removed one, in some runs. */
-void forgetFormerFile(const Machine *machine, int descriptor);
-bool isOwnFile(const Machine *machine, int descriptor);
-/** The next call may change these bytes, and the length. */
-void keepContent(Machine *machine, int descriptor, off_t offset, size_t size);
-/** The program will write to the file through its memory, which nobody sees: what is in the file stays from now on. */
-void noteMapped(Machine *machine, int descriptor);
-/** The content is durable now, and all names. `descriptor` -1: of all files. */
-void noteSync(Machine *machine, int descriptor);
-void noteNamesSynced(Disk *disk);
-
-/** False: the path is not on the machine's disk. */
-bool isOnDisk(const Machine *machine, const char *path);
-/** There is a new name since the last call. */
-void noteCreated(Machine *machine, const char *path);
-/** Keeps what lies at `path`, which the next call removes or replaces. */
-void keepRemoved(Machine *machine, const char *path);
-/** The same for a file that gets the name of another one: both happen, or nothing. */
-void keepRenamed(Machine *machine, const char *from, const char *to);
-/** The call after `keepRenamed` has failed. */
-void forgetRenamed(Machine *machine);
+/** How many of these changes, which reach the disk in order, were written before a power loss. */
+int drawSurvivors(int count);
+/** Undoes a random part of the unsynced changes. The machine's processes must have exited. */
+void loseUnsynced(Disk *disk);
 
 #endif

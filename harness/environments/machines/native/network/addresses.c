@@ -5,7 +5,6 @@
 #include <stddef.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "tracing/tracee.h"
@@ -42,38 +41,43 @@ int numberOfName(const UnixName *name) {
   return addressOfName(name, &place) && sscanf(name->name.sun_path + start, "%d#", &number) == 1 ? number : -1;
 }
 
-void returnAddress(const Thread *thread, SocketAddress place, u64 to, u64 sizeAddress, socklen_t room) {
-  const struct sockaddr_in internet = {
-      .sin_family = AF_INET, .sin_addr.s_addr = place.address, .sin_port = htons((uint16_t)place.port)};
-  const struct sockaddr_nl kernel = {.nl_family = AF_NETLINK, .nl_pid = (unsigned)place.port};
-  const bool isKernel = place.address == KERNEL_ADDRESS;
-  const socklen_t size = isKernel ? sizeof kernel : sizeof internet;
-  if (to == 0) return;
-  writeMemory(thread, to, isKernel ? (const void *)&kernel : &internet, room < size ? room : size);
+static const unsigned char mappedPrefix[12] = {[10] = 0xff, 0xff};
+
+void returnAddress(const Thread *thread, SocketAddress address, bool isIpv6, u64 to, u64 sizeAddress) {
+  union {
+    struct sockaddr_in ipv4;
+    struct sockaddr_in6 ipv6;
+    struct sockaddr_nl kernel;
+  } result;
+  socklen_t size = sizeof result.ipv4, room;
+  if (to == 0 || !readMemory(thread, sizeAddress, &room, sizeof room)) return;
+  memset(&result, 0, sizeof result);
+  if (address.address == KERNEL_ADDRESS) {
+    result.kernel = (struct sockaddr_nl){.nl_family = AF_NETLINK, .nl_pid = (unsigned)address.port};
+    size = sizeof result.kernel;
+  } else if (isIpv6) {
+    result.ipv6 = (struct sockaddr_in6){.sin6_family = AF_INET6, .sin6_port = htons((uint16_t)address.port)};
+    if (address.address != 0) memcpy(result.ipv6.sin6_addr.s6_addr, mappedPrefix, sizeof mappedPrefix);
+    memcpy(result.ipv6.sin6_addr.s6_addr + sizeof mappedPrefix, &address.address, sizeof address.address);
+    size = sizeof result.ipv6;
+  } else {
+    result.ipv4 = (struct sockaddr_in){AF_INET, htons((uint16_t)address.port), {address.address}, {0}};
+  }
+  writeMemory(thread, to, &result, room < size ? room : size);
   writeMemory(thread, sizeAddress, &size, sizeof size);
 }
 
-int readAddress(const Thread *thread, u64 from, u64 size, SocketAddress *place) {
-  struct sockaddr_in address = {0};
-  if (from == 0 || !readMemory(thread, from, &address, size < sizeof address ? size : sizeof address)) return 0;
-  *place = (SocketAddress){address.sin_addr.s_addr, ntohs(address.sin_port)};
-  return address.sin_family;
-}
-
-void markSocket(int socket, SocketKind kind) {
-  const int priority = kind;
-  setsockopt(socket, SOL_SOCKET, SO_PRIORITY, &priority, sizeof priority);
-}
-
-SocketKind socketKind(int socket) {
-  int priority = 0;
-  socklen_t size = sizeof priority;
-  getsockopt(socket, SOL_SOCKET, SO_PRIORITY, &priority, &size);
-  return priority >= KERNEL_MESSAGES ? (SocketKind)priority : NOT_INTERNET;
-}
-
-u64 inodeOf(int socket) {
-  struct stat file = {0};
-  fstat(socket, &file);
-  return file.st_ino;
+int readAddress(const Thread *thread, u64 from, u64 size, SocketAddress *address) {
+  union {
+    struct sockaddr_in ipv4;
+    struct sockaddr_in6 ipv6;
+  } given;
+  memset(&given, 0, sizeof given);
+  *address = (SocketAddress){0, 0};
+  if (from == 0 || !readMemory(thread, from, &given, size < sizeof given ? size : sizeof given)) return 0;
+  *address = (SocketAddress){given.ipv4.sin_addr.s_addr, ntohs(given.ipv4.sin_port)};
+  if (given.ipv4.sin_family != AF_INET6) return given.ipv4.sin_family;
+  const struct in6_addr *ipv6 = &given.ipv6.sin6_addr;
+  memcpy(&address->address, ipv6->s6_addr + sizeof mappedPrefix, sizeof address->address);
+  return IN6_IS_ADDR_UNSPECIFIED(ipv6) || IN6_IS_ADDR_V4MAPPED(ipv6) ? AF_INET : AF_INET6;
 }

@@ -26,15 +26,15 @@ UnixName unixNameOf(const char *kind, SocketAddress place);
 bool addressOfName(const UnixName *name, SocketAddress *place);
 /** The number in the kind of a name, such as 12 in `s12`; -1: it has none. */
 int numberOfName(const UnixName *name);
-/** Writes it where a call like getsockname returns an address. `room`: what the program has reserved. */
-void returnAddress(const Thread *thread, SocketAddress place, u64 to, u64 sizeAddress, socklen_t room);
-/** An Internet address in the program's memory. Returns its family, 0 if there is none. */
-int readAddress(const Thread *thread, u64 from, u64 size, SocketAddress *place);
-
-// The kernel keeps a priority for each socket, and does not use it for Unix sockets: it says what the program asked for.
-typedef enum { NOT_INTERNET = 0, KERNEL_MESSAGES = 4, INTERNET_STREAM = 5, INTERNET_DATAGRAMS = 6 } SocketKind;
-void markSocket(int socket, SocketKind kind);
-SocketKind socketKind(int socket);
-u64 inodeOf(int socket);
+/**
+ * Writes it where a call like `getsockname` returns an address and its size. An IPv6 socket shows IPv4 addresses as
+ * `::ffff:a.b.c.d`.
+ */
+void returnAddress(const Thread *thread, SocketAddress address, bool isIpv6, u64 to, u64 sizeAddress);
+/**
+ * Reads an address from the process's memory and returns its family, or 0. `::` and mapped IPv4 addresses count as
+ * AF_INET. AF_INET6 stands for the other IPv6 addresses, which no interface has.
+ */
+int readAddress(const Thread *thread, u64 from, u64 size, SocketAddress *address);
 
 #endif

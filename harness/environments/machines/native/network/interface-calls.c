@@ -8,8 +8,6 @@
 #include <stddef.h>
 #include <string.h>
 #include <sys/ioctl.h>
-#include <sys/syscall.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
 #include "network/addresses.h"
@@ -23,9 +21,10 @@ static void setAddress(struct sockaddr *to, uint32_t address) {
 }
 
 static long listInterfaces(const Thread *thread) {
+  ARGUMENTS(thread, descriptor, request, list);
   struct ifconf list;
   struct ifreq entries[LAST_INTERFACE];
-  if (!readMemory(thread, thread->call.rdx, &list, sizeof list)) return -EFAULT;
+  if (!readMemory(thread, args.list, &list, sizeof list)) return -EFAULT;
   memset(entries, 0, sizeof entries);
   for (int i = 0; i < LAST_INTERFACE; i++) {
     const Interface interface = interfaceOf(thread->process->machine, i + 1);
@@ -36,7 +35,7 @@ static long listInterfaces(const Thread *thread) {
   if (list.ifc_buf == NULL || list.ifc_len > (int)sizeof entries) list.ifc_len = sizeof entries;
   list.ifc_len -= list.ifc_len % (int)sizeof *entries;
   if (list.ifc_buf != NULL) writeMemory(thread, (u64)list.ifc_buf, entries, (size_t)list.ifc_len);
-  return writeMemory(thread, thread->call.rdx, &list, sizeof list) ? 0 : -EFAULT;
+  return writeMemory(thread, args.list, &list, sizeof list) ? 0 : -EFAULT;
 }
 
 /** False: it is another request. */
@@ -61,22 +60,22 @@ static bool describe(const Interface *interface, int index, unsigned request, st
 }
 
 void callInterfaceIoctl(Thread *thread) {
-  const Registers *call = &thread->call;
-  const unsigned request = (unsigned)call->rsi;
+  ARGUMENTS(thread, descriptor, request, entry);
+  const unsigned request = (unsigned)args.request;
   struct ifreq entry;
   if (request < SIOCGIFNAME || request >> 8 != SIOCGIFNAME >> 8) return; // not about interfaces
   if (request == SIOCGIFCONF) {
     answerCall(thread, listInterfaces(thread));
     return;
   }
-  if (!readMemory(thread, call->rdx, &entry, sizeof entry)) return;
+  if (!readMemory(thread, args.entry, &entry, sizeof entry)) return;
   for (int index = 1; index <= LAST_INTERFACE; index++) {
     const Interface interface = interfaceOf(thread->process->machine, index);
     const bool isAsked =
         request == SIOCGIFNAME ? entry.ifr_ifindex == index : strncmp(entry.ifr_name, interface.name, IFNAMSIZ) == 0;
     if (!isAsked) continue;
     if (!describe(&interface, index, request, &entry)) return;
-    answerCall(thread, writeMemory(thread, call->rdx, &entry, sizeof entry) ? 0 : -EFAULT);
+    answerCall(thread, writeMemory(thread, args.entry, &entry, sizeof entry) ? 0 : -EFAULT);
     return;
   }
   answerCall(thread, -ENODEV);
@@ -158,21 +157,12 @@ static Reply replyTo(const Request *request, const Machine *machine, unsigned re
   return reply;
 }
 
-void askKernel(Thread *thread, int socket_) {
-  const Registers *call = &thread->call;
-  u64 from = call->rsi;
-  if (call->orig_rax == SYS_sendmsg) {
-    struct msghdr message;
-    struct iovec part;
-    if (!readMemory(thread, from, &message, sizeof message)) return;
-    if (!readMemory(thread, (u64)message.msg_iov, &part, sizeof part)) return;
-    from = (u64)part.iov_base;
-  }
-  Request request;
-  if (!readMemory(thread, from, &request, sizeof request)) return;
+long askKernel(const Thread *thread, int borrowed, const char *bytes, size_t size) {
+  Request request = {0};
+  memcpy(&request, bytes, size < sizeof request ? size : sizeof request);
   UnixName receiver = {.size = sizeof receiver.name};
   SocketAddress place = {0, 0};
-  getsockname(socket_, (void *)&receiver.name, &receiver.size);
+  getsockname(borrowed, (void *)&receiver.name, &receiver.size);
   addressOfName(&receiver, &place);
   const Reply reply = replyTo(&request, thread->process->machine, (unsigned)place.port);
   const UnixName kernel = unixNameOf("k", (SocketAddress){KERNEL_ADDRESS, 0});
@@ -180,5 +170,5 @@ void askKernel(Thread *thread, int socket_) {
   if (sender < 0 || bind(sender, (const void *)&kernel.name, kernel.size) != 0) failCall("answer as the kernel");
   sendto(sender, reply.bytes, reply.size, MSG_NOSIGNAL, (const void *)&receiver.name, receiver.size);
   close(sender);
-  answerCall(thread, request.header.nlmsg_len);
+  return (long)size;
 }

@@ -7,7 +7,7 @@
 void callInterfaceIoctl(Thread *thread);
 /** Gives a new socket the name that messages from the kernel are sent to. */
 void nameKernelSocket(const Thread *thread, int socket);
-/** Answers a call that sends to the kernel. The reply is there at once. */
-void askKernel(Thread *thread, int socket);
+/** For a message to the kernel, whose reply is there at once. Returns the result of the call. */
+long askKernel(const Thread *thread, int borrowed, const char *bytes, size_t size);
 
 #endif

@@ -7,163 +7,133 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "network/connection.h"
 #include "network/interface-calls.h"
 #include "network/tcp.h"
 #include "network/udp.h"
 #include "syscalls/poll.h"
+#include "syscalls/unsupported.h"
 #include "tracing/tracee.h"
 
 enum { TYPE_MASK = 15 };
 
 static void finishSocket(Thread *thread, long result) {
+  ARGUMENTS(thread, family, type);
   if (result < 0) return;
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)result);
-  const bool isStream = (thread->call.rsi & TYPE_MASK) == SOCK_STREAM;
-  const bool isKernel = thread->call.rdi == AF_NETLINK;
-  markSocket(socket_, isKernel ? KERNEL_MESSAGES : isStream ? INTERNET_STREAM : INTERNET_DATAGRAMS);
-  if (isKernel) nameKernelSocket(thread, socket_);
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)result);
+  const bool isStream = (args.type & TYPE_MASK) == SOCK_STREAM, isKernel = (int)args.family == AF_NETLINK;
+  const SocketKind kind = isKernel ? KERNEL_MESSAGES : isStream ? INTERNET_STREAM : INTERNET_DATAGRAMS;
+  addSocket(borrowed, &(Socket){.kind = kind, .isIpv6 = (int)args.family == AF_INET6});
+  if (isKernel) nameKernelSocket(thread, borrowed);
 }
 
-// IPv6 is answered as on a machine without it.
+// As in a default Docker container, IPv6 sockets exist and can use IPv4, but no interface has an IPv6 address.
 void callSocket(Thread *thread) {
-  Registers registers = thread->call;
-  const bool asksForInterfaces = registers.rdi == AF_NETLINK && registers.rdx == NETLINK_ROUTE;
-  const bool isInternet = registers.rdi == AF_INET && (registers.rsi & TYPE_MASK) <= SOCK_DGRAM;
-  if (registers.rdi == AF_UNIX) return;
+  ARGUMENTS(thread, family, type, protocol);
+  const int family = (int)args.family;
+  const bool asksForInterfaces = family == AF_NETLINK && (int)args.protocol == NETLINK_ROUTE;
+  const bool isInternet = (family == AF_INET || family == AF_INET6) && (args.type & TYPE_MASK) <= SOCK_DGRAM;
+  if (family == AF_UNIX) return;
   if (!asksForInterfaces && !isInternet) {
-    answerCall(thread, -EAFNOSUPPORT);
+    refuseUnsupported(thread, "socket other than TCP, UDP or Unix", EAFNOSUPPORT);
     return;
   }
-  if (asksForInterfaces) registers.rsi = SOCK_DGRAM | (registers.rsi & ~(u64)TYPE_MASK);
-  registers.rdi = AF_UNIX;
-  registers.rdx = 0;
-  changeCall(thread, &registers, finishSocket);
-}
-
-static long bindTo(Machine *machine, int socket_, SocketAddress place) {
-  const bool isStream = socketKind(socket_) == INTERNET_STREAM;
-  const bool isOwn = machineAt(machine, place.address) == machine;
-  if (!isOwn) return -EADDRNOTAVAIL;
-  const bool choosesPort = place.port == 0;
-  for (;;) {
-    if (choosesPort) place.port = takePort(machine);
-    const UnixName name = isStream ? listenerName(machine, place) : datagramName(machine, place);
-    if (bind(socket_, (const void *)&name.name, name.size) == 0) return 0;
-    if (!choosesPort || errno != EADDRINUSE) return -errno;
-  }
+  if (asksForInterfaces) args.type = SOCK_DGRAM | (args.type & ~(u64)TYPE_MASK);
+  changeCall(thread, SYS_socket, (Arguments){{AF_UNIX, args.type, 0}}, finishSocket);
 }
 
 void callBind(Thread *thread) {
-  SocketAddress place;
-  const int family = readAddress(thread, thread->call.rsi, thread->call.rdx, &place);
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)thread->call.rdi);
-  if (family == AF_NETLINK)
-    answerCall(thread, 0); // it has its name already
-  else if (socketKind(socket_) != NOT_INTERNET)
-    answerCall(thread, family == AF_INET ? bindTo(thread->process->machine, socket_, place) : -EAFNOSUPPORT);
+  ARGUMENTS(thread, descriptor, address, size);
+  SocketAddress address;
+  const int family = readAddress(thread, args.address, args.size, &address);
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  Socket *socket = socketOf(borrowed);
+  if (socket == NULL) return;
+  const long result = socket->kind == KERNEL_MESSAGES ? 0 // it has its name already
+                      : family == AF_INET             ? bindSocket(thread->process->machine, socket, borrowed, address)
+                      : family == AF_INET6            ? -EADDRNOTAVAIL
+                                                      : -EAFNOSUPPORT;
+  if (result == 0) {
+    socket->isBound = true;
+    socket->requested = address;
+  }
+  answerCall(thread, result);
 }
 
 void callConnect(Thread *thread) {
-  SocketAddress place;
-  const int family = readAddress(thread, thread->call.rsi, thread->call.rdx, &place);
-  const int descriptor = (int)thread->call.rdi;
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, descriptor);
-  const SocketKind kind = socketKind(socket_);
-  Machine *target = machineAt(thread->process->machine, place.address);
-  if (kind == INTERNET_DATAGRAMS) {
-    connectDatagrams(thread, socket_, family == AF_INET ? place : (SocketAddress){0, 0});
+  ARGUMENTS(thread, descriptor, address, size);
+  SocketAddress address;
+  const int family = readAddress(thread, args.address, args.size, &address);
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  Socket *socket = socketOf(borrowed);
+  Machine *target = machineAt(thread->process->machine, address.address);
+  if (socket == NULL) return;
+  if (family == AF_INET6) {
+    answerCall(thread, -EADDRNOTAVAIL);
+  } else if (socket->kind != INTERNET_STREAM) {
+    if (socket->kind == INTERNET_DATAGRAMS)
+      connectDatagrams(thread, socket, borrowed, family == AF_INET ? address : (SocketAddress){0, 0});
     answerCall(thread, 0);
+  } else if (family != AF_INET || target == NULL) {
+    answerCall(thread, family != AF_INET ? -EAFNOSUPPORT : -ENETUNREACH);
+  } else {
+    connectStream(thread, socket, borrowed, target, address);
   }
-  if (kind != INTERNET_STREAM) return;
-  const long result = family != AF_INET ? -EAFNOSUPPORT
-                      : target == NULL  ? -ENETUNREACH
-                                        : openConnection(thread, descriptor, target, place);
-  if (result != WAITS) answerCall(thread, result);
 }
 
 static void finishAccept(Thread *thread, long result) {
+  ARGUMENTS(thread, descriptor, address, sizeAddress);
   if (result < 0) return;
-  const Registers *call = &thread->call;
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)result);
-  UnixName name = {.size = sizeof name.name};
-  SocketAddress client;
-  getpeername(socket_, (void *)&name.name, &name.size);
-  if (addressOfName(&name, &client)) {
-    widenSocket(socket_);
-    noteAccepted(socket_, (int)result);
-    markSocket(socket_, INTERNET_STREAM);
-    returnAddress(thread, client, call->rsi, call->rdx, sizeof(struct sockaddr_in));
-  }
+  CLOSED_AT_END listener = borrowDescriptor(thread, (int)args.descriptor);
+  CLOSED_AT_END accepted = borrowDescriptor(thread, (int)result);
+  const Socket *model = socketOf(listener);
+  if (model == NULL) return;
+  Socket *socket = addSocket(accepted, model);
+  copyTimeouts(listener, accepted);
+  returnAddress(thread, acceptStream(socket, accepted, (int)result), socket->isIpv6, args.address, args.sizeAddress);
 }
 
 void callAccept(Thread *thread) {
-  const int listener = borrowDescriptor(thread, (int)thread->call.rdi);
+  ARGUMENTS(thread, descriptor, address, sizeAddress);
+  const int listener = borrowDescriptor(thread, (int)args.descriptor);
   if (listener < 0) return;
-  finishCall(thread, finishAccept);
+  args.address = args.sizeAddress = 0;
+  if (socketOf(listener) != NULL) changeCall(thread, callNumber(thread), args.all, finishAccept);
   if ((fcntl(listener, F_GETFL) & O_NONBLOCK) != 0) {
     close(listener);
     return;
   }
   watchDescriptor(thread, listener, POLLIN);
-  waitForDescriptors(thread, FOREVER, callNow);
+  waitForDescriptors(thread, socketDeadline(thread, listener, SO_RCVTIMEO), callUnlessTimedOut);
 }
 
-/** The address of the socket, or of its peer. Returns 0 or an error. */
-static long addressOf(const Machine *machine, int socket_, bool isPeer, SocketAddress *place) {
-  UnixName name = {.size = sizeof name.name};
-  *place = (SocketAddress){0, 0};
-  if (isPeer && socketKind(socket_) == INTERNET_DATAGRAMS) return datagramPeer(socket_, place) ? 0 : -ENOTCONN;
-  const int failed = isPeer ? getpeername(socket_, (void *)&name.name, &name.size)
-                            : getsockname(socket_, (void *)&name.name, &name.size);
-  if (failed) return -errno;
-  addressOfName(&name, place);
-  // A server that listens at all addresses was reached at one of them, and a client of datagrams sends from one.
-  name.size = sizeof name.name;
-  SocketAddress peer;
-  if (place->address == 0 && place->port != 0 &&
-      (getpeername(socket_, (void *)&name.name, &name.size) == 0 || datagramPeer(socket_, &peer)))
-    place->address = machine->address;
-  return 0;
+static bool peerAddress(const Socket *socket, SocketAddress *address) {
+  const End *end = socket->end;
+  *address = end == NULL ? socket->peer : end->peer->address;
+  return end == NULL ? address->port != 0 : end->connection->isOpen || end == &end->connection->ends[SERVER];
+}
+
+static SocketAddress ownAddress(const Machine *machine, const Socket *socket, int borrowed) {
+  SocketAddress address = socket->end == NULL ? (SocketAddress){0, 0} : socket->end->address;
+  if (socket->end == NULL) localAddress(borrowed, &address);
+  // A socket that is bound to all addresses uses one of them for its peer.
+  if (address.address == INADDR_ANY && (socket->end != NULL || socket->peer.port != 0))
+    address.address = machine->address;
+  return address;
 }
 
 void callGetsockname(Thread *thread) {
-  const Registers *call = &thread->call;
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)call->rdi);
-  if (socketKind(socket_) != NOT_INTERNET) {
-    SocketAddress place;
-    socklen_t room = 0;
-    const long error = addressOf(thread->process->machine, socket_, call->orig_rax == SYS_getpeername, &place);
-    readMemory(thread, call->rdx, &room, sizeof room);
-    if (error == 0) returnAddress(thread, place, call->rsi, call->rdx, room);
-    answerCall(thread, error);
+  ARGUMENTS(thread, descriptor, address, sizeAddress);
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  const Socket *socket = socketOf(borrowed);
+  SocketAddress address;
+  if (socket == NULL) return;
+  if (callNumber(thread) == SYS_getsockname) {
+    address = ownAddress(thread->process->machine, socket, borrowed);
+  } else if (!peerAddress(socket, &address)) {
+    answerCall(thread, -ENOTCONN);
+    return;
   }
-}
-
-// Time limits are the kernel's; what is left would change the Unix socket, or means nothing to it.
-void callSetsockopt(Thread *thread) {
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)thread->call.rdi);
-  const int option = (int)thread->call.rdx;
-  const bool isTimeLimit = thread->call.rsi == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO);
-  if (socketKind(socket_) != NOT_INTERNET && !isTimeLimit) answerCall(thread, 0);
-}
-
-void callGetsockopt(Thread *thread) {
-  const Registers *call = &thread->call;
-  const int option = (int)call->rdx;
-  CLOSED_AT_END socket_ = borrowDescriptor(thread, (int)call->rdi);
-  const SocketKind kind = socketKind(socket_);
-  const bool isOfSocket = call->rsi == SOL_SOCKET;
-  const socklen_t size = sizeof(int);
-  int value = 0;
-  if (isOfSocket && option == SO_ERROR)
-    value = connectionError(socket_);
-  else if (isOfSocket && option == SO_DOMAIN)
-    value = AF_INET;
-  else if (isOfSocket && option == SO_PROTOCOL)
-    value = kind == INTERNET_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
-  // The kernel knows the type, and errors of connections that were open.
-  if (kind == NOT_INTERNET || (isOfSocket && value == 0)) return;
-  writeMemory(thread, call->r10, &value, sizeof value);
-  writeMemory(thread, call->r8, &size, sizeof size);
+  returnAddress(thread, address, socket->isIpv6, args.address, args.sizeAddress);
   answerCall(thread, 0);
 }

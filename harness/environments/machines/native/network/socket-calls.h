@@ -1,4 +1,4 @@
-// The calls of programs that are about sockets and their addresses.
+// Calls that create, name and connect sockets.
 #ifndef NETWORK_SOCKET_CALLS_H
 #define NETWORK_SOCKET_CALLS_H
 
@@ -8,8 +8,7 @@ void callSocket(Thread *thread);
 void callBind(Thread *thread);
 void callConnect(Thread *thread);
 void callAccept(Thread *thread);
+/** `getsockname` and `getpeername`. */
 void callGetsockname(Thread *thread);
-void callSetsockopt(Thread *thread);
-void callGetsockopt(Thread *thread);
 
 #endif

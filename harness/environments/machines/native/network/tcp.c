@@ -1,8 +1,6 @@
 #include "network/tcp.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -10,379 +8,376 @@
 #include <unistd.h>
 
 #include "cluster/triggers.h"
+#include "disk/disk.h"
+#include "disk/sync-calls.h"
+#include "network/connection.h"
 #include "scheduler/events.h"
 #include "scheduler/pauses.h"
+#include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/trace.h"
-#include "syscalls/poll.h"
 #include "tracing/tracee.h"
 
-enum { CLIENT, SERVER, SIDES };
-enum { FILLING = 1 << 16, READ_AT_ONCE = 1 << 18, SMALL_BUFFER = 1, WIDE_BUFFER = 64 << 20 };
-#define CONNECT_TIMEOUT (127 * SECONDS)
-#define CONNECT_RETRY SECONDS
-#define FULL_BUFFER_RETRY MILLISECONDS
-
-typedef enum { SYN, ANSWER, REFUSAL, BYTES, END, RESET } MessageKind;
-
-typedef struct Message {
-  MessageKind kind;
-  struct Connection *connection;
-  int to; // the side
-  size_t size, sent;
-  bool hasArrived;
-  struct Message *later; // was sent after it
-  struct Message *next;  // is held too
-  char bytes[];
-} Message;
-
-typedef struct Connection {
-  int number;
-  Machine *machine[SIDES];
-  SocketAddress server, client;
-  int socket[SIDES]; // the simulator's ends; -1: closed
-  bool isOpen, isRefused;
-  bool hasEnded[SIDES];
-  // To each side: what the program does not have yet, in the order in which it was sent.
-  Message *first[SIDES], *last[SIDES];
-  bool awaitsRetry[SIDES];
-  ssize_t filled;        // bytes that keep the client's socket from looking connected
-  struct {               // the programs' own sockets; children may have inherited them
-    int descriptor;
-    u64 inode;
-  } own[SIDES];
-} Connection;
+enum {
+  MAX_READ = 1 << 18,
+  // Of the Unix sockets. The larger one is what every user may ask for; the kernel doubles both.
+  MIN_BUFFER = 32768,
+  MAX_BUFFER = 212992,
+  // On the way, in addition to those buffers. The sum is close to what Linux grows its buffers to by default.
+  SEND_WINDOW = 2304 << 10,
+  RECEIVE_WINDOW = 256 << 10,
+};
 
 static Connection **connections;
 static int connectionCount;
-static int ends;      // an epoll descriptor for all sockets of the simulator
-static Message *held; // at links that drop everything, the oldest first
+static int proxies; // an epoll descriptor
+static Message *firstHeld, *lastHeld;
 
 static void arrive(void *subject, u64 detail);
 
 void openNetwork(void) {
-  ends = epoll_create1(EPOLL_CLOEXEC);
-  if (ends < 0) failCall("epoll_create1");
+  proxies = epoll_create1(EPOLL_CLOEXEC);
+  if (proxies < 0) failCall("epoll_create1");
 }
 
-UnixName listenerName(const Machine *machine, SocketAddress place) {
-  char kind[16];
-  snprintf(kind, sizeof kind, "L%d", machine->number);
-  return unixNameOf(kind, place);
+Connection *addConnection(Machine *client, Machine *server) {
+  Connection *connection = allocate(sizeof *connection);
+  *connection = (Connection){.number = connectionCount, .startedAt = now()};
+  for (int side = 0; side < SIDES; side++) {
+    connection->ends[side] = (End){
+        .connection = connection,
+        .peer = &connection->ends[!side],
+        .machine = side == CLIENT ? client : server,
+        .proxy = -1,
+        .lastHeardAt = now(),
+    };
+  }
+  connections = grow(connections, connectionCount, sizeof(Connection *));
+  return connections[connectionCount++] = connection;
 }
 
-void widenSocket(int socket) {
-  const int size = WIDE_BUFFER;
-  if (setsockopt(socket, SOL_SOCKET, SO_SNDBUFFORCE, &size, sizeof size) == 0) return;
-  setsockopt(socket, SOL_SOCKET, SO_SNDBUF, &size, sizeof size); // as much as an ordinary user may have
+Connection *connectionNumbered(int number) {
+  return number >= 0 && number < connectionCount ? connections[number] : NULL;
 }
 
-static void watch(const Connection *connection, int side) {
-  struct epoll_event event = {.events = EPOLLIN, .data.u64 = (u64)connection->number * SIDES + (u64)side};
-  if (epoll_ctl(ends, EPOLL_CTL_ADD, connection->socket[side], &event) != 0) failCall("epoll_ctl");
+/** The ends of all connections are numbered from 0 to `connectionCount * SIDES - 1`. */
+static End *endNumbered(int number) {
+  return &connections[number / SIDES]->ends[number % SIDES];
 }
 
-static void closeSide(Connection *connection, int side) {
-  if (connection->socket[side] >= 0) close(connection->socket[side]);
-  connection->socket[side] = -1;
+static int bufferSize(const End *end, int option, int automatic) {
+  const SocketOption *set = findOption(end->socket, SOL_SOCKET, option);
+  return set == NULL ? automatic : set->value[0];
 }
 
-static void sendAt(u64 arrival, Connection *connection, MessageKind kind, int to, const void *bytes, size_t size) {
-  Message *message = allocate(sizeof *message + size), *before = connection->last[to];
-  *message = (Message){.kind = kind, .connection = connection, .to = to, .size = size};
+static void setSendBuffer(int socket, int wanted) {
+  const int size = wanted < MIN_BUFFER ? MIN_BUFFER : wanted > MAX_BUFFER ? MAX_BUFFER : wanted;
+  if (socket >= 0) setsockopt(socket, SOL_SOCKET, SO_SNDBUF, &size, sizeof size);
+}
+
+void sizeBuffers(const End *end, int borrowed) {
+  setSendBuffer(borrowed, bufferSize(end, SO_SNDBUF, MAX_BUFFER));
+  setSendBuffer(end->proxy, bufferSize(end, SO_RCVBUF, MAX_BUFFER));
+}
+
+static bool isWindowOpen(const End *sender) {
+  const size_t window =
+      (size_t)bufferSize(sender, SO_SNDBUF, SEND_WINDOW) + (size_t)bufferSize(sender->peer, SO_RCVBUF, RECEIVE_WINDOW);
+  return sender->peer->queued < window;
+}
+
+/** While the window is closed, the proxy is not read, so that the process's buffer fills up and it blocks. */
+static void watchProxy(End *end) {
+  if (end->proxy < 0) return;
+  const bool isBlocked = end->isSending && !isWindowOpen(end);
+  const uint32_t events = (end->isSending && !isBlocked ? EPOLLIN : 0) | (end->isFull ? EPOLLOUT : 0);
+  if (!isBlocked || !end->peer->isFull) {
+    end->stalledSince = 0;
+  } else if (end->stalledSince == 0) {
+    end->stalledSince = now();
+    expectAck(end, false);
+  }
+  if (events == end->watchedEvents) return;
+  const int number = end->connection->number * SIDES + (int)(end - end->connection->ends);
+  struct epoll_event event = {.events = events, .data.u64 = (u64)number};
+  const int operation = events == 0 ? EPOLL_CTL_DEL : end->watchedEvents == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
+  if (epoll_ctl(proxies, operation, end->proxy, &event) != 0) failCall("epoll_ctl");
+  end->watchedEvents = events;
+}
+
+void startSending(End *end) {
+  end->isSending = true;
+  watchProxy(end);
+}
+
+void closeProxy(End *end) {
+  end->isSending = end->isFull = false;
+  watchProxy(end);
+  if (end->proxy >= 0) close(end->proxy);
+  end->proxy = -1;
+}
+
+static void enqueue(u64 arrival, End *receiver, MessageKind kind, const void *bytes, size_t size) {
+  Message *message = allocate(sizeof *message + size);
+  *message = (Message){.kind = kind, .receiver = receiver, .sentAt = now(), .size = size};
   if (size > 0) memcpy(message->bytes, bytes, size);
-  *(before == NULL ? &connection->first[to] : &before->later) = message;
-  connection->last[to] = message;
+  *(receiver->last == NULL ? &receiver->first : &receiver->last->later) = message;
+  receiver->last = message;
+  receiver->queued += size;
   scheduleEvent(arrival, arrive, message, 0);
 }
 
-static void sendMessage(Connection *connection, MessageKind kind, int to, const void *bytes, size_t size) {
-  sendAt(arrivalInStream(connection->machine[!to], connection->machine[to], size), connection, kind, to, bytes, size);
+void sendControlAt(u64 arrival, End *receiver, MessageKind kind) {
+  enqueue(arrival, receiver, kind, NULL, 0);
 }
 
-/** The client's end of a new connection: the simulator listens and accepts at once, but lets it not look connected. */
-static long joinClient(Connection *connection, int socket_) {
-  static const char filling[FILLING];
-  const int small = SMALL_BUFFER; // the kernel makes it its least size
-  char kind[16];
-  snprintf(kind, sizeof kind, "d%d", connection->number);
-  const UnixName door = unixNameOf(kind, connection->server);
-  const int listener = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const bool isJoined = bind(listener, (const void *)&door.name, door.size) == 0 && listen(listener, 1) == 0 &&
-                        connect(socket_, (const void *)&door.name, door.size) == 0;
-  const int error = errno;
-  if (isJoined) connection->socket[CLIENT] = accept4(listener, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
-  close(listener);
-  if (!isJoined) return -error;
-  widenSocket(connection->socket[CLIENT]);
-  // While its send buffer is full, `poll` does not report the socket as writable, which would mean connected.
-  setsockopt(socket_, SOL_SOCKET, SO_SNDBUF, &small, sizeof small);
-  for (ssize_t part; (part = send(socket_, filling, sizeof filling, MSG_DONTWAIT | MSG_NOSIGNAL)) > 0;)
-    connection->filled += part;
-  return 0;
+void sendControl(End *receiver, MessageKind kind) {
+  sendControlAt(arrivalInStream(receiver->peer->machine, receiver->machine, 0), receiver, kind);
 }
 
-static void nameClient(Connection *connection, int socket_) {
-  char kind[16];
-  UnixName name = {.size = sizeof name.name};
-  getsockname(socket_, (void *)&name.name, &name.size);
-  if (addressOfName(&name, &connection->client)) return; // the program chose an address itself
-  snprintf(kind, sizeof kind, "c%d", connection->number);
-  const bool isLocal = connection->machine[CLIENT] == connection->machine[SERVER];
-  connection->client = (SocketAddress){
-      isLocal && connection->server.address != 0 ? connection->server.address : connection->machine[CLIENT]->address,
-      takePort(connection->machine[CLIENT])};
-  name = unixNameOf(kind, connection->client);
-  if (bind(socket_, (const void *)&name.name, name.size) != 0) failCall("name a client's socket");
+void sendReset(End *sender) {
+  if (sender->hasSentReset || sender->machine->isOff || sender->peer->proxy < 0) return;
+  sender->hasSentReset = true;
+  sendControl(sender->peer, RESET);
 }
 
-static void answerConnect(Thread *thread, int readyCount) {
-  const Connection *connection = thread->connecting;
-  wake(thread, readyCount == 0 ? -ETIMEDOUT : connection->isRefused ? -ECONNREFUSED : 0);
-}
-
-static Connection *connectionOf(int socket) {
-  const u64 inode = inodeOf(socket);
-  for (int i = connectionCount - 1; i >= 0; i--)
-    if (connections[i]->own[CLIENT].inode == inode) return connections[i];
-  return NULL;
-}
-
-int connectionError(int socket) {
-  const Connection *connection = connectionOf(socket);
-  return connection != NULL && connection->isRefused ? ECONNREFUSED : 0;
-}
-
-long openConnection(Thread *thread, int descriptor, Machine *to, SocketAddress place) {
-  const int mine = borrowDescriptor(thread, descriptor);
-  if (mine < 0) return -EBADF;
-  const Connection *earlier = connectionOf(mine);
-  if (earlier != NULL) {
-    close(mine);
-    return earlier->isOpen ? -EISCONN : earlier->isRefused ? -ECONNREFUSED : -EALREADY;
-  }
-  Connection *connection = allocate(sizeof *connection);
-  *connection = (Connection){
-      .number = connectionCount,
-      .machine = {thread->process->machine, to},
-      .server = place,
-      .socket = {-1, -1},
-      .own[CLIENT] = {descriptor, inodeOf(mine)},
-  };
-  connections = grow(connections, connectionCount, sizeof *connections);
-  connections[connectionCount++] = connection;
-  nameClient(connection, mine);
-  const long error = joinClient(connection, mine);
-  const bool isWaiting = (fcntl(mine, F_GETFL) & O_NONBLOCK) == 0;
-  if (error != 0 || !isWaiting) close(mine);
-  if (error != 0) return error;
-  trace("%s connects to %s:%d as connection %d", connection->machine[CLIENT]->name, to->name, place.port,
-       connection->number);
-  sendMessage(connection, SYN, SERVER, NULL, 0);
-  if (!isWaiting) return -EINPROGRESS;
-  thread->connecting = connection;
-  watchDescriptor(thread, mine, POLLOUT);
-  waitForDescriptors(thread, now() + CONNECT_TIMEOUT, answerConnect);
-  return WAITS;
-}
-
-/** Connects the server's end. Returns 0 or the reason. */
-static int joinServer(Connection *connection) {
-  char kind[16];
-  snprintf(kind, sizeof kind, "s%d", connection->number);
-  const UnixName own = unixNameOf(kind, connection->client);
-  const SocketAddress anywhere = {0, connection->server.port};
-  const UnixName listeners[] = {listenerName(connection->machine[SERVER], connection->server),
-                            listenerName(connection->machine[SERVER], anywhere)};
-  const int socket_ = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  if (socket_ < 0 || bind(socket_, (const void *)&own.name, own.size) != 0) failCall("open a connection");
-  int error = 0;
-  for (int i = 0; i < 2; i++) {
-    if (connect(socket_, (const void *)&listeners[i].name, listeners[i].size) == 0) {
-      connection->socket[SERVER] = socket_;
-      return 0;
-    }
-    error = errno;
-    if (error != ECONNREFUSED) break;
-  }
-  close(socket_);
-  return error;
-}
-
-static void receiveSyn(Connection *connection) {
-  struct pollfd client = {connection->socket[CLIENT], 0, 0};
-  if (connection->socket[CLIENT] < 0) return;
-  if (poll(&client, 1, 0) > 0 && (client.revents & POLLHUP) != 0) {
-    trace("connection %d was given up", connection->number);
-    closeSide(connection, CLIENT);
-    return;
-  }
-  const Rule *there = &linkBetween(connection->machine[CLIENT], connection->machine[SERVER])->rule;
-  const Rule *back = &linkBetween(connection->machine[SERVER], connection->machine[CLIENT])->rule;
-  const int error = there->resets || back->resets ? ECONNREFUSED : joinServer(connection);
-  if (error == EAGAIN) { // its queue is full: the client's machine tries again
-    sendAt(now() + CONNECT_RETRY, connection, SYN, SERVER, NULL, 0);
-    return;
-  }
-  if (error == 0) {
-    widenSocket(connection->socket[SERVER]);
-    watch(connection, SERVER);
-  }
-  sendMessage(connection, error == 0 ? ANSWER : REFUSAL, CLIENT, NULL, 0);
-}
-
-/** A copy of the program's own socket; -1: no program has it any more under this number. */
-static int borrowOwn(const Connection *connection, int side) {
-  for (int i = 0; i < processCount; i++) {
+int borrowSocket(const End *end) {
+  for (int i = processCount - 1; i >= 0 && end->socket != NULL; i--) {
     const Process *process = processes[i];
-    if (!process->isAlive || process->machine != connection->machine[side]) continue;
-    const int socket_ = (int)syscall(SYS_pidfd_getfd, process->pidfd, connection->own[side].descriptor, 0);
-    if (socket_ >= 0 && inodeOf(socket_) == connection->own[side].inode) return socket_;
-    if (socket_ >= 0) close(socket_);
+    if (!process->isAlive || process->machine != end->machine) continue;
+    const int borrowed = (int)syscall(SYS_pidfd_getfd, process->pidfd, end->descriptor, 0);
+    if (borrowed >= 0 && inodeOf(borrowed) == end->socket->inode) return borrowed;
+    if (borrowed >= 0) close(borrowed);
   }
   return -1;
 }
 
-void noteAccepted(int socket_, int descriptor) {
-  UnixName name = {.size = sizeof name.name};
-  getpeername(socket_, (void *)&name.name, &name.size);
-  const int number = numberOfName(&name);
-  if (number < 0 || number >= connectionCount) return;
-  connections[number]->own[SERVER].descriptor = descriptor;
-  connections[number]->own[SERVER].inode = inodeOf(socket_);
-}
-
-/** The program sees an error and no end: the kernel reports one if bytes are left that were not read. */
-static void resetSide(Connection *connection, int side) {
-  const int own = connection->socket[side] < 0 ? -1 : borrowOwn(connection, side);
-  if (own >= 0 && send(own, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL) < 0) errno = 0; // it had ended its side already
-  if (own >= 0) close(own);
-  if (side == CLIENT && !connection->isOpen) connection->isRefused = true;
-  closeSide(connection, side);
-}
-
-static void receiveAnswer(Connection *connection) {
-  static char away[READ_AT_ONCE];
-  if (connection->socket[CLIENT] < 0) return;
-  while (connection->filled > 0) {
-    const size_t part = connection->filled < READ_AT_ONCE ? (size_t)connection->filled : READ_AT_ONCE;
-    const ssize_t size = read(connection->socket[CLIENT], away, part);
-    if (size <= 0) break;
-    connection->filled -= size;
+// The kernel flags a Unix socket with an error if its other end is closed with unread bytes.
+void abortEnd(End *end, int error) {
+  static char unsent[MAX_READ];
+  if (end->proxy < 0) return;
+  if (error == ECONNRESET && end->hasReceivedFin) { // reads go on returning 0, and writes fail with EPIPE
+    while (read(end->proxy, unsent, sizeof unsent) > 0) continue;
+  } else {
+    CLOSED_AT_END borrowed = borrowSocket(end);
+    if (borrowed >= 0) send(borrowed, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
+    const bool isRefusal = error == ECONNRESET && end == &end->connection->ends[CLIENT] && !end->connection->isOpen;
+    if (end->socket != NULL) raiseSocketError(end->socket, end->machine, isRefusal ? ECONNREFUSED : error);
   }
-  const int own = borrowOwn(connection, CLIENT);
-  if (own >= 0) widenSocket(own); // it can now send as much as others
-  close(own);
-  connection->isOpen = true;
-  trace("connection %d is open", connection->number);
-  watch(connection, CLIENT);
+  end->isGone = true;
+  closeProxy(end);
 }
 
-static void receiveRefusal(Connection *connection) {
-  connection->isRefused = true;
-  trace("connection %d is refused", connection->number);
-  closeSide(connection, CLIENT); // bytes are left in it, so the program sees an error and no end
+static void receiveFin(End *end) {
+  if (end->proxy >= 0) shutdown(end->proxy, SHUT_WR);
+  end->hasReceivedFin = true;
+  if (!end->peer->hasReceivedFin) return;
+  closeProxy(end);
+  closeProxy(end->peer);
 }
 
-static void endSide(Connection *connection, int to) {
-  if (connection->socket[to] >= 0) shutdown(connection->socket[to], SHUT_WR);
-  connection->hasEnded[to] = true;
-  if (!connection->hasEnded[!to]) return;
-  closeSide(connection, CLIENT);
-  closeSide(connection, SERVER);
+static void receiveReset(End *end) {
+  abortEnd(end, ECONNRESET);
+  closeProxy(end->peer);
 }
 
-/** False: the program's buffer is full. */
-static bool deliverBytes(Connection *connection, Message *message) {
-  const int socket_ = connection->socket[message->to];
-  if (socket_ < 0) return true;
-  const ssize_t size = send(socket_, message->bytes + message->sent, message->size - message->sent, MSG_NOSIGNAL);
-  if (size > 0) message->sent += (size_t)size;
-  if ((size >= 0 && message->sent < message->size) || (size < 0 && errno == EAGAIN)) return false;
-  if (size < 0) sendMessage(connection, RESET, !message->to, NULL, 0); // the program has closed its socket
-  return true;
+/** False: the process's buffer is full. */
+static bool deliverBytes(End *end, Message *message) {
+  if (end->proxy < 0) return true;
+  const ssize_t size =
+      send(end->proxy, message->bytes + message->delivered, message->size - message->delivered, MSG_NOSIGNAL);
+  if (size < 0 && errno != EAGAIN) { // the process has closed its socket
+    sendReset(end);
+    return true;
+  }
+  if (size > 0) {
+    message->delivered += (size_t)size;
+    end->peer->stalledSince = 0;
+  }
+  return message->delivered == message->size;
 }
 
-static bool deliverMessage(Connection *connection, Message *message) {
+static bool deliverMessage(End *end, Message *message) {
+  if (end->isGone) {
+    if (message->kind != RESET && message->kind != REFUSAL) sendReset(end);
+    return true;
+  }
   switch (message->kind) {
-    case SYN:
-      receiveSyn(connection);
-      break;
-    case ANSWER:
-      receiveAnswer(connection);
-      break;
+    case SYN: receiveSyn(end->connection); break;
+    case SYN_ACK: receiveSynAck(end->connection); break;
     case REFUSAL:
-      receiveRefusal(connection);
+      trace("connection %d is refused", end->connection->number);
+      abortEnd(end, ECONNREFUSED);
       break;
-    case BYTES:
-      return deliverBytes(connection, message);
-    case END:
-      endSide(connection, message->to);
-      break;
-    case RESET:
-      resetSide(connection, message->to);
-      closeSide(connection, !message->to);
+    case BYTES: return deliverBytes(end, message);
+    case FIN: receiveFin(end); break;
+    case RESET: receiveReset(end); break;
   }
   return true;
 }
 
-/** What has arrived before something that was sent earlier waits for it. */
-static void deliver(void *subject, u64 side) {
-  Connection *connection = subject;
-  connection->awaitsRetry[side] = false;
-  for (Message *message; (message = connection->first[side]) != NULL && message->hasArrived;) {
-    const u64 delay = message->kind == BYTES ? delayForPause(connection->machine[!side], connection->machine[side]) : 0;
-    if (delay > 0 || !deliverMessage(connection, message)) {
-      connection->awaitsRetry[side] = true;
-      scheduleEvent(now() + (delay > 0 ? delay : FULL_BUFFER_RETRY), deliver, connection, side);
-      return;
+static void retryDelivery(void *subject, u64 detail);
+
+/** Delivers in order. Only a reset overtakes messages that are stuck. */
+static void deliver(End *end) {
+  if (end->awaitsRetry) return;
+  end->isFull = false;
+  for (Message *message; (message = end->first) != NULL && message->hasArrived;) {
+    const u64 delay = message->kind == BYTES ? delayForPause(end->peer->machine, end->machine) : 0;
+    if (delay > 0) {
+      end->awaitsRetry = true;
+      scheduleEvent(now() + delay, retryDelivery, end, 0);
+      break;
     }
-    connection->first[side] = message->later;
-    if (message->later == NULL) connection->last[side] = NULL;
+    if (!deliverMessage(end, message)) {
+      end->isFull = true;
+      break;
+    }
+    end->first = message->later;
+    if (end->first == NULL) end->last = NULL;
+    end->queued -= message->size;
     free(message);
+  }
+  if (end->hasResetArrived && (end->isFull || end->hasGap)) receiveReset(end);
+  watchProxy(end);
+  watchProxy(end->peer);
+}
+
+static void retryDelivery(void *subject, u64 detail) {
+  End *end = subject;
+  (void)detail;
+  end->awaitsRetry = false;
+  deliver(end);
+}
+
+static void hold(Message *message) {
+  End *sender = message->receiver->peer;
+  message->wasHeld = true;
+  *(lastHeld == NULL ? &firstHeld : &lastHeld->nextHeld) = message;
+  lastHeld = message;
+  expectAck(message->kind == SYN_ACK || message->kind == REFUSAL ? sender->peer : sender, true);
+}
+
+static void recordArrival(const Message *message) {
+  End *receiver = message->receiver, *sender = receiver->peer;
+  receiver->lastHeardAt = now();
+  receiver->unansweredProbes = 0;
+  receiver->hasResetArrived |= message->kind == RESET;
+  if (!isCut(receiver->machine, sender->machine)) {
+    sender->lastHeardAt = now();
+    sender->unansweredProbes = 0;
+  } else if (sender->ackLostSince == 0) {
+    sender->ackLostSince = message->sentAt;
+    expectAck(sender, true);
   }
 }
 
 static void arrive(void *subject, u64 detail) {
-  (void)detail;
   Message *message = subject;
-  Connection *connection = message->connection;
-  const Machine *from = connection->machine[!message->to], *to = connection->machine[message->to];
-  // A server accepts only what can be answered.
-  if (isCut(from, to) || (message->kind == SYN && isCut(to, from))) {
-    Message **last = &held;
-    while (*last != NULL) last = &(*last)->next;
-    *last = message;
+  End *receiver = message->receiver;
+  const End *sender = receiver->peer;
+  const Machine *from = sender->machine, *to = receiver->machine;
+  (void)detail;
+  if (sender->isGone && message->kind != RESET) { // what is on the wire arrives, but nothing is sent again
+    if (message->wasHeld || to->isOff || linkBetween(from, to)->rule.drops)
+      receiver->hasGap = true;
+    else
+      message->hasArrived = true;
+  } else if (isCut(from, to) || (message->kind == SYN && isCut(to, from))) { // a handshake needs both directions
+    hold(message);
     return;
+  } else {
+    message->hasArrived = true;
   }
-  message->hasArrived = true;
-  if (!connection->awaitsRetry[message->to]) deliver(connection, (u64)message->to);
+  if (message->hasArrived) recordArrival(message);
+  if (!receiver->isFull || receiver->hasResetArrived) deliver(receiver);
 }
 
 void releaseMessages(void) {
-  Message *message = held;
-  held = NULL;
+  Message *message = firstHeld;
+  firstHeld = lastHeld = NULL;
   for (u64 at = 0; message != NULL; at++) {
-    Message *next = message->next;
-    const Connection *connection = message->connection;
-    Machine *const *ends = connection->machine;
-    if (at == 0) at = arrivalInStream(ends[!message->to], ends[message->to], message->size);
-    message->next = NULL;
+    Message *next = message->nextHeld;
+    if (at == 0) at = arrivalInStream(message->receiver->peer->machine, message->receiver->machine, message->size);
+    message->nextHeld = NULL;
     scheduleEvent(at, arrive, message, 0);
     message = next;
+  }
+  for (int i = 0; i < connectionCount * SIDES; i++) {
+    End *end = endNumbered(i);
+    if (end->ackLostSince != 0 && !isCut(end->peer->machine, end->machine)) end->ackLostSince = 0;
   }
 }
 
 void resetConnections(const Machine *a, const Machine *b) {
-  for (int i = 0; i < connectionCount; i++) {
-    Connection *connection = connections[i];
-    const Machine *client = connection->machine[CLIENT], *server = connection->machine[SERVER];
-    if (!((client == a && server == b) || (client == b && server == a))) continue;
-    if (connection->socket[CLIENT] < 0 && connection->socket[SERVER] < 0) continue;
-    trace("connection %d is reset", connection->number);
-    resetSide(connection, CLIENT);
-    resetSide(connection, SERVER);
+  for (int i = 0; i < connectionCount * SIDES; i++) {
+    End *end = endNumbered(i);
+    if (end->machine != a || end->peer->machine != b || (end->proxy < 0 && end->peer->proxy < 0)) continue;
+    trace("connection %d is reset", end->connection->number);
+    abortEnd(end, ECONNRESET);
+    abortEnd(end->peer, ECONNRESET);
   }
+}
+
+void silenceConnections(const Machine *machine) {
+  for (int i = 0; i < connectionCount * SIDES; i++) {
+    End *end = endNumbered(i);
+    if (end->machine != machine || end->proxy < 0) continue;
+    end->isGone = end->hasLostPower = true;
+    closeProxy(end);
+    deliver(end); // discards what had arrived
+  }
+}
+
+// A peer finds out when it next sends something. An idle one would wait forever, unless a firewall on the way resets
+// the connection: the seed decides that for each reboot. The clients' connections are always reset.
+void resetAfterReboot(const Machine *machine) {
+  u64 state = runSeed << 24 ^ (u64)machine->number << 16 ^ machine->reboots;
+  const bool resetsIdlePeers = draw(&state) % 2 != 0;
+  for (int i = 0; i < connectionCount * SIDES; i++) {
+    End *end = endNumbered(i);
+    if (end->machine != machine || !end->hasLostPower) continue;
+    end->hasLostPower = false;
+    if (resetsIdlePeers || isLab(end->peer->machine) || !end->connection->isOpen) sendReset(end);
+  }
+}
+
+/** A process that closes its socket with SO_LINGER 0 resets the connection. */
+static bool isAbortiveClose(const End *end) {
+  const SocketOption *linger = findOption(end->socket, SOL_SOCKET, SO_LINGER);
+  struct pollfd proxy = {end->proxy, 0, 0};
+  return linger != NULL && linger->value[0] != 0 && linger->value[1] == 0 && poll(&proxy, 1, 0) > 0;
+}
+
+static void noticeSend(Machine *from, const Machine *to) {
+  noticeEvent(from, isLab(to) ? REPLIES : SENDS);
+  if (!isLab(to) || from->disk == NULL || !isAwaited(from, UNSYNCED_REPLIES)) return;
+  if (hasUnsyncedChanges(from->disk) && !isSyncing(from, NULL)) noticeEvent(from, UNSYNCED_REPLIES);
+}
+
+static void collectFrom(End *end) {
+  static char bytes[MAX_READ];
+  Machine *from = end->machine, *to = end->peer->machine;
+  const int number = end->connection->number;
+  const ssize_t size = read(end->proxy, bytes, sizeof bytes);
+  if (size < 0 && errno == EAGAIN) return;
+  if (size <= 0) {
+    trace("connection %d: %s ends it", number, from->name);
+    end->isSending = false;
+    if (size < 0 || isAbortiveClose(end)) // an error: the process left bytes unread
+      sendReset(end);
+    else
+      sendControl(end->peer, FIN);
+  } else {
+    noteTraffic(from, to, (size_t)size);
+    trace("connection %d: %s sends %zd bytes %016llx", number, from->name, size,
+          (unsigned long long)hashOf(bytes, (size_t)size));
+    traceText(bytes, (size_t)size);
+    enqueue(arrivalInStream(from, to, (size_t)size), end->peer, BYTES, bytes, (size_t)size);
+    expectAck(end, false);
+    noticeSend(from, to);
+  }
+  watchProxy(end);
 }
 
 static int byEnd(const void *a, const void *b) {
@@ -390,30 +385,14 @@ static int byEnd(const void *a, const void *b) {
   return x < y ? -1 : x > y;
 }
 
-static void collectFrom(Connection *connection, int side) {
-  static char bytes[READ_AT_ONCE];
-  const ssize_t size = read(connection->socket[side], bytes, sizeof bytes);
-  if (size < 0 && errno == EAGAIN) return;
-  if (size <= 0) {
-    epoll_ctl(ends, EPOLL_CTL_DEL, connection->socket[side], NULL);
-    trace("connection %d: %s ends it", connection->number, connection->machine[side]->name);
-    sendMessage(connection, size == 0 ? END : RESET, !side, NULL, 0); // the program left bytes unread
-    return;
-  }
-  Machine *from = connection->machine[side], *to = connection->machine[!side];
-  noteTraffic(from, to, (size_t)size);
-  trace("connection %d: %s sends %zd bytes %016llx", connection->number, from->name, size,
-       (unsigned long long)hashOf(bytes, (size_t)size));
-  traceText(bytes, (size_t)size);
-  sendMessage(connection, BYTES, !side, bytes, (size_t)size);
-  noticeEvent(from, isLab(to) ? REPLIES : SENDS);
-}
-
 void collectMessages(void) {
   struct epoll_event ready[256];
-  for (int count; (count = epoll_wait(ends, ready, 256, 0)) > 0;) {
+  for (int count; (count = epoll_wait(proxies, ready, 256, 0)) > 0;) {
     qsort(ready, (size_t)count, sizeof *ready, byEnd); // the kernel's order may differ from run to run
-    for (int i = 0; i < count; i++)
-      collectFrom(connections[ready[i].data.u64 / SIDES], (int)(ready[i].data.u64 % SIDES));
+    for (int i = 0; i < count; i++) {
+      End *end = endNumbered((int)ready[i].data.u64);
+      if ((end->watchedEvents & EPOLLIN) != 0 && ready[i].events != EPOLLOUT) collectFrom(end);
+      if (end->isFull && ready[i].events != EPOLLIN) deliver(end);
+    }
   }
 }

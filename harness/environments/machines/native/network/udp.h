@@ -2,17 +2,12 @@
 #ifndef NETWORK_UDP_H
 #define NETWORK_UDP_H
 
-#include "network/addresses.h"
+#include "network/socket.h"
 
-bool isDatagram(int socket);
-/** Answers the call. */
-void sendDatagram(Thread *thread, int socket);
-void callSendmmsg(Thread *thread);
-/** Prepares a call that receives: the sender's address has to become an Internet address. */
-void receiveDatagram(Thread *thread);
-UnixName datagramName(const Machine *machine, SocketAddress place);
-void connectDatagrams(const Thread *thread, int socket, SocketAddress place);
-/** False: it is not connected. */
-bool datagramPeer(int socket, SocketAddress *place);
+void connectDatagrams(const Thread *thread, Socket *socket, int borrowed, SocketAddress peer);
+/** Carries out any call that sends, and returns its result. */
+long sendDatagrams(Thread *thread, Socket *socket, int borrowed);
+/** The same for a call that receives, without waiting. With -EAGAIN, `thread->written` messages have been received. */
+long receiveDatagrams(Thread *thread, Socket *socket, int borrowed);
 
 #endif

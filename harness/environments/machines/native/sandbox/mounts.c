@@ -135,8 +135,9 @@ int openMounts(void) {
   return mounts;
 }
 
+// The old mounts stay open. Otherwise the kernel might reuse their device numbers, depending on what else the host
+// does.
 void renewMounts(int *mounts) {
-  if (*mounts >= 0) close(*mounts);
   *mounts = openMounts();
 }
 

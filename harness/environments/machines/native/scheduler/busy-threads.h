@@ -1,5 +1,6 @@
-// Threads that never wait, as one that reads a closed connection or the clock in a loop. Calls and readings take next to no virtual
-// time, so that such a thread would make a simulated second last a minute. It rests, and more often the longer it goes on.
+// Threads that never wait, as one that reads a closed connection or the clock in a loop. Calls and readings take next
+// to no virtual time, so that such a thread would make a simulated second last a minute. It rests, and more often the
+// longer it goes on.
 #ifndef SCHEDULER_BUSY_THREADS_H
 #define SCHEDULER_BUSY_THREADS_H
 

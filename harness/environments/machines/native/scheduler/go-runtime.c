@@ -13,9 +13,10 @@
 
 /** Go gives up the processor before it waits for the network, or for a futex in its own way. */
 static bool waitsWithProcessor(const Thread *thread) {
-  const u64 call = thread->call.orig_rax;
+  ARGUMENTS(thread, futex, operation);
+  const long call = callNumber(thread);
   if (thread->state == RUNNABLE || thread->state >= LEAVING || call == SYS_epoll_pwait) return false;
-  return call != SYS_futex || thread->call.rsi != FUTEX_WAIT_PRIVATE;
+  return call != SYS_futex || args.operation != FUTEX_WAIT_PRIVATE;
 }
 
 /** Go handles this signal for goroutines that compute. */
@@ -28,8 +29,9 @@ static void restIsOver(Thread *monitor) {
 }
 
 bool restMonitor(Thread *thread) {
+  ARGUMENTS(thread, duration);
   u64 time[2];
-  if (!isGo(thread) || !readMemory(thread, thread->call.rdi, time, sizeof time) || time[0] != 0 || time[1] != PAUSE)
+  if (!isGo(thread) || !readMemory(thread, args.duration, time, sizeof time) || time[0] != 0 || time[1] != PAUSE)
     return false;
   for (int i = 0; i < threadCount; i++)
     if (threads[i]->process == thread->process && waitsWithProcessor(threads[i])) return false;

@@ -1,5 +1,6 @@
-// A leader that was replaced during its pause gives stale answers only until a timer or a message tells it so. On a real machine
-// these nearly always come before the requests of clients. Here they are often late, which no store can rule out.
+// A leader that was replaced during its pause gives stale answers only until a timer or a message tells it so. On a
+// real machine these nearly always come before the requests of clients. Here they are often late, which no store can
+// rule out.
 
 #include "scheduler/pauses.h"
 

@@ -29,13 +29,13 @@ enum {
   SYSCALL_STOP = SIGTRAP | 0x80,
   CALLS_BETWEEN_MESSAGES = 64,
   TICKS_PER_SECOND = 100, // of processor time in /proc
-  PAUSE = 250, // milliseconds between looks at the running thread
+  PAUSE = 250,            // milliseconds between looks at the running thread
   SHORT_PAUSE = 20,
   MAX_KERNEL_WAIT = 10000,
 };
 #define MAX_TURN (3 * MILLISECONDS) // of a thread that only reads the clock
 
-u64 randomState;
+u64 runSeed, randomState;
 Thread *running, *pinned;
 int interruptions;
 const Machine *firstInterrupted;
@@ -187,31 +187,16 @@ static int awaitThread(Thread *thread) {
   }
 }
 
-static void endOfCall(Thread *thread) {
-  Registers registers = readRegisters(thread);
-  const Registers *call = &thread->call;
-  void (*finish)(Thread *, long) = thread->finish;
-  registers.rdi = call->rdi;
-  registers.rsi = call->rsi;
-  registers.rdx = call->rdx;
-  registers.r10 = call->r10;
-  registers.r8 = call->r8;
-  registers.r9 = call->r9;
-  writeRegisters(thread, &registers);
-  thread->finish = NULL;
-  thread->stopsAtExit = false;
-  if (finish != NULL) finish(thread, (long)registers.rax);
-}
-
 static void addChild(Thread *parent, int event) {
   enum { SHARES_PROCESS = 0x10000, CLEARS_TID = 0x200000 };
   unsigned long tid;
   ptrace(PTRACE_GETEVENTMSG, parent->tid, 0, &tid);
   awaitFirstStop((pid_t)tid);
-  const Registers call = readRegisters(parent);
-  u64 clone3[3] = {0}; // flags, pidfd, address of the thread's number
-  u64 flags = event == PTRACE_EVENT_CLONE ? call.rdi : 0, clearTid = call.r10;
-  if (call.orig_rax == SYS_clone3 && readMemory(parent, call.rdi, clone3, sizeof clone3)) {
+  const Thread cloning = {.call = readRegisters(parent)}; // `clone` is not trapped, so `parent->call` is an older call
+  ARGUMENTS(&cloning, flags, stack, parentTid, childTid);
+  u64 clone3[3] = {0}; // flags, pidfd, address of the thread's ID
+  u64 flags = event == PTRACE_EVENT_CLONE ? args.flags : 0, clearTid = args.childTid;
+  if (callNumber(&cloning) == SYS_clone3 && readMemory(parent, args.flags, clone3, sizeof clone3)) {
     flags = clone3[0];
     clearTid = clone3[2];
   }
@@ -245,7 +230,7 @@ static void handleStop(Thread *thread, int status) {
   if (event == PTRACE_EVENT_SECCOMP)
     handleCall(thread);
   else if (signal == SYSCALL_STOP)
-    endOfCall(thread);
+    endCall(thread);
   else if (event == PTRACE_EVENT_EXEC)
     startProgram(thread);
   else if (event != 0)
@@ -259,8 +244,11 @@ static bool endsThreads(long call) {
 }
 
 static void letRun(Thread *thread) {
+  void (*begin)(Thread *) = thread->begin;
+  thread->begin = NULL;
+  if (begin != NULL) begin(thread);
   virtualTime[2] = beginTurn(thread);
-  thread->mayEnd = thread->signal != 0 || endsThreads((long)thread->call.orig_rax);
+  thread->mayEnd = thread->signal != 0 || endsThreads(callNumber(thread));
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("let a program go on");
   thread->signal = 0;
@@ -270,7 +258,7 @@ static void letRun(Thread *thread) {
     handleStop(thread, status);
     return;
   }
-  const bool endsProcess = WIFSIGNALED(status) || thread->call.orig_rax == SYS_exit_group;
+  const bool endsProcess = WIFSIGNALED(status) || callNumber(thread) == SYS_exit_group;
   noticeOther(thread->tid, status);
   if (endsProcess) reapProcess(thread->process);
 }
@@ -357,14 +345,14 @@ int runUntilEnd(Process *first) {
     }
     running = last = next;
     if (next->looksAgain) lookAgain(next);
-    const bool writes = next->call.orig_rax == SYS_write;
+    const bool writes = callNumber(next) == SYS_write;
     do {
       pinned = NULL;
       letRun(next);
     } while (pinned == next);
     running = NULL;
     // Taking a message makes its socket report that it can be written to. Later, that would wake the program again.
-    if (writes && next->call.orig_rax == SYS_read) collectMessages();
+    if (writes && callNumber(next) == SYS_read) collectMessages();
   }
   return first->status;
 }

@@ -4,6 +4,8 @@
 
 #include "scheduler/thread.h"
 
+/** As given on the command line. */
+extern u64 runSeed;
 /** All choices of the simulator come from it. */
 extern u64 randomState;
 /** The thread whose call is being handled. */

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "scheduler/go-runtime.h"
@@ -31,7 +32,7 @@ Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
       .machine = machine,
       .parent = parent,
       .isAlive = true,
-      .startedAt = now(),
+      .startedAt = readClock(machine->clock, CLOCK_MONOTONIC),
   };
   if (process->pidfd < 0) failCall("pidfd_open");
   if (parent != NULL) {

@@ -28,11 +28,8 @@ typedef struct Process {
   int threadCount, livingThreads;
   int status;                       // as `waitpid` gives it, when it has ended
   u64 ignored, handled, restarting; // signals, one bit each
-  u64 startedAt;
+  u64 startedAt;                    // by the monotonic clock of its machine
   bool knownStreams[KNOWN_STREAMS];
-  struct {
-    u64 at, every, generation;
-  } alarm;
 } Process;
 
 typedef enum {
@@ -67,13 +64,15 @@ struct Thread {
   Process *process;
   State state;
   u64 deadline;
+  u64 wallDeadline; // the wall clock reading at which an absolute wait ends; 0: the wait is of another kind
   void (*atDeadline)(Thread *);
   u64 waitOrder; // the longest wait ends first
 
-  Registers call; // as the program made it
+  Registers call;          // as the program made it
+  void (*begin)(Thread *); // see `beginCall`
   /** Runs when the kernel has done the call; `result` is what it returned. */
   void (*finish)(Thread *, long result);
-  bool stopsAtExit;
+  bool stopsAtExit, isChanged, isRepeat;
 
   /** A call that is made again keeps the deadline of the first time, unless a signal handler waits in between. */
   struct {
@@ -81,8 +80,8 @@ struct Thread {
     u64 deadline;
     size_t written;
   } kept;
-  size_t written; // of a write that is done in parts
-  struct Connection *connecting;
+  size_t written;    // bytes or messages that a call in several parts has transferred so far
+  struct Sync *sync; // in progress
 
   struct pollfd *watched; // borrowed descriptors
   int watchedCount;
@@ -98,7 +97,7 @@ struct Thread {
   bool yields, mayEnd;
   Pace pace;
   unsigned long loopTime; // processor time of its interrupted turns since its last call
-  u64 clearTid; // an address that the kernel clears, and whose waiters wake, when the thread ends
+  u64 clearTid;           // an address that the kernel clears, and whose waiters wake, when the thread ends
 };
 
 /** In order of creation. Dead ones stay until `forgetDeadThreads`. */

@@ -8,6 +8,7 @@
 #include "support/fail.h"
 #include "support/trace.h"
 #include "syscalls/table.h"
+#include "syscalls/unsupported.h"
 #include "tracing/program-start.h"
 #include "tracing/tracee.h"
 
@@ -38,6 +39,8 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   fprintf(file, "\"processor\":\"%s\",\"processorFeatures\":\"%016llx\",\"checkpoints\":",
           processorLine(model, "\nmodel name"), (unsigned long long)hashOf(features, strlen(features)));
   writeCheckpoints(file);
+  fputs(",\"unsupportedCalls\":", file);
+  writeUnsupported(file);
   fputs("}\n", file);
   if (fclose(file) != 0) failCall(path);
 }

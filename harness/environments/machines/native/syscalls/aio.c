@@ -4,7 +4,8 @@
 #include <linux/aio_abi.h>
 #include <sys/syscall.h>
 
-#include "disk/disk-calls.h"
+#include "disk/write-calls.h"
+#include "syscalls/unsupported.h"
 #include "syscalls/waits.h"
 #include "tracing/tracee.h"
 
@@ -20,7 +21,7 @@ static bool isSimulated(const struct iocb *request) {
 
 static void endWaits(const Process *process) {
   for (int i = 0; i < threadCount; i++)
-    if (threads[i]->process == process && threads[i]->state == ASLEEP && threads[i]->call.orig_rax == SYS_io_getevents)
+    if (threads[i]->process == process && threads[i]->state == ASLEEP && callNumber(threads[i]) == SYS_io_getevents)
       wakeToRepeat(threads[i]);
 }
 
@@ -28,21 +29,25 @@ static void finishChange(Thread *thread, long result) {
   if (result >= 0) endWaits(thread->process);
 }
 
-void callIoSubmit(Thread *thread) {
-  const Registers *call = &thread->call;
-  for (u64 i = 0; i < call->rsi; i++) {
+static void beginSubmit(Thread *thread) {
+  ARGUMENTS(thread, context, count, requests);
+  for (u64 i = 0; i < args.count; i++) {
     u64 address;
     struct iocb request;
-    if (!readMemory(thread, call->rdx + i * sizeof address, &address, sizeof address) ||
+    if (!readMemory(thread, args.requests + i * sizeof address, &address, sizeof address) ||
         !readMemory(thread, address, &request, sizeof request))
       return; // the kernel says so
     if (!isSimulated(&request)) {
-      answerCall(thread, -EINVAL);
+      refuseUnsupported(thread, "io_submit of a sync or a poll", EINVAL);
       return;
     }
-    beforeSubmittedWrite(thread, &request);
+    trackSubmittedWrite(thread, &request);
   }
   finishCall(thread, finishChange);
+}
+
+void callIoSubmit(Thread *thread) {
+  beginCall(thread, beginSubmit);
 }
 
 void callIoDestroy(Thread *thread) {
@@ -51,8 +56,9 @@ void callIoDestroy(Thread *thread) {
 
 /** `written`: how many ends the program has already. The kernel reports each only once. */
 static void finishGetevents(Thread *thread, long result) {
+  ARGUMENTS(thread, context, minCount);
   if (result > 0) thread->written += (size_t)result;
-  if (result >= 0 && thread->written < thread->call.rsi && thread->deadline > now())
+  if (result >= 0 && thread->written < args.minCount && thread->deadline > now())
     park(thread, ASLEEP, thread->deadline, wakeToRepeat);
   else if (thread->written > 0)
     setResult(thread, (long)thread->written);
@@ -60,13 +66,11 @@ static void finishGetevents(Thread *thread, long result) {
 
 void callIoGetevents(Thread *thread) {
   static const u64 withoutWaiting[2];
-  Registers registers = thread->call;
-  const u64 timeout = registers.r8;
-  thread->written = isRepeated(thread) ? thread->kept.written : 0;
-  registers.rsi = 0;
-  registers.rdx -= thread->written;
-  registers.r10 += thread->written * sizeof(struct io_event);
-  thread->deadline = keptDeadline(thread, timeout == 0 ? FOREVER : deadlineOf(thread, 1, false, timeout));
-  registers.r8 = scratchMemory(thread, withoutWaiting, sizeof withoutWaiting);
-  changeCall(thread, &registers, finishGetevents);
+  ARGUMENTS(thread, context, minCount, maxCount, events, timeout);
+  thread->deadline = keptDeadline(thread, deadlineAfter(thread, args.timeout));
+  args.minCount = 0;
+  args.maxCount -= thread->written;
+  args.events += thread->written * sizeof(struct io_event);
+  args.timeout = scratchMemory(thread, withoutWaiting, sizeof withoutWaiting);
+  changeCall(thread, SYS_io_getevents, args.all, finishGetevents);
 }

@@ -9,11 +9,13 @@
 #include <sys/stat.h>
 #include <sys/statfs.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "cluster/commands.h"
-#include "disk/disk-calls.h"
+#include "disk/inodes.h"
+#include "disk/name-calls.h"
 #include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
@@ -34,20 +36,12 @@ void prepareFiles(const char *folder) {
 
 /** The program opens a file with this text instead, which has no name any more when it is replaced. */
 static void openText(Thread *thread, const char *text, int size) {
-  Registers registers = thread->call;
   unlink(answerFile);
   const int file = open(answerFile, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
   if (file < 0 || fchmod(file, 0644) != 0 || write(file, text, (size_t)size) != size) failCall(answerFile);
   close(file);
   const u64 path = scratchMemory(thread, answerFile, strlen(answerFile) + 1);
-  if (registers.orig_rax == SYS_open) {
-    registers.rdi = path;
-    registers.rsi &= O_CLOEXEC;
-  } else {
-    registers.rsi = path;
-    registers.rdx &= O_CLOEXEC;
-  }
-  changeCall(thread, &registers, NULL);
+  changeCall(thread, SYS_open, (Arguments){{path, openArguments(thread).flags & O_CLOEXEC}}, NULL);
   pinned = thread; // before another program replaces the file
 }
 
@@ -76,19 +70,18 @@ static void traceOpen(const char *path) {
 
 void callOpen(Thread *thread) {
   static char path[MAX_PATH], text[MAX_ANSWER];
-  const Registers *call = &thread->call;
-  const bool isOpen = call->orig_rax == SYS_open;
-  if (!readText(thread, isOpen ? call->rdi : call->rsi, path, sizeof path)) return;
+  const OpenArguments call = openArguments(thread);
+  if (!readText(thread, call.path, path, sizeof path)) return;
   traceOpen(path);
-  const int size = textOf(thread, path, isOpen ? call->rsi : call->rdx, text);
+  const int size = textOf(thread, path, call.flags, text);
   if (size >= 0)
     openText(thread, text, size);
   else if (size == NO_SUCH_FILE)
     answerCall(thread, -ENOENT);
   else if (strncmp(path, "/sim/", 5) == 0)
     answerCall(thread, -EINVAL);
-  else if (!openNamedPipe(thread, path, isOpen ? call->rsi : call->rdx))
-    beforeOpen(thread, isOpen ? call->rsi : call->rdx);
+  else if (!openNamedPipe(thread, path))
+    trackOpen(thread);
 }
 
 /** Devices and the numbers of pipes and sockets are counted by the kernel since it started. */
@@ -111,42 +104,53 @@ static u64 fileNumber(unsigned mode, u64 inode) {
   return S_ISSOCK(mode) || S_ISFIFO(mode) ? numberOf(seen, &count, 4096, inode) : inode;
 }
 
-/** Files that were changed in this run have the time of its start. */
-static bool isNew(int64_t seconds) {
-  return seconds >= realStart;
+/** A time that the kernel has set during this run becomes the simulated one, or else the start of the run. */
+static struct timespec simulatedTime(int64_t seconds, long nanoseconds, u64 simulated) {
+  if (simulated != 0) return timespecOf(simulated);
+  return seconds >= realStart ? timespecOf(WALL_START) : (struct timespec){seconds, nanoseconds};
 }
 
-static u64 statAddress(const Registers *call) {
-  return call->orig_rax == SYS_newfstatat ? call->rdx : call->rsi;
+static Inode knownOrEmpty(dev_t device, u64 number) {
+  const Inode *inode = findInode(device, number);
+  return inode == NULL ? (Inode){0} : *inode;
 }
 
+static u64 statAddress(const Thread *thread) {
+  return argumentsOf(thread).at[callNumber(thread) == SYS_newfstatat ? 2 : 1];
+}
+
+// Reads do not update the access time, as with the mount option noatime.
 static bool returnStat(const Thread *thread, struct stat file) {
+  const Inode inode = knownOrEmpty(file.st_dev, file.st_ino);
   if (file.st_ino == PROC_ROOT && S_ISDIR(file.st_mode)) file.st_nlink = 2; // one for each process of the real machine
+  file.st_nlink -= (nlink_t)inode.hiddenLinks;
   file.st_dev = deviceNumber(file.st_dev);
   file.st_ino = fileNumber(file.st_mode, file.st_ino);
-  struct timespec *times[] = {&file.st_atim, &file.st_mtim, &file.st_ctim};
-  for (int i = 0; i < 3; i++)
-    if (isNew(times[i]->tv_sec)) *times[i] = (struct timespec){WALL_START / SECONDS, 0};
-  return writeMemory(thread, statAddress(&thread->call), &file, sizeof file);
+  file.st_atim =
+      simulatedTime(file.st_atim.tv_sec, file.st_atim.tv_nsec, file.st_atim.tv_sec >= realStart ? inode.createdAt : 0);
+  file.st_mtim = simulatedTime(file.st_mtim.tv_sec, file.st_mtim.tv_nsec, inode.modifiedAt);
+  file.st_ctim = simulatedTime(file.st_ctim.tv_sec, file.st_ctim.tv_nsec, inode.changedAt);
+  return writeMemory(thread, statAddress(thread), &file, sizeof file);
 }
 
 static void finishStat(Thread *thread, long result) {
   struct stat file;
-  if (result == 0 && readMemory(thread, statAddress(&thread->call), &file, sizeof file)) returnStat(thread, file);
+  if (result == 0 && readMemory(thread, statAddress(thread), &file, sizeof file)) returnStat(thread, file);
 }
 
 /** The call is about a descriptor and not about a path, which only the program itself can follow. */
 static bool isOfDescriptor(const Thread *thread) {
-  const Registers *call = &thread->call;
+  ARGUMENTS(thread, descriptor, path, status, flags);
   char first = 1;
-  if (call->orig_rax == SYS_fstat) return true;
-  return call->orig_rax == SYS_newfstatat && (call->r10 & AT_EMPTY_PATH) != 0 && (int)call->rdi >= 0 &&
-         readMemory(thread, call->rsi, &first, 1) && first == 0;
+  if (callNumber(thread) == SYS_fstat) return true;
+  return callNumber(thread) == SYS_newfstatat && (args.flags & AT_EMPTY_PATH) != 0 && (int)args.descriptor >= 0 &&
+         readMemory(thread, args.path, &first, 1) && first == 0;
 }
 
 void callStat(Thread *thread) {
+  ARGUMENTS(thread, descriptor);
   struct stat file;
-  CLOSED_AT_END descriptor = isOfDescriptor(thread) ? borrowDescriptor(thread, (int)thread->call.rdi) : -1;
+  CLOSED_AT_END descriptor = isOfDescriptor(thread) ? borrowDescriptor(thread, (int)args.descriptor) : -1;
   if (descriptor < 0) {
     finishCall(thread, finishStat);
     return;
@@ -155,17 +159,26 @@ void callStat(Thread *thread) {
   answerCall(thread, isKnown ? 0 : -EFAULT);
 }
 
+static void simulateTimestamp(struct statx_timestamp *timestamp, u64 simulated) {
+  const struct timespec time = simulatedTime(timestamp->tv_sec, timestamp->tv_nsec, simulated);
+  *timestamp = (struct statx_timestamp){.tv_sec = time.tv_sec, .tv_nsec = (uint32_t)time.tv_nsec};
+}
+
 static void finishStatx(Thread *thread, long result) {
-  const u64 at = thread->call.r8;
+  ARGUMENTS(thread, directory, path, flags, mask, status);
   struct statx file;
-  if (result != 0 || !readMemory(thread, at, &file, sizeof file)) return;
-  file.stx_dev_minor = (uint32_t)deviceNumber((u64)file.stx_dev_major << 32 | file.stx_dev_minor);
+  if (result != 0 || !readMemory(thread, args.status, &file, sizeof file)) return;
+  const dev_t device = makedev(file.stx_dev_major, file.stx_dev_minor);
+  const Inode inode = knownOrEmpty(device, file.stx_ino);
+  file.stx_nlink -= (uint32_t)inode.hiddenLinks;
+  file.stx_dev_minor = (uint32_t)deviceNumber(device);
   file.stx_dev_major = 0;
   file.stx_ino = fileNumber(file.stx_mode, file.stx_ino);
-  struct statx_timestamp *times[] = {&file.stx_atime, &file.stx_btime, &file.stx_ctime, &file.stx_mtime};
-  for (int i = 0; i < 4; i++)
-    if (isNew(times[i]->tv_sec)) *times[i] = (struct statx_timestamp){.tv_sec = WALL_START / SECONDS};
-  writeMemory(thread, at, &file, sizeof file);
+  simulateTimestamp(&file.stx_atime, file.stx_atime.tv_sec >= realStart ? inode.createdAt : 0);
+  simulateTimestamp(&file.stx_btime, inode.createdAt);
+  simulateTimestamp(&file.stx_mtime, inode.modifiedAt);
+  simulateTimestamp(&file.stx_ctime, inode.changedAt);
+  writeMemory(thread, args.status, &file, sizeof file);
 }
 
 void callStatx(Thread *thread) {
@@ -173,15 +186,16 @@ void callStatx(Thread *thread) {
 }
 
 static void finishStatfs(Thread *thread, long result) {
+  ARGUMENTS(thread, file, status);
   struct statfs system;
-  if (result != 0 || !readMemory(thread, thread->call.rsi, &system, sizeof system)) return;
+  if (result != 0 || !readMemory(thread, args.status, &system, sizeof system)) return;
   system.f_bsize = 4096;
   system.f_blocks = 25000000;
   system.f_bfree = system.f_bavail = 20000000;
   system.f_files = 6000000;
   system.f_ffree = 5000000;
   memset(&system.f_fsid, 0, sizeof system.f_fsid);
-  writeMemory(thread, thread->call.rsi, &system, sizeof system);
+  writeMemory(thread, args.status, &system, sizeof system);
 }
 
 void callStatfs(Thread *thread) {

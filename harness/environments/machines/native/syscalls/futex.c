@@ -46,7 +46,8 @@ static void findSharedPage(const Thread *thread, u64 address, SharedPage *page) 
 }
 
 static FutexKey keyOf(const Thread *thread, u64 address) {
-  if ((thread->call.rsi & FUTEX_PRIVATE_FLAG) != 0) return privateFutex(thread, address);
+  ARGUMENTS(thread, futex, operation);
+  if ((args.operation & FUTEX_PRIVATE_FLAG) != 0) return privateFutex(thread, address);
   const int process = thread->process->number + 1;
   const u64 number = address / PAGE;
   SharedPage *page = &cache[(number * 31 + (u64)process) % CACHED_PAGES];
@@ -83,35 +84,36 @@ static void timeIsUp(Thread *thread) {
 }
 
 static void waitOnFutex(Thread *thread, int operation) {
-  const Registers *call = &thread->call;
+  ARGUMENTS(thread, futex, operation, expected, timeout, unused, bits);
   int value;
-  if (!readMemory(thread, call->rdi, &value, sizeof value)) {
+  if (!readMemory(thread, args.futex, &value, sizeof value)) {
     answerCall(thread, -EFAULT);
     return;
   }
-  if (value != (int)call->rdx) {
+  if (value != (int)args.expected) {
     answerCall(thread, -EAGAIN);
     return;
   }
-  thread->futex = keyOf(thread, call->rdi);
-  thread->futexBits = operation == FUTEX_WAIT ? ~0u : (uint32_t)call->r9;
-  const int clockId = (call->rsi & FUTEX_CLOCK_REALTIME) != 0 ? 0 : 1;
-  const u64 deadline = deadlineOf(thread, clockId, operation == FUTEX_WAIT_BITSET, call->r10);
+  thread->futex = keyOf(thread, args.futex);
+  thread->futexBits = operation == FUTEX_WAIT ? ~0u : (uint32_t)args.bits;
+  const int clockId = (args.operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  const u64 deadline =
+      operation == FUTEX_WAIT ? deadlineAfter(thread, args.timeout) : deadlineAt(thread, clockId, args.timeout);
   park(thread, ON_FUTEX, keptDeadline(thread, deadline), timeIsUp);
 }
 
 static void requeueFutex(Thread *thread, int operation) {
-  const Registers *call = &thread->call;
+  ARGUMENTS(thread, futex, operation, maxWoken, maxMoved, target, expected);
   int value;
   const bool compares = operation == FUTEX_CMP_REQUEUE;
-  if (compares && (!readMemory(thread, call->rdi, &value, sizeof value) || value != (int)call->r9)) {
+  if (compares && (!readMemory(thread, args.futex, &value, sizeof value) || value != (int)args.expected)) {
     answerCall(thread, -EAGAIN);
     return;
   }
-  const FutexKey from = keyOf(thread, call->rdi), to = keyOf(thread, call->r8);
-  int count = wakeFutex(from, (int)call->rdx, ~0u);
+  const FutexKey from = keyOf(thread, args.futex), to = keyOf(thread, args.target);
+  int count = wakeFutex(from, (int)args.maxWoken, ~0u);
   const bool isSame = from.space == to.space && from.address == to.address;
-  for (int moved = 0; moved < (int)call->r10 && !isSame; moved++, count++) {
+  for (int moved = 0; moved < (int)args.maxMoved && !isSame; moved++, count++) {
     Thread *next = firstWaiter(from, ~0u);
     if (next == NULL) break;
     next->futex = to;
@@ -121,13 +123,13 @@ static void requeueFutex(Thread *thread, int operation) {
 
 /** FUTEX_WAKE_OP: changes a second futex, and wakes its waiters if its old value compares. */
 static void wakeWithOperation(Thread *thread) {
-  const Registers *call = &thread->call;
-  const uint32_t code = (uint32_t)call->r9;
+  ARGUMENTS(thread, futex, operation, maxWoken, maxWokenSecond, second, code);
+  const uint32_t code = (uint32_t)args.code;
   const int operation = code >> 28 & 7, comparison = code >> 24 & 15;
   int argument = (int)(code << 8) >> 20, old;
   const int compared = (int)(code << 20) >> 20;
   if ((code >> 28 & FUTEX_OP_OPARG_SHIFT) != 0) argument = 1 << (argument & 31);
-  if (!readMemory(thread, call->r8, &old, sizeof old)) {
+  if (!readMemory(thread, args.second, &old, sizeof old)) {
     answerCall(thread, -EFAULT);
     return;
   }
@@ -138,21 +140,21 @@ static void wakeWithOperation(Thread *thread) {
     answerCall(thread, -ENOSYS);
     return;
   }
-  writeMemory(thread, call->r8, &results[operation], sizeof old);
-  int woken = wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, ~0u);
-  if (isTrue[comparison]) woken += wakeFutex(keyOf(thread, call->r8), (int)call->r10, ~0u);
+  writeMemory(thread, args.second, &results[operation], sizeof old);
+  int woken = wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, ~0u);
+  if (isTrue[comparison]) woken += wakeFutex(keyOf(thread, args.second), (int)args.maxWokenSecond, ~0u);
   answerCall(thread, woken);
 }
 
 void callFutex(Thread *thread) {
-  const Registers *call = &thread->call;
-  const int operation = (int)call->rsi & FUTEX_CMD_MASK;
+  ARGUMENTS(thread, futex, operation, maxWoken, timeout, second, bits);
+  const int operation = (int)args.operation & FUTEX_CMD_MASK;
   switch (operation) {
     case FUTEX_WAIT:
     case FUTEX_WAIT_BITSET: waitOnFutex(thread, operation); return;
-    case FUTEX_WAKE: answerCall(thread, wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, ~0u)); return;
+    case FUTEX_WAKE: answerCall(thread, wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, ~0u)); return;
     case FUTEX_WAKE_BITSET:
-      answerCall(thread, wakeFutex(keyOf(thread, call->rdi), (int)call->rdx, (uint32_t)call->r9));
+      answerCall(thread, wakeFutex(keyOf(thread, args.futex), (int)args.maxWoken, (uint32_t)args.bits));
       return;
     case FUTEX_REQUEUE:
     case FUTEX_CMP_REQUEUE: requeueFutex(thread, operation); return;

@@ -4,13 +4,16 @@
 #include <sys/syscall.h>
 
 #include "scheduler/scheduler.h"
+#include "tracing/tracee.h"
 
 bool isKnownStream(const Thread *thread) {
-  return thread->call.rdi < KNOWN_STREAMS && thread->process->knownStreams[thread->call.rdi];
+  ARGUMENTS(thread, descriptor);
+  return args.descriptor < KNOWN_STREAMS && thread->process->knownStreams[args.descriptor];
 }
 
 void rememberStream(const Thread *thread) {
-  if (thread->call.rdi < KNOWN_STREAMS) thread->process->knownStreams[thread->call.rdi] = true;
+  ARGUMENTS(thread, descriptor);
+  if (args.descriptor < KNOWN_STREAMS) thread->process->knownStreams[args.descriptor] = true;
 }
 
 void forgetStreams(Process *process) {
@@ -20,9 +23,9 @@ void forgetStreams(Process *process) {
 // In both, the kernel does the call before another thread can use the descriptor, which would be remembered again.
 
 void callClose(Thread *thread) {
-  const Registers *call = &thread->call;
-  const uint32_t descriptor = (uint32_t)(call->orig_rax == SYS_close ? call->rdi : call->rsi);
-  if (call->orig_rax == SYS_close_range)
+  ARGUMENTS(thread, descriptor, replaced);
+  const uint32_t descriptor = (uint32_t)(callNumber(thread) == SYS_close ? args.descriptor : args.replaced);
+  if (callNumber(thread) == SYS_close_range)
     forgetStreams(thread->process);
   else if (descriptor < KNOWN_STREAMS)
     thread->process->knownStreams[descriptor] = false;

@@ -1,5 +1,5 @@
-// Descriptors whose reads and writes never wait, and need nothing from the simulator. Most calls of a server are of this kind, and a
-// look at the descriptor costs several calls of the simulator's own.
+// Descriptors whose reads and writes never wait, and need nothing from the simulator. Most calls of a server are of
+// this kind, and a look at the descriptor costs several calls of the simulator's own.
 #ifndef SYSCALLS_KNOWN_STREAMS_H
 #define SYSCALLS_KNOWN_STREAMS_H
 

@@ -15,62 +15,71 @@ static void answerWith(Thread *thread, u64 to, const void *bytes, size_t size) {
 }
 
 void callClockGettime(Thread *thread) {
-  const u64 shown = readClock(thread->process->machine->clock, (int)thread->call.rdi);
+  ARGUMENTS(thread, clockId, time);
+  const u64 shown = readClock(thread->process->machine->clock, (int)args.clockId);
   const u64 time[2] = {shown / SECONDS, shown % SECONDS};
-  answerWith(thread, thread->call.rsi, time, sizeof time);
+  answerWith(thread, args.time, time, sizeof time);
 }
 
 void callGettimeofday(Thread *thread) {
-  const u64 shown = readClock(thread->process->machine->clock, 0);
+  ARGUMENTS(thread, time);
+  const u64 shown = readClock(thread->process->machine->clock, CLOCK_REALTIME);
   const u64 time[2] = {shown / SECONDS, shown % SECONDS / MICROSECONDS};
-  if (thread->call.rdi == 0)
+  if (args.time == 0)
     answerCall(thread, 0);
   else
-    answerWith(thread, thread->call.rdi, time, sizeof time);
+    answerWith(thread, args.time, time, sizeof time);
 }
 
 void callTime(Thread *thread) {
-  const u64 seconds = readClock(thread->process->machine->clock, 0) / SECONDS;
-  if (thread->call.rdi != 0) writeMemory(thread, thread->call.rdi, &seconds, sizeof seconds);
+  ARGUMENTS(thread, time);
+  const u64 seconds = readClock(thread->process->machine->clock, CLOCK_REALTIME) / SECONDS;
+  if (args.time != 0) writeMemory(thread, args.time, &seconds, sizeof seconds);
   answerCall(thread, (long)seconds);
 }
 
 void callTimes(Thread *thread) {
+  ARGUMENTS(thread, times);
   static const u64 none[4];
-  if (thread->call.rdi != 0) writeMemory(thread, thread->call.rdi, none, sizeof none);
+  if (args.times != 0) writeMemory(thread, args.times, none, sizeof none);
   answerCall(thread, (long)(now() / (10 * MILLISECONDS)));
 }
 
 void callGetrusage(Thread *thread) {
+  ARGUMENTS(thread, who, usage);
   static const struct rusage none;
-  answerWith(thread, thread->call.rsi, &none, 144);
+  answerWith(thread, args.usage, &none, 144);
 }
 
 void callGetcpu(Thread *thread) {
+  ARGUMENTS(thread, cpu, node);
   static const unsigned zero;
-  if (thread->call.rdi != 0) writeMemory(thread, thread->call.rdi, &zero, sizeof zero);
-  if (thread->call.rsi != 0) writeMemory(thread, thread->call.rsi, &zero, sizeof zero);
+  if (args.cpu != 0) writeMemory(thread, args.cpu, &zero, sizeof zero);
+  if (args.node != 0) writeMemory(thread, args.node, &zero, sizeof zero);
   answerCall(thread, 0);
 }
 
 void callGetaffinity(Thread *thread) {
+  ARGUMENTS(thread, pid, size, mask);
   const u64 processors = cpuCount == 64 ? ~0ull : (1ull << cpuCount) - 1;
-  answerCall(thread, writeMemory(thread, thread->call.rdx, &processors, sizeof processors) ? 8 : -EFAULT);
+  answerCall(thread, writeMemory(thread, args.mask, &processors, sizeof processors) ? 8 : -EFAULT);
 }
 
 void callUname(Thread *thread) {
+  ARGUMENTS(thread, names);
   struct utsname names = {.sysname = "Linux", .release = "6.1.0", .version = "#1 SMP", .machine = "x86_64"};
   snprintf(names.nodename, sizeof names.nodename, "%s", thread->process->machine->name);
-  answerWith(thread, thread->call.rdi, &names, sizeof names);
+  answerWith(thread, args.names, &names, sizeof names);
 }
 
 void callSysinfo(Thread *thread) {
+  ARGUMENTS(thread, info);
   struct sysinfo info;
   memset(&info, 0, sizeof info);
-  info.uptime = (long)(readClock(thread->process->machine->clock, 7) / SECONDS);
+  info.uptime = (long)(readClock(thread->process->machine->clock, CLOCK_BOOTTIME) / SECONDS);
   info.totalram = 8000000000;
   info.freeram = 6000000000;
   info.procs = 100;
   info.mem_unit = 1;
-  answerWith(thread, thread->call.rdi, &info, 112);
+  answerWith(thread, args.info, &info, 112);
 }

@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 
+#include "disk/name-calls.h"
 #include "tracing/tracee.h"
 
 #define LOOK_AGAIN (100 * MILLISECONDS)
@@ -20,14 +21,13 @@ static void finishOpen(Thread *thread, long result) {
   if (descriptor >= 0) fcntl(descriptor, F_SETFL, fcntl(descriptor, F_GETFL) & ~O_NONBLOCK);
 }
 
-bool openNamedPipe(Thread *thread, const char *path, u64 flags) {
-  Registers registers = thread->call;
+bool openNamedPipe(Thread *thread, const char *path) {
+  const OpenArguments call = openArguments(thread);
   char seen[4200];
   struct stat file;
-  if ((flags & (O_NONBLOCK | O_RDWR | O_PATH)) != 0) return false;
+  if ((call.flags & (O_NONBLOCK | O_RDWR | O_PATH)) != 0) return false;
   snprintf(seen, sizeof seen, "/proc/%d/%s/%s", thread->tid, path[0] == '/' ? "root" : "cwd", path);
   if (stat(seen, &file) != 0 || !S_ISFIFO(file.st_mode)) return false;
-  *(registers.orig_rax == SYS_open ? &registers.rsi : &registers.rdx) |= O_NONBLOCK;
-  changeCall(thread, &registers, finishOpen);
+  changeCall(thread, SYS_openat, (Arguments){{(u64)call.directory, call.path, call.flags | O_NONBLOCK}}, finishOpen);
   return true;
 }

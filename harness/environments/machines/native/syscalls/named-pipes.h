@@ -5,6 +5,6 @@
 #include "scheduler/thread.h"
 
 /** For `open`. False: the path leads to something else, or the program does not wait. */
-bool openNamedPipe(Thread *thread, const char *path, u64 flags);
+bool openNamedPipe(Thread *thread, const char *path);
 
 #endif

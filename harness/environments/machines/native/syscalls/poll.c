@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/select.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
@@ -43,14 +44,16 @@ static int look(Thread *thread) {
   return ready;
 }
 
-/** After a pause, both have often happened. Linux then reports what is ready, and a program answers before its timers run. */
+/** After a pause, both have often happened. Linux then reports what is ready, and a program answers before its timers
+ * run. */
 static void timeIsUp(Thread *thread) {
-  const int ready = now() > thread->deadline + MILLISECONDS ? look(thread) : 0;
+  const bool mayBeReady = now() > thread->deadline + MILLISECONDS || callNumber(thread) == SYS_epoll_pwait2;
+  const int ready = mayBeReady ? look(thread) : 0;
   thread->whenReady(thread, ready > 0 ? ready : 0);
 }
 
 void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *, int)) {
-  const u64 until = keptDeadline(thread, deadline);
+  const u64 until = thread->deadline = keptDeadline(thread, deadline);
   const int ready = look(thread);
   thread->whenReady = whenReady;
   if (ready > 0 || until <= now())
@@ -103,6 +106,21 @@ void callNow(Thread *thread, int readyCount) {
   pinned = thread;
 }
 
+void callUnlessTimedOut(Thread *thread, int readyCount) {
+  if (readyCount > 0)
+    callNow(thread, readyCount);
+  else
+    wake(thread, thread->written > 0 ? (long)thread->written : -EAGAIN);
+}
+
+u64 socketDeadline(const Thread *thread, int socket, int option) {
+  struct timeval timeout = {0, 0};
+  socklen_t size = sizeof timeout;
+  getsockopt(socket, SOL_SOCKET, option, &timeout, &size);
+  const u64 duration = (u64)timeout.tv_sec * SECONDS + (u64)timeout.tv_usec * MICROSECONDS;
+  return duration == 0 ? FOREVER : momentAfter(thread->process->machine->clock, duration);
+}
+
 void lookAgain(Thread *thread) {
   thread->looksAgain = false;
   if (look(thread) > 0)
@@ -117,18 +135,19 @@ static u64 deadlineInMilliseconds(const Thread *thread, int milliseconds) {
 }
 
 static void answerPoll(Thread *thread, int readyCount) {
+  ARGUMENTS(thread, entries);
   for (int i = 0; i < thread->watchedCount; i++)
-    writeMemory(thread, thread->call.rdi + (u64)i * 8 + 6, &thread->watched[i].revents, 2);
+    writeMemory(thread, args.entries + (u64)i * 8 + 6, &thread->watched[i].revents, 2);
   wake(thread, readyCount);
 }
 
 void callPoll(Thread *thread) {
-  const Registers *call = &thread->call;
-  const size_t count = call->rsi;
-  const bool isPpoll = call->orig_rax == SYS_ppoll;
-  if (isPpoll && isInterruptedWith(thread, call->r10)) return;
+  ARGUMENTS(thread, entries, count, timeout, signalMask);
+  const size_t count = args.count;
+  const bool isPpoll = callNumber(thread) == SYS_ppoll;
+  if (isPpoll && isInterruptedWith(thread, args.signalMask)) return;
   struct pollfd *asked = allocate((count + 1) * sizeof *asked);
-  const bool isReadable = count == 0 || readMemory(thread, call->rdi, asked, count * sizeof *asked);
+  const bool isReadable = count == 0 || readMemory(thread, args.entries, asked, count * sizeof *asked);
   bool isClosed = false;
   for (size_t i = 0; i < count && isReadable; i++) {
     watchDescriptor(thread, borrowDescriptor(thread, asked[i].fd), asked[i].events);
@@ -140,7 +159,7 @@ void callPoll(Thread *thread) {
     return;
   }
   const u64 deadline =
-      isPpoll ? deadlineOf(thread, 1, false, call->rdx) : deadlineInMilliseconds(thread, (int)call->rdx);
+      isPpoll ? deadlineAfter(thread, args.timeout) : deadlineInMilliseconds(thread, (int)args.timeout);
   waitForDescriptors(thread, deadline, answerPoll);
 }
 
@@ -157,13 +176,21 @@ static bool has(const Set *set, int descriptor) {
 }
 
 static int readSets(const Thread *thread, Set sets[SETS], u64 addresses[SETS]) {
-  const Registers *call = &thread->call;
-  const int count = call->rdi > FD_SETSIZE ? FD_SETSIZE : (int)call->rdi;
-  memcpy(addresses, (u64[SETS]){call->rsi, call->rdx, call->r10}, SETS * sizeof *addresses);
+  ARGUMENTS(thread, count, readable, writable, exceptional);
+  const int count = args.count > FD_SETSIZE ? FD_SETSIZE : (int)args.count;
+  memcpy(addresses, (u64[SETS]){args.readable, args.writable, args.exceptional}, SETS * sizeof *addresses);
   memset(sets, 0, SETS * sizeof *sets);
   for (int i = 0; i < SETS; i++)
     if (addresses[i] != 0) readMemory(thread, addresses[i], sets[i].bits, (size_t)(count + 7) / 8);
   return count;
+}
+
+/** Linux updates the timeout of `select`. */
+static void returnRemainingTime(const Thread *thread) {
+  ARGUMENTS(thread, count, readable, writable, exceptional, timeout);
+  struct timespec left = timespecOf(thread->deadline > now() ? thread->deadline - now() : 0);
+  if (callNumber(thread) == SYS_select) left.tv_nsec /= (long)MICROSECONDS;
+  if (args.timeout != 0) writeMemory(thread, args.timeout, &left, sizeof left);
 }
 
 static void answerSelect(Thread *thread, int readyCount) {
@@ -185,14 +212,15 @@ static void answerSelect(Thread *thread, int readyCount) {
   }
   for (int i = 0; i < SETS; i++)
     if (addresses[i] != 0) writeMemory(thread, addresses[i], found[i].bits, (size_t)(count + 7) / 8);
+  returnRemainingTime(thread);
   wake(thread, bits);
 }
 
 void callSelect(Thread *thread) {
-  const Registers *call = &thread->call;
-  const bool isSelect = call->orig_rax == SYS_select;
+  ARGUMENTS(thread, count, readable, writable, exceptional, timeout, signalMask);
+  const bool isSelect = callNumber(thread) == SYS_select;
   u64 mask = 0, time[2];
-  if (!isSelect && call->r9 != 0) readMemory(thread, call->r9, &mask, sizeof mask);
+  if (!isSelect && args.signalMask != 0) readMemory(thread, args.signalMask, &mask, sizeof mask);
   if (isInterruptedWith(thread, mask)) return;
   Set sets[SETS];
   u64 addresses[SETS];
@@ -203,14 +231,15 @@ void callSelect(Thread *thread) {
     if (events != 0) watchDescriptor(thread, borrowDescriptor(thread, fd), events);
   }
   u64 deadline = FOREVER;
-  if (call->r8 != 0 && readMemory(thread, call->r8, time, sizeof time))
+  if (args.timeout != 0 && readMemory(thread, args.timeout, time, sizeof time))
     deadline =
         momentAfter(thread->process->machine->clock, time[0] * SECONDS + time[1] * (isSelect ? MICROSECONDS : 1));
   waitForDescriptors(thread, deadline, answerSelect);
 }
 
 static void waitForEpoll(Thread *thread, void (*whenReady)(Thread *, int)) {
-  watchDescriptor(thread, borrowDescriptor(thread, (int)thread->call.rdi), POLLIN);
+  ARGUMENTS(thread, epoll);
+  watchDescriptor(thread, borrowDescriptor(thread, (int)args.epoll), POLLIN);
   thread->whenReady = whenReady;
   park(thread, ON_DESCRIPTORS, thread->deadline, timeIsUp);
 }
@@ -234,17 +263,21 @@ static void finishEpoll(Thread *thread, long result) {
 
 /** A look from outside finds nothing at a descriptor of `signalfd`, and takes its event off the list. */
 static void askEpoll(Thread *thread) {
-  Registers registers = thread->call;
-  registers.r10 = 0; // without waiting
+  ARGUMENTS(thread, epoll, events, maxEvents, timeout);
+  args.timeout = 0;
   returnBorrowed(thread);
-  changeCall(thread, &registers, finishEpoll);
+  changeCall(thread, callNumber(thread) == SYS_epoll_wait ? SYS_epoll_wait : SYS_epoll_pwait, args.all, finishEpoll);
   thread->state = RUNNABLE;
 }
 
 void callEpollWait(Thread *thread) {
-  const Registers *call = &thread->call;
-  if (call->orig_rax == SYS_epoll_pwait && isInterruptedWith(thread, call->r8)) return;
-  thread->deadline = keptDeadline(thread, deadlineInMilliseconds(thread, joinedTimeout(thread, (int)call->r10)));
+  ARGUMENTS(thread, epoll, events, maxEvents, timeout, signalMask);
+  const bool hasTimespec = callNumber(thread) == SYS_epoll_pwait2;
+  if (hasTimespec && readTimespec(thread, args.timeout) == 0) return; // the kernel does not wait
+  if (callNumber(thread) != SYS_epoll_wait && isInterruptedWith(thread, args.signalMask)) return;
+  const u64 deadline = hasTimespec ? deadlineAfter(thread, args.timeout)
+                                   : deadlineInMilliseconds(thread, joinedTimeout(thread, (int)args.timeout));
+  thread->deadline = keptDeadline(thread, deadline);
   if (thread->process->usesSignalfd) {
     askEpoll(thread);
     return;

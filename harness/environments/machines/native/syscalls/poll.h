@@ -12,7 +12,11 @@ void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *
 void checkDescriptors(void);
 /** For `whenReady`: the kernel does the call, now or at the thread's next turn. */
 void callNow(Thread *thread, int readyCount);
-/** At that turn. */
+/** The same, but after the deadline the call returns what it has transferred, or EAGAIN. */
+void callUnlessTimedOut(Thread *thread, int readyCount);
+/** When a blocking call on this socket gives up. `option`: SO_RCVTIMEO or SO_SNDTIMEO. */
+u64 socketDeadline(const Thread *thread, int socket, int option);
+/** At the turn of a thread whose descriptors were ready. */
 void lookAgain(Thread *thread);
 
 void callPoll(Thread *thread);

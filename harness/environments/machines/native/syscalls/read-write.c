@@ -2,178 +2,229 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
-#include <sys/uio.h>
 #include <unistd.h>
 
-#include "disk/disk-calls.h"
+#include "disk/write-calls.h"
 #include "network/udp.h"
-#include "support/fail.h"
+#include "syscalls/buffers.h"
 #include "syscalls/known-streams.h"
 #include "syscalls/poll.h"
+#include "syscalls/unsupported.h"
 #include "syscalls/waits.h"
 #include "tracing/tracee.h"
 
-enum { PIPE_PART = 4096, SOCKET_PART = 65536, MAX_RANDOM = 256 };
-#define LOOK_AGAIN MILLISECONDS
+/** So many bytes fit without blocking once a pipe or socket is writable. */
+enum { PIPE_PART = 4096, SOCKET_PART = 16384 };
+#define PEEK_RETRY MILLISECONDS
 
-static void answerRandom(Thread *thread, u64 to, size_t size) {
-  unsigned char bytes[MAX_RANDOM];
-  if (size > sizeof bytes) size = sizeof bytes;
-  drawBytes(&thread->process->machine->random, bytes, size);
-  answerCall(thread, writeMemory(thread, to, bytes, size) ? (long)size : -EFAULT);
+static void answerRandom(Thread *thread, const Buffers *buffers) {
+  unsigned char bytes[4096];
+  size_t done = 0;
+  for (struct iovec part; (part = partAfter(thread, buffers, done)).iov_len > 0;) {
+    const size_t size = part.iov_len < sizeof bytes ? part.iov_len : sizeof bytes;
+    drawBytes(&thread->process->machine->random, bytes, size);
+    if (!writeMemory(thread, (u64)part.iov_base, bytes, size)) {
+      answerCall(thread, done > 0 ? (long)done : -EFAULT);
+      return;
+    }
+    done += size;
+  }
+  answerCall(thread, (long)done);
 }
 
 void callGetrandom(Thread *thread) {
-  answerRandom(thread, thread->call.rdi, thread->call.rsi);
+  ARGUMENTS(thread, buffer, size);
+  answerRandom(thread, &(Buffers){.data = args.buffer, .count = args.size});
 }
 
 static bool isRandomDevice(const struct stat *file) {
   return S_ISCHR(file->st_mode) && (file->st_rdev == makedev(1, 8) || file->st_rdev == makedev(1, 9));
 }
 
-static void answerRandomDevice(Thread *thread) {
-  const Registers *call = &thread->call;
-  struct iovec first = {(void *)call->rsi, call->rdx};
-  if (call->orig_rax == SYS_readv && !readMemory(thread, call->rsi, &first, sizeof first)) first.iov_len = 0;
-  answerRandom(thread, (u64)first.iov_base, first.iov_len);
-}
-
-/** When a blocking call gives up: SO_RCVTIMEO or SO_SNDTIMEO. */
-static u64 socketDeadline(const Thread *thread, int socket, int option) {
-  struct timeval limit = {0, 0};
-  socklen_t size = sizeof limit;
-  getsockopt(socket, SOL_SOCKET, option, &limit, &size);
-  const u64 duration = (u64)limit.tv_sec * SECONDS + (u64)limit.tv_usec * MICROSECONDS;
-  return duration == 0 ? FOREVER : momentAfter(thread->process->machine->clock, duration);
-}
-
-static void callUnlessLate(Thread *thread, int readyCount) {
-  if (readyCount > 0)
-    callNow(thread, readyCount);
-  else
-    wake(thread, -EAGAIN);
-}
-
-static int messageFlags(const Registers *call) {
-  if (call->orig_rax == SYS_recvfrom || call->orig_rax == SYS_sendto) return (int)call->r10;
-  return call->orig_rax == SYS_recvmsg || call->orig_rax == SYS_sendmsg ? (int)call->rdx : 0;
-}
-
-/** MSG_WAITALL would wait in the kernel for the rest. */
-static bool isIncomplete(const Thread *thread, int socket) {
-  int available = 0;
-  struct pollfd ends = {socket, POLLRDHUP, 0};
-  if (thread->call.orig_rax != SYS_recvfrom || (thread->call.r10 & MSG_WAITALL) == 0) return false;
-  ioctl(socket, FIONREAD, &available);
-  return (u64)available < thread->call.rdx && poll(&ends, 1, 0) == 0;
-}
-
-/** What a borrowed descriptor is, for the thread's call. */
+/** The descriptor in the first argument of the thread's call. */
 typedef struct {
-  struct stat file;
-  bool isChannel; // a socket, a pipe, or one without a file, as of `eventfd`
+  int borrowed; // -1: the kernel handles the call
+  struct stat status;
+  Socket *socket; // NULL: not an Internet socket
   bool isDatagram, mayWait;
-} Kind;
+} Target;
 
-static Kind kindOf(const Thread *thread, int descriptor) {
-  Kind kind = {0};
-  if (fstat(descriptor, &kind.file) != 0) return kind;
-  const mode_t mode = kind.file.st_mode;
-  kind.isChannel = S_ISSOCK(mode) || S_ISFIFO(mode) || mode >> 12 == 0;
-  if (!kind.isChannel) return kind;
-  const bool isBlocking = (fcntl(descriptor, F_GETFL) & O_NONBLOCK) == 0;
-  kind.isDatagram = S_ISSOCK(mode) && isDatagram(descriptor);
-  kind.mayWait = isBlocking && (messageFlags(&thread->call) & MSG_DONTWAIT) == 0;
-  if (!isBlocking && !kind.isDatagram) rememberStream(thread);
-  return kind;
+static Target inspect(const Thread *thread) {
+  ARGUMENTS(thread, descriptor);
+  Target target = {.borrowed = isKnownStream(thread) ? -1 : borrowDescriptor(thread, (int)args.descriptor)};
+  if (target.borrowed < 0 || fstat(target.borrowed, &target.status) != 0) return target;
+  const mode_t mode = target.status.st_mode;
+  if (!S_ISSOCK(mode) && !S_ISFIFO(mode) && (mode & S_IFMT) != 0) return target; // 0: `eventfd` and the like
+  const bool isBlocking = (fcntl(target.borrowed, F_GETFL) & O_NONBLOCK) == 0;
+  target.socket = S_ISSOCK(mode) ? findSocket(target.status.st_ino) : NULL;
+  target.isDatagram = target.socket != NULL && target.socket->kind != INTERNET_STREAM;
+  target.mayWait = isBlocking && (messageFlags(thread) & MSG_DONTWAIT) == 0;
+  const bool hasError = target.socket != NULL && target.socket->pendingError != 0;
+  if (!isBlocking && !target.isDatagram && !hasError) rememberStream(thread);
+  return target;
 }
 
-/** Until the descriptor is ready, or the time limit of the socket has passed. */
-static void waitFor(Thread *thread, int descriptor, mode_t mode, short events, int timeLimit) {
-  watchDescriptor(thread, descriptor, events);
-  waitForDescriptors(thread, S_ISSOCK(mode) ? socketDeadline(thread, descriptor, timeLimit) : FOREVER, callUnlessLate);
+/** Hands the borrowed descriptor over to the wait. */
+static void waitFor(Thread *thread, Target *target, short events, void (*whenReady)(Thread *, int)) {
+  const int option = events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO;
+  const u64 deadline = S_ISSOCK(target->status.st_mode) ? socketDeadline(thread, target->borrowed, option) : FOREVER;
+  watchDescriptor(thread, target->borrowed, events);
+  target->borrowed = -1;
+  waitForDescriptors(thread, deadline, whenReady);
+}
+
+/** False: the socket has no error to report. Bytes that were transferred before it are reported first. */
+static bool reportSocketError(Thread *thread, const Target *target) {
+  if (target->socket == NULL || target->socket->pendingError == 0) return false;
+  answerCall(thread, thread->written > 0 ? (long)thread->written : -takeSocketError(target->socket, target->borrowed));
+  return true;
+}
+
+static size_t sizeOfCall(const Thread *thread) {
+  Buffers buffers;
+  if (callNumber(thread) != SYS_sendfile) return buffersOfCall(thread, &buffers) ? totalSize(thread, &buffers) : 0;
+  ARGUMENTS(thread, output, input, offset, size);
+  return args.size;
+}
+
+/** A blocking call is done in parts that do not block, and is repeated until all bytes are transferred. */
+static void finishPart(Thread *thread, long result) {
+  if (result > 0) thread->written += (size_t)result;
+  if (result == -EAGAIN || (result > 0 && thread->written < sizeOfCall(thread)))
+    wakeToRepeat(thread);
+  else if (thread->written > 0)
+    setResult(thread, (long)thread->written);
+}
+
+/** Changes the call into one that transfers what it can of the rest. */
+static void transferSocketPart(Thread *thread, const Buffers *buffers, bool isSend) {
+  ARGUMENTS(thread, descriptor);
+  const u64 flags = (u64)((messageFlags(thread) & ~MSG_WAITALL) | MSG_DONTWAIT);
+  // The first part keeps the form of the call: it may carry control data, or be a whole datagram.
+  if (buffers->isVector && thread->written == 0) {
+    const struct msghdr parts = {.msg_iov = (void *)buffers->data, .msg_iovlen = (int)buffers->count};
+    const u64 header = buffers->header != 0 ? buffers->header : scratchMemory(thread, &parts, sizeof parts);
+    changeCall(thread, isSend ? SYS_sendmsg : SYS_recvmsg, (Arguments){{args.descriptor, header, flags}}, finishPart);
+    return;
+  }
+  const struct iovec part = partAfter(thread, buffers, thread->written);
+  Arguments arguments = {{args.descriptor, (u64)part.iov_base, part.iov_len, flags}};
+  if (thread->written == 0) {
+    arguments.at[4] = buffers->name;
+    arguments.at[5] = isSend ? buffers->nameSize : buffers->nameSizeAddress;
+  }
+  changeCall(thread, isSend ? SYS_sendto : SYS_recvfrom, arguments, finishPart);
+}
+
+static int availableBytes(int borrowed) {
+  int available = 0;
+  ioctl(borrowed, FIONREAD, &available);
+  return available;
+}
+
+static bool waitsForAll(const Thread *thread, int borrowed) {
+  int type = 0;
+  socklen_t size = sizeof type;
+  if ((messageFlags(thread) & MSG_WAITALL) == 0 || callNumber(thread) == SYS_recvmmsg) return false;
+  return getsockopt(borrowed, SOL_SOCKET, SO_TYPE, &type, &size) == 0 && type == SOCK_STREAM;
+}
+
+/** MSG_WAITALL with MSG_PEEK: the bytes stay in the socket, so no event tells when there are enough. */
+static void peekAll(Thread *thread, const Target *target) {
+  struct pollfd hangup = {target->borrowed, POLLRDHUP, 0};
+  const size_t available = (size_t)availableBytes(target->borrowed);
+  if (available >= sizeOfCall(thread) || poll(&hangup, 1, 0) > 0) return;
+  park(thread, ASLEEP, now() + PEEK_RETRY, wakeToRepeat);
+}
+
+static void readBlocking(Thread *thread, Target *target) {
+  Buffers buffers;
+  if (callNumber(thread) == SYS_recvmmsg) { // of a Unix socket: returns the messages that are there
+    ARGUMENTS(thread, descriptor, messages, count, flags);
+    args.flags |= MSG_DONTWAIT;
+    changeCall(thread, SYS_recvmmsg, args.all, NULL);
+  } else if (waitsForAll(thread, target->borrowed) && buffersOfCall(thread, &buffers)) {
+    if ((messageFlags(thread) & MSG_PEEK) != 0) {
+      peekAll(thread, target);
+      return;
+    }
+    transferSocketPart(thread, &buffers, false);
+  }
+  waitFor(thread, target, POLLIN, callUnlessTimedOut);
+}
+
+static void repeatUnlessTimedOut(Thread *thread, int readyCount) {
+  if (readyCount > 0)
+    wakeToRepeat(thread);
+  else
+    callUnlessTimedOut(thread, 0);
+}
+
+static void readDatagrams(Thread *thread, Target *target) {
+  ARGUMENTS(thread, descriptor, messages, count, flags, timeout); // of `recvmmsg`
+  const long result = receiveDatagrams(thread, target->socket, target->borrowed);
+  const bool hasEnough = thread->written > 0 && ((args.flags & MSG_WAITFORONE) != 0 || args.timeout != 0);
+  if (result == -EAGAIN && target->mayWait && !hasEnough)
+    waitFor(thread, target, POLLIN, repeatUnlessTimedOut);
+  else
+    answerCall(thread, thread->written > 0 ? (long)thread->written : result);
 }
 
 void callRead(Thread *thread) {
-  const int descriptor = isKnownStream(thread) ? -1 : borrowDescriptor(thread, (int)thread->call.rdi);
-  if (descriptor < 0) return; // the kernel answers
-  const Kind kind = kindOf(thread, descriptor);
-  const bool isRead = thread->call.orig_rax == SYS_read || thread->call.orig_rax == SYS_readv;
-  if (isRandomDevice(&kind.file)) answerRandomDevice(thread);
-  if (kind.isDatagram && !isRead) receiveDatagram(thread);
-  if (kind.mayWait && !isIncomplete(thread, descriptor)) {
-    waitFor(thread, descriptor, kind.file.st_mode, POLLIN, SO_RCVTIMEO);
-    return;
-  }
-  if (kind.mayWait) park(thread, ASLEEP, now() + LOOK_AGAIN, wakeToRepeat);
-  close(descriptor);
+  Target target = inspect(thread);
+  Buffers buffers;
+  if (target.borrowed < 0) return;
+  const bool hasError = target.socket != NULL && target.socket->pendingError != 0;
+  if (isRandomDevice(&target.status) && buffersOfCall(thread, &buffers))
+    answerRandom(thread, &buffers);
+  else if (target.isDatagram)
+    readDatagrams(thread, &target);
+  else if (hasError && availableBytes(target.borrowed) == 0)
+    reportSocketError(thread, &target);
+  else if (target.mayWait)
+    readBlocking(thread, &target);
+  closeDescriptor(&target.borrowed);
 }
 
-/** The part of a write that begins after `written` bytes. */
-static struct iovec partAfter(const Thread *thread, size_t written, size_t *total) {
-  const Registers *call = &thread->call;
-  if (call->orig_rax != SYS_writev) {
-    *total = call->rdx;
-    return (struct iovec){(char *)call->rsi + written, call->rdx - written};
+static void writeBlocking(Thread *thread, Target *target) {
+  const bool isPipe = S_ISFIFO(target->status.st_mode);
+  const size_t maxPart = isPipe ? PIPE_PART : SOCKET_PART, rest = sizeOfCall(thread) - thread->written;
+  const bool fits = thread->written == 0 && rest <= maxPart;
+  Buffers buffers;
+  if (!fits && callNumber(thread) == SYS_sendfile) {
+    ARGUMENTS(thread, output, input, offset, size);
+    args.size = rest < maxPart ? rest : maxPart;
+    changeCall(thread, SYS_sendfile, args.all, finishPart);
+  } else if (!fits && buffersOfCall(thread, &buffers) && !isPipe) {
+    transferSocketPart(thread, &buffers, true);
+  } else if (!fits && isPipe) {
+    ARGUMENTS(thread, descriptor, data, size);
+    const struct iovec part = partAfter(thread, &buffers, thread->written);
+    args.data = (u64)part.iov_base;
+    args.size = part.iov_len < maxPart ? part.iov_len : maxPart;
+    changeCall(thread, SYS_write, args.all, finishPart);
   }
-  struct iovec part = {NULL, 0};
-  *total = 0;
-  for (u64 i = 0; i < call->rdx; i++) {
-    struct iovec next;
-    if (!readMemory(thread, call->rsi + i * sizeof next, &next, sizeof next)) break;
-    if (part.iov_len == 0 && *total + next.iov_len > written)
-      part = (struct iovec){(char *)next.iov_base + (written - *total), next.iov_len - (written - *total)};
-    *total += next.iov_len;
-  }
-  return part;
-}
-
-static void finishPart(Thread *thread, long result) {
-  size_t total;
-  partAfter(thread, 0, &total);
-  if (result < 0) {
-    if (thread->written > 0) setResult(thread, (long)thread->written);
-    return;
-  }
-  thread->written += (size_t)result;
-  if (thread->written >= total || result == 0) {
-    setResult(thread, (long)thread->written);
-    return;
-  }
-  thread->deadline = FOREVER;
-  wakeToRepeat(thread);
-}
-
-/** Longer writes are done in parts that fit as soon as the descriptor is ready. */
-static void writeInParts(Thread *thread, size_t longest) {
-  Registers registers = thread->call;
-  size_t total;
-  thread->written = isRepeated(thread) ? thread->kept.written : 0;
-  struct iovec part = partAfter(thread, thread->written, &total);
-  if (registers.orig_rax == SYS_sendmsg || total <= longest) return;
-  if (registers.orig_rax == SYS_writev) registers.orig_rax = SYS_write;
-  registers.rsi = (u64)part.iov_base;
-  registers.rdx = part.iov_len < longest ? part.iov_len : longest;
-  changeCall(thread, &registers, finishPart);
+  waitFor(thread, target, POLLOUT, callUnlessTimedOut);
 }
 
 void callWrite(Thread *thread) {
-  const int descriptor = isKnownStream(thread) ? -1 : borrowDescriptor(thread, (int)thread->call.rdi);
-  if (descriptor < 0) return;
-  const Kind kind = kindOf(thread, descriptor);
-  const mode_t mode = kind.file.st_mode;
-  if (kind.mayWait && !kind.isDatagram && (S_ISSOCK(mode) || S_ISFIFO(mode))) {
-    writeInParts(thread, S_ISFIFO(mode) ? PIPE_PART : SOCKET_PART);
-    waitFor(thread, descriptor, mode, POLLOUT, SO_SNDTIMEO);
-    return;
-  }
-  if (kind.isDatagram) sendDatagram(thread, descriptor);
-  if (S_ISREG(mode)) beforeWrite(thread, descriptor);
-  close(descriptor);
+  Target target = inspect(thread);
+  const mode_t mode = target.status.st_mode;
+  if (target.borrowed < 0) return;
+  if (target.isDatagram)
+    answerCall(thread,
+               callNumber(thread) == SYS_sendfile ? -EINVAL : sendDatagrams(thread, target.socket, target.borrowed));
+  else if (S_ISREG(mode) &&
+           (callNumber(thread) == SYS_write || callNumber(thread) == SYS_writev || callNumber(thread) == SYS_sendfile))
+    trackWrite(thread, target.borrowed, &target.status);
+  else if (callNumber(thread) == SYS_sendmmsg && target.mayWait)
+    refuseUnsupported(thread, "sendmmsg on a blocking TCP or Unix socket", ENOSYS);
+  else if (!reportSocketError(thread, &target) && target.mayWait && (S_ISSOCK(mode) || S_ISFIFO(mode)))
+    writeBlocking(thread, &target);
+  closeDescriptor(&target.borrowed);
 }

@@ -1,6 +1,7 @@
 #include "syscalls/signals.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,6 +41,9 @@ static bool canRestart(long call) {
     case SYS_writev:
     case SYS_sendto:
     case SYS_sendmsg:
+    case SYS_sendfile:
+    case SYS_recvmmsg:
+    case SYS_connect:
     case SYS_futex:
     case SYS_wait4:
     case SYS_waitid:
@@ -51,25 +55,31 @@ static bool canRestart(long call) {
 
 static u64 blockedSignals(const Thread *thread) {
   u64 mask = 0;
-  if (thread->state == ON_SIGNAL && thread->call.orig_rax == SYS_rt_sigsuspend) return thread->awaitedSignals;
+  if (thread->state == ON_SIGNAL && callNumber(thread) == SYS_rt_sigsuspend) return thread->awaitedSignals;
   ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof mask, &mask);
   return mask;
 }
 
 /** A sleep that ends early says how much of it is left. */
 static void writeRemainingSleep(const Thread *thread) {
-  const bool isRelative = thread->call.orig_rax == SYS_nanosleep || (thread->call.rsi & TIMER_ABSTIME) == 0;
-  const u64 to = thread->call.orig_rax == SYS_nanosleep ? thread->call.rsi : thread->call.r10;
+  const Arguments arguments = argumentsOf(thread);
+  const bool isNanosleep = callNumber(thread) == SYS_nanosleep; // or else `clock_nanosleep`
+  const bool isRelative = isNanosleep || (arguments.at[1] & TIMER_ABSTIME) == 0;
+  const u64 to = arguments.at[isNanosleep ? 1 : 3];
   const u64 left = thread->deadline > now() ? thread->deadline - now() : 0;
   const u64 time[2] = {left / SECONDS, left % SECONDS};
   if (isRelative && to != 0) writeMemory(thread, to, time, sizeof time);
 }
 
 static void interrupt(Thread *thread, int signal) {
-  const long call = (long)thread->call.orig_rax;
+  const long call = callNumber(thread);
   if (thread->state == ON_SIGNAL || thread->hasOwnMask) { // the kernel does the call now, and finds the signal
     returnBorrowed(thread);
     thread->state = RUNNABLE;
+    return;
+  }
+  if (thread->written > 0) {
+    wake(thread, (long)thread->written);
     return;
   }
   if ((thread->process->restarting & bitOf(signal)) != 0 && canRestart(call)) {
@@ -82,15 +92,15 @@ static void interrupt(Thread *thread, int signal) {
 
 static void finishSigtimedwait(Thread *thread) {
   static const u64 noTime[2] = {0, 0};
-  Registers registers = thread->call;
-  registers.rdx = scratchMemory(thread, noTime, sizeof noTime);
-  changeCall(thread, &registers, NULL);
+  ARGUMENTS(thread, signals, info, timeout);
+  args.timeout = scratchMemory(thread, noTime, sizeof noTime);
+  changeCall(thread, SYS_rt_sigtimedwait, args.all, NULL);
   thread->state = RUNNABLE;
 }
 
 /** True if the signal has found its thread. */
 static bool offerSignal(Thread *thread, int signal) {
-  if (thread->state == ON_SIGNAL && thread->call.orig_rax == SYS_rt_sigtimedwait &&
+  if (thread->state == ON_SIGNAL && callNumber(thread) == SYS_rt_sigtimedwait &&
       (thread->awaitedSignals & bitOf(signal)) != 0) {
     finishSigtimedwait(thread);
     return true;
@@ -135,11 +145,12 @@ bool isInterruptedWith(Thread *thread, u64 maskAddress) {
 }
 
 void callSigaction(Thread *thread) {
+  ARGUMENTS(thread, signal, action);
   struct {
     u64 handler, flags;
   } action;
-  const u64 signal = thread->call.rdi;
-  if (thread->call.rsi == 0 || signal == 0 || signal > 64 || !readMemory(thread, thread->call.rsi, &action, 16)) return;
+  const u64 signal = args.signal;
+  if (args.action == 0 || signal == 0 || signal > 64 || !readMemory(thread, args.action, &action, 16)) return;
   Process *process = thread->process;
   const u64 bit = bitOf((int)signal);
   const bool isHandled = action.handler != (u64)SIG_DFL && action.handler != (u64)SIG_IGN;
@@ -150,8 +161,9 @@ void callSigaction(Thread *thread) {
 }
 
 void callSigsuspend(Thread *thread) {
+  ARGUMENTS(thread, mask);
   thread->awaitedSignals = 0;
-  readMemory(thread, thread->call.rdi, &thread->awaitedSignals, 8);
+  readMemory(thread, args.mask, &thread->awaitedSignals, 8);
   if ((pendingSignals(thread) & ~thread->awaitedSignals) == 0) park(thread, ON_SIGNAL, FOREVER, NULL);
 }
 
@@ -164,10 +176,11 @@ static void noSignalCame(Thread *thread) {
 }
 
 void callSigtimedwait(Thread *thread) {
+  ARGUMENTS(thread, signals, info, timeout);
   thread->awaitedSignals = 0;
-  readMemory(thread, thread->call.rdi, &thread->awaitedSignals, 8);
+  readMemory(thread, args.signals, &thread->awaitedSignals, 8);
   if ((pendingSignals(thread) & thread->awaitedSignals) != 0) return;
-  const u64 deadline = deadlineOf(thread, CLOCK_MONOTONIC, false, thread->call.rdx);
+  const u64 deadline = deadlineAfter(thread, args.timeout);
   if (deadline <= now())
     answerCall(thread, -EAGAIN);
   else
@@ -204,28 +217,43 @@ static bool signalAtOnce(Thread *thread, pid_t target, int signal) {
   return true;
 }
 
+/** The PID that a pidfd refers to; INT_MAX, which no process has, if that has exited. */
+static pid_t pidOfDescriptor(const Thread *thread, int descriptor) {
+  char path[64], text[512];
+  snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", thread->tid, descriptor);
+  const char *line = readFile(path, text, sizeof text) < 0 ? NULL : strstr(text, "\nPid:");
+  const pid_t pid = line == NULL ? 0 : atoi(line + strlen("\nPid:"));
+  return pid > 0 ? pid : INT_MAX;
+}
+
+/** As the first argument of `kill`, but never 0. */
+static pid_t targetOfKill(const Thread *thread) {
+  ARGUMENTS(thread, target);
+  if (callNumber(thread) == SYS_pidfd_send_signal) return pidOfDescriptor(thread, (int)args.target);
+  return (pid_t)args.target == 0 ? -getpgid(thread->process->pid) : (pid_t)args.target;
+}
+
 static void finishKill(Thread *thread, long result) {
-  pid_t target = (pid_t)thread->call.rdi;
-  if (target == 0) target = -getpgid(thread->process->pid);
+  ARGUMENTS(thread, target, signal);
   if (result != 0) return;
+  const pid_t target = targetOfKill(thread);
   for (int i = 0; i < processCount; i++)
-    if (isMeant(processes[i], target)) noticeSignal(processes[i], NULL, (int)thread->call.rsi);
+    if (isMeant(processes[i], target)) noticeSignal(processes[i], NULL, (int)args.signal);
 }
 
 void callKill(Thread *thread) {
-  pid_t target = (pid_t)thread->call.rdi;
-  const int signal = (int)thread->call.rsi;
-  if (target == 0) target = -getpgid(thread->process->pid);
+  ARGUMENTS(thread, target, signal);
+  const int signal = (int)args.signal;
   const bool isDoneHere = signal == SIGKILL || signal == SIGSTOP || signal == SIGCONT;
-  if (isDoneHere && signalAtOnce(thread, target, signal)) return;
+  if (isDoneHere && signalAtOnce(thread, targetOfKill(thread), signal)) return;
   if (signal != 0) finishCall(thread, finishKill);
 }
 
 static void finishThreadKill(Thread *thread, long result) {
-  const bool hasProcess = thread->call.orig_rax != SYS_tkill;
-  Thread *target = threadOf((pid_t)(hasProcess ? thread->call.rsi : thread->call.rdi));
-  if (result == 0 && target != NULL)
-    noticeSignal(target->process, target, (int)(hasProcess ? thread->call.rdx : thread->call.rsi));
+  const Arguments arguments = argumentsOf(thread);
+  const int tidIndex = callNumber(thread) == SYS_tkill ? 0 : 1; // the signal follows it
+  Thread *target = threadOf((pid_t)arguments.at[tidIndex]);
+  if (result == 0 && target != NULL) noticeSignal(target->process, target, (int)arguments.at[tidIndex + 1]);
 }
 
 void callThreadKill(Thread *thread) {
@@ -233,5 +261,6 @@ void callThreadKill(Thread *thread) {
 }
 
 void callPrctl(Thread *thread) {
-  if (thread->call.rdi == PR_SET_PDEATHSIG) thread->process->parentDeathSignal = (int)thread->call.rsi;
+  ARGUMENTS(thread, option, value);
+  if (args.option == PR_SET_PDEATHSIG) thread->process->parentDeathSignal = (int)args.value;
 }

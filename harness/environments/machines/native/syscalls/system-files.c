@@ -1,76 +1,65 @@
 #include "syscalls/system-files.h"
 
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
+#include "support/text.h"
 #include "tracing/tracee.h"
 
 int cpuCount = 1;
 
-typedef struct {
-  char *to;
-  int size, length;
-} Text;
-
-__attribute__((format(printf, 2, 3))) static void add(Text *text, const char *format, ...) {
-  va_list arguments;
-  va_start(arguments, format);
-  const int room = text->size - text->length;
-  const int length = vsnprintf(text->to + text->length, (size_t)room, format, arguments);
-  va_end(arguments);
-  text->length += length < room ? length : room - 1;
-}
-
 static void writeHosts(Thread *thread, Text *text) {
   (void)thread;
-  add(text, "127.0.0.1 localhost\n");
-  for (int i = 0; i < machineCount; i++) add(text, "%s %s\n", addressText(&machines[i]), machines[i].name);
+  appendText(text, "127.0.0.1 localhost\n");
+  for (int i = 0; i < machineCount; i++) appendText(text, "%s %s\n", addressText(&machines[i]), machines[i].name);
 }
 
 static void writeProcessors(Thread *thread, Text *text) {
   (void)thread;
   if (cpuCount > 1)
-    add(text, "0-%d\n", cpuCount - 1);
+    appendText(text, "0-%d\n", cpuCount - 1);
   else
-    add(text, "0\n");
+    appendText(text, "0\n");
 }
 
 static void writeUptime(Thread *thread, Text *text) {
-  const double seconds = (double)readClock(thread->process->machine->clock, 7) / SECONDS;
-  add(text, "%.2f %.2f\n", seconds, seconds);
+  const double seconds = (double)readClock(thread->process->machine->clock, CLOCK_BOOTTIME) / SECONDS;
+  appendText(text, "%.2f %.2f\n", seconds, seconds);
 }
 
 static void writeLoad(Thread *thread, Text *text) {
-  add(text, "0.00 0.00 0.00 1/100 %d\n", thread->process->pid);
+  appendText(text, "0.00 0.00 0.00 1/100 %d\n", thread->process->pid);
 }
 
 static void writeStatistics(Thread *thread, Text *text) {
-  (void)thread;
-  add(text, "cpu  0 0 0 0 0 0 0 0 0 0\n");
-  for (int i = 0; i < cpuCount; i++) add(text, "cpu%d 0 0 0 0 0 0 0 0 0 0\n", i);
-  add(text, "btime %llu\n", (unsigned long long)((WALL_START - UPTIME_AT_START) / SECONDS));
+  const MachineClock *clock = thread->process->machine->clock;
+  const u64 bootedAt = readClock(clock, CLOCK_REALTIME) - readClock(clock, CLOCK_BOOTTIME);
+  appendText(text, "cpu  0 0 0 0 0 0 0 0 0 0\n");
+  for (int i = 0; i < cpuCount; i++) appendText(text, "cpu%d 0 0 0 0 0 0 0 0 0 0\n", i);
+  appendText(text, "btime %llu\n", (unsigned long long)(bootedAt / SECONDS));
 }
 
 static void writeProcessorInfo(Thread *thread, Text *text) {
   (void)thread;
   for (int i = 0; i < cpuCount; i++) {
-    add(text, "processor\t: %d\nvendor_id\t: Simulated\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\n", i);
-    add(text, "physical id\t: 0\nsiblings\t: %d\ncore id\t\t: %d\ncpu cores\t: %d\nflags\t\t: fpu\n\n", cpuCount,
-        i, cpuCount);
+    appendText(text, "processor\t: %d\nvendor_id\t: Simulated\nmodel name\t: simulated\ncpu MHz\t\t: 1000.000\n", i);
+    appendText(text, "physical id\t: 0\nsiblings\t: %d\ncore id\t\t: %d\ncpu cores\t: %d\nflags\t\t: fpu\n\n", cpuCount,
+               i, cpuCount);
   }
 }
 
 static void writeUuid(Thread *thread, Text *text) {
   u64 *random = &thread->process->machine->random;
   const u64 a = draw(random), b = draw(random);
-  add(text, "%08x-%04x-4%03x-a%03x-%012llx\n", (unsigned)a, (unsigned)(a >> 32) & 0xffff, (unsigned)(a >> 48) & 0xfff,
-      (unsigned)b & 0xfff, (unsigned long long)b >> 16);
+  appendText(text, "%08x-%04x-4%03x-a%03x-%012llx\n", (unsigned)a, (unsigned)(a >> 32) & 0xffff,
+             (unsigned)(a >> 48) & 0xfff, (unsigned)b & 0xfff, (unsigned long long)b >> 16);
 }
 
 static void writeBootId(Thread *thread, Text *text) {
-  add(text, "00000000-0000-4000-a000-%012d\n", thread->process->machine->number);
+  const Machine *machine = thread->process->machine;
+  appendText(text, "%08x-0000-4000-a000-%012d\n", machine->reboots, machine->number);
 }
 
 /** With the same text for all programs, or a function that writes it. */
@@ -84,6 +73,7 @@ static const struct {
     {"/sys/devices/system/cpu/possible", NULL, writeProcessors},
     {"/sys/devices/system/cpu/present", NULL, writeProcessors},
     {"/sys/kernel/mm/transparent_hugepage/enabled", "always madvise [never]\n", NULL},
+    {"/proc/net/if_inet6", "", NULL},
     {"/proc/uptime", NULL, writeUptime},
     {"/proc/loadavg", NULL, writeLoad},
     {"/proc/meminfo",
@@ -114,11 +104,12 @@ static int writeProcessStat(const Process *process, const Process *reader, Text 
   int parent, group, session;
   if (end == NULL || sscanf(end + 1, " %*c %d %d %d", &parent, &group, &session) != 3) return NO_SUCH_FILE;
   end[1] = 0;
-  const u64 started = (process->startedAt + UPTIME_AT_START) / (10 * MILLISECONDS);
-  add(text, "%s %c %d %d %d 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 %d 0 %llu 200000000 10000 18446744073709551615", real,
-      stateLetter(process, reader), parent, group, session, process->livingThreads, (unsigned long long)started);
-  for (int i = 0; i < 27; i++) add(text, " %d", i == 12 ? 17 : 0);
-  add(text, "\n");
+  const u64 started = process->startedAt / (10 * MILLISECONDS);
+  appendText(text, "%s %c %d %d %d 0 -1 4194304 0 0 0 0 0 0 0 0 20 0 %d 0 %llu 200000000 10000 18446744073709551615",
+             real, stateLetter(process, reader), parent, group, session, process->livingThreads,
+             (unsigned long long)started);
+  for (int i = 0; i < 27; i++) appendText(text, " %d", i == 12 ? 17 : 0);
+  appendText(text, "\n");
   return text->length;
 }
 
@@ -140,15 +131,15 @@ static int writeProcessStatus(const Process *process, const Process *reader, Tex
   if (readFile(path, real, sizeof real) < 0) return NO_SUCH_FILE;
   for (char *line = strtok(real, "\n"); line != NULL; line = strtok(NULL, "\n")) {
     if (startsWith(line, "State:"))
-      add(text, "State:\t%c\n", stateLetter(process, reader));
+      appendText(text, "State:\t%c\n", stateLetter(process, reader));
     else if (startsWith(line, "TracerPid:"))
-      add(text, "TracerPid:\t0\n");
+      appendText(text, "TracerPid:\t0\n");
     else if (startsWith(line, "VmRSS:") || startsWith(line, "VmHWM:"))
-      add(text, "%.6s\t   40000 kB\n", line);
+      appendText(text, "%.6s\t   40000 kB\n", line);
     else if (startsWith(line, "VmSize:") || startsWith(line, "VmPeak:"))
-      add(text, "%.7s\t  200000 kB\n", line);
+      appendText(text, "%.7s\t  200000 kB\n", line);
     else if (!isMeasured(line))
-      add(text, "%s\n", line);
+      appendText(text, "%s\n", line);
   }
   return text->length;
 }
@@ -181,7 +172,7 @@ static int processFile(Thread *thread, const char *path, Text *text) {
   for (size_t i = 0; i < sizeof processFiles / sizeof *processFiles; i++) {
     if (strcmp(name, processFiles[i].name) != 0) continue;
     if (processFiles[i].text == NULL) return NO_SUCH_FILE;
-    add(text, "%s", processFiles[i].text);
+    appendText(text, "%s", processFiles[i].text);
     return text->length;
   }
   return REAL_FILE;
@@ -194,7 +185,7 @@ int systemFile(Thread *thread, const char *path, char *to, int size) {
     if (files[i].text == NULL)
       files[i].write(thread, &text);
     else
-      add(&text, "%s", files[i].text);
+      appendText(&text, "%s", files[i].text);
     return text.length;
   }
   if (startsWith(path, "/sys/")) return NO_SUCH_FILE;

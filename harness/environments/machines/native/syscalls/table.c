@@ -15,10 +15,12 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "disk/disk-calls.h"
+#include "disk/name-calls.h"
+#include "disk/sync-calls.h"
+#include "disk/write-calls.h"
 #include "network/interface-calls.h"
+#include "network/option-calls.h"
 #include "network/socket-calls.h"
-#include "network/udp.h"
 #include "scheduler/busy-threads.h"
 #include "support/fail.h"
 #include "support/trace.h"
@@ -31,6 +33,7 @@
 #include "syscalls/read-write.h"
 #include "syscalls/signals.h"
 #include "syscalls/timers.h"
+#include "syscalls/unsupported.h"
 #include "syscalls/waits.h"
 #include "tracing/instructions.h"
 #include "tracing/tracee.h"
@@ -56,19 +59,32 @@ typedef struct {
 
 /** Of memory that is executable or shared. */
 static void callMmap(Thread *thread) {
-  if ((thread->call.r10 & MAP_SHARED) != 0) {
+  ARGUMENTS(thread, address, size, protection, flags);
+  if ((args.flags & MAP_SHARED) != 0) {
     forgetSharedPages();
-    beforeMap(thread);
+    trackSharedMapping(thread);
   }
-  if ((thread->call.rdx & PROT_EXEC) != 0) patchMapped(thread);
+  if ((args.protection & PROT_EXEC) != 0) patchMapped(thread);
 }
 
 static void callFcntl(Thread *thread) {
-  ((uint32_t)thread->call.rsi == F_SETFL ? callSetBlocking : callLockRange)(thread);
+  ARGUMENTS(thread, descriptor, command);
+  ((uint32_t)args.command == F_SETFL ? callSetBlocking : callLockRange)(thread);
 }
 
 static void callIoctl(Thread *thread) {
-  ((uint32_t)thread->call.rsi == FIONBIO ? callSetBlocking : callInterfaceIoctl)(thread);
+  ARGUMENTS(thread, descriptor, request);
+  ((uint32_t)args.request == FIONBIO ? callSetBlocking : callInterfaceIoctl)(thread);
+}
+
+/** As a kernel that is older, or built without the feature. */
+static void callMissing(Thread *thread) {
+  refuseUnsupported(thread, callName(callNumber(thread)), ENOSYS);
+}
+
+/** As for descriptors that do not support it. */
+static void callSplice(Thread *thread) {
+  refuseUnsupported(thread, callName(callNumber(thread)), EINVAL);
 }
 
 /** The filter would also refuse it to the simulator, which moves programs to their machine. */
@@ -81,7 +97,7 @@ static void letKernel(Thread *thread) {
 }
 
 static void refuseCall(Thread *thread) {
-  fail("%s calls %s, which is not simulated", programName(thread), callName((long)thread->call.orig_rax));
+  fail("%s calls %s, which is not simulated", programName(thread), callName(callNumber(thread)));
 }
 
 // Tables: several calls to a line.
@@ -89,15 +105,17 @@ static void refuseCall(Thread *thread) {
 #define HANDLED(name, function) {SYS_##name, #name, function, 0, {ALWAYS, 0, 0}}
 #define ERROR(name, error) {SYS_##name, #name, NULL, error, {ALWAYS, 0, 0}}
 #define ONLY(name, function, argument, test, value) {SYS_##name, #name, function, 0, {test, argument, value}}
-#define IGNORED(name, argument, test, value) {SYS_##name, #name, NULL, 0, {test, argument, value}}
+#define NUMBERED(number, name) {number, #name, callMissing, 0, {ALWAYS, 0, 0}} // newer than some C libraries
 
 static const Call calls[] = {
     // time
     HANDLED(clock_gettime, callClockGettime), HANDLED(gettimeofday, callGettimeofday), HANDLED(time, callTime),
     HANDLED(times, callTimes), HANDLED(getrusage, callGetrusage), HANDLED(nanosleep, callNanosleep),
-    HANDLED(clock_nanosleep, callClockNanosleep), HANDLED(setitimer, callItimer), HANDLED(getitimer, callItimer),
-    HANDLED(alarm, callItimer), HANDLED(timerfd_create, callTimerfdCreate),
-    HANDLED(timerfd_settime, callTimerfdTime), HANDLED(timerfd_gettime, callTimerfdTime),
+    HANDLED(clock_nanosleep, callClockNanosleep), HANDLED(setitimer, callSetitimer), HANDLED(getitimer, callGetitimer),
+    HANDLED(alarm, callAlarm), HANDLED(timerfd_create, callTimerfdCreate), HANDLED(timerfd_settime, callTimerSettime),
+    HANDLED(timerfd_gettime, callTimerGettime), HANDLED(timer_create, callTimerCreate),
+    HANDLED(timer_settime, callTimerSettime), HANDLED(timer_gettime, callTimerGettime),
+    HANDLED(timer_getoverrun, callTimerGetoverrun), HANDLED(timer_delete, callTimerDelete),
     // threads and children
     HANDLED(futex, callFutex), HANDLED(sched_yield, callYield), HANDLED(wait4, callWait4), HANDLED(waitid, callWaitid),
     HANDLED(exit, callExit), HANDLED(exit_group, letKernel), HANDLED(execve, letKernel), HANDLED(execveat, letKernel),
@@ -108,7 +126,7 @@ static const Call calls[] = {
     HANDLED(rt_sigtimedwait, callSigtimedwait), HANDLED(signalfd, callSignalfd), HANDLED(signalfd4, callSignalfd),
     HANDLED(kill, callKill), HANDLED(rt_sigqueueinfo, callKill), HANDLED(tgkill, callThreadKill),
     HANDLED(tkill, callThreadKill),
-    HANDLED(rt_tgsigqueueinfo, callThreadKill),
+    HANDLED(rt_tgsigqueueinfo, callThreadKill), HANDLED(pidfd_send_signal, callKill),
     // descriptors
     HANDLED(read, callRead), HANDLED(readv, callRead), HANDLED(write, callWrite), HANDLED(writev, callWrite),
     ONLY(close, callClose, 0, IS_BELOW, KNOWN_STREAMS), HANDLED(close_range, callClose), HANDLED(dup2, callClose),
@@ -116,19 +134,19 @@ static const Call calls[] = {
     // without a time limit, the kernel does not wait
     ONLY(poll, callPoll, 2, IS_NOT, 0), HANDLED(ppoll, callPoll), HANDLED(select, callSelect), HANDLED(pselect6, callSelect),
     ONLY(epoll_wait, callEpollWait, 3, IS_NOT, 0), ONLY(epoll_pwait, callEpollWait, 3, IS_NOT, 0),
+    HANDLED(epoll_pwait2, callEpollWait),
     // network
     HANDLED(socket, callSocket), HANDLED(bind, callBind), HANDLED(connect, callConnect), HANDLED(accept, callAccept),
     HANDLED(accept4, callAccept), HANDLED(getsockname, callGetsockname), HANDLED(getpeername, callGetsockname),
-    IGNORED(setsockopt, 1, IS_NOT, SOL_SOCKET), IGNORED(setsockopt, 2, IS, SO_REUSEADDR),
-    IGNORED(setsockopt, 2, IS, SO_KEEPALIVE), IGNORED(setsockopt, 2, IS, SO_BROADCAST),
     HANDLED(setsockopt, callSetsockopt), HANDLED(getsockopt, callGetsockopt), HANDLED(recvfrom, callRead),
     HANDLED(recvmsg, callRead), HANDLED(sendto, callWrite), HANDLED(sendmsg, callWrite),
-    HANDLED(sendmmsg, callSendmmsg), ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
+    HANDLED(recvmmsg, callRead), HANDLED(sendmmsg, callWrite), HANDLED(sendfile, callWrite),
+    ONLY(ioctl, callIoctl, 1, HAS_BIT, SIOCGIFNAME & 0x8000),
     // files
     HANDLED(open, callOpen), HANDLED(openat, callOpen), HANDLED(stat, callStat), HANDLED(lstat, callStat),
     HANDLED(fstat, callStat), HANDLED(newfstatat, callStat), HANDLED(statx, callStatx), HANDLED(statfs, callStatfs),
-    HANDLED(fstatfs, callStatfs), HANDLED(fsync, callSync), HANDLED(fdatasync, callSync), HANDLED(sync, callSync),
-    HANDLED(syncfs, callSync), HANDLED(msync, callMsync), HANDLED(flock, callFlock),
+    HANDLED(fstatfs, callStatfs), HANDLED(fsync, callSyncFile), HANDLED(fdatasync, callSyncFile),
+    HANDLED(sync, callSyncDisk), HANDLED(syncfs, callSyncDisk), HANDLED(msync, callMsync), HANDLED(flock, callFlock),
     ONLY(fcntl, callFcntl, 1, IS, F_SETLKW), ONLY(fcntl, callFcntl, 1, IS, F_OFD_SETLKW),
     HANDLED(io_submit, callIoSubmit), HANDLED(io_getevents, callIoGetevents), HANDLED(io_destroy, callIoDestroy),
     HANDLED(pwrite64, callWriteAt), HANDLED(pwritev, callWriteAt), HANDLED(pwritev2, callWriteAt),
@@ -137,17 +155,23 @@ static const Call calls[] = {
     HANDLED(linkat, callMakeName), HANDLED(symlink, callMakeName), HANDLED(symlinkat, callMakeName),
     HANDLED(unlink, callRemoveName), HANDLED(unlinkat, callRemoveName), HANDLED(rmdir, callRemoveName),
     HANDLED(rename, callRename), HANDLED(renameat, callRename), HANDLED(renameat2, callRename),
+    HANDLED(creat, callOpen), HANDLED(openat2, callOpen), HANDLED(copy_file_range, callWriteAt),
+    HANDLED(utime, callSetTimes), HANDLED(utimes, callSetTimes), HANDLED(futimesat, callSetTimes),
+    HANDLED(utimensat, callSetTimes),
     // the machine
     HANDLED(getrandom, callGetrandom), HANDLED(getcpu, callGetcpu), HANDLED(sched_getaffinity, callGetaffinity),
     ERROR(sched_setaffinity, 0), ERROR(sched_setscheduler, 0),
     ERROR(sched_setparam, 0),
     ERROR(sched_setattr, 0), HANDLED(uname, callUname), HANDLED(sysinfo, callSysinfo),
     ONLY(mmap, callMmap, 2, HAS_BIT, PROT_EXEC), ONLY(mmap, callMmap, 3, HAS_BIT, MAP_SHARED),
-    // Programs have another way where these are missing.
-    ERROR(rseq, ENOSYS), ERROR(timer_create, ENOSYS), ERROR(recvmmsg, ENOSYS),
-    ERROR(splice, EINVAL), ERROR(tee, EINVAL),
-    ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM), ERROR(bpf, EPERM), ERROR(add_key, ENOSYS),
-    ERROR(request_key, ENOSYS), ERROR(keyctl, ENOSYS), ERROR(fanotify_init, EPERM), ERROR(copy_file_range, ENOSYS),
+    // Programs have another way where these are missing. glibc tries `rseq` in every thread, so it is not reported.
+    ERROR(rseq, ENOSYS), HANDLED(splice, callSplice), HANDLED(tee, callSplice), HANDLED(io_uring_setup, callMissing),
+    HANDLED(io_uring_enter, callMissing), HANDLED(io_uring_register, callMissing), HANDLED(io_pgetevents, callMissing),
+    HANDLED(add_key, callMissing), HANDLED(request_key, callMissing), HANDLED(keyctl, callMissing),
+    HANDLED(pidfd_getfd, callMissing), NUMBERED(440, process_madvise), NUMBERED(444, landlock_create_ruleset),
+    NUMBERED(447, memfd_secret), NUMBERED(449, futex_waitv), NUMBERED(451, cachestat), NUMBERED(452, fchmodat2),
+    NUMBERED(453, map_shadow_stack), NUMBERED(462, mseal),
+    ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM), ERROR(bpf, EPERM), ERROR(fanotify_init, EPERM),
     // As for a user without these rights.
     ERROR(settimeofday, EPERM), ERROR(clock_settime, EPERM), ERROR(adjtimex, EPERM), ERROR(clock_adjtime, EPERM),
     ERROR(syslog, EPERM), ERROR(mount, EPERM), ERROR(umount2, EPERM), ERROR(pivot_root, EPERM), ERROR(unshare, EPERM),
@@ -158,7 +182,7 @@ static const Call calls[] = {
     // They may wait in the kernel, or need other work.
     HANDLED(semop, refuseCall), HANDLED(semtimedop, refuseCall), HANDLED(msgrcv, refuseCall),
     HANDLED(msgsnd, refuseCall), HANDLED(mq_timedreceive, refuseCall), HANDLED(mq_timedsend, refuseCall),
-    HANDLED(mq_notify, refuseCall), ERROR(io_pgetevents, ENOSYS), ERROR(io_cancel, EINVAL),
+    HANDLED(mq_notify, refuseCall), ERROR(io_cancel, EINVAL),
     HANDLED(vmsplice, refuseCall), HANDLED(ptrace, refuseCall),
     HANDLED(modify_ldt, refuseCall), HANDLED(restart_syscall, refuseCall),
 };
@@ -171,34 +195,33 @@ static const struct {
     KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
     KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(access), KERNEL(pipe), KERNEL(mremap),
     KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup),
-    KERNEL(getpid), KERNEL(sendfile), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair), KERNEL(clone), KERNEL(fork),
+    KERNEL(getpid), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair), KERNEL(clone), KERNEL(fork),
     KERNEL(vfork), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
     KERNEL(fcntl), KERNEL(getdents), KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir),
-    KERNEL(creat),
     KERNEL(readlink), KERNEL(chmod), KERNEL(fchmod), KERNEL(chown), KERNEL(fchown), KERNEL(lchown), KERNEL(umask),
     KERNEL(getrlimit), KERNEL(getuid), KERNEL(getgid), KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid),
     KERNEL(setpgid), KERNEL(getppid), KERNEL(getpgrp), KERNEL(setsid), KERNEL(setreuid), KERNEL(setregid),
     KERNEL(getgroups), KERNEL(setgroups), KERNEL(setresuid), KERNEL(getresuid), KERNEL(setresgid), KERNEL(getresgid),
     KERNEL(getpgid), KERNEL(setfsuid), KERNEL(setfsgid), KERNEL(getsid), KERNEL(capget), KERNEL(capset),
-    KERNEL(rt_sigpending), KERNEL(sigaltstack), KERNEL(utime), KERNEL(mknod), KERNEL(personality), KERNEL(getpriority),
+    KERNEL(rt_sigpending), KERNEL(sigaltstack), KERNEL(mknod), KERNEL(personality), KERNEL(getpriority),
     KERNEL(setpriority), KERNEL(sched_getparam), KERNEL(sched_getscheduler), KERNEL(sched_get_priority_max),
     KERNEL(sched_get_priority_min), KERNEL(sched_rr_get_interval), KERNEL(mlock), KERNEL(munlock), KERNEL(mlockall),
     KERNEL(munlockall), KERNEL(prctl), KERNEL(arch_prctl), KERNEL(setrlimit), KERNEL(chroot), KERNEL(gettid),
     KERNEL(epoll_wait), KERNEL(epoll_pwait), KERNEL(poll), KERNEL(readahead), KERNEL(setxattr), KERNEL(lsetxattr), KERNEL(fsetxattr), KERNEL(getxattr), KERNEL(lgetxattr),
     KERNEL(fgetxattr), KERNEL(listxattr), KERNEL(llistxattr), KERNEL(flistxattr), KERNEL(removexattr),
     KERNEL(lremovexattr), KERNEL(fremovexattr), KERNEL(io_setup), KERNEL(epoll_create), KERNEL(getdents64),
-    KERNEL(fadvise64), KERNEL(clock_getres), KERNEL(epoll_ctl), KERNEL(utimes), KERNEL(mbind), KERNEL(set_mempolicy),
+    KERNEL(fadvise64), KERNEL(clock_getres), KERNEL(epoll_ctl), KERNEL(mbind), KERNEL(set_mempolicy),
     KERNEL(get_mempolicy), KERNEL(mq_open), KERNEL(mq_unlink), KERNEL(mq_getsetattr), KERNEL(ioprio_set),
     KERNEL(ioprio_get), KERNEL(inotify_init), KERNEL(inotify_add_watch), KERNEL(inotify_rm_watch),
-    KERNEL(mknodat), KERNEL(fchownat), KERNEL(futimesat),
+    KERNEL(mknodat), KERNEL(fchownat),
     KERNEL(readlinkat), KERNEL(fchmodat), KERNEL(faccessat), KERNEL(set_robust_list),
-    KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(utimensat), KERNEL(eventfd),
+    KERNEL(get_robust_list), KERNEL(sync_file_range), KERNEL(eventfd),
     KERNEL(eventfd2), KERNEL(epoll_create1), KERNEL(pipe2), KERNEL(inotify_init1), KERNEL(preadv),
     KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
     KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
     KERNEL(membarrier), KERNEL(mlock2), KERNEL(preadv2),
     KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(clone3),
-    KERNEL(faccessat2),
+    KERNEL(faccessat2), KERNEL(pidfd_open),
 };
 // clang-format on
 
@@ -262,29 +285,34 @@ void installFilter(void) {
     next = addSkip(next, BPF_JEQ, (uint32_t)harmless[i].number, 1, 0);
     next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
   }
-  next = addSkip(next, BPF_JGE, FIRST_NEW_CALL, 1, 0);
-  next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_ERRNO | ENOSYS); // as an older kernel does
   next = addStatement(next, BPF_RET | BPF_K, SECCOMP_RET_TRACE);
   const struct sock_fprog program = {(unsigned short)(next - filter), filter};
   if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) failCall("PR_SET_NO_NEW_PRIVS");
   if (prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0) failCall("PR_SET_SECCOMP");
 }
 
+static bool isSameCall(const Registers *a, const Registers *b) {
+  return a->rip == b->rip && a->rsp == b->rsp && a->orig_rax == b->orig_rax && a->rdi == b->rdi;
+}
+
 void handleCall(Thread *thread) {
   thread->call = readRegisters(thread);
   thread->finish = NULL;
-  thread->stopsAtExit = false;
+  thread->stopsAtExit = thread->isChanged = false;
+  thread->wallDeadline = 0;
   thread->hasOwnMask = false;
-  thread->written = 0;
+  thread->isRepeat = isSameCall(&thread->call, &thread->kept.call);
+  thread->written = thread->isRepeat ? thread->kept.written : 0;
+  if (thread->isRepeat) thread->kept.call.rip = 0;
   thread->loopTime = 0;
   passTime(COST_OF_CALL);
   callCount++;
   paceThread(thread);
-  const long number = (long)thread->call.orig_rax;
+  const long number = callNumber(thread);
   const Call *call = number >= 0 && number < CALL_NUMBERS ? byNumber[number] : NULL;
   traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
-  if (call == NULL)
-    refuseCall(thread);
-  else
+  if (call != NULL)
     call->handle(thread);
+  else
+    (number >= FIRST_NEW_CALL ? callMissing : refuseCall)(thread);
 }

@@ -6,133 +6,252 @@
 #include <signal.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
-#include <sys/timerfd.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "scheduler/events.h"
 #include "support/fail.h"
 #include "support/trace.h"
 #include "syscalls/signals.h"
+#include "syscalls/unsupported.h"
 #include "tracing/tracee.h"
+#include "tracing/vdso.h"
 
-/** As the kernel has them: for itimers in microseconds, for timerfd in nanoseconds. */
+typedef enum { DELETED, ALARM, DESCRIPTOR, POSIX } TimerKind;
+
+/** The start of the kernel's `struct sigevent`. */
 typedef struct {
-  u64 everySeconds, everyFraction, seconds, fraction;
-} Setting;
+  u64 value;
+  int signal, how, tid;
+} Notification;
 
-static Setting settingOf(u64 at, u64 every, u64 unit) {
-  const u64 left = at > now() ? at - now() : 0;
-  return (Setting){every / SECONDS, every % SECONDS / unit, left / SECONDS, left % SECONDS / unit};
+typedef struct {
+  TimerKind kind;
+  Process *process;
+  int id; // of a POSIX timer; for a timer descriptor, the simulator's copy of the `eventfd` that stands in for it
+  int clockId;
+  Notification notification;
+  int overruns;
+  int expiryClockId;    // relative timers ignore changes of the wall clock
+  u64 expiry, interval; // expiry 0: disarmed
+  u64 generation;       // events of earlier generations are stale
+} Timer;
+
+static Timer **timers;
+static int timerCount;
+
+static Timer *addTimer(Timer settings) {
+  Timer *timer = allocate(sizeof *timer);
+  *timer = settings;
+  timers = grow(timers, timerCount, sizeof *timers);
+  return timers[timerCount++] = timer;
 }
 
-static void ringAlarm(void *subject, u64 generation) {
-  Process *process = subject;
-  if (!process->isAlive || process->alarm.generation != generation) return;
-  trace("%s: alarm of process %d", process->machine->name, process->number);
-  process->alarm.at = 0;
-  if (process->alarm.every > 0) {
-    process->alarm.at = now() + process->alarm.every;
-    scheduleEvent(process->alarm.at, ringAlarm, process, generation);
+static Timer *findTimer(const Process *process, TimerKind kind, int id) {
+  for (int i = timerCount - 1; i >= 0; i--)
+    if (timers[i]->process == process && timers[i]->kind == kind && timers[i]->id == id) return timers[i];
+  return NULL;
+}
+
+static u64 readTimerClock(const Timer *timer) {
+  return readClock(timer->process->machine->clock, timer->expiryClockId);
+}
+
+static void expire(void *subject, u64 generation);
+
+static void scheduleTimer(Timer *timer) {
+  timer->generation++;
+  if (timer->expiry == 0) return;
+  const u64 at = momentOf(timer->process->machine->clock, timer->expiryClockId, timer->expiry);
+  scheduleEvent(at, expire, timer, timer->generation);
+}
+
+static void sendTimerSignal(Timer *timer, u64 expirations) {
+  const Notification *notification = &timer->notification;
+  const pid_t pid = timer->process->pid;
+  Thread *receiver = threadOf(notification->how == SIGEV_THREAD_ID ? notification->tid : pid);
+  if (notification->how == SIGEV_NONE || receiver == NULL) return;
+  // A timer queues one signal at a time.
+  if ((pendingSignals(receiver) >> (notification->signal - 1) & 1) != 0) {
+    timer->overruns += (int)expirations;
+    return;
+  }
+  siginfo_t info = {.si_signo = notification->signal, .si_code = SI_TIMER};
+  info.si_timerid = timer->id;
+  info.si_overrun = timer->overruns = (int)expirations - 1;
+  info.si_value.sival_ptr = (void *)notification->value;
+  if (notification->how == SIGEV_THREAD_ID)
+    syscall(SYS_rt_tgsigqueueinfo, pid, receiver->tid, info.si_signo, &info);
+  else
+    syscall(SYS_rt_sigqueueinfo, pid, info.si_signo, &info);
+  noticeSignal(timer->process, notification->how == SIGEV_THREAD_ID ? receiver : NULL, info.si_signo);
+}
+
+static void expire(void *subject, u64 generation) {
+  Timer *timer = subject;
+  Process *process = timer->process;
+  if (timer->generation != generation || timer->kind == DELETED || !process->isAlive) return;
+  const u64 reading = readTimerClock(timer), late = reading > timer->expiry ? reading - timer->expiry : 0;
+  const u64 expirations = timer->interval == 0 ? 1 : 1 + late / timer->interval;
+  timer->expiry = timer->interval == 0 ? 0 : timer->expiry + expirations * timer->interval;
+  scheduleTimer(timer);
+  if (timer->kind == DESCRIPTOR) {
+    if (write(timer->id, &expirations, sizeof expirations) < 0 && errno != EAGAIN) failCall("timerfd");
+    return;
+  }
+  trace("%s: timer of process %d", process->machine->name, process->number);
+  if (timer->kind == POSIX) {
+    sendTimerSignal(timer, expirations);
+    return;
   }
   kill(process->pid, SIGALRM);
   noticeSignal(process, NULL, SIGALRM);
 }
 
-static void setAlarm(Process *process, const Setting *setting) {
-  const u64 duration = setting->seconds * SECONDS + setting->fraction * MICROSECONDS;
-  process->alarm.generation++;
-  process->alarm.every = setting->everySeconds * SECONDS + setting->everyFraction * MICROSECONDS;
-  process->alarm.at = duration == 0 ? 0 : momentAfter(process->machine->clock, duration);
-  if (duration > 0) scheduleEvent(process->alarm.at, ringAlarm, process, process->alarm.generation);
+static void setTimer(Timer *timer, u64 time, u64 interval, bool isAbsolute) {
+  timer->expiryClockId = isAbsolute ? timer->clockId : CLOCK_MONOTONIC;
+  timer->expiry = time == 0 || isAbsolute ? time : readTimerClock(timer) + time;
+  timer->interval = interval;
+  scheduleTimer(timer);
 }
 
-void callItimer(Thread *thread) {
-  const Registers *call = &thread->call;
-  Process *process = thread->process;
-  const Setting old = settingOf(process->alarm.at, process->alarm.every, MICROSECONDS);
-  Setting setting = {0};
-  if (call->orig_rax == SYS_alarm) {
-    setting.seconds = (uint32_t)call->rdi;
-    setAlarm(process, &setting);
-    answerCall(thread, (long)(old.seconds + (old.fraction > 0)));
+static u64 remainingTime(const Timer *timer) {
+  const u64 reading = readTimerClock(timer);
+  return timer->expiry > reading ? timer->expiry - reading : 0;
+}
+
+void rescheduleTimers(const Machine *machine) {
+  for (int i = 0; i < timerCount; i++)
+    if (timers[i]->process->machine == machine && timers[i]->process->isAlive) scheduleTimer(timers[i]);
+}
+
+static Timer *alarmOf(Process *process) {
+  Timer *alarm = findTimer(process, ALARM, 0);
+  return alarm != NULL ? alarm : addTimer((Timer){.kind = ALARM, .process = process});
+}
+
+void callAlarm(Thread *thread) {
+  ARGUMENTS(thread, seconds);
+  Timer *alarm = alarmOf(thread->process);
+  answerCall(thread, (long)((remainingTime(alarm) + SECONDS - 1) / SECONDS));
+  setTimer(alarm, (uint32_t)args.seconds * SECONDS, 0, false);
+}
+
+static struct timeval timevalOf(u64 nanoseconds) {
+  return (struct timeval){(time_t)(nanoseconds / SECONDS), (suseconds_t)(nanoseconds % SECONDS / MICROSECONDS)};
+}
+
+static u64 durationOf(struct timeval time) {
+  return nanosecondsOf((struct timespec){time.tv_sec, time.tv_usec * (long)MICROSECONDS});
+}
+
+/** Answers `getitimer` or `setitimer` with the current setting. */
+static Timer *reportAlarm(Thread *thread, u64 which, u64 to) {
+  if (which != ITIMER_REAL) fail("%s calls setitimer for CPU time, which is not simulated", programName(thread));
+  Timer *alarm = alarmOf(thread->process);
+  const struct itimerval setting = {timevalOf(alarm->interval), timevalOf(remainingTime(alarm))};
+  if (to != 0) writeMemory(thread, to, &setting, sizeof setting);
+  answerCall(thread, 0);
+  return alarm;
+}
+
+void callGetitimer(Thread *thread) {
+  ARGUMENTS(thread, which, current);
+  reportAlarm(thread, args.which, args.current);
+}
+
+void callSetitimer(Thread *thread) {
+  ARGUMENTS(thread, which, setting, previous);
+  struct itimerval setting = {0};
+  if (args.setting != 0) readMemory(thread, args.setting, &setting, sizeof setting);
+  Timer *alarm = reportAlarm(thread, args.which, args.previous);
+  setTimer(alarm, durationOf(setting.it_value), durationOf(setting.it_interval), false);
+}
+
+static void finishTimerfdCreate(Thread *thread, long result) {
+  ARGUMENTS(thread, clockId);
+  if (result < 0) return;
+  const int copy = borrowDescriptor(thread, (int)result);
+  addTimer((Timer){.kind = DESCRIPTOR, .process = thread->process, .id = copy, .clockId = (int)args.clockId});
+}
+
+// An `eventfd` is read, polled and inherited in the same way, and takes the same flags.
+void callTimerfdCreate(Thread *thread) {
+  ARGUMENTS(thread, clockId, flags);
+  changeCall(thread, SYS_eventfd2, (Arguments){{0, args.flags}}, finishTimerfdCreate);
+}
+
+void callTimerCreate(Thread *thread) {
+  ARGUMENTS(thread, clockId, notification, idAddress);
+  Timer timer = {.kind = POSIX, .process = thread->process, .clockId = (int)args.clockId};
+  if (isCpuClock(timer.clockId)) {
+    refuseUnsupported(thread, "timer_create on a CPU clock", EINVAL);
     return;
   }
-  if (call->rdi != ITIMER_REAL)
-    fail("%s calls setitimer for processor time, which is not simulated", programName(thread));
-  const u64 oldTo = call->orig_rax == SYS_getitimer ? call->rsi : call->rdx;
-  if (call->orig_rax == SYS_setitimer) {
-    if (call->rsi != 0) readMemory(thread, call->rsi, &setting, sizeof setting);
-    setAlarm(process, &setting);
+  for (int i = 0; i < timerCount; i++) timer.id += timers[i]->process == thread->process;
+  timer.notification = (Notification){.value = (u64)timer.id, .signal = SIGALRM, .how = SIGEV_SIGNAL};
+  const Notification *notification = &timer.notification;
+  if ((args.notification != 0 && !readMemory(thread, args.notification, &timer.notification, sizeof *notification)) ||
+      !writeMemory(thread, args.idAddress, &timer.id, sizeof timer.id)) {
+    answerCall(thread, -EFAULT);
+    return;
   }
-  if (oldTo != 0) writeMemory(thread, oldTo, &old, sizeof old);
-  answerCall(thread, 0);
+  const bool isValid = notification->how == SIGEV_NONE || (notification->signal > 0 && notification->signal <= 64);
+  if (isValid) addTimer(timer);
+  answerCall(thread, isValid ? 0 : -EINVAL);
 }
 
-/** An `eventfd` that is written when the time has come: it is read, polled and inherited in the same way. */
-typedef struct {
-  const Process *process;
-  int descriptor; // a copy of the program's
-  int clockId;
-  u64 at, every, generation;
-} Timer;
-static Timer **timers;
-static int timerCount;
-
-static void fire(void *subject, u64 generation) {
-  Timer *timer = subject;
-  const u64 times = 1;
-  if (timer->generation != generation || !timer->process->isAlive) return;
-  timer->at = timer->every == 0 ? 0 : now() + timer->every;
-  if (timer->every > 0) scheduleEvent(timer->at, fire, timer, generation);
-  if (write(timer->descriptor, &times, sizeof times) < 0 && errno != EAGAIN) failCall("timerfd");
-}
-
-static void finishCreate(Thread *thread, long result) {
-  if (result < 0) return;
-  Timer *timer = allocate(sizeof *timer);
-  timer->process = thread->process;
-  timer->descriptor = borrowDescriptor(thread, (int)result);
-  timer->clockId = (int)thread->call.rdi;
-  timers = grow(timers, timerCount, sizeof *timers);
-  timers[timerCount++] = timer;
-}
-
-void callTimerfdCreate(Thread *thread) {
-  Registers registers = thread->call;
-  registers.orig_rax = SYS_eventfd2; // takes the same flags
-  registers.rdi = 0;
-  changeCall(thread, &registers, finishCreate);
-}
-
-static Timer *timerAt(const Thread *thread, int descriptor) {
-  CLOSED_AT_END borrowed = borrowDescriptor(thread, descriptor);
-  for (int i = timerCount - 1; i >= 0 && borrowed >= 0; i--)
-    if (syscall(SYS_kcmp, getpid(), getpid(), KCMP_FILE, borrowed, timers[i]->descriptor) == 0) return timers[i];
+/** The timer that the first argument names. NULL: there is none, and the kernel reports the error. */
+static Timer *timerOfCall(const Thread *thread) {
+  ARGUMENTS(thread, id);
+  if (callNumber(thread) != SYS_timerfd_settime && callNumber(thread) != SYS_timerfd_gettime)
+    return findTimer(thread->process, POSIX, (int)args.id);
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.id);
+  for (int i = timerCount - 1; i >= 0 && borrowed >= 0; i--) {
+    if (timers[i]->kind != DESCRIPTOR) continue;
+    if (syscall(SYS_kcmp, getpid(), getpid(), KCMP_FILE, borrowed, timers[i]->id) == 0) return timers[i];
+  }
   return NULL;
 }
 
-static void setTimer(Timer *timer, const MachineClock *clock, const Setting *setting, bool isAbsolute) {
-  const u64 duration = setting->seconds * SECONDS + setting->fraction;
-  u64 unread;
-  struct pollfd descriptor = {timer->descriptor, POLLIN, 0};
-  timer->generation++;
-  timer->every = setting->everySeconds * SECONDS + setting->everyFraction;
-  timer->at = duration == 0 ? 0 : isAbsolute ? momentOf(clock, timer->clockId, duration) : momentAfter(clock, duration);
-  if (duration > 0) scheduleEvent(timer->at, fire, timer, timer->generation);
-  if (poll(&descriptor, 1, 0) > 0 && read(timer->descriptor, &unread, sizeof unread) < 0) failCall("timerfd");
+static void reportTimer(Thread *thread, const Timer *timer, u64 to) {
+  const struct itimerspec setting = {timespecOf(timer->interval), timespecOf(remainingTime(timer))};
+  if (to != 0) writeMemory(thread, to, &setting, sizeof setting);
+  answerCall(thread, 0);
 }
 
-void callTimerfdTime(Thread *thread) {
-  const Registers *call = &thread->call;
-  Timer *timer = timerAt(thread, (int)call->rdi);
-  Setting setting;
-  if (timer == NULL) return; // the kernel says what is wrong
-  const Setting old = settingOf(timer->at, timer->every, 1);
-  const bool isChange = call->orig_rax == SYS_timerfd_settime;
-  const u64 oldTo = isChange ? call->r10 : call->rsi;
-  if (isChange && !readMemory(thread, call->rdx, &setting, sizeof setting)) return;
-  if (isChange) setTimer(timer, thread->process->machine->clock, &setting, (call->rsi & TFD_TIMER_ABSTIME) != 0);
-  if (oldTo != 0) writeMemory(thread, oldTo, &old, sizeof old);
+void callTimerSettime(Thread *thread) {
+  ARGUMENTS(thread, id, flags, setting, previous);
+  Timer *timer = timerOfCall(thread);
+  struct itimerspec setting;
+  if (timer == NULL || !readMemory(thread, args.setting, &setting, sizeof setting)) return;
+  reportTimer(thread, timer, args.previous);
+  const bool isAbsolute = (args.flags & TIMER_ABSTIME) != 0;
+  setTimer(timer, nanosecondsOf(setting.it_value), nanosecondsOf(setting.it_interval), isAbsolute);
+  if (timer->kind != DESCRIPTOR) return;
+  u64 unread;
+  struct pollfd descriptor = {timer->id, POLLIN, 0};
+  if (poll(&descriptor, 1, 0) > 0 && read(timer->id, &unread, sizeof unread) < 0) failCall("timerfd");
+}
+
+void callTimerGettime(Thread *thread) {
+  ARGUMENTS(thread, id, current);
+  const Timer *timer = timerOfCall(thread);
+  if (timer != NULL) reportTimer(thread, timer, args.current);
+}
+
+void callTimerGetoverrun(Thread *thread) {
+  const Timer *timer = timerOfCall(thread);
+  if (timer != NULL) answerCall(thread, timer->overruns);
+}
+
+void callTimerDelete(Thread *thread) {
+  Timer *timer = timerOfCall(thread);
+  if (timer == NULL) return;
+  timer->kind = DELETED;
   answerCall(thread, 0);
+}
+
+void deletePosixTimers(const Process *process) {
+  for (int i = 0; i < timerCount; i++)
+    if (timers[i]->process == process && timers[i]->kind == POSIX) timers[i]->kind = DELETED;
 }

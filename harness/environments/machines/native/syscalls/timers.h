@@ -1,11 +1,24 @@
-// Alarms (setitimer, alarm) and descriptors that become readable at a time (timerfd).
+// Timers: alarms (`setitimer`, `alarm`), timer descriptors (`timerfd`) and POSIX timers (`timer_create`).
 #ifndef SYSCALLS_TIMERS_H
 #define SYSCALLS_TIMERS_H
 
 #include "scheduler/thread.h"
 
-void callItimer(Thread *thread);
+void callAlarm(Thread *thread);
+void callSetitimer(Thread *thread);
+void callGetitimer(Thread *thread);
 void callTimerfdCreate(Thread *thread);
-void callTimerfdTime(Thread *thread);
+void callTimerCreate(Thread *thread);
+/** `timerfd_settime` and `timer_settime`. */
+void callTimerSettime(Thread *thread);
+/** `timerfd_gettime` and `timer_gettime`. */
+void callTimerGettime(Thread *thread);
+void callTimerGetoverrun(Thread *thread);
+void callTimerDelete(Thread *thread);
+
+/** For `exec`, which they do not survive. */
+void deletePosixTimers(const Process *process);
+/** After the machine's clocks have changed. */
+void rescheduleTimers(const Machine *machine);
 
 #endif

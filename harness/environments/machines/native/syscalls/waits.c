@@ -4,45 +4,54 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <stddef.h>
-#include <string.h>
 #include <sys/file.h>
-#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <time.h>
 
-#include "cluster/triggers.h"
-#include "disk/disk.h"
 #include "scheduler/go-runtime.h"
-#include "scheduler/scheduler.h"
 #include "tracing/tracee.h"
+#include "tracing/vdso.h"
 
 // Go's monitor thread asks for 20 us, tens of thousands of times.
 #define MIN_SLEEP MILLISECONDS
-#define MIN_SYNC_TIME MILLISECONDS
-#define MORE_SYNC_TIME (2 * MILLISECONDS)
 #define LOCK_RETRY MILLISECONDS
 enum { RUSAGE_SIZE = 144 };
 
-u64 deadlineOf(const Thread *thread, int clockId, bool isAbsolute, u64 timespecAddress) {
-  int64_t time[2];
-  if (timespecAddress == 0 || !readMemory(thread, timespecAddress, time, sizeof time)) return FOREVER;
-  const MachineClock *clock = thread->process->machine->clock;
-  const u64 longest = FOREVER / SECONDS / 4;
-  const u64 seconds = time[0] < 0 ? 0 : (u64)time[0] > longest ? longest : (u64)time[0];
-  const u64 nanoseconds = seconds * SECONDS + (time[0] < 0 ? 0 : (u64)time[1]);
-  return isAbsolute ? momentOf(clock, clockId, nanoseconds) : momentAfter(clock, nanoseconds);
+u64 readTimespec(const Thread *thread, u64 address) {
+  struct timespec time;
+  if (address == 0 || !readMemory(thread, address, &time, sizeof time)) return FOREVER;
+  return nanosecondsOf(time);
 }
 
-bool isRepeated(const Thread *thread) {
-  const Registers *kept = &thread->kept.call, *call = &thread->call;
-  return kept->rip == call->rip && kept->rsp == call->rsp && kept->orig_rax == call->orig_rax && kept->rdi == call->rdi;
+u64 deadlineAfter(const Thread *thread, u64 timespecAddress) {
+  const u64 duration = readTimespec(thread, timespecAddress);
+  return duration == FOREVER ? FOREVER : momentAfter(thread->process->machine->clock, duration);
 }
 
-u64 keptDeadline(Thread *thread, u64 deadline) {
-  if (isRepeated(thread)) deadline = thread->kept.deadline;
-  thread->kept.call.rip = 0;
-  return deadline;
+u64 deadlineAt(Thread *thread, int clockId, u64 timespecAddress) {
+  const u64 reading = readTimespec(thread, timespecAddress);
+  if (reading == FOREVER) return FOREVER;
+  if (isWallClock(clockId)) thread->wallDeadline = reading;
+  return momentOf(thread->process->machine->clock, clockId, reading);
+}
+
+u64 keptDeadline(const Thread *thread, u64 deadline) {
+  return thread->isRepeat && thread->wallDeadline == 0 ? thread->kept.deadline : deadline;
+}
+
+void rescheduleWaits(const Machine *machine, const MachineClock *before) {
+  const bool hasNewRate = before->monotonic.rate != machine->clock->monotonic.rate;
+  for (int i = 0; i < threadCount; i++) {
+    Thread *thread = threads[i];
+    const bool hasTimeout = thread->state != RUNNABLE && thread->state != ON_DISK && thread->deadline < FOREVER / 2;
+    if (thread->process->machine != machine || !hasTimeout) continue;
+    if (thread->wallDeadline != 0 && thread->deadline > now())
+      thread->deadline = momentOf(machine->clock, CLOCK_REALTIME, thread->wallDeadline);
+    else if (hasNewRate && thread->deadline > now())
+      thread->deadline = momentOf(machine->clock, CLOCK_MONOTONIC, DIAL_AT(before->monotonic, thread->deadline));
+    expectMoment(thread->deadline);
+  }
 }
 
 static void sleepIsOver(Thread *thread) {
@@ -50,14 +59,16 @@ static void sleepIsOver(Thread *thread) {
 }
 
 void callNanosleep(Thread *thread) {
+  ARGUMENTS(thread, duration);
   if (restMonitor(thread)) return;
-  const u64 deadline = deadlineOf(thread, CLOCK_MONOTONIC, false, thread->call.rdi), least = now() + MIN_SLEEP;
-  park(thread, ASLEEP, deadline < least ? least : deadline, sleepIsOver);
+  const u64 deadline = deadlineAfter(thread, args.duration), earliest = now() + MIN_SLEEP;
+  park(thread, ASLEEP, deadline < earliest ? earliest : deadline, sleepIsOver);
 }
 
 void callClockNanosleep(Thread *thread) {
-  const Registers *call = &thread->call;
-  const u64 deadline = deadlineOf(thread, (int)call->rdi, (call->rsi & TIMER_ABSTIME) != 0, call->rdx);
+  ARGUMENTS(thread, clockId, flags, time);
+  const bool isAbsolute = (args.flags & TIMER_ABSTIME) != 0;
+  const u64 deadline = isAbsolute ? deadlineAt(thread, (int)args.clockId, args.time) : deadlineAfter(thread, args.time);
   park(thread, ASLEEP, deadline, sleepIsOver);
 }
 
@@ -66,56 +77,33 @@ void callYield(Thread *thread) {
   answerCall(thread, 0);
 }
 
-/** The files are in memory, so the kernel has nothing to do. */
-static void finishSync(Thread *thread) {
-  const Registers *call = &thread->call;
-  const bool isOfFile = call->orig_rax == SYS_fsync || call->orig_rax == SYS_fdatasync;
-  CLOSED_AT_END descriptor = isOfFile ? borrowDescriptor(thread, (int)call->rdi) : -1;
-  if (descriptor >= 0 || !isOfFile) noteSync(thread->process->machine, descriptor);
-  thread->state = RUNNABLE;
-}
-
-void callSync(Thread *thread) {
-  noticeEvent(thread->process->machine, SYNCS);
-  park(thread, ON_DISK, now() + MIN_SYNC_TIME + draw(&randomState) % MORE_SYNC_TIME, finishSync);
-}
-
-/** What is written through memory is never lost, but the name of its file may be. */
-static void finishMemorySync(Thread *thread) {
-  if ((thread->call.rdx & MS_SYNC) != 0) noteNamesSynced(thread->process->machine->disk);
-  thread->state = RUNNABLE;
-}
-
-void callMsync(Thread *thread) {
-  park(thread, ON_DISK, now() + MIN_SYNC_TIME, finishMemorySync);
-}
-
-static void finishWaitForChild(Thread *thread, long result) {
-  static const char zeros[RUSAGE_SIZE];
-  const Registers *call = &thread->call;
-  const bool isWait4 = call->orig_rax == SYS_wait4;
-  int pid = (int)result;
-  if (result < 0) return;
-  if (!isWait4 && call->rdx != 0) readMemory(thread, call->rdx + offsetof(siginfo_t, si_pid), &pid, sizeof pid);
-  if (pid != 0) {
-    if (isWait4 && call->r10 != 0) writeMemory(thread, call->r10, zeros, sizeof zeros);
-    return;
-  }
-  if (((isWait4 ? call->rdx : call->r10) & WNOHANG) == 0) park(thread, ON_CHILD, FOREVER, NULL);
+static void finishWait4(Thread *thread, long result) {
+  static const char noUsage[RUSAGE_SIZE];
+  ARGUMENTS(thread, pid, status, options, usage);
+  if (result > 0 && args.usage != 0) writeMemory(thread, args.usage, noUsage, sizeof noUsage);
+  if (result == 0 && (args.options & WNOHANG) == 0) park(thread, ON_CHILD, FOREVER, NULL);
 }
 
 void callWait4(Thread *thread) {
-  Registers registers = thread->call;
-  registers.rdx |= WNOHANG;
-  registers.r10 = 0;
-  changeCall(thread, &registers, finishWaitForChild);
+  ARGUMENTS(thread, pid, status, options, usage);
+  args.options |= WNOHANG;
+  args.usage = 0;
+  changeCall(thread, SYS_wait4, args.all, finishWait4);
+}
+
+static void finishWaitid(Thread *thread, long result) {
+  ARGUMENTS(thread, idType, id, info, options);
+  int pid = 0;
+  if (result < 0) return;
+  if (args.info != 0) readMemory(thread, args.info + offsetof(siginfo_t, si_pid), &pid, sizeof pid);
+  if (pid == 0 && (args.options & WNOHANG) == 0) park(thread, ON_CHILD, FOREVER, NULL);
 }
 
 void callWaitid(Thread *thread) {
-  Registers registers = thread->call;
-  registers.r10 |= WNOHANG;
-  registers.r8 = 0;
-  changeCall(thread, &registers, finishWaitForChild);
+  ARGUMENTS(thread, idType, id, info, options, usage);
+  args.options |= WNOHANG;
+  args.usage = 0;
+  changeCall(thread, SYS_waitid, args.all, finishWaitid);
 }
 
 static void finishLock(Thread *thread, long result) {
@@ -123,16 +111,16 @@ static void finishLock(Thread *thread, long result) {
 }
 
 void callFlock(Thread *thread) {
-  Registers registers = thread->call;
-  if ((registers.rsi & LOCK_NB) != 0) return;
-  registers.rsi |= LOCK_NB;
-  changeCall(thread, &registers, finishLock);
+  ARGUMENTS(thread, descriptor, operation);
+  if ((args.operation & LOCK_NB) != 0) return;
+  args.operation |= LOCK_NB;
+  changeCall(thread, SYS_flock, args.all, finishLock);
 }
 
 void callLockRange(Thread *thread) {
-  Registers registers = thread->call;
-  registers.rsi = registers.rsi == F_SETLKW ? F_SETLK : F_OFD_SETLK;
-  changeCall(thread, &registers, finishLock);
+  ARGUMENTS(thread, descriptor, command);
+  args.command = (int)args.command == F_SETLKW ? F_SETLK : F_OFD_SETLK;
+  changeCall(thread, SYS_fcntl, args.all, finishLock);
 }
 
 void callExit(Thread *thread) {
@@ -141,5 +129,6 @@ void callExit(Thread *thread) {
 }
 
 void callSetTidAddress(Thread *thread) {
-  thread->clearTid = thread->call.rdi;
+  ARGUMENTS(thread, address);
+  thread->clearTid = args.address;
 }

@@ -1,21 +1,23 @@
-// Waits for time, for children, and for locks of files.
+// Waits for time, for children, and for file locks.
 #ifndef SYSCALLS_WAITS_H
 #define SYSCALLS_WAITS_H
 
 #include "scheduler/thread.h"
 
-/** Of a wait whose timeout is a `timespec` in the program's memory; FOREVER: it has none. */
-u64 deadlineOf(const Thread *thread, int clockId, bool isAbsolute, u64 timespecAddress);
-/** The deadline of the first time, if the call in progress is one that is made again. */
-u64 keptDeadline(Thread *thread, u64 deadline);
-bool isRepeated(const Thread *thread);
+/** Nanoseconds of a `timespec` in the process's memory; FOREVER: there is none. */
+u64 readTimespec(const Thread *thread, u64 address);
+/** The deadline of a wait whose timeout is a relative `timespec`; FOREVER: it has none. */
+u64 deadlineAfter(const Thread *thread, u64 timespecAddress);
+/** The same for an absolute time. A wait on the wall clock follows later changes of that clock. */
+u64 deadlineAt(Thread *thread, int clockId, u64 timespecAddress);
+/** The deadline of the first attempt, if the call in progress is a repeated one. */
+u64 keptDeadline(const Thread *thread, u64 deadline);
+/** Moves the deadlines of the machine's threads after its clocks have changed from `before`. */
+void rescheduleWaits(const Machine *machine, const MachineClock *before);
 
 void callNanosleep(Thread *thread);
 void callClockNanosleep(Thread *thread);
 void callYield(Thread *thread);
-void callSync(Thread *thread);
-/** Writes through shared memory are never lost, so only time passes. */
-void callMsync(Thread *thread);
 void callWait4(Thread *thread);
 void callWaitid(Thread *thread);
 void callFlock(Thread *thread);

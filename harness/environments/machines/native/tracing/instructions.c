@@ -187,14 +187,15 @@ void patchProgram(const Thread *thread) {
 }
 
 static void finishMmap(Thread *thread, long result) {
+  ARGUMENTS(thread, address, size, protection, flags, descriptor, offset);
   struct stat file;
-  CLOSED_AT_END descriptor = result > 0 ? borrowDescriptor(thread, (int)thread->call.r8) : -1;
-  if (descriptor >= 0 && fstat(descriptor, &file) == 0)
-    patchRange(thread, &file, (u64)result, thread->call.r9, thread->call.rsi);
+  CLOSED_AT_END descriptor = result > 0 ? borrowDescriptor(thread, (int)args.descriptor) : -1;
+  if (descriptor >= 0 && fstat(descriptor, &file) == 0) patchRange(thread, &file, (u64)result, args.offset, args.size);
 }
 
 void patchMapped(Thread *thread) {
-  if ((int)thread->call.r8 >= 0) finishCall(thread, finishMmap);
+  ARGUMENTS(thread, address, size, protection, flags, descriptor);
+  if ((int)args.descriptor >= 0) finishCall(thread, finishMmap);
 }
 
 /** `code`: what is left of the instruction. */

@@ -14,6 +14,7 @@
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "sandbox/mounts.h"
@@ -23,6 +24,7 @@
 #include "support/trace.h"
 #include "syscalls/known-streams.h"
 #include "syscalls/table.h"
+#include "syscalls/timers.h"
 #include "tracing/instructions.h"
 #include "tracing/tracee.h"
 #include "tracing/vdso.h"
@@ -110,6 +112,7 @@ static void moveTo(const Injection *injection, Machine *machine) {
   if (machine == thread->process->machine) return;
   trace("process %d moves to %s", thread->process->number, machine->name);
   thread->process->machine = machine;
+  thread->process->startedAt = readClock(machine->clock, CLOCK_MONOTONIC);
   if (machine->mounts < 0) return;
   snprintf(path, sizeof path, "/proc/%d/cwd", thread->tid);
   const ssize_t length = readlink(path, folder, sizeof folder - 1);
@@ -201,6 +204,7 @@ void startProgram(Thread *thread) {
   process->handled = process->restarting = 0;
   process->usesSignalfd = false;
   forgetStreams(process);
+  deletePosixTimers(process);
   thread->clearTid = 0;
   const Injection injection = beginInjection(thread);
   moveTo(&injection, wantedMachine(thread));

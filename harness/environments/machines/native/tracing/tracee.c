@@ -13,7 +13,7 @@
 
 #include "support/fail.h"
 
-enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128 };
+enum { SYSCALL_STOP = SIGTRAP | 0x80, RED_ZONE = 128, SYSCALL_SIZE = 2 };
 
 pid_t awaitStop(pid_t pid, int *status) {
   pid_t found;
@@ -94,9 +94,38 @@ void answerCall(Thread *thread, long result) {
   thread->stopsAtExit = false;
 }
 
-void changeCall(Thread *thread, const Registers *registers, void (*finish)(Thread *, long)) {
-  writeRegisters(thread, registers);
+static void setArguments(Registers *registers, Arguments arguments) {
+  registers->rdi = arguments.at[0];
+  registers->rsi = arguments.at[1];
+  registers->rdx = arguments.at[2];
+  registers->r10 = arguments.at[3];
+  registers->r8 = arguments.at[4];
+  registers->r9 = arguments.at[5];
+}
+
+void changeCall(Thread *thread, long number, Arguments arguments, void (*finish)(Thread *, long)) {
+  Registers registers = thread->call;
+  registers.orig_rax = (u64)number;
+  setArguments(&registers, arguments);
+  writeRegisters(thread, &registers);
+  thread->isChanged = true;
   finishCall(thread, finish);
+}
+
+void beginCall(Thread *thread, void (*begin)(Thread *)) {
+  thread->begin = begin;
+}
+
+void endCall(Thread *thread) {
+  Registers registers = readRegisters(thread);
+  void (*finish)(Thread *, long) = thread->finish;
+  if (thread->isChanged) {
+    setArguments(&registers, argumentsOf(thread));
+    writeRegisters(thread, &registers);
+  }
+  thread->finish = NULL;
+  thread->stopsAtExit = false;
+  if (finish != NULL) finish(thread, (long)registers.rax);
 }
 
 void finishCall(Thread *thread, void (*finish)(Thread *, long)) {
@@ -112,7 +141,7 @@ void setResult(const Thread *thread, long result) {
 
 void repeatCall(Thread *thread) {
   Registers registers = thread->call;
-  registers.rip -= 2; // the instruction `syscall`
+  registers.rip -= SYSCALL_SIZE;
   registers.rax = registers.orig_rax;
   registers.orig_rax = -1ull;
   writeRegisters(thread, &registers);
@@ -144,12 +173,7 @@ long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u6
   Registers registers = injection->registers;
   registers.orig_rax = -1ull;
   registers.rax = (u64)number;
-  registers.rdi = a;
-  registers.rsi = b;
-  registers.rdx = c;
-  registers.r10 = d;
-  registers.r8 = e;
-  registers.r9 = f;
+  setArguments(&registers, (Arguments){{a, b, c, d, e, f}});
   writeRegisters(injection->thread, &registers);
   step(injection->thread);
   step(injection->thread);
@@ -161,6 +185,28 @@ void endInjection(const Injection *injection) {
   patchMemory(injection->thread, registers.rip, injection->code, 2);
   registers.orig_rax = -1ull;
   writeRegisters(injection->thread, &registers);
+}
+
+Injection beginInjectionInCall(Thread *thread) {
+  Injection injection = {.thread = thread, .registers = thread->call};
+  const u64 allSignals = ~0ull;
+  ptrace(PTRACE_GETSIGMASK, thread->tid, sizeof injection.signalMask, &injection.signalMask);
+  ptrace(PTRACE_SETSIGMASK, thread->tid, sizeof allSignals, &allSignals);
+  answerCall(thread, 0);
+  step(thread);
+  injection.registers.rip -= SYSCALL_SIZE;
+  return injection;
+}
+
+void endInjectionAndRepeat(const Injection *injection) {
+  ptrace(PTRACE_SETSIGMASK, injection->thread->tid, sizeof injection->signalMask, &injection->signalMask);
+  repeatCall(injection->thread);
+}
+
+bool readLink(const char *link, char *to, size_t size) {
+  const ssize_t length = readlink(link, to, size - 1);
+  to[length < 0 ? 0 : length] = 0;
+  return length >= 0;
 }
 
 const char *programName(const Thread *thread) {

@@ -6,6 +6,32 @@
 
 #include "scheduler/thread.h"
 
+/** The six arguments of a system call. */
+typedef struct {
+  u64 at[6];
+} Arguments;
+
+static inline Arguments argumentsOf(const Thread *thread) {
+  const Registers *call = &thread->call;
+  return (Arguments){{call->rdi, call->rsi, call->rdx, call->r10, call->r8, call->r9}};
+}
+
+static inline long callNumber(const Thread *thread) {
+  return (long)thread->call.orig_rax;
+}
+
+/**
+ * Declares `args`, a copy of the call's arguments under the given names: `ARGUMENTS(thread, descriptor, buffer, size)`.
+ * `args.all` can be passed to `changeCall`.
+ */
+#define ARGUMENTS(thread, ...) \
+  union {                      \
+    struct {                   \
+      u64 __VA_ARGS__;         \
+    };                         \
+    Arguments all;             \
+  } args = {.all = argumentsOf(thread)}
+
 /** As waitpid, which the simulator's own timer interrupts. */
 pid_t awaitStop(pid_t pid, int *status);
 
@@ -20,6 +46,8 @@ u64 scratchMemory(const Thread *thread, const void *from, size_t size);
 
 /** A copy of the program's descriptor, to be closed; -1: it has none of that number. */
 int borrowDescriptor(const Thread *thread, int descriptor);
+/** For the symbolic links of /proc. False: there is no such link. */
+bool readLink(const char *link, char *to, size_t size);
 /** For a descriptor that is closed at the end of its block. */
 #define CLOSED_AT_END __attribute__((cleanup(closeDescriptor))) const int
 void closeDescriptor(const int *descriptor);
@@ -30,9 +58,16 @@ void returnBorrowed(Thread *thread);
 /** The kernel skips it, and it returns `result`. */
 void answerCall(Thread *thread, long result);
 /** The kernel does another one. Then the old registers are put back, and `finish` runs, if given. */
-void changeCall(Thread *thread, const Registers *registers, void (*finish)(Thread *, long result));
+void changeCall(Thread *thread, long number, Arguments arguments, void (*finish)(Thread *, long result));
 /** The kernel does it, and `finish` runs. */
 void finishCall(Thread *thread, void (*finish)(Thread *, long result));
+/**
+ * `begin` runs at the thread's next turn, right before the kernel executes the call. Other threads may run before it,
+ * but none runs between `begin`, the call and its `finish`.
+ */
+void beginCall(Thread *thread, void (*begin)(Thread *));
+/** At the stop after the call: restores its arguments and runs `finish`. */
+void endCall(Thread *thread);
 /** For `finish`: the call returns this instead. */
 void setResult(const Thread *thread, long result);
 /** The thread makes it once more, after signals that are pending. */
@@ -41,15 +76,20 @@ void repeatCall(Thread *thread);
 Registers readRegisters(const Thread *thread);
 void writeRegisters(const Thread *thread, const Registers *registers);
 
-/** Calls of the simulator that a program makes at the end of `exec`, before its first instruction. */
+/** System calls that the simulator makes in the name of a process. */
 typedef struct {
   Thread *thread;
   Registers registers;
   unsigned char code[2];
+  u64 signalMask;
 } Injection;
+/** At the end of `exec`, before the first instruction. */
 Injection beginInjection(Thread *thread);
 long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u64 d, u64 e, u64 f);
 void endInjection(const Injection *injection);
+/** At the stop of a call, which the thread makes again after `endInjectionAndRepeat`. */
+Injection beginInjectionInCall(Thread *thread);
+void endInjectionAndRepeat(const Injection *injection);
 
 /** The name of the program that the thread runs, valid until the next call. */
 const char *programName(const Thread *thread);

@@ -1,0 +1,26 @@
+import { describe, expect, it } from 'vitest';
+import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
+
+const calls = [
+  { node: 'n2', program: 'db', call: 'io_uring_setup', error: 'ENOSYS' },
+  { node: 'n1', program: 'db', call: 'io_uring_setup', error: 'ENOSYS' },
+  { node: 'n2', program: 'proxy', call: 'splice', error: 'EINVAL' },
+];
+
+describe('calls that are not simulated', () => {
+  it('are listed once in a note, with their nodes', () => {
+    expect(unsupportedCallsNote(calls)).toContain(
+      'io_uring_setup (ENOSYS for db on n1, n2), splice (EINVAL for proxy on n2).',
+    );
+    expect(unsupportedCallsNote([])).toBeUndefined();
+  });
+
+  it('are named in the failure of a node that made them, and of no other', () => {
+    const failure = (node: string) =>
+      withUnsupportedCalls({ stage: 'start', message: 'it exited', node }, calls).message;
+    expect(failure('n1')).toBe(
+      'it exited; a possible cause is that the simulator lacks io_uring_setup (ENOSYS for db on n1)',
+    );
+    expect(failure('n3')).toBe('it exited');
+  });
+});

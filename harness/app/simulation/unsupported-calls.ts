@@ -1,0 +1,32 @@
+// Tells the user about system calls that failed only because the simulator lacks them.
+
+import type { UnsupportedCall } from '../../environments/machines/launch.ts';
+import type { HarnessProblem } from '../../run/finished-run.ts';
+
+/** Undefined if there were no such calls. */
+export function unsupportedCallsNote(calls: readonly UnsupportedCall[]): string | undefined {
+  if (calls.length === 0) return undefined;
+  return `these system calls are not simulated and returned an error: ${listCalls(calls)}. If a node needs one of them, use --env local or --env docker`;
+}
+
+/** Adds the calls that the failed node made, or all of them if the problem names no node. */
+export function withUnsupportedCalls(
+  problem: HarnessProblem,
+  calls: readonly UnsupportedCall[],
+): HarnessProblem {
+  const relevant = calls.filter(({ node }) => problem.node === undefined || node === problem.node);
+  if (relevant.length === 0) return problem;
+  return {
+    ...problem,
+    message: `${problem.message}; a possible cause is that the simulator lacks ${listCalls(relevant)}`,
+  };
+}
+
+function listCalls(calls: readonly UnsupportedCall[]): string {
+  const nodes = new Map<string, readonly string[]>();
+  for (const { call, error, program, node } of calls) {
+    const key = `${call} (${error} for ${program}`;
+    nodes.set(key, [...(nodes.get(key) ?? []), node]);
+  }
+  return [...nodes].map(([key, names]) => `${key} on ${names.toSorted().join(', ')})`).join(', ');
+}

@@ -1,0 +1,195 @@
+#include "disk/content.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "support/fail.h"
+#include "support/trace.h"
+
+enum { CHUNK = 1 << 16, MAX_COMPARED = 64 << 20 };
+
+/** Between `beginChange` and `endChange`; no other thread runs in between. */
+static struct {
+  File *file;
+  Change change;
+} pending;
+
+void adoptFile(Disk *disk, const struct stat *status) {
+  if (!S_ISREG(status->st_mode) || status->st_dev != diskDevice()) return;
+  Inode *inode = inodeFor(status);
+  if (inode->file != NULL) return;
+  inode->file = allocate(sizeof *inode->file);
+  *inode->file = (File){.disk = disk, .inode = inode, .descriptor = -1, .shadow = -1};
+}
+
+static struct stat statusOf(const File *file) {
+  struct stat status;
+  if (fstat(file->descriptor, &status) != 0) failCall("inspect a node's file");
+  return status;
+}
+
+/** Opens the file again, since the process's descriptor may be write-only or in append mode. */
+static bool activate(File *file, int descriptor) {
+  char path[64];
+  if (file->descriptor >= 0) return true;
+  snprintf(path, sizeof path, "/proc/self/fd/%d", descriptor);
+  file->descriptor = open(path, O_RDWR | O_CLOEXEC);
+  if (file->descriptor < 0) return false; // its mode forbids it
+  Disk *disk = file->disk;
+  disk->files = grow(disk->files, disk->fileCount, sizeof(File *));
+  disk->files[disk->fileCount++] = file;
+  return true;
+}
+
+/** Bytes beyond the end of the file are zeros. */
+static void readRange(int descriptor, Range range, char *to) {
+  const size_t size = (size_t)(range.end - range.start);
+  const ssize_t length = pread(descriptor, to, size, range.start);
+  if (length < 0) failCall("read a node's file");
+  memset(to + length, 0, size - (size_t)length);
+}
+
+static void addChange(File *file, Change change) {
+  change.sequence = nextSequence(file->disk);
+  change.time = now();
+  file->changes = grow(file->changes, file->changeCount, sizeof change);
+  file->changes[file->changeCount++] = change;
+}
+
+/** Brings a part of the shadow up to date. With `logsChanges`, each sector that differed becomes a change. */
+static void compareChunk(File *file, Range chunk, off_t fileSize, bool logsChanges) {
+  static char current[CHUNK], known[CHUNK];
+  const size_t size = (size_t)(chunk.end - chunk.start);
+  readRange(file->descriptor, chunk, current);
+  readRange(file->shadow, chunk, known);
+  if (memcmp(current, known, size) == 0) return;
+  if (pwrite(file->shadow, current, size, chunk.start) != (ssize_t)size) failCall("copy a mapped file");
+  for (size_t at = 0; logsChanges && at < size; at += SECTOR) {
+    size_t first = at, end = size - at < SECTOR ? size : at + SECTOR;
+    if (memcmp(current + at, known + at, end - at) == 0) continue;
+    while (current[first] == known[first]) first++;
+    while (current[end - 1] == known[end - 1]) end--;
+    addChange(file, (Change){.range = {chunk.start + (off_t)first, chunk.start + (off_t)end},
+                             .sizeBefore = fileSize,
+                             .sizeAfter = fileSize,
+                             .oldBytes = memcpy(allocate(end - first), known + first, end - first),
+                             .isMapped = true});
+  }
+}
+
+static void stopTracking(File *file) {
+  trace("%s: a mapped file is too large to track", file->disk->machine->name);
+  forgetMapping(file);
+  syncContent(file, file->disk->lastSequence, WHOLE_FILE);
+  file->isUntracked = true;
+}
+
+static void compareWithShadow(File *file, Range range, bool logsChanges) {
+  if (file->shadow < 0) return;
+  const off_t size = statusOf(file).st_size, last = minOffset(range.end, size);
+  const off_t end = minOffset((last + SECTOR - 1) / SECTOR * SECTOR, size);
+  off_t compared = 0;
+  // Holes were never stored to, and a mapped file often has little else.
+  for (off_t at = range.start / SECTOR * SECTOR; at < end;) {
+    if ((at = lseek(file->descriptor, at, SEEK_DATA)) < 0 || at >= end) return;
+    const off_t dataEnd = minOffset(lseek(file->descriptor, at, SEEK_HOLE), end);
+    if ((compared += dataEnd - at) > MAX_COMPARED) {
+      stopTracking(file);
+      return;
+    }
+    for (; at < dataEnd; at = minOffset(at + CHUNK, dataEnd))
+      compareChunk(file, (Range){at, minOffset(at + CHUNK, dataEnd)}, size, logsChanges);
+  }
+}
+
+void trackMapping(File *file, int descriptor) {
+  if (file->shadow >= 0 || file->isUntracked || !activate(file, descriptor)) return;
+  file->shadow = memfd_create("shadow", MFD_CLOEXEC);
+  if (file->shadow < 0) failCall("memfd_create");
+  compareWithShadow(file, WHOLE_FILE, false);
+  nextSequence(file->disk); // starts the writeback
+}
+
+void findMappedWrites(File *file, Range range) {
+  compareWithShadow(file, range, true);
+}
+
+void forgetMapping(File *file) {
+  if (file->shadow >= 0) close(file->shadow);
+  file->shadow = -1;
+  file->isUntracked = false;
+}
+
+void beginChange(File *file, int descriptor, Range range) {
+  free(pending.change.oldBytes);
+  memset(&pending, 0, sizeof pending);
+  if (file == NULL || range.start < 0 || !activate(file, descriptor)) return;
+  findMappedWrites(file, range);
+  if (file->isUntracked) return;
+  const off_t size = statusOf(file).st_size;
+  const Range old = {range.start, minOffset(range.end, size)};
+  pending.file = file;
+  pending.change = (Change){.range = range, .sizeBefore = size};
+  if (old.start < old.end)
+    readRange(file->descriptor, old, pending.change.oldBytes = allocate((size_t)(old.end - old.start)));
+}
+
+void endChange(off_t length, bool overlapsSync) {
+  File *file = pending.file;
+  Change change = pending.change;
+  if (file == NULL || length < 0) return;
+  change.sizeAfter = statusOf(file).st_size;
+  change.overlapsSync = overlapsSync;
+  const off_t limit = maxOffset(change.range.start, maxOffset(change.sizeBefore, change.sizeAfter));
+  change.range.end = change.range.start + minOffset(length, limit - change.range.start);
+  if (change.range.start == change.range.end && change.sizeAfter == change.sizeBefore) return;
+  memset(&pending, 0, sizeof pending);
+  addChange(file, change);
+  if (file->shadow < 0 || change.range.start == change.range.end) return;
+  const off_t changed = change.range.end - change.range.start;
+  fallocate(file->shadow, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, change.range.start, changed);
+  compareWithShadow(file, change.range, false);
+}
+
+void syncContent(File *file, u64 sequence, Range range) {
+  // Undoing a store that stays unsynced must not undo a later write that is durable.
+  for (int i = 0; i < file->changeCount && file->changes[i].sequence <= sequence; i++)
+    if (!file->changes[i].isMapped) range = WHOLE_FILE;
+  int kept = 0;
+  for (int i = 0; i < file->changeCount; i++) {
+    const Change change = file->changes[i];
+    const bool isCovered = !change.isMapped || (change.range.start < range.end && change.range.end > range.start);
+    if (change.sequence <= sequence && isCovered)
+      free(change.oldBytes);
+    else
+      file->changes[kept++] = change;
+  }
+  file->changeCount = kept;
+}
+
+void syncContentOlderThan(File *file, u64 time) {
+  u64 sequence = 0;
+  for (int i = 0; i < file->changeCount && file->changes[i].time <= time; i++) sequence = file->changes[i].sequence;
+  syncContent(file, sequence, WHOLE_FILE);
+}
+
+void releaseCleanFiles(Disk *disk) {
+  int kept = 0;
+  for (int i = 0; i < disk->fileCount; i++) {
+    File *file = disk->files[i];
+    const bool isInUse = file->changeCount > 0 || file->shadow >= 0 || file->isUntracked;
+    if (isInUse && statusOf(file).st_nlink > 0) {
+      disk->files[kept++] = file;
+      continue;
+    }
+    forgetMapping(file);
+    syncContent(file, disk->lastSequence, WHOLE_FILE);
+    close(file->descriptor);
+    file->descriptor = -1;
+  }
+  disk->fileCount = kept;
+}

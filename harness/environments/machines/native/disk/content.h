@@ -1,0 +1,62 @@
+// The unsynced changes to the content of a file, as an undo log.
+#ifndef DISK_CONTENT_H
+#define DISK_CONTENT_H
+
+#include "disk/disk.h"
+#include "disk/inodes.h"
+
+enum { SECTOR = 512, BLOCK = 4096 };
+
+/** Bytes from `start` up to, but not including, `end`. */
+typedef struct {
+  off_t start, end;
+} Range;
+#define WHOLE_FILE ((Range){0, INT64_MAX})
+
+typedef struct {
+  u64 sequence, time;
+  Range range;
+  off_t sizeBefore, sizeAfter;
+  char *oldBytes; // of the part of `range` below `sizeBefore`
+  bool isMapped;  // a store through a shared mapping, within one sector
+  bool overlapsSync;
+} Change;
+
+typedef struct File {
+  Disk *disk;
+  Inode *inode;
+  int descriptor; // the simulator's; -1 while the file is not in the disk's list
+  /** Stores through a mapping make no system call. They are found by comparison with this copy; -1: there is none. */
+  int shadow;
+  bool isUntracked; // too large to compare, so it loses nothing until the next reboot
+  Change *changes;  // the oldest first
+  int changeCount;
+} File;
+
+/** A process of the machine has opened this file for writing. Files that it only inherited (its log) lose nothing. */
+void adoptFile(Disk *disk, const struct stat *status);
+
+/** Right before a call that may change this range or the size. `descriptor` is any descriptor of the file. */
+void beginChange(File *file, int descriptor, Range range);
+/** Right after it. `length`: how much of the range was changed; negative: the call failed. */
+void endChange(off_t length, bool overlapsSync);
+
+void trackMapping(File *file, int descriptor);
+/** Adds the stores through mappings since the last call to the changes. */
+void findMappedWrites(File *file, Range range);
+void forgetMapping(File *file);
+
+/** Makes the changes up to `sequence` durable. Stores through mappings outside of `range` may stay unsynced. */
+void syncContent(File *file, u64 sequence, Range range);
+void syncContentOlderThan(File *file, u64 time);
+/** Takes files without changes or mappings off the disk's list. */
+void releaseCleanFiles(Disk *disk);
+
+static inline off_t minOffset(off_t a, off_t b) {
+  return a < b ? a : b;
+}
+static inline off_t maxOffset(off_t a, off_t b) {
+  return a > b ? a : b;
+}
+
+#endif

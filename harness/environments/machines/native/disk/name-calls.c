@@ -1,0 +1,205 @@
+#include "disk/name-calls.h"
+
+#include <fcntl.h>
+#include <linux/fs.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include "disk/content.h"
+#include "disk/names.h"
+#include "disk/paths.h"
+#include "tracing/tracee.h"
+
+/** From `begin…` to `finish…` of one call; no other thread runs in between. */
+static struct {
+  Path path, target;
+  SavedEntry removed;
+  bool isNew;
+} pending;
+
+/** Resolves the path at this argument index, which follows its directory in the `…at` form of a call. */
+static bool resolveArgument(const Thread *thread, int index, bool hasDirectory, Path *path) {
+  const Arguments arguments = argumentsOf(thread);
+  return resolvePath(thread, hasDirectory ? (int)arguments.at[index - 1] : AT_FDCWD, arguments.at[index], path);
+}
+
+/** Returns the directory's ID. */
+static u64 modifyParent(const Thread *thread, const Path *path) {
+  Inode *parent = inodeFor(&path->parent);
+  markModified(thread->process->machine, parent);
+  return parent->id;
+}
+
+static void recordCreation(const Thread *thread, const Path *path, bool isNewInode) {
+  const Machine *machine = thread->process->machine;
+  struct stat status;
+  if (lstat(path->viaProc, &status) != 0) return;
+  if (isNewInode) markCreated(machine, &status);
+  markChanged(machine, inodeFor(&status));
+  NameChange change = {.kind = CREATED, .syncedBy = {inodeFor(&status)->id, modifyParent(thread, path)}};
+  if (!path->isOnDisk) return;
+  change.path = strdup(path->canonical);
+  addNameChange(machine->disk, change);
+}
+
+static void finishMakeName(Thread *thread, long result) {
+  const long call = callNumber(thread);
+  const int index = call == SYS_mkdir ? 0 : call == SYS_symlinkat ? 2 : call == SYS_linkat ? 3 : 1;
+  const bool hasDirectory = call == SYS_mkdirat || call == SYS_symlinkat || call == SYS_linkat;
+  if (result == 0 && resolveArgument(thread, index, hasDirectory, &pending.path))
+    recordCreation(thread, &pending.path, call != SYS_link && call != SYS_linkat);
+}
+
+void callMakeName(Thread *thread) {
+  finishCall(thread, finishMakeName);
+}
+
+static SavedEntry takeRemoved(void) {
+  const SavedEntry removed = pending.removed;
+  pending.removed = (SavedEntry){0};
+  return removed;
+}
+
+static void finishRemoveName(Thread *thread, long result) {
+  if (result == 0) {
+    NameChange change = {.kind = REMOVED, .syncedBy = {modifyParent(thread, &pending.path)}};
+    if (!pending.path.isOnDisk) return;
+    change.path = strdup(pending.path.canonical);
+    change.removed = takeRemoved();
+    addNameChange(thread->process->machine->disk, change);
+  }
+  discardEntry(&pending.removed);
+}
+
+static void beginRemoveName(Thread *thread) {
+  const bool hasDirectory = callNumber(thread) == SYS_unlinkat;
+  if (!resolveArgument(thread, hasDirectory ? 1 : 0, hasDirectory, &pending.path)) return;
+  if (pending.path.isOnDisk) pending.removed = saveEntry(pending.path.canonical);
+  finishCall(thread, finishRemoveName);
+}
+
+void callRemoveName(Thread *thread) {
+  beginCall(thread, beginRemoveName);
+}
+
+static bool isExchange(const Thread *thread) {
+  ARGUMENTS(thread, oldDirectory, oldPath, newDirectory, newPath, flags);
+  return callNumber(thread) == SYS_renameat2 && (args.flags & RENAME_EXCHANGE) != 0;
+}
+
+static void recordRename(const Thread *thread) {
+  const Machine *machine = thread->process->machine;
+  struct stat status;
+  if (lstat(pending.target.viaProc, &status) != 0) return;
+  Inode *inode = inodeFor(&status);
+  if (inode == pending.removed.inode) return; // two names of one file: nothing has happened
+  markChanged(machine, inode);
+  NameChange change = {
+      .kind = isExchange(thread) ? EXCHANGED : RENAMED,
+      .syncedBy = {inode->id, modifyParent(thread, &pending.path), modifyParent(thread, &pending.target)},
+  };
+  if (!pending.path.isOnDisk || !pending.target.isOnDisk) return;
+  change.path = strdup(pending.path.canonical);
+  change.target = strdup(pending.target.canonical);
+  change.removed = takeRemoved();
+  addNameChange(machine->disk, change);
+}
+
+static void finishRename(Thread *thread, long result) {
+  if (result == 0) recordRename(thread);
+  discardEntry(&pending.removed);
+}
+
+static void beginRename(Thread *thread) {
+  const bool hasDirectories = callNumber(thread) != SYS_rename;
+  if (!resolveArgument(thread, hasDirectories ? 1 : 0, hasDirectories, &pending.path) ||
+      !resolveArgument(thread, hasDirectories ? 3 : 1, hasDirectories, &pending.target))
+    return;
+  if (pending.target.isOnDisk && !isExchange(thread)) pending.removed = saveEntry(pending.target.canonical);
+  finishCall(thread, finishRename);
+}
+
+void callRename(Thread *thread) {
+  beginCall(thread, beginRename);
+}
+
+OpenArguments openArguments(const Thread *thread) {
+  if (callNumber(thread) == SYS_open || callNumber(thread) == SYS_creat) {
+    ARGUMENTS(thread, path, flags);
+    return (OpenArguments){AT_FDCWD, args.path,
+                           callNumber(thread) == SYS_open ? args.flags : O_CREAT | O_WRONLY | O_TRUNC};
+  }
+  ARGUMENTS(thread, directory, path, flags);
+  // `openat2` takes a structure that starts with the flags.
+  if (callNumber(thread) == SYS_openat2 && !readMemory(thread, args.flags, &args.flags, sizeof args.flags))
+    args.flags = 0;
+  return (OpenArguments){(int)args.directory, args.path, args.flags};
+}
+
+static void finishOpen(Thread *thread, long result) {
+  const Machine *machine = thread->process->machine;
+  const u64 flags = openArguments(thread).flags;
+  struct stat status;
+  CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)result);
+  if (descriptor < 0 || fstat(descriptor, &status) != 0 || !S_ISREG(status.st_mode)) return;
+  if (pending.isNew) {
+    recordCreation(thread, &pending.path, true);
+  } else if ((flags & O_TMPFILE) == O_TMPFILE) {
+    markCreated(machine, &status);
+  } else if ((flags & O_TRUNC) != 0) {
+    markModified(machine, inodeFor(&status));
+    endChange(INT64_MAX, false);
+  }
+  if (pending.path.isOnDisk) adoptFile(machine->disk, &status);
+}
+
+static void beginOpen(Thread *thread) {
+  const OpenArguments call = openArguments(thread);
+  const Path *path = &pending.path;
+  struct stat status;
+  if (!resolvePath(thread, call.directory, call.path, &pending.path)) return;
+  pending.isNew = (call.flags & O_CREAT) != 0 && lstat(path->viaProc, &status) != 0;
+  finishCall(thread, finishOpen);
+  if ((call.flags & O_TRUNC) == 0 || pending.isNew) return;
+  CLOSED_AT_END existing = path->isOnDisk ? open(path->viaProc, O_PATH | O_CLOEXEC) : -1;
+  const bool exists = existing >= 0 && fstat(existing, &status) == 0;
+  if (exists) adoptFile(thread->process->machine->disk, &status);
+  beginChange(exists ? inodeFor(&status)->file : NULL, existing, WHOLE_FILE);
+}
+
+void trackOpen(Thread *thread) {
+  const u64 flags = openArguments(thread).flags;
+  const bool mayWrite = (flags & O_ACCMODE) != O_RDONLY && thread->process->machine->disk != NULL;
+  if (mayWrite || (flags & (O_CREAT | O_TRUNC)) != 0 || (flags & O_TMPFILE) == O_TMPFILE) beginCall(thread, beginOpen);
+}
+
+/** The file of a call that sets times. */
+static bool findTimedFile(const Thread *thread, struct stat *status) {
+  ARGUMENTS(thread, directory, path, times, flags);
+  const bool hasDirectory = callNumber(thread) == SYS_utimensat || callNumber(thread) == SYS_futimesat;
+  if (hasDirectory && args.path == 0) {
+    CLOSED_AT_END descriptor = borrowDescriptor(thread, (int)args.directory);
+    return fstat(descriptor, status) == 0;
+  }
+  const int flags = callNumber(thread) == SYS_utimensat ? (int)args.flags & AT_SYMLINK_NOFOLLOW : 0;
+  return resolveArgument(thread, hasDirectory ? 1 : 0, hasDirectory, &pending.path) &&
+         fstatat(AT_FDCWD, pending.path.viaProc, status, flags) == 0;
+}
+
+static void finishSetTimes(Thread *thread, long result) {
+  const long call = callNumber(thread);
+  const u64 timesAddress = argumentsOf(thread).at[call == SYS_utime || call == SYS_utimes ? 1 : 2];
+  struct timespec times[2] = {{0, 0}, {0, timesAddress == 0 ? UTIME_NOW : 0}}; // access, modification
+  struct stat status;
+  if (result != 0 || !findTimedFile(thread, &status)) return;
+  if (call == SYS_utimensat && timesAddress != 0) readMemory(thread, timesAddress, times, sizeof times);
+  Inode *inode = inodeFor(&status);
+  markChanged(thread->process->machine, inode);
+  if (times[1].tv_nsec == UTIME_OMIT) return;
+  inode->modifiedAt = times[1].tv_nsec == UTIME_NOW ? inode->changedAt : nanosecondsOf(status.st_mtim);
+}
+
+void callSetTimes(Thread *thread) {
+  finishCall(thread, finishSetTimes);
+}

@@ -1,0 +1,21 @@
+// Resolves a path argument of a system call as the process would.
+#ifndef DISK_PATHS_H
+#define DISK_PATHS_H
+
+#include <sys/stat.h>
+
+#include "scheduler/thread.h"
+
+enum { PATH_SIZE = 4352 };
+
+typedef struct {
+  char canonical[PATH_SIZE]; // only with `isOnDisk`; its last component may be a symbolic link
+  char viaProc[PATH_SIZE];   // leads the simulator to the same entry, also in the machine's own mounts
+  struct stat parent;
+  bool isOnDisk; // of the thread's machine
+} Path;
+
+/** `directory` is the descriptor of an `…at` call, or AT_FDCWD. False: the parent directory does not exist. */
+bool resolvePath(const Thread *thread, int directory, u64 address, Path *path);
+
+#endif

@@ -1,0 +1,136 @@
+#include "disk/sync-calls.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+
+#include "cluster/triggers.h"
+#include "disk/content.h"
+#include "disk/names.h"
+#include "scheduler/scheduler.h"
+#include "support/fail.h"
+#include "tracing/tracee.h"
+
+#define MIN_SYNC_TIME MILLISECONDS
+#define MORE_SYNC_TIME (2 * MILLISECONDS)
+enum { MAX_TARGETS = 4 };
+
+typedef struct Sync {
+  u64 sequence; // the last change that it covers
+  bool isWholeDisk;
+  int targetCount;
+  struct {
+    Inode *inode;
+    Range range;
+  } targets[MAX_TARGETS];
+} Sync;
+
+static void addTarget(Sync *sync, Inode *inode, Range range) {
+  if (sync->targetCount == MAX_TARGETS) {
+    sync->isWholeDisk = true;
+    return;
+  }
+  sync->targets[sync->targetCount].inode = inode;
+  sync->targets[sync->targetCount++].range = range;
+}
+
+static void startSync(Disk *disk, Sync *sync) {
+  for (int i = 0; sync->isWholeDisk && i < disk->fileCount; i++) findMappedWrites(disk->files[i], WHOLE_FILE);
+  for (int i = 0; i < sync->targetCount; i++)
+    if (sync->targets[i].inode->file != NULL) findMappedWrites(sync->targets[i].inode->file, sync->targets[i].range);
+  sync->sequence = disk->lastSequence;
+}
+
+static void completeSync(Disk *disk, const Sync *sync) {
+  if (sync->isWholeDisk) syncDisk(disk, sync->sequence);
+  for (int i = 0; i < sync->targetCount; i++) {
+    const Inode *inode = sync->targets[i].inode;
+    if (inode->file != NULL) syncContent(inode->file, sync->sequence, sync->targets[i].range);
+    syncNames(disk, sync->sequence, inode);
+  }
+}
+
+/** The kernel still executes the call, and so checks its arguments. */
+static void finishSync(Thread *thread) {
+  Disk *disk = thread->process->machine->disk;
+  if (disk != NULL) completeSync(disk, thread->sync);
+  thread->state = RUNNABLE;
+}
+
+static void waitForSync(Thread *thread, Sync sync) {
+  Machine *machine = thread->process->machine;
+  if (machine->disk != NULL) startSync(machine->disk, &sync);
+  if (thread->sync == NULL) thread->sync = allocate(sizeof sync);
+  *thread->sync = sync;
+  noticeEvent(machine, SYNCS);
+  park(thread, ON_DISK, now() + MIN_SYNC_TIME + draw(&randomState) % MORE_SYNC_TIME, finishSync);
+}
+
+static Sync syncOf(Inode *inode) {
+  return (Sync){.targetCount = 1, .targets = {{inode, WHOLE_FILE}}};
+}
+
+void callSyncFile(Thread *thread) {
+  ARGUMENTS(thread, descriptor);
+  struct stat status;
+  CLOSED_AT_END file = thread->process->machine->disk == NULL ? -1 : borrowDescriptor(thread, (int)args.descriptor);
+  waitForSync(thread, file >= 0 && fstat(file, &status) == 0 ? syncOf(inodeFor(&status)) : (Sync){0});
+}
+
+void callSyncDisk(Thread *thread) {
+  waitForSync(thread, (Sync){.isWholeDisk = true});
+}
+
+/** Adds the parts of files that are mapped at these addresses. */
+static void addMappedTargets(const Thread *thread, Sync *sync, u64 from, u64 to) {
+  char line[4608], permissions[8];
+  snprintf(line, sizeof line, "/proc/%d/maps", thread->tid);
+  FILE *maps = fopen(line, "re");
+  if (maps == NULL) return;
+  unsigned long start, end, offset, number;
+  for (int pathAt; fgets(line, sizeof line, maps) != NULL;) {
+    if (sscanf(line, "%lx-%lx %7s %lx %*s %lu %n", &start, &end, permissions, &offset, &number, &pathAt) != 5) continue;
+    if (start >= to) break;
+    if (end <= from || permissions[3] != 's' || !isDiskPath(line + pathAt)) continue;
+    Inode *inode = findInode(diskDevice(), number);
+    const Range range = {(off_t)(offset + (from > start ? from - start : 0)),
+                         (off_t)(offset + (to < end ? to : end) - start)};
+    if (inode == NULL)
+      sync->isWholeDisk = true; // an overlay file system may show another inode number here
+    else
+      addTarget(sync, inode, range);
+  }
+  fclose(maps);
+}
+
+void callMsync(Thread *thread) {
+  ARGUMENTS(thread, address, size, flags);
+  Sync sync = {0};
+  addMappedTargets(thread, &sync, args.address, args.address + (args.size + BLOCK - 1) / BLOCK * BLOCK);
+  for (int i = 0; i < sync.targetCount; i++) markModified(thread->process->machine, sync.targets[i].inode);
+  if ((args.flags & MS_SYNC) != 0) waitForSync(thread, sync);
+}
+
+void syncAfterWrite(Thread *thread, Inode *inode) {
+  waitForSync(thread, syncOf(inode));
+}
+
+void syncAtOnce(Inode *inode) {
+  Sync sync = syncOf(inode);
+  startSync(inode->file->disk, &sync);
+  completeSync(inode->file->disk, &sync);
+}
+
+static bool includes(const Sync *sync, const Inode *inode) {
+  for (int i = 0; i < sync->targetCount; i++)
+    if (sync->targets[i].inode == inode) return true;
+  return inode == NULL || sync->isWholeDisk;
+}
+
+bool isSyncing(const Machine *machine, const Inode *inode) {
+  for (int i = 0; i < threadCount; i++) {
+    const Thread *thread = threads[i];
+    if (thread->state == ON_DISK && thread->process->machine == machine && includes(thread->sync, inode)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,21 @@
+// Calls that make changes durable. They take time, and cover only what was written before they began.
+#ifndef DISK_SYNC_CALLS_H
+#define DISK_SYNC_CALLS_H
+
+#include "disk/inodes.h"
+#include "scheduler/thread.h"
+
+/** `fsync` and `fdatasync`. */
+void callSyncFile(Thread *thread);
+/** `sync` and `syncfs`. */
+void callSyncDisk(Thread *thread);
+void callMsync(Thread *thread);
+
+/** Lets the thread wait for a sync of this file, as after a write with O_DSYNC. */
+void syncAfterWrite(Thread *thread, Inode *inode);
+/** Syncs a file without taking time. */
+void syncAtOnce(Inode *inode);
+/** Whether a thread of the machine waits for a sync that includes this file; NULL: for any sync. */
+bool isSyncing(const Machine *machine, const Inode *inode);
+
+#endif

@@ -1,0 +1,230 @@
+#include "disk/write-calls.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/falloc.h>
+#include <linux/fs.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+#include <unistd.h>
+
+#include "cluster/triggers.h"
+#include "disk/content.h"
+#include "disk/paths.h"
+#include "disk/sync-calls.h"
+#include "support/fail.h"
+#include "syscalls/buffers.h"
+#include "tracing/tracee.h"
+
+enum { AT_POSITION = -1, MAX_WRITE = 0x7ffff000 };
+
+typedef struct {
+  int descriptor; // the process's
+  off_t offset;
+  size_t size;
+  u64 flags; // RWF_…
+} Write;
+
+/** From `begin…` to `finish…` of one call; no other thread runs in between. */
+static struct {
+  Inode *inode;
+  off_t offset, sizeBefore;
+  bool isSynchronous;
+} pending;
+
+static Write describeWrite(const Thread *thread) {
+  const long call = callNumber(thread);
+  if (call == SYS_copy_file_range) {
+    ARGUMENTS(thread, input, inputOffset, output, outputOffset, size);
+    Write write = {(int)args.output, AT_POSITION, args.size, 0};
+    if (args.outputOffset != 0) readMemory(thread, args.outputOffset, &write.offset, sizeof write.offset);
+    return write;
+  }
+  if (call == SYS_sendfile) {
+    ARGUMENTS(thread, output, input, inputOffset, size);
+    return (Write){(int)args.output, AT_POSITION, args.size, 0};
+  }
+  ARGUMENTS(thread, descriptor, data, count, offset, offsetHigh, flags);
+  const Buffers buffers = {
+      .isVector = call != SYS_write && call != SYS_pwrite64, .data = args.data, .count = args.count};
+  return (Write){
+      .descriptor = (int)args.descriptor,
+      .offset = call == SYS_write || call == SYS_writev ? AT_POSITION : (off_t)args.offset,
+      .size = totalSize(thread, &buffers),
+      .flags = call == SYS_pwritev2 ? args.flags : 0,
+  };
+}
+
+static Range rangeOf(const Write *write, int borrowed, int openFlags, const struct stat *status) {
+  off_t offset = write->offset;
+  if ((openFlags & O_APPEND) != 0 || (write->flags & RWF_APPEND) != 0)
+    offset = status->st_size;
+  else if (offset == AT_POSITION)
+    offset = lseek(borrowed, 0, SEEK_CUR);
+  const off_t size = write->size < MAX_WRITE ? (off_t)write->size : MAX_WRITE;
+  return (Range){offset, minOffset(offset, INT64_MAX - size) + size};
+}
+
+static bool isSynchronous(int openFlags, u64 writeFlags) {
+  return (openFlags & O_DSYNC) != 0 || (writeFlags & (RWF_DSYNC | RWF_SYNC)) != 0;
+}
+
+/** Updates the file's times, and returns it if a power loss of the thread's machine can undo the change. */
+static File *modifyFile(const Thread *thread, const struct stat *status) {
+  const Machine *machine = thread->process->machine;
+  Inode *inode = inodeFor(status);
+  markModified(machine, inode);
+  if (inode->file == NULL || inode->file->disk == machine->disk) return inode->file;
+  syncAtOnce(inode); // the controller changes a node's file
+  return NULL;
+}
+
+static void finishWrite(Thread *thread, long result) {
+  Machine *machine = thread->process->machine;
+  if (result <= 0) return;
+  endChange(result, isSyncing(machine, pending.inode));
+  noticeEvent(machine, WRITES);
+  if (pending.offset / SECTOR != (pending.offset + result - 1) / SECTOR) noticeEvent(machine, MULTI_SECTOR_WRITES);
+  if (pending.isSynchronous) syncAfterWrite(thread, pending.inode);
+}
+
+static void beginWrite(Thread *thread) {
+  const Write write = describeWrite(thread);
+  struct stat status;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, write.descriptor);
+  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return;
+  const int openFlags = fcntl(borrowed, F_GETFL);
+  const Range range = rangeOf(&write, borrowed, openFlags, &status);
+  pending.inode = inodeFor(&status);
+  pending.offset = range.start;
+  pending.isSynchronous = isSynchronous(openFlags, write.flags);
+  beginChange(modifyFile(thread, &status), borrowed, range);
+  finishCall(thread, finishWrite);
+}
+
+/** Files in memory accept any direct write, but disks do not. */
+static bool isMisaligned(const Thread *thread, int borrowed, const struct stat *status) {
+  const int openFlags = fcntl(borrowed, F_GETFL);
+  if ((openFlags & O_DIRECT) == 0 || callNumber(thread) == SYS_sendfile || callNumber(thread) == SYS_copy_file_range)
+    return false;
+  const Write write = describeWrite(thread);
+  const Range range = rangeOf(&write, borrowed, openFlags, status);
+  return range.end > range.start && (range.start % SECTOR != 0 || range.end % SECTOR != 0);
+}
+
+void trackWrite(Thread *thread, int borrowed, const struct stat *status) {
+  if (isMisaligned(thread, borrowed, status))
+    answerCall(thread, -EINVAL);
+  else if (modifyFile(thread, status) != NULL)
+    beginCall(thread, beginWrite);
+}
+
+void callWriteAt(Thread *thread) {
+  struct stat status;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, describeWrite(thread).descriptor);
+  if (fstat(borrowed, &status) == 0 && S_ISREG(status.st_mode)) trackWrite(thread, borrowed, &status);
+}
+
+static void writePart(const Thread *thread, File *file, int borrowed, struct iovec part, off_t offset) {
+  char *bytes = allocate(part.iov_len + 1);
+  beginChange(file, borrowed, (Range){offset, offset + (off_t)part.iov_len});
+  if (file->descriptor >= 0 && readMemory(thread, (u64)part.iov_base, bytes, part.iov_len))
+    endChange(pwrite(file->descriptor, bytes, part.iov_len, offset), false);
+  free(bytes);
+}
+
+// One call submits several requests. The simulator writes each itself to record it, and the kernel writes it again.
+void trackSubmittedWrite(const Thread *thread, const struct iocb *request) {
+  const bool hasParts = request->aio_lio_opcode == IOCB_CMD_PWRITEV;
+  struct stat status;
+  if (!hasParts && request->aio_lio_opcode != IOCB_CMD_PWRITE) return;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)request->aio_fildes);
+  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode)) return;
+  const int openFlags = fcntl(borrowed, F_GETFL);
+  File *file = modifyFile(thread, &status);
+  if (file == NULL || (openFlags & O_ACCMODE) == O_RDONLY) return;
+  const bool appends = (openFlags & O_APPEND) != 0 || (request->aio_rw_flags & RWF_APPEND) != 0; // cannot be repeated
+  struct iovec part = {(void *)request->aio_buf, request->aio_nbytes};
+  off_t offset = request->aio_offset;
+  for (u64 i = 0; !appends && i < (hasParts ? request->aio_nbytes : 1); i++, offset += (off_t)part.iov_len) {
+    if (hasParts && !readMemory(thread, request->aio_buf + i * sizeof part, &part, sizeof part)) break;
+    writePart(thread, file, borrowed, part, offset);
+  }
+  if (appends || isSynchronous(openFlags, (u64)request->aio_rw_flags)) syncAtOnce(file->inode);
+}
+
+static void finishTruncate(Thread *thread, long result) {
+  (void)thread;
+  endChange(result < 0 ? -1 : INT64_MAX, false);
+}
+
+static int openTruncated(const Thread *thread) {
+  ARGUMENTS(thread, file);
+  Path path;
+  struct stat status;
+  if (callNumber(thread) == SYS_ftruncate) return borrowDescriptor(thread, (int)args.file);
+  if (!resolvePath(thread, AT_FDCWD, args.file, &path)) return -1;
+  if (path.isOnDisk && stat(path.viaProc, &status) == 0) adoptFile(thread->process->machine->disk, &status);
+  return open(path.viaProc, O_PATH | O_CLOEXEC);
+}
+
+static void beginTruncate(Thread *thread) {
+  ARGUMENTS(thread, file, size);
+  struct stat status;
+  CLOSED_AT_END descriptor = openTruncated(thread);
+  if (fstat(descriptor, &status) != 0) return;
+  File *file = modifyFile(thread, &status);
+  if (file == NULL) return;
+  beginChange(file, descriptor, (Range){(off_t)args.size, INT64_MAX});
+  finishCall(thread, finishTruncate);
+}
+
+void callTruncate(Thread *thread) {
+  beginCall(thread, beginTruncate);
+}
+
+static void finishFallocate(Thread *thread, long result) {
+  ARGUMENTS(thread, descriptor, mode, offset, size);
+  const off_t end = (off_t)(args.offset + args.size);
+  const bool zeroes = (args.mode & (FALLOC_FL_ZERO_RANGE | FALLOC_FL_PUNCH_HOLE)) != 0;
+  const off_t changed = zeroes ? maxOffset(0, minOffset(end, pending.sizeBefore) - (off_t)args.offset) : 0;
+  if (result == 0 && args.mode == FALLOC_FL_ZERO_RANGE && end > pending.sizeBefore) {
+    CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+    if (ftruncate(borrowed, end) != 0) setResult(thread, -errno);
+  }
+  endChange(result == 0 ? changed : -1, false);
+}
+
+static void beginFallocate(Thread *thread) {
+  ARGUMENTS(thread, descriptor, mode, offset, size);
+  const u64 action = args.mode & ~(u64)FALLOC_FL_KEEP_SIZE;
+  struct stat status;
+  if (action != 0 && action != FALLOC_FL_ZERO_RANGE && action != FALLOC_FL_PUNCH_HOLE) {
+    answerCall(thread, -EOPNOTSUPP);
+    return;
+  }
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  if (fstat(borrowed, &status) != 0) return;
+  pending.sizeBefore = status.st_size;
+  const Range range = {(off_t)args.offset, (off_t)(args.offset + (action == 0 ? 0 : args.size))};
+  beginChange(modifyFile(thread, &status), borrowed, range);
+  // Files in memory lack this mode, but a hole reads as zeros too.
+  if (action == FALLOC_FL_ZERO_RANGE) args.mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
+  changeCall(thread, SYS_fallocate, args.all, finishFallocate);
+}
+
+void callFallocate(Thread *thread) {
+  beginCall(thread, beginFallocate);
+}
+
+void trackSharedMapping(Thread *thread) {
+  ARGUMENTS(thread, address, size, protection, flags, descriptor);
+  struct stat status;
+  if ((args.protection & PROT_WRITE) == 0 || (args.flags & MAP_ANONYMOUS) != 0) return;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
+  if (fstat(borrowed, &status) != 0) return;
+  File *file = inodeFor(&status)->file;
+  if (file != NULL) trackMapping(file, borrowed);
+}

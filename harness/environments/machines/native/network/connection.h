@@ -1,0 +1,88 @@
+// A TCP connection, shared by the files that simulate it. Each process has a Unix socket whose other end, the proxy,
+// belongs to the simulator. Bytes travel from one proxy to the other as messages.
+#ifndef NETWORK_CONNECTION_H
+#define NETWORK_CONNECTION_H
+
+#include "network/links.h"
+#include "network/socket.h"
+
+enum { CLIENT, SERVER, SIDES };
+
+typedef enum { SYN, SYN_ACK, REFUSAL, BYTES, FIN, RESET } MessageKind;
+
+typedef struct Message {
+  MessageKind kind;
+  struct End *receiver;
+  u64 sentAt;
+  size_t size, delivered;
+  bool hasArrived, wasHeld;
+  struct Message *later;    // the next one for this receiver
+  struct Message *nextHeld; // at a link that is cut
+  char bytes[];
+} Message;
+
+typedef struct End {
+  struct Connection *connection;
+  struct End *peer;
+  Machine *machine;
+  SocketAddress address;
+  Socket *socket; // NULL until it is accepted
+  int descriptor; // the process's number for it
+  int proxy;      // -1: closed
+  uint32_t watchedEvents;
+
+  Message *first, *last; // sent to this end and not delivered yet, in order
+  size_t queued;         // their bytes
+  bool awaitsRetry;
+  bool isFull; // the process has to read before more is delivered
+  bool hasGap; // a message will never arrive
+  bool hasResetArrived;
+
+  bool isSending; // the proxy is read
+  bool hasReceivedFin, hasSentReset;
+  bool isGone;       // its machine has forgotten the connection, and answers with a reset
+  bool hasLostPower; // and has not rebooted yet
+
+  u64 lastHeardAt;
+  u64 ackLostSince; // its bytes arrive, but the link back is cut; 0: no
+  u64 stalledSince; // the peer's window is closed; 0: no
+  int unansweredProbes;
+  u64 nextProbeAt, timerAt;
+} End;
+
+typedef struct Connection {
+  int number;
+  End ends[SIDES];
+  u64 startedAt;
+  bool isOpen;            // the client has the server's answer
+  bool isConnectReported; // a call of `connect` has returned the outcome
+  ssize_t filling;        // bytes that keep the client's socket from looking connected
+} Connection;
+
+// tcp.c
+Connection *addConnection(Machine *client, Machine *server);
+/** NULL: there is none. */
+Connection *connectionNumbered(int number);
+void sendControl(End *receiver, MessageKind kind);
+void sendControlAt(u64 arrival, End *receiver, MessageKind kind);
+void sendReset(End *sender);
+void startSending(End *end);
+/** Ends the connection for this end, whose process gets the error. Nothing is sent. */
+void abortEnd(End *end, int error);
+void closeProxy(End *end);
+/** A copy of the process's socket, to be closed; -1: no process has it under its first number any more. */
+int borrowSocket(const End *end);
+/** Sizes the buffers of an end. `borrowed`: the process's socket, or -1. */
+void sizeBuffers(const End *end, int borrowed);
+
+// tcp-handshake.c
+void receiveSyn(Connection *connection);
+void receiveSynAck(Connection *connection);
+
+// tcp-timeouts.c
+/** Aborts the end if a timeout has passed, sends a keep-alive probe if one is due, and plans the next check. */
+void checkTimeouts(End *end);
+/** The same as `checkTimeouts` for something that waits for an acknowledgment from now on, but cheaper. */
+void expectAck(End *end, bool isLost);
+
+#endif

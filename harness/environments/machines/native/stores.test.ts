@@ -1,0 +1,104 @@
+// Correct and broken stores under power losses: the correct ones never lose data, and the broken ones are found.
+
+import { copyFile, mkdtemp, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { programPath } from '../../../core/process/program-path.ts';
+import {
+  builds,
+  buildTimeoutMs,
+  canSimulate,
+  compileTestProgram,
+  type TestProgram,
+} from './simulator.fixture.ts';
+
+const isLong = process.env['FAULTLINE_LONG'] === '1';
+
+/** testdata/stores.c says what the bug of each is. */
+const patterns = [
+  'append',
+  'other-file',
+  'dsync',
+  'torn-tail',
+  'group-commit',
+  'directory-sync',
+  'sync-before-rename',
+  'rewrite',
+  'sendfile',
+  'mmap',
+  'mmap-range',
+  'write-order',
+];
+
+describe.skipIf(!canSimulate()).each(builds)('25 power losses in a row%s', (build) => {
+  let program: TestProgram;
+  beforeAll(async () => {
+    program = await compileTestProgram('stores', build);
+  }, buildTimeoutMs);
+  afterAll(() => program[Symbol.asyncDispose]());
+
+  it.each(patterns)('take nothing from the correct store: %s', async (pattern) => {
+    for (let seed = 1; seed <= (isLong ? 50 : 2); seed++)
+      expect((await program.simulate(['crash', pattern, 'right'], seed)).lines, `seed ${seed}`).toEqual([
+        'intact',
+      ]);
+  });
+
+  it.each(patterns)('take acknowledged data from the broken store: %s', async (pattern) => {
+    let lines: readonly string[] = [];
+    for (let seed = 1; seed <= 5 && lines[0] !== 'lost'; seed++)
+      ({ lines } = await program.simulate(['crash', pattern, 'wrong'], seed));
+    expect(lines).toEqual(['lost']);
+  });
+});
+
+describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => {
+  let program: TestProgram;
+  beforeAll(async () => {
+    program = await compileTestProgram('stores');
+    await copyFile(
+      fileURLToPath(new URL('testdata/set-store.mjs', import.meta.url)),
+      join(program.directory, 'set-store.mjs'),
+    );
+  });
+  afterAll(() => program[Symbol.asyncDispose]());
+
+  async function fuzz(pattern: string, form: string, seeds: string) {
+    const system = join(program.directory, `${pattern}-${form}.mjs`);
+    await writeFile(
+      system,
+      `import store from './set-store.mjs';\nexport default store('${pattern}', '${form}');`,
+    );
+    const flags = [
+      '--system',
+      system,
+      '--workload',
+      'set',
+      '--nodes',
+      '1',
+      '--seeds',
+      seeds,
+      '--until-failure',
+      '-j',
+      '1',
+    ];
+    return execa(process.execPath, [programPath('harness/cli/main.ts'), 'fuzz', ...flags], {
+      cwd: await mkdtemp(join(program.directory, 'fuzz-')),
+      reject: false,
+      all: true,
+    });
+  }
+
+  it.each(isLong ? patterns : ['mmap'])('finds the broken store: %s', async (pattern) => {
+    const { exitCode, all } = await fuzz(pattern, 'wrong', '1..60');
+    expect(all).toMatch(/seed \d+: .*lost element.*\[repeats\]/);
+    expect(exitCode).toBe(1);
+  });
+
+  it.each(isLong ? patterns : ['group-commit'])('does not blame the correct store: %s', async (pattern) => {
+    const { exitCode, all } = await fuzz(pattern, 'right', isLong ? '1..20' : '1..1');
+    expect({ exitCode, all }).toMatchObject({ exitCode: 0 });
+  });
+});

@@ -1,0 +1,439 @@
+// Probes that print what system calls do, one line each: `conformance`. The same binary runs on the real kernel and, as
+// `conformance simulated`, on a simulated machine with a disk. No line may depend on how fast the machine is.
+
+#include <arpa/inet.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdbool.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/timerfd.h>
+#include <sys/uio.h>
+#include <sys/utsname.h>
+#include <sys/wait.h>
+#include <time.h>
+#include <unistd.h>
+
+enum { LARGE = 12 << 20, LONG_MS = 60000 };
+static char large[LARGE];
+static const struct timeval shortTimeout = {0, 50000};
+
+static void show(const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  putchar(' ');
+  vprintf(format, arguments);
+  va_end(arguments);
+}
+
+/** The result of a call, or its error. */
+static void result(long value) {
+  if (value < 0)
+    show("[%s]", strerror(errno));
+  else
+    show("%ld", value);
+}
+
+static void sleepMs(long ms) {
+  nanosleep(&(struct timespec){ms / 1000, ms % 1000 * 1000000}, NULL);
+}
+
+static int awaitEvents(int descriptor, short events) {
+  struct pollfd entry = {descriptor, events, 0};
+  return poll(&entry, 1, LONG_MS) == 1 ? entry.revents : 0;
+}
+
+static int getOption(int socket, int level, int name) {
+  int value = -1;
+  getsockopt(socket, level, name, &value, &(socklen_t){sizeof value});
+  return value;
+}
+
+static int setOption(int socket, int level, int name, int value) {
+  return setsockopt(socket, level, name, &value, sizeof value);
+}
+
+/** Binds to a free port of the loopback interface, or to the one that `address` has. */
+static int bindTo(int socket, struct sockaddr_in *address) {
+  address->sin_family = AF_INET;
+  address->sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  if (bind(socket, (void *)address, sizeof *address) != 0) return -1;
+  return getsockname(socket, (void *)address, &(socklen_t){sizeof *address});
+}
+
+static int boundSocket(int type, struct sockaddr_in *address) {
+  const int created = socket(AF_INET, type, 0);
+  *address = (struct sockaddr_in){0};
+  bindTo(created, address);
+  return created;
+}
+
+static int connectTo(int socket, const struct sockaddr_in *address) {
+  return connect(socket, (const void *)address, sizeof *address);
+}
+
+typedef struct {
+  int client, server;
+} Pair;
+
+static Pair connectPair(void) {
+  struct sockaddr_in address;
+  const int listener = boundSocket(SOCK_STREAM, &address), client = socket(AF_INET, SOCK_STREAM, 0);
+  listen(listener, 8);
+  connectTo(client, &address);
+  return (Pair){client, accept(listener, NULL, NULL)};
+}
+
+static void connectAgain(void) {
+  struct sockaddr_in address, own;
+  const int listener = boundSocket(SOCK_STREAM, &address), client = boundSocket(SOCK_STREAM | SOCK_CLOEXEC, &own);
+  setOption(client, IPPROTO_TCP, TCP_NODELAY, 1);
+  for (int i = 0; i < 2; i++) result(connectTo(client, &address));
+  listen(listener, 8);
+  for (int i = 0; i < 2; i++) result(connectTo(client, &address));
+  result(getOption(client, IPPROTO_TCP, TCP_NODELAY));
+  result(fcntl(client, F_GETFD));
+}
+
+static void connectAgainWithoutBlocking(void) {
+  struct sockaddr_in address, peer;
+  const int listener = boundSocket(SOCK_STREAM, &address), client = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
+  const int epoll = epoll_create1(0);
+  struct epoll_event event = {EPOLLOUT, {.u64 = 77}};
+  epoll_ctl(epoll, EPOLL_CTL_ADD, client, &event);
+  result(connectTo(client, &address));
+  result((awaitEvents(client, POLLOUT) & POLLERR) != 0);
+  result(getpeername(client, (void *)&peer, &(socklen_t){sizeof peer}));
+  for (int i = 0; i < 2; i++) result(getOption(client, SOL_SOCKET, SO_ERROR));
+  listen(listener, 8);
+  for (int i = 0; i < 2; i++) result(connectTo(client, &address));
+  event.data.u64 = 0;
+  result(epoll_wait(epoll, &event, 1, LONG_MS));
+  result((long)event.data.u64);
+  for (int i = 0; i < 2; i++) result(connectTo(client, &address));
+}
+
+static void socketTimeouts(void) {
+  struct sockaddr_in address;
+  char bytes[4];
+  const int listener = boundSocket(SOCK_STREAM, &address), late = socket(AF_INET, SOCK_STREAM, 0);
+  listen(listener, 0);
+  setsockopt(listener, SOL_SOCKET, SO_RCVTIMEO, &shortTimeout, sizeof shortTimeout);
+  result(accept(listener, NULL, NULL));
+  const int client = socket(AF_INET, SOCK_STREAM, 0);
+  connectTo(client, &address);
+  awaitEvents(listener, POLLIN);
+  setsockopt(late, SOL_SOCKET, SO_SNDTIMEO, &shortTimeout, sizeof shortTimeout);
+  result(connectTo(late, &address));
+  const int server = accept(listener, NULL, NULL); // inherits the timeout
+  result(recv(server, bytes, sizeof bytes, MSG_WAITALL));
+  send(client, "ab", 2, 0);
+  awaitEvents(server, POLLIN);
+  result(recv(server, bytes, sizeof bytes, MSG_WAITALL));
+}
+
+static void backPressure(void) {
+  const Pair pair = connectPair();
+  long total = 0, part;
+  setsockopt(pair.client, SOL_SOCKET, SO_SNDTIMEO, &shortTimeout, sizeof shortTimeout);
+  while (total < 100 << 20 && (part = send(pair.client, large, LARGE, 0)) > 0) total += part;
+  result(part);
+  result(total > 1 << 16 && total < 64 << 20);
+  close(pair.server);
+  awaitEvents(pair.client, 0);
+  result(send(pair.client, "a", 1, 0)); // without SIGPIPE
+  result(send(pair.client, "a", 1, MSG_NOSIGNAL));
+}
+
+static void *receiveLarge(void *socket) {
+  static char received[LARGE];
+  const long size = recv(*(int *)socket, received, LARGE, MSG_WAITALL);
+  return (void *)(long)(size == LARGE && memcmp(received, large, LARGE) == 0);
+}
+
+static void largeTransfers(void) {
+  Pair pair = connectPair();
+  struct iovec parts[] = {{large, 100}, {large + 100, 0}, {large + 100, LARGE - 100}};
+  const int file = open("large", O_RDWR | O_CREAT | O_TRUNC, 0600);
+  for (int i = 0; i < LARGE; i++) large[i] = (char)(i % 251);
+  result(write(file, large, LARGE));
+  for (int way = 0; way < 4; way++) {
+    pthread_t receiver;
+    void *isEqual;
+    pthread_create(&receiver, NULL, receiveLarge, &pair.server);
+    if (way == 0) result(write(pair.client, large, LARGE));
+    if (way == 1) result(writev(pair.client, parts, 3));
+    if (way == 2) result(sendmsg(pair.client, &(struct msghdr){.msg_iov = parts, .msg_iovlen = 3}, 0));
+    if (way == 3) result(sendfile(pair.client, file, &(off_t){0}, LARGE + 1));
+    pthread_join(receiver, &isEqual);
+    result((long)isEqual);
+  }
+  unlink("large");
+}
+
+static void closing(void) {
+  char byte;
+  Pair pair = connectPair();
+  setsockopt(pair.client, SOL_SOCKET, SO_LINGER, &(struct linger){1, 0}, sizeof(struct linger));
+  close(pair.client);
+  for (int i = 0; i < 2; i++) result(read(pair.server, &byte, 1));
+  pair = connectPair();
+  send(pair.client, "a", 1, 0);
+  awaitEvents(pair.server, POLLIN);
+  close(pair.server); // with an unread byte
+  result(read(pair.client, &byte, 1));
+  pair = connectPair();
+  close(pair.server);
+  result(read(pair.client, &byte, 1));
+  result(send(pair.client, "a", 1, 0));
+  awaitEvents(pair.client, 0);
+  result(read(pair.client, &byte, 1));
+  result(send(pair.client, "a", 1, MSG_NOSIGNAL));
+}
+
+static void halfClose(void) {
+  char byte;
+  const Pair pair = connectPair();
+  send(pair.client, "a", 1, 0);
+  shutdown(pair.client, SHUT_WR);
+  for (int i = 0; i < 2; i++) result(read(pair.server, &byte, 1));
+  send(pair.server, "b", 1, 0);
+  close(pair.server);
+  for (int i = 0; i < 2; i++) result(read(pair.client, &byte, 1));
+}
+
+static void sharedPort(void) {
+  struct sockaddr_in address = {0};
+  int listeners[3];
+  for (int i = 0; i < 3; i++) {
+    listeners[i] = socket(AF_INET, SOCK_STREAM, 0);
+    setOption(listeners[i], SOL_SOCKET, SO_REUSEPORT, i < 2);
+    result(bindTo(listeners[i], &address));
+    if (i < 2) listen(listeners[i], 64);
+  }
+  for (int i = 0; i < 40; i++) connectTo(socket(AF_INET, SOCK_STREAM, 0), &address);
+  for (int i = 0; i < 2; i++) result(awaitEvents(listeners[i], POLLIN));
+  close(listeners[0]);
+  result(connectTo(socket(AF_INET, SOCK_STREAM, 0), &address));
+}
+
+static void options(void) {
+  const Pair pair = connectPair();
+  struct tcp_info info;
+  result(setOption(pair.client, IPPROTO_TCP, TCP_KEEPCNT, 0));
+  const int names[][2] = {{IPPROTO_TCP, TCP_NODELAY},
+                          {SOL_SOCKET, SO_KEEPALIVE},
+                          {IPPROTO_TCP, TCP_KEEPIDLE},
+                          {IPPROTO_TCP, TCP_USER_TIMEOUT},
+                          {SOL_SOCKET, SO_RCVBUF}};
+  for (int i = 0; i < 5; i++) {
+    setOption(pair.client, names[i][0], names[i][1], 20000);
+    result(getOption(pair.client, names[i][0], names[i][1]));
+  }
+  getsockopt(pair.server, IPPROTO_TCP, TCP_INFO, &info, &(socklen_t){sizeof info});
+  show("%d %d %d", info.tcpi_state, getOption(pair.server, SOL_SOCKET, SO_TYPE),
+       getOption(pair.server, SOL_SOCKET, SO_DOMAIN));
+}
+
+static void dualStack(void) {
+  struct sockaddr_in6 address = {.sin6_family = AF_INET6};
+  char text[INET6_ADDRSTRLEN];
+  const int listener = socket(AF_INET6, SOCK_STREAM, 0);
+  if (listener < 0) {
+    show("no IPv6");
+    return;
+  }
+  setOption(listener, IPPROTO_IPV6, IPV6_V6ONLY, 0);
+  result(bind(listener, (void *)&address, sizeof address));
+  listen(listener, 8);
+  getsockname(listener, (void *)&address, &(socklen_t){sizeof address});
+  const struct sockaddr_in ipv4 = {AF_INET, address.sin6_port, {htonl(INADDR_LOOPBACK)}, {0}};
+  result(connectTo(socket(AF_INET, SOCK_STREAM, 0), &ipv4));
+  accept(listener, (void *)&address, &(socklen_t){sizeof address});
+  show("%s", inet_ntop(AF_INET6, &address.sin6_addr, text, sizeof text));
+}
+
+static void datagrams(void) {
+  struct sockaddr_in address, from, own;
+  char bytes[2][4];
+  struct iovec parts[] = {{bytes[0], 4}, {bytes[1], 4}};
+  struct mmsghdr messages[] = {{{.msg_iov = parts, .msg_iovlen = 1, .msg_name = &from, .msg_namelen = sizeof from}, 0},
+                               {{.msg_iov = parts + 1, .msg_iovlen = 1}, 0}};
+  const int receiver = boundSocket(SOCK_DGRAM, &address), sender = boundSocket(SOCK_DGRAM, &own);
+  connectTo(sender, &address);
+  for (int i = 0; i < 3; i++) send(sender, "abcdef", 6, 0);
+  result(recv(receiver, bytes, 1, MSG_PEEK | MSG_TRUNC));
+  result(recvmmsg(receiver, messages, 2, 0, NULL));
+  show("%u %d %d", messages[1].msg_len, messages[1].msg_hdr.msg_flags, from.sin_port == own.sin_port);
+  result(recvmmsg(receiver, messages, 2, MSG_WAITFORONE, NULL));
+  close(receiver);
+  send(sender, "a", 1, 0);
+  result(recv(sender, bytes, 1, 0));
+  result(recv(sender, bytes, 1, MSG_DONTWAIT));
+}
+
+static long long modifiedAt(const char *path) {
+  struct stat status = {0};
+  stat(path, &status);
+  return status.st_mtim.tv_sec * 1000000000ll + status.st_mtim.tv_nsec;
+}
+
+static void fileTimes(void) {
+  mkdir("times", 0700);
+  const int file = open("times/file", O_RDWR | O_CREAT, 0600), source = open("source", O_RDWR | O_CREAT, 0600);
+  result(write(source, "abc", 3));
+  for (int way = 0; way < 9; way++) {
+    const char *path = way < 6 ? "times/file" : "times";
+    const long long before = modifiedAt(path);
+    long done = 0;
+    sleepMs(25); // more than a tick of the kernel's clock for files
+    if (way == 0) done = write(file, "a", 1);
+    if (way == 1) done = pwrite(file, "a", 1, 5);
+    if (way == 2) done = truncate(path, 2);
+    if (way == 3) done = close(creat(path, 0600));
+    if (way == 4) done = sendfile(file, source, &(off_t){0}, 3);
+    if (way == 5) done = futimens(file, NULL);
+    if (way == 6) done = link("times/file", "times/link");
+    if (way == 7) done = rename("times/link", "times/other");
+    if (way == 8) done = unlink("times/other");
+    result(done >= 0 && modifiedAt(path) > before);
+  }
+  result(llabs(modifiedAt("times") / 1000000000 - time(NULL)) < 60);
+  futimens(file, (struct timespec[]){{5, 0}, {4000000000, 0}});
+  result((long)(modifiedAt("times/file") / 1000000000));
+}
+
+static void fileContent(void) {
+  struct stat status;
+  char bytes[4] = "";
+  const int file = open("content", O_RDWR | O_CREAT, 0600), copy = open("copy", O_RDWR | O_CREAT, 0600);
+  result(write(file, "abcd", 4));
+  result(copy_file_range(file, &(off_t){1}, copy, NULL, 100, 0));
+  char *mapped = mmap(NULL, 4, PROT_READ | PROT_WRITE, MAP_SHARED, copy, 0);
+  mapped[0] = 'x';
+  result(msync(mapped, 4, MS_SYNC));
+  result(pread(copy, bytes, 3, 0));
+  show("%s", bytes);
+  result(rename("copy", "content"));
+  fstat(file, &status);
+  result((long)status.st_nlink);
+  result(rename("missing", "content"));
+  result(syscall(SYS_openat2, AT_FDCWD, "content", (long[3]){O_RDONLY}, 24) > 0);
+  result(read(open("/dev/urandom", O_RDONLY), large, 10000));
+}
+
+static void timers(void) {
+  sigset_t signals;
+  siginfo_t info;
+  timer_t timer;
+  struct itimerspec soon = {.it_value = {0, 10000000}};
+  unsigned long expirations;
+  sigemptyset(&signals);
+  sigaddset(&signals, SIGUSR1);
+  sigprocmask(SIG_BLOCK, &signals, NULL);
+  struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGUSR1, .sigev_value.sival_int = 42};
+  result(timer_create(CLOCK_MONOTONIC, &event, &timer));
+  result(timer_settime(timer, 0, &soon, NULL));
+  result(sigwaitinfo(&signals, &info));
+  show("%d %d", info.si_code, info.si_value.sival_int);
+  for (int i = 0; i < 2; i++) result(timer_delete(timer));
+  const int descriptor = timerfd_create(CLOCK_REALTIME, 0), epoll = epoll_create1(0);
+  struct epoll_event ready = {EPOLLIN, {0}};
+  epoll_ctl(epoll, EPOLL_CTL_ADD, descriptor, &ready);
+  result(syscall(SYS_epoll_pwait2, epoll, &ready, 1, &soon.it_value, NULL, 8));
+  timerfd_settime(descriptor, 0, &soon, NULL);
+  result(syscall(SYS_epoll_pwait2, epoll, &ready, 1, NULL, NULL, 8));
+  result(read(descriptor, &expirations, sizeof expirations));
+  struct timeval timeout = shortTimeout;
+  result(select(0, NULL, NULL, NULL, &timeout));
+  result(timeout.tv_usec);
+}
+
+static void processDescriptor(void) {
+  siginfo_t info = {0};
+  fflush(stdout);
+  const pid_t child = fork();
+  if (child == 0)
+    for (;;) pause();
+  const int descriptor = (int)syscall(SYS_pidfd_open, child, 0);
+  result(syscall(SYS_pidfd_send_signal, descriptor, SIGTERM, NULL, 0));
+  result(awaitEvents(descriptor, POLLIN) & POLLIN);
+  result(waitid(P_PIDFD, (id_t)descriptor, &info, WEXITED));
+  result(info.si_status);
+}
+
+// These differ from Linux, or among its file systems. The manual lists them.
+
+static void kernelVersion(void) {
+  struct utsname names;
+  uname(&names);
+  show("%s", names.release);
+}
+
+static void ioUring(void) {
+  result(syscall(SYS_io_uring_setup, 4, (char[120]){0}) < 0 ? -1 : 0);
+}
+
+static void ipv6Loopback(void) {
+  const struct sockaddr_in6 address = {.sin6_family = AF_INET6, .sin6_addr = IN6ADDR_LOOPBACK_INIT};
+  result(bind(socket(AF_INET6, SOCK_STREAM, 0), (const void *)&address, sizeof address));
+}
+
+static void diskFeatures(void) {
+  char byte = 1;
+  const int file = open("zeroed", O_RDWR | O_CREAT, 0600);
+  result(write(file, "abc", 3));
+  result(fallocate(file, FALLOC_FL_ZERO_RANGE, 1, 4095));
+  result(pread(file, &byte, 1, 2));
+  show("%d %ld", byte, (long)lseek(file, 0, SEEK_END));
+  result(write(open("zeroed", O_WRONLY | O_DIRECT), "abc", 3));
+}
+
+static int runOnMachine(char *self) {
+  int status;
+  close(open("/sim/machines n1", O_RDONLY));
+  close(open("/sim/disk n1", O_RDONLY));
+  if (fork() == 0) execle(self, self, (char *)NULL, (char *[]){"SIM_MACHINE=n1", NULL});
+  wait(&status);
+  return status != 0;
+}
+
+#define PROBE(name) \
+  { #name, name }
+int main(int count, char **arguments) {
+  static const struct {
+    const char *name;
+    void (*run)(void);
+  } probes[] = {
+      PROBE(connectAgain),      PROBE(connectAgainWithoutBlocking),
+      PROBE(socketTimeouts),    PROBE(backPressure),
+      PROBE(largeTransfers),    PROBE(closing),
+      PROBE(halfClose),         PROBE(sharedPort),
+      PROBE(options),           PROBE(dualStack),
+      PROBE(datagrams),         PROBE(fileTimes),
+      PROBE(fileContent),       PROBE(timers),
+      PROBE(processDescriptor), PROBE(kernelVersion),
+      PROBE(ioUring),           PROBE(ipv6Loopback),
+      PROBE(diskFeatures),
+  };
+  if (count > 1) return runOnMachine(arguments[0]);
+  for (size_t i = 0; i < sizeof probes / sizeof *probes; i++) {
+    printf("%s:", probes[i].name);
+    probes[i].run();
+    putchar('\n');
+    fflush(stdout);
+  }
+  return 0;
+}

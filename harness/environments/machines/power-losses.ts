@@ -1,0 +1,43 @@
+// Describes what a power loss took from a simulated disk.
+
+import { relative } from 'node:path';
+
+/** A line of the simulator's answer to `losses`. */
+type Loss =
+  | {
+      readonly kind: 'content';
+      readonly path: string;
+      readonly sizeBefore: number;
+      readonly sizeAfter: number;
+      readonly rangeCount: number;
+      /** The first few; each end is exclusive. */
+      readonly ranges: readonly (readonly [start: number, end: number])[];
+    }
+  | { readonly kind: 'creation' | 'removal'; readonly path: string }
+  | { readonly kind: 'rename' | 'exchange'; readonly path: string; readonly target: string };
+
+const maxDescriptions = 30;
+
+/** One description for each file and each directory change, with paths relative to `directory`. */
+export function describeLosses(answer: string, directory: string): readonly string[] {
+  // The last line is empty, or cut off if the answer was very long.
+  const lines = answer.split('\n').slice(0, -1);
+  const described = lines
+    .slice(0, maxDescriptions)
+    .map((line) => describeLoss(JSON.parse(line) as Loss, directory));
+  return lines.length > maxDescriptions
+    ? [...described, `and ${lines.length - maxDescriptions} more`]
+    : described;
+}
+
+function describeLoss(loss: Loss, directory: string): string {
+  const path = relative(directory, loss.path);
+  if ('target' in loss)
+    return `the ${loss.kind} of ${path} ${loss.kind === 'rename' ? 'to' : 'with'} ${relative(directory, loss.target)}`;
+  if (loss.kind !== 'content') return `the ${loss.kind} of ${path}`;
+  const { ranges, rangeCount, sizeBefore, sizeAfter } = loss;
+  const listed = ranges.map(([start, end]) => `${start}–${end - 1}`).join(', ');
+  const more = rangeCount > ranges.length ? ` and ${rangeCount - ranges.length} more ranges` : '';
+  const size = sizeAfter === sizeBefore ? '' : ` (size ${sizeBefore} → ${sizeAfter})`;
+  return `bytes ${listed}${more} of ${path}${size}`;
+}
