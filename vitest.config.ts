@@ -10,7 +10,7 @@ const slow = [
   'end-to-end/docker-job',
   'end-to-end/',
   'docker/',
-  'harness/app/cli/',
+  'harness/cli/',
   'harness/plan/workloads',
   'scorecard/scorecard.test',
   'native/machines',
@@ -33,7 +33,7 @@ class SlowFirst extends BaseSequencer {
 
 /** Tests that start clusters, containers or browsers: their time limits are real ones, so nothing else competes with them. */
 const clusters = [
-  'harness/{app/cli,environments/local}/**/*.test.ts',
+  'harness/{cli,environments/local}/**/*.test.ts',
   'harness/package.test.ts',
   'docker/**/*.test.ts',
   'cluster/systems/**/*.test.ts',

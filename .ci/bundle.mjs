@@ -71,11 +71,11 @@ const group = (name, ...modules) => ({
 
 const { output } = await build({
   input: {
-    'command-line': join(dist, 'harness/app/cli/command-line.js'),
-    'judge-process': join(dist, 'harness/app/judge/judge-process-main.js'),
+    'command-line': join(dist, 'harness/cli/command-line.js'),
+    'judge-process': join(dist, 'harness/check/judge-process-main.js'),
     library: join(dist, 'harness/library.js'),
     checker: join(dist, 'harness/checker.js'),
-    'vitest-matcher': join(dist, 'harness/app/gate/vitest-matcher.js'),
+    'vitest-matcher': join(dist, 'harness/campaigns/gate/vitest-matcher.js'),
   },
   platform: 'node',
   external: ['dockerode', 'vitest'],
@@ -92,16 +92,17 @@ const { output } = await build({
         group('judge', 'harness/checker'),
         group(
           'check',
-          'harness/app/cli/(?:parse|report-error|check-command|print-verdict)',
-          'harness/app/judge/judge-history-file',
+          'harness/cli/(?:parse|check-command)',
+          'harness/terminal/(?:report-error|print-verdict)',
+          'harness/check/judge-history-file',
         ),
         group(
           'violation',
           'checkers/linearizability/explain/explain',
           'checkers/consistency/consistency-report',
         ),
-        group('transactions', 'harness/app/judge/judge-transaction-file'),
-        group('test', 'harness/app/cli/test-command'),
+        group('transactions', 'harness/check/judge-transaction-file'),
+        group('test', 'harness/cli/test-command'),
       ],
     },
   },

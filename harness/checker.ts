@@ -44,7 +44,7 @@ export {
 } from '../checkers/objects/register/versioned-register-model.ts';
 export { set, setType } from '../checkers/objects/set/set-model.ts';
 export { stack, stackType } from '../checkers/objects/stack/stack-model.ts';
-export { assertLinearizable } from './app/gate/assert-linearizable.ts';
+export { assertLinearizable } from './campaigns/gate/assert-linearizable.ts';
 
 /** Reads a history in any format that `faultline check` takes. Throws a HistoryFileError that names the file and the line. */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {

@@ -63,7 +63,7 @@ it('a register answers as its page says', async () => {
 /** What each prints on stdout. All run in one process, since loading the package takes longer than they do. */
 async function runPrograms(): Promise<readonly string[]> {
   const script = `
-    const { parse } = await import(${JSON.stringify(programPath('harness/app/cli/parse.ts'))});
+    const { parse } = await import(${JSON.stringify(programPath('harness/cli/parse.ts'))});
     for (const command of ${JSON.stringify(programs.map(({ command }) => command.replace('npx ', '')))}) {
       const [program, ...words] = command.split(/\\s+/);
       await (program === 'node' ? import('./' + words[0]) : parse(words));

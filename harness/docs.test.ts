@@ -4,8 +4,8 @@ import { existsSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { parseNodeOptions } from '../cluster/server/options.ts';
-import { commandNames } from './app/cli/commands.ts';
-import { parse } from './app/cli/parse.ts';
+import { commandNames } from './cli/commands.ts';
+import { parse } from './cli/parse.ts';
 import { anchorsOf, callsOf, flagsOf, linksOf, readPages, root } from './documents.fixture.ts';
 import { planTest } from './plan/plan-test.ts';
 

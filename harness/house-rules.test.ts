@@ -19,8 +19,9 @@ const floors = [
   ['harness/environments/'],
   ['workloads/', 'reports/', 'cluster/'],
   ['harness/plan/'],
+  ['harness/check/', 'harness/doctor/', 'harness/templates/', 'harness/terminal/'],
   ['harness/campaigns/'],
-  ['harness/app/'],
+  ['harness/cli/', 'harness/bench/'],
   ['harness/'],
 ];
 
@@ -80,7 +81,7 @@ describe('house rules', () => {
     ['workloads/x.ts', 'cluster/systems/register/register-system.ts'],
     ['cluster/raft/x.ts', 'cluster/register/register.ts'],
     ['harness/run/x.ts', 'harness/cli/main.ts'],
-    ['harness/plan/x.ts', 'harness/app/cli/command-line.ts'],
+    ['harness/plan/x.ts', 'harness/cli/command-line.ts'],
     ['reports/x.ts', 'harness/plan/plan-test.ts'],
   ])('%s may not import %s', (file, target) => {
     expect(goesDown(file, target)).toBe(false);

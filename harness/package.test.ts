@@ -39,9 +39,9 @@ describe('the packed package', () => {
     const readme = await readFile(join(root, 'README.md'), 'utf8');
     const links = [...readme.matchAll(/\]\(([\w./-]+)\)/g)].map(([, link]) => link);
     expect(files).toEqual(expect.arrayContaining(links));
-    expect(
-      files.filter((file) => /\.test\.|testdata|^harness\/(?!app\/first-files\/)|^\.ci/.test(file)),
-    ).toEqual([]);
+    expect(files.filter((file) => /\.test\.|testdata|^harness\/(?!templates\/)|^\.ci/.test(file))).toEqual(
+      [],
+    );
     await writeFile(join(folder, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
     const installed = join(folder, 'node_modules/faultline');
     await mkdir(installed, { recursive: true });

@@ -7,7 +7,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 
 const complaint = nodeComplaint(process.versions.node);
 if (complaint === undefined) {
-  // The build makes it from harness/app/cli/command-line.ts.
+  // The build makes it from harness/cli/command-line.ts.
   import(new URL('../../bundle/command-line.js', import.meta.url).href).catch((error: Error) => {
     process.stderr.write(`faultline: cannot be loaded: ${error.message}\n`);
     process.exitCode = exitCodes.bug;

@@ -57,7 +57,10 @@ class MemoryKv {
     return result;
   }
 
-  async *watch({ key: prefix, value: { from, progress } }: StoreCall, signal: AbortSignal): AsyncGenerator<object, void, void> {
+  async *watch(
+    { key: prefix, value: { from, progress } }: StoreCall,
+    signal: AbortSignal,
+  ): AsyncGenerator<object, void, void> {
     const { bug } = this.#options;
     let next: number = from ?? this.#revision + 1;
     if (bug === 'ignores-future-start') next = Math.min(next, this.#revision + 1);

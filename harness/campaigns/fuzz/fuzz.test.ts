@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
-import { fuzzPlan } from '../../app/cli/fuzz-plan.ts';
+import { fuzzPlan } from '../../cli/fuzz-plan.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
 import { drawTrial } from './trial/trial.ts';
 

@@ -1,0 +1,220 @@
+// The verdict of a gate: violation > harness failure > unknown > valid. The policy can accept a known violation, and never turns
+// anything else into a pass.
+
+import { plural } from '../../../reports/text/safe-text.ts';
+import type { Conclusion } from '../../run/finished-run.ts';
+import { acceptanceOf } from './expected-violations.ts';
+import { findingLines } from './findings/finding-lines.ts';
+import type { Attempt, Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
+
+/** `missed-limit`: valid, but below a limit of the policy. `expected`: a violation that the policy accepts. */
+export type CellState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
+
+export interface JudgedCell {
+  readonly cell: Cell;
+  readonly state: CellState;
+  /** What decided the state; absent if the cell was not run. */
+  readonly attempt?: Attempt;
+  /** Runs that were repeated because the harness had failed. */
+  readonly retries: number;
+  /** The reason for the state, in addition to the sentence of the run. */
+  readonly note?: string;
+  /** Entries for the configuration file that would accept the violation. */
+  readonly entries?: readonly ExpectedViolation[];
+}
+
+export interface GateVerdict {
+  readonly conclusion: Conclusion;
+  /** `part 1 of 2`, if other machines run the rest of the cells. */
+  readonly part?: string;
+  readonly sentence: string;
+  readonly cells: readonly JudgedCell[];
+  /** What the policy requires and the gate did not do. */
+  readonly missing: readonly string[];
+  /** What became of the kept findings, a line each. */
+  readonly findings: readonly string[];
+  /** Observations that do not change the verdict, such as an unexpected pass. */
+  readonly notes: readonly string[];
+}
+
+/** `today` is an ISO date. The cells of other shards are left out. */
+export function concludeGate(gate: Gate, today: string): GateVerdict {
+  const judged = shardOf(gate).map((cell) => judgeCell(cell, gate, today));
+  const failed = new Set(
+    judged.flatMap(({ cell, attempt }) =>
+      attempt?.conclusion === 'violation' ? (cell.finding?.name ?? []) : [],
+    ),
+  );
+  // One failure of a finding is enough, and its other tries are left out.
+  const cells = judged.filter(
+    ({ cell, state }) => state !== 'not-run' || !failed.has(cell.finding?.name ?? ''),
+  );
+  const missing = [
+    ...missingNames('workload', gate.policy.requiredWorkloads, cells, ({ workload }) => [workload]),
+    ...missingNames('fault', gate.policy.requiredFaults, cells, ({ faults }) => faults),
+    ...missingImage(gate.policy.image, cells),
+  ];
+  const { shard } = gate;
+  const part = shard && `part ${shard.index} of ${shard.count}`;
+  const states = new Set(cells.map(({ state }) => state));
+  const isLacking = missing.length > 0 || isIncomplete(cells, gate);
+  const conclusion = conclusionOf(states, gate.ended === 'interrupted', isLacking);
+  const absent = cells.filter(({ state }) => state === 'not-run').length;
+  const counts = `${plural(cells.length, gate.isRepetition === true ? 'run' : 'cell')}: ${countsText(cells)}`;
+  const left = absent > 0 && (gate.ended === 'budget' || gate.ended === 'failure');
+  const lacking = missing.length === 0 ? '' : `; missing: ${missing.join(', ')}`;
+  return {
+    conclusion,
+    ...(part !== undefined && { part }),
+    sentence: `${words[conclusion]}: ${part === undefined ? '' : `${part}: `}${counts}${left ? ' (left out on purpose)' : ''}${lacking}`,
+    cells,
+    missing,
+    findings: findingLines(cells, today),
+    notes: unexpectedPasses(cells, gate.policy, today),
+  };
+}
+
+export function shardOf({ cells, shard }: Gate): readonly Cell[] {
+  if (shard === undefined) return cells;
+  const { index, count } = shard;
+  // Shifted by one in each round, because every count-th cell can have the same environment and take as long.
+  return cells.filter((_, i) => (i + Math.floor(i / count)) % count === index - 1);
+}
+
+export function judgeCell(cell: Cell, { results, policy }: Gate, today: string): JudgedCell {
+  const attempts = results[cell.name]?.attempts ?? [];
+  const attempt = attempts.find(({ conclusion }) => conclusion === 'violation') ?? attempts.at(-1);
+  if (attempt === undefined) return { cell, state: 'not-run', retries: 0 };
+  const judged = { cell, attempt, retries: attempts.length - 1 };
+  if (attempt.conclusion === 'violation') {
+    const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, cell));
+    const { isAccepted, ...why } = acceptanceOf(attempt, known, today);
+    return { ...judged, state: isAccepted ? 'expected' : 'violation', ...why };
+  }
+  if (attempt.conclusion !== 'valid') return { ...judged, state: attempt.conclusion };
+  // Its faults are a large part of its time.
+  if (cell.finding !== undefined) return { ...judged, state: 'valid' };
+  const missed = missedLimit(attempt, policy);
+  return missed === undefined ? { ...judged, state: 'valid' } : { ...judged, ...missed };
+}
+
+function missedLimit(
+  { availability, recoveryMs }: Attempt,
+  { leastAvailability, longestRecoveryMs }: Policy,
+): Pick<JudgedCell, 'state' | 'note'> | undefined {
+  if (leastAvailability !== undefined && (availability ?? 0) < leastAvailability) {
+    const answered = `${((availability ?? 0) * 100).toFixed(1)} % of the operations were answered`;
+    return { state: 'missed-limit', note: `${answered}, required are ${leastAvailability * 100} %` };
+  }
+  if (longestRecoveryMs !== undefined && recoveryMs !== undefined && recoveryMs > longestRecoveryMs)
+    return {
+      state: 'missed-limit',
+      note: `recovery took ${recoveryMs} ms, allowed are ${longestRecoveryMs} ms`,
+    };
+  return undefined;
+}
+
+function isAbout(known: ExpectedViolation, cell: Cell): boolean {
+  return (
+    (['test', 'workload', 'system', 'environment'] as const).every(
+      (name) => known[name] === undefined || known[name] === cell[name],
+    ) &&
+    (known.fault === undefined || cell.faults.includes(known.fault))
+  );
+}
+
+/** Cells that a budget or `--until-failure` left out are no reason to fail, unless nothing ran. */
+function isIncomplete(cells: readonly JudgedCell[], { ended }: Gate): boolean {
+  const absent = cells.filter(({ state }) => state === 'not-run').length;
+  return absent === cells.length || (absent > 0 && ended === undefined);
+}
+
+/** A name is covered by a cell with a verdict: a valid one proves that its faults took effect. */
+function missingNames(
+  what: string,
+  required: readonly string[] = [],
+  cells: readonly JudgedCell[],
+  namesOf: (cell: Cell) => readonly string[],
+): readonly string[] {
+  const covered = new Set(
+    cells
+      .filter(({ state }) => state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown')
+      .flatMap(({ cell }) => namesOf(cell)),
+  );
+  return required.filter((name) => !covered.has(name)).map((name) => `the required ${what} ${name}`);
+}
+
+/** The Docker images that were tested, with their IDs. */
+export function imagesOf(cells: readonly JudgedCell[]): readonly string[] {
+  return [...new Set(cells.flatMap(({ attempt }) => attempt?.image ?? []))];
+}
+
+function missingImage(released: string | undefined, cells: readonly JudgedCell[]): readonly string[] {
+  if (released === undefined) return [];
+  const tested = imagesOf(cells);
+  const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
+  if (tested.length > 0 && others.length === 0) return [];
+  return [`a test of the image ${released}${others.length === 0 ? '' : ` instead of ${others.join(', ')}`}`];
+}
+
+function conclusionOf(
+  states: ReadonlySet<CellState>,
+  isInterrupted: boolean,
+  isLacking: boolean,
+): Conclusion {
+  if (states.has('violation') || states.has('missed-limit')) return 'violation';
+  if (states.has('harness-failure')) return 'harness-failure';
+  if (isInterrupted) return 'interrupted';
+  return states.has('unknown') || isLacking ? 'unknown' : 'valid';
+}
+
+const words: Readonly<Record<Conclusion, string>> = {
+  valid: 'PASSED',
+  violation: 'FAILED',
+  unknown: 'UNKNOWN',
+  'harness-failure': 'HARNESS FAILURE',
+  interrupted: 'INTERRUPTED',
+};
+
+/** The worst first. */
+const stateNames: Readonly<Record<CellState, string>> = {
+  violation: 'invalid',
+  'missed-limit': 'below a limit',
+  'harness-failure': 'harness failed',
+  interrupted: 'interrupted',
+  unknown: 'unknown',
+  expected: 'invalid as expected',
+  valid: 'valid',
+  'not-run': 'not run',
+};
+
+const gravity: readonly CellState[] = Object.keys(stateNames) as CellState[];
+
+/** The cells that did not simply pass, the worst first. */
+export function troubledCells(cells: readonly JudgedCell[]): readonly JudgedCell[] {
+  return cells
+    .filter(({ state }) => state !== 'valid' && state !== 'not-run')
+    .sort((a, b) => gravity.indexOf(a.state) - gravity.indexOf(b.state));
+}
+
+/** `1 invalid, 11 valid`. */
+export function countsText(cells: readonly JudgedCell[]): string {
+  return Object.entries(stateNames)
+    .map(([state, name]) => [cells.filter((each) => each.state === state).length, name] as const)
+    .filter(([count]) => count > 0)
+    .map(([count, name]) => `${count} ${name}`)
+    .join(', ');
+}
+
+function unexpectedPasses(
+  cells: readonly JudgedCell[],
+  { expectedViolations = [] }: Policy,
+  today: string,
+): readonly string[] {
+  return expectedViolations
+    .filter((known) => {
+      const about = cells.filter(({ cell, state }) => isAbout(known, cell) && state !== 'not-run');
+      return today <= known.until && about.length > 0 && about.every(({ state }) => state === 'valid');
+    })
+    .map(({ reason }) => `an expected violation did not occur: ${reason}`);
+}

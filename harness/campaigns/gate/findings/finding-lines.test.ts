@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { concludeGate } from '../conclude-gate.ts';
+import { attempt, cell, gateOf } from '../gate.fixture.ts';
+import type { Attempt } from '../gate.ts';
+
+const failedOn = '2027-03-12';
+const lostWrite = (n: number) => cell(`lost-write-${n}`, { finding: { name: 'lost-write', failedOn } });
+
+function concluded(outcomes: readonly (Attempt | undefined)[], today = '2027-05-01') {
+  return concludeGate(gateOf(outcomes.map((outcome, i) => [lostWrite(i), outcome])), today);
+}
+
+it('a finding that fails no more is a pass', () => {
+  const valid = attempt('valid');
+  expect(concluded([valid, valid])).toMatchObject({
+    conclusion: 'valid',
+    findings: ['lost-write: failed until 12 March, passes 2 of 2 now'],
+  });
+  expect(concluded([valid], '2028-01-01').findings).toEqual([
+    'lost-write: failed until 12 March 2027, passes 1 of 1 now',
+  ]);
+});
+
+it('one failure decides, and the tries after it are left out', () => {
+  const failed = concluded([attempt('valid'), attempt('violation'), undefined, undefined]);
+  expect(failed).toMatchObject({ conclusion: 'violation', findings: ['lost-write: still fails, in 1 of 2'] });
+  expect(failed.cells).toHaveLength(2);
+});
+
+it('a try without a verdict is no pass', () => {
+  expect(concluded([attempt('valid'), attempt('unknown')])).toMatchObject({
+    conclusion: 'unknown',
+    findings: ['lost-write: failed until 12 March, passes 1 of 2 now'],
+  });
+});

@@ -1,0 +1,32 @@
+// What became of the kept findings, a line each: "lost-write: failed until 12 March, passes 20 of 20 now".
+
+import { groupBy } from '../../../core/group-by.ts';
+import type { Cell } from '../gate.ts';
+
+interface TriedCell {
+  readonly cell: Cell;
+  readonly state: string;
+}
+
+export function findingLines(cells: readonly TriedCell[], today: string): readonly string[] {
+  return [...groupBy(cells, ({ cell }) => cell.finding?.name)].flatMap(([name, tried]) => {
+    const ran = tried.filter(({ state }) => state !== 'not-run');
+    const passed = ran.filter(({ state }) => state === 'valid').length;
+    const failed = ran.filter(({ state }) => state === 'violation' || state === 'expected').length;
+    if (name === undefined || ran.length === 0) return [];
+    if (failed > 0) return [`${name}: still fails, in ${failed} of ${ran.length}`];
+    const since = dayText(tried[0]?.cell.finding?.failedOn ?? today, today);
+    return [`${name}: failed until ${since}, passes ${passed} of ${tried.length} now`];
+  });
+}
+
+/** `12 March`, with the year if that is another one. */
+function dayText(day: string, today: string): string {
+  const isThisYear = day.slice(0, 4) === today.slice(0, 4);
+  return new Date(`${day}T00:00:00Z`).toLocaleDateString('en-GB', {
+    timeZone: 'UTC',
+    day: 'numeric',
+    month: 'long',
+    ...(!isThisYear && { year: 'numeric' }),
+  });
+}

@@ -1,0 +1,47 @@
+// Tests the simulated register with random schedules of faults, as `faultline fuzz` does.
+
+import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
+import type { Mutant } from '../../../cluster/mutants/mutant.ts';
+import { findingsOfMutant } from '../fuzz/trial/findings-of-mutant.ts';
+import { type Finding, type FindingKind, runTrial } from '../fuzz/trial/run-trial.ts';
+import { drawTrial } from '../fuzz/trial/trial.ts';
+import type { ExperimentResult, Setting } from './scorecard.ts';
+
+export interface RandomSchedules {
+  readonly count: number;
+  /** The findings that break the promise. */
+  readonly breaks: readonly FindingKind[];
+}
+
+/** Several promises are tested by the same schedules. */
+const findingsBySchedule = new Map<string, Promise<readonly Finding[]>>();
+
+/** Ends at the first finding. */
+export async function runSchedules(
+  name: string,
+  { count, breaks }: RandomSchedules,
+  { seed, mutant }: Setting,
+  signal: AbortSignal,
+): Promise<ExperimentResult> {
+  const bug = mutant === undefined ? undefined : mutantNamed(mutant);
+  for (let next = seed; next < seed + count; next++) {
+    if (signal.aborted) return { name, conclusion: 'interrupted', sentence: 'interrupted', rounds: [] };
+    const finding = (await findingsIn(next, bug)).find(({ kind }) => breaks.includes(kind));
+    if (finding === undefined) continue;
+    const repeat = `faultline fuzz --seeds ${next}${bug === undefined ? '' : ` --mutant ${bug.name}`}`;
+    return { name, conclusion: 'violation', sentence: `${finding.summary} (${repeat})`, rounds: [] };
+  }
+  return { name, conclusion: 'valid', sentence: `no finding in ${count} random schedules`, rounds: [] };
+}
+
+function findingsIn(seed: number, mutant: Mutant | undefined): Promise<readonly Finding[]> {
+  const schedule = `${seed} ${mutant?.name}`;
+  const findings =
+    findingsBySchedule.get(schedule) ??
+    findingsOfMutant(
+      drawTrial(seed, mutant),
+      async (trial, endsAt) => (await runTrial(trial, endsAt && { endsAt })).findings,
+    );
+  findingsBySchedule.set(schedule, findings);
+  return findings;
+}

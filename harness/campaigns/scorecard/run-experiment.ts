@@ -1,0 +1,161 @@
+// Makes the run of an experiment and measures it.
+
+import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
+import { writeReports } from '../../check/write-reports.ts';
+import { defined } from '../../core/defined.ts';
+import type { Environment } from '../../core/environment.ts';
+import { UsageError } from '../../core/errors.ts';
+import { planTest } from '../../plan/plan-test.ts';
+import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { overload } from '../../run/overload-note.ts';
+import { runTest } from '../../run/run-test.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
+import { survivingErrors } from '../../run/uncaught-errors.ts';
+import { faultRounds, lengthMs } from './fault-rounds.ts';
+import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
+import { measureRounds } from './measure-rounds.ts';
+import { watchProcessors } from './processor-use.ts';
+import { runSchedules } from './random-schedules.ts';
+import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
+
+const WARM_UP_MS = 3_000;
+/** A cluster without a leader so long after the last repair has not recovered. Some systems wait 30 s after a long pause. */
+const LEADER_MS = 40_000;
+const FINAL_MS = 10_000;
+/** The last round has its own healthy time. */
+const CALM_MS = 500;
+
+export interface ExperimentOptions {
+  /** The folder of the scorecard. */
+  readonly folder: string;
+  readonly signal: AbortSignal;
+  readonly say: (text: string) => void;
+  readonly onEnvironment: (environment: Environment) => void;
+}
+
+/** A plan that the system or the environment refuses is a result, too. */
+export async function runExperiment(
+  experiment: Experiment,
+  setting: Setting,
+  options: ExperimentOptions,
+): Promise<ExperimentResult> {
+  if (experiment.schedules !== undefined)
+    return runSchedules(experiment.name, experiment.schedules, setting, options.signal);
+  let plan: TestPlan;
+  try {
+    plan = await planOf(experiment, setting, options.folder);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return refused(experiment.name, withoutFlags(error.message));
+  }
+  let environment: Environment | undefined;
+  const isSimulated = plan.environment.name === 'sim';
+  const processors = experiment.load === undefined || isSimulated ? undefined : watchProcessors();
+  const { run, folder } = await survivingErrors(
+    { hasUserCode: isSystemFile(setting.system), abandon: () => environment?.abandon() },
+    (uncaught) =>
+      runTest(plan, {
+        signal: options.signal,
+        uncaught,
+        onEnvironment: (up) => {
+          environment = up;
+          options.onEnvironment(up);
+        },
+      }),
+  );
+  const used = processors?.();
+  const tooBusy = experiment.load === undefined && !isSimulated ? overload() : undefined;
+  // The environment found only now that it cannot inject the fault.
+  const impossible = run.problems.find(({ stage }) => stage === 'faults');
+  if (impossible !== undefined) return refused(experiment.name, impossible.message);
+  await writeReports(run, folder, options.say);
+  const { leaders } = await readWatchedNodes(run, folder.path, options.say);
+  const { nodes, faults: bands } = run.plan;
+  const load = experiment.load?.(nodes.length);
+  return {
+    name: experiment.name,
+    ...conclusionOf(run, experiment),
+    ...(run.result.consistency === undefined ? {} : { consistency: run.result.consistency.summary }),
+    folder: folder.path.slice(folder.path.lastIndexOf(`/${experiment.name}/`) + 1),
+    rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
+    ...(load === undefined ? {} : { loads: measureLoad(run.history, load, nodes, leaders) }),
+    ...defined({ processors: used, overload: tooBusy }),
+    ...elementsIn(run),
+  };
+}
+
+function elementsIn({ result }: TestRun): Pick<ExperimentResult, 'elements'> {
+  const { details } = result.parts?.['set'] ?? {};
+  const { elements, lost } = Object(details) as { readonly elements?: number; readonly lost?: number };
+  return elements === undefined || lost === undefined ? {} : { elements: { acknowledged: elements, lost } };
+}
+
+function refused(name: string, sentence: string): ExperimentResult {
+  return { name, conclusion: 'refused', sentence, rounds: [] };
+}
+
+/** The message without what to type, which a reader of the page cannot do there. */
+export function withoutFlags(message: string): string {
+  return message
+    .replace(/^--[\w-]+: /, '')
+    .replace(/; [^;]*--[a-z][^;]*$/, '')
+    .replace(/with --env (?=\w)/, 'in the environment ');
+}
+
+/**
+ * A mutant breaks some promises only: a run in which its bug does not show counts as valid here. Rounds may stop all nodes, and then
+ * nothing can succeed before the repair.
+ */
+function conclusionOf(
+  { verdict, result, plan }: TestRun,
+  { rounds }: Experiment,
+): Pick<ExperimentResult, 'conclusion' | 'sentence'> {
+  const { conclusion, sentence } = verdict;
+  if (conclusion !== 'unknown' || verdict.partial) return { conclusion, sentence };
+  const undecided = Object.values(result.parts ?? {}).filter(({ validity }) => validity === 'unknown');
+  const lacksOnlyTheOutage =
+    rounds !== undefined &&
+    undecided.length > 0 &&
+    undecided.every(
+      ({ lacks = [] }) =>
+        lacks.length > 0 && lacks.every((lack) => lack.of === 'function' && lack.when === 'during'),
+    );
+  const isUnharmed = plan.mutant !== undefined && result.validity === 'valid';
+  if (isUnharmed)
+    return { conclusion: 'valid', sentence: 'no violation: the planted bug has no effect here' };
+  if (!lacksOnlyTheOutage) return { conclusion, sentence };
+  return {
+    conclusion: 'valid',
+    sentence: 'no violation; as planned, nothing succeeded while too few nodes were up',
+  };
+}
+
+/** Throws UsageError. */
+export async function planOf(
+  { name, config, rounds, load }: Experiment,
+  setting: Setting,
+  out: string,
+): Promise<TestPlan> {
+  const system = isSystemFile(setting.system)
+    ? await systemFromFile(setting.system, setting.environment)
+    : setting.system;
+  const usual = { workload: 'register', warmUpMs: WARM_UP_MS };
+  const workload = load === undefined ? {} : { workload: loadWorkload, nemesis: ['none'] };
+  const plan = {
+    ...planTest({ ...usual, ...workload, ...setting, system, ...config, name, out }, []),
+    leaderMs: LEADER_MS,
+    finalMs: FINAL_MS,
+  };
+  if (load !== undefined) {
+    const nodes = plan.summary.nodes.length;
+    const planned = load(nodes);
+    const summary = { ...plan.summary, concurrency: threadsOf(planned, nodes) };
+    return { ...plan, summary, script: loadScript(planned, nodes) };
+  }
+  if (rounds === undefined) return plan;
+  const planned = rounds(plan.summary.nodes);
+  const timeLimitMs = WARM_UP_MS + lengthMs(planned);
+  const summary = { ...plan.summary, timeLimitMs };
+  return { ...plan, summary, schedule: faultRounds(planned), calmMs: CALM_MS };
+}

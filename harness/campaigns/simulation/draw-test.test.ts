@@ -1,0 +1,109 @@
+import { describe, expect, it } from 'vitest';
+import { parseTestArguments } from '../fuzz/read-command.ts';
+import { drawTest } from './draw-test.ts';
+
+const search = {
+  system: './my-store.mjs',
+  workload: 'queue',
+  faults: ['partition', 'kill', 'pause'],
+  frequent: [],
+};
+const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
+
+describe('the test of a seed', () => {
+  it('is the same each time, and understood by the command line', async () => {
+    for (const seed of seeds.slice(0, 10)) {
+      expect(drawTest(search, seed)).toEqual(drawTest(search, seed));
+      const { workload, env, system, seed: parsed } = await parseTestArguments(drawTest(search, seed));
+      expect({ workload, env, system, parsed }).toEqual({
+        workload: 'queue',
+        env: 'sim',
+        system: './my-store.mjs',
+        parsed: String(seed),
+      });
+    }
+  });
+
+  it('has the number of nodes that the system needs', () => {
+    const words = drawTest({ ...search, nodes: '1' }, 1);
+    expect(words[words.indexOf('--nodes') + 1]).toBe('1');
+  });
+
+  it('ends at the first violation if the workload can be judged meanwhile', async () => {
+    expect((await parseTestArguments(drawTest({ ...search, endsEarly: true }, 1)))['fail-fast']).toBe(true);
+    expect((await parseTestArguments(drawTest(search, 1)))['fail-fast']).toBe(false);
+  });
+
+  it('is judged by what the store promises', async () => {
+    const words = drawTest({ ...search, promise: ['--allow', 'duplicated'] }, 1);
+    expect((await parseTestArguments(words)).allow).toBe('duplicated');
+  });
+
+  it('has tests in which some nodes get no writes', () => {
+    const clients = seeds.map((seed) => {
+      const words = drawTest(search, seed);
+      return [words[words.indexOf('--nodes') + 1], words[words.indexOf('--concurrency') + 1]].join();
+    });
+    expect([...new Set(clients)].toSorted()).toEqual(['3,2n', '3,4', '5,2n', '5,6']);
+  });
+
+  it('lets clients wait for paused nodes in some tests with pauses, and in no others', () => {
+    const kinds = seeds.map((seed) => {
+      const command = drawTest(search, seed).join(' ');
+      return [command.includes('pause'), command.includes('--wait-for-resume')].join();
+    });
+    expect([...new Set(kinds)].toSorted()).toEqual(['false,false', 'true,false', 'true,true']);
+  });
+
+  it('reads old registers again in some tests without pauses, with clients that follow the leader if they can', () => {
+    const kinds = (more: object) => {
+      const parts = ['pause', '--reread-keys', '--ops-per-key 4', '--follow-leader'];
+      const commands = seeds.map((seed) => drawTest({ ...search, ...more }, seed).join(' '));
+      return [...new Set(commands.map((text) => parts.filter((part) => text.includes(part)).join(' ')))];
+    };
+    const register = { workload: 'register' };
+    expect(kinds({ canFollowLeader: true }).toSorted()).toEqual(['', 'pause']);
+    expect(kinds(register).toSorted()).toEqual(['', '--reread-keys --ops-per-key 4', 'pause']);
+    expect(kinds({ ...register, canFollowLeader: true }).toSorted()).toEqual([
+      '',
+      '--reread-keys --ops-per-key 4 --follow-leader',
+      'pause',
+    ]);
+  });
+
+  it('begins with each frequent fault alone', () => {
+    const faults = ['delay', 'partition', 'reset', 'slow', 'kill'];
+    const nemesis = seeds.slice(0, 6).map((seed) => {
+      const words = drawTest({ ...search, faults, frequent: ['partition', 'kill'] }, seed);
+      return words[words.indexOf('--nemesis') + 1];
+    });
+    expect(nemesis[0]).toMatch(/^partition(:(each-)?leader)?$/);
+    expect(nemesis[1]).toMatch(/^kill(:leader)?$/);
+    expect(nemesis[2]).toMatch(/^[a-z:-]+$/);
+    expect(nemesis[3]).toMatch(/^partition(:(each-)?leader)?,[a-z:-]+$/);
+  });
+
+  it('takes the power of all nodes, unless the store relies on its copies', () => {
+    const some = { ...search, faults: ['power'], frequent: ['power'] };
+    const tests = (more: object) => seeds.flatMap((seed) => drawTest({ ...some, ...more }, seed));
+    expect(tests({})).toContain('power:all');
+    expect(tests({ syncsLater: true })).not.toContain('power:all');
+  });
+
+  it('has one to three of the faults, and every combination comes up', () => {
+    const drawn = seeds.map((seed) => {
+      const words = drawTest(search, seed);
+      const faults = (words[words.indexOf('--nemesis') + 1] ?? '').replaceAll(/:[\w-]+/g, '').split(',');
+      return faults.toSorted().join();
+    });
+    expect([...new Set(drawn)].toSorted()).toEqual([
+      'kill',
+      'kill,partition',
+      'kill,partition,pause',
+      'kill,pause',
+      'partition',
+      'partition,pause',
+      'pause',
+    ]);
+  });
+});

@@ -1,0 +1,81 @@
+// `faultline replay` of a simulated store: the same run again, compared call by call.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { writeReports } from '../../check/write-reports.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../environments/machines/launch.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
+import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
+import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import { containerAdvice } from './container-advice.ts';
+import { firstDifference } from './saved-calls.ts';
+import { judgeSimulation, simulateStore } from './simulate-store.ts';
+
+export async function replayStore(
+  before: string,
+  {
+    args,
+    words,
+    plan,
+  }: { readonly args: TestArguments; readonly words: readonly string[]; readonly plan: TestPlan },
+): Promise<number> {
+  const facts = await readSimulationFacts(before);
+  const status = new StatusLine();
+  const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  const interruption = onInterrupt(
+    (text) => status.print(text),
+    () => {},
+    'ending the simulation',
+  );
+  const place = await mkdtemp(join(tmpdir(), 'faultline-replay-'));
+  const trace = join(place, 'calls.txt');
+  try {
+    const again = await simulateStore({
+      args,
+      words,
+      trace,
+      out: plan.directory,
+      plan: plan.summary,
+      directory: facts?.directory ?? process.cwd(),
+      signal: interruption.signal,
+      onLine: (text) => status.show(text),
+    });
+    status.clear();
+    const { folder } = again;
+    if (folder === undefined) return again.exitCode;
+    const run = await judgeSimulation(folder, plan);
+    await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
+    const isSame = facts !== undefined && facts.hash === again.facts?.hash;
+    say(run.verdict.sentence);
+    say(
+      isSame
+        ? `The same run: ${facts.calls} calls of all programs are equal.`
+        : 'Another run than the one that was recorded.',
+    );
+    if (!isSame)
+      say(
+        `First difference: ${(await firstDifference(before, trace)) ?? secondOfDifference(facts, again.facts)}`,
+      );
+    const advice = isSame || again.facts === undefined ? undefined : containerAdvice(again.facts);
+    if (advice !== undefined) say(`${advice}.`);
+    say(`Report: ${folder}/report.html`);
+    const code = exitCodeOf(run.verdict.conclusion, interruption.by());
+    return isSame ? code : worstExitCode([code, exitCodes.unknown]);
+  } finally {
+    interruption.release();
+    await rm(place, { recursive: true, force: true });
+  }
+}
+
+/** Runs without saved calls have a hash for each second. */
+function secondOfDifference(before?: SimulationFacts, after?: SimulationFacts): string {
+  if (before === undefined || after === undefined) return 'one of the two runs was cut off';
+  const at = before.checkpoints.findIndex(({ hash }, i) => hash !== after.checkpoints[i]?.hash);
+  // If all are equal, the difference comes after the last one.
+  const from = before.checkpoints.slice(0, at < 0 ? undefined : at).at(-1)?.ms ?? 0;
+  return `after ${(from / 1000).toFixed(1)} simulated seconds`;
+}

@@ -1,0 +1,111 @@
+// One run of a store in the simulation of machines: recorded inside, judged outside.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { judgeRecording } from '../../check/judge-recording.ts';
+import { EnvironmentError } from '../../core/errors.ts';
+import {
+  type EndedSimulation,
+  launch,
+  type Simulation,
+  simulatorFailure,
+} from '../../environments/machines/launch.ts';
+import { isSystemFile } from '../../plan/system-file.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
+import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
+import { provenance } from '../../run/provenance.ts';
+import { makeRunFolder } from '../../run/run-folder/run-folder.ts';
+import { replaceJson } from '../../run/run-folder/series-folder.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
+import { rememberStore } from './store-of-run.ts';
+import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
+
+export interface StoreSimulation
+  extends Pick<Simulation, 'words' | 'directory' | 'trace' | 'signal' | 'onLine'> {
+  readonly args: Pick<TestArguments, 'system' | 'seed' | 'faults'> & { readonly workload?: string };
+  readonly plan: Pick<PlanSummary, 'name' | 'seed'>;
+  /** Root of the run folders. */
+  readonly out: string;
+}
+
+export interface RecordedSimulation extends EndedSimulation {
+  /** The run folder; undefined if the run ended before it had one. */
+  readonly folder?: string;
+}
+
+/** Throws EnvironmentError where machines cannot be simulated, and if the run has recorded nothing because of the simulator. */
+export async function simulateStore(simulation: StoreSimulation): Promise<RecordedSimulation> {
+  const { words, directory, args, plan, out, trace, signal, onLine } = simulation;
+  if (isSystemFile(args.system)) rememberStore(args.system);
+  const folder = makeRunFolder(out, plan.name, new Date());
+  let reason: string | undefined;
+  const ended = await launch({
+    words: args.seed === undefined ? [...words, '--seed', String(plan.seed)] : words,
+    directory,
+    seed: plan.seed,
+    folder,
+    variables: isSystemFile(args.system) ? variablesNamedIn(args.system) : {},
+    files: [args.system, args.faults, isSystemFile(args.workload) ? args.workload : undefined].filter(
+      (file) => file !== undefined,
+    ),
+    ...(trace !== undefined && { trace }),
+    signal,
+    onLine(text) {
+      const [, own] = /^faultline-machines: (.*)$/.exec(text) ?? [];
+      if (own === undefined) onLine(text);
+      // The first line has the cause.
+      else reason ??= own;
+    },
+  });
+  const failure = reason ?? 'the simulator of machines ended without a reason';
+  const hasFailed = ended.exitCode === simulatorFailure;
+  if (!existsSync(join(folder, 'run.json'))) {
+    if (hasFailed) throw new EnvironmentError(failure);
+    return ended;
+  }
+  // What is not known inside: the real date and machine, and why the simulator ended the run.
+  const problem = { stage: 'simulation', message: failure };
+  const loopOn = ended.facts?.loopOn;
+  const unsupported = ended.facts?.unsupportedCalls ?? [];
+  const added = [loopOn && loopNote(loopOn), unsupportedCallsNote(unsupported)].filter(
+    (note) => note !== undefined,
+  );
+  const real = await provenance();
+  changeRun(folder, ({ versions, notes = [], problems }) => ({
+    madeAt: new Date().toISOString(),
+    versions: { ...real, ...versions },
+    ...(added.length > 0 && { notes: [...notes, ...added] }),
+    problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
+  }));
+  return { ...ended, folder };
+}
+
+function loopNote(machine: string): string {
+  return `a program on ${machine} computed for 10 s without a system call, as an endless loop does. It was interrupted, so the seed may not repeat this run; a sleep in the loop mends that`;
+}
+
+/** With the budgets of its plan. */
+export function judgeSimulation(
+  folder: string,
+  { checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes }: TestPlan,
+): Promise<TestRun> {
+  const note = (text: string): void => void process.stderr.write(`${folder}: ${text}\n`);
+  return judgeRecording(folder, { read: {}, timeMs, memoryBytes }, { note });
+}
+
+/** The variables of this environment that the store's file names. Others would change the run without need. */
+function variablesNamedIn(file: string): Readonly<Record<string, string>> {
+  const names = new Set(readFileSync(file, 'utf8').match(/\b[A-Z][A-Z0-9_]{2,}\b/g));
+  return Object.fromEntries(
+    Object.entries(process.env).flatMap(([name, value = '']) => (names.has(name) ? [[name, value]] : [])),
+  );
+}
+
+type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 'problems'>>;
+
+/** Replaces members of the run's description. */
+export function changeRun(folder: string, members: (run: SavedMembers) => object): void {
+  const file = join(folder, 'run.json');
+  const run = JSON.parse(readFileSync(file, 'utf8')) as SavedMembers;
+  replaceJson(file, { ...run, ...members(run) });
+}

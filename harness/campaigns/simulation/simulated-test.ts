@@ -1,0 +1,107 @@
+// `faultline test … --env sim` with a store that is not built in.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { resultsJson } from '../../../reports/files/results-json.ts';
+import { writeReports } from '../../check/write-reports.ts';
+import type { SimulationFacts } from '../../environments/machines/launch.ts';
+import type { PlannedArguments } from '../../plan/plan-arguments.ts';
+import { defaults, type TestArguments } from '../../plan/test-options.ts';
+import { exitCodeOf } from '../../run/exit-codes.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { withLeaders } from '../../run/run-folder/read-leaders.ts';
+import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { printVerdict } from '../../terminal/print-verdict.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import { containerAdvice } from './container-advice.ts';
+import { saveCalls } from './saved-calls.ts';
+import { changeRun, judgeSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
+
+/** How often a violation is repeated before it is said to repeat. */
+const repetitions = 3;
+
+export async function simulatedTest(
+  args: TestArguments,
+  words: readonly string[],
+  { plan }: PlannedArguments,
+  { repeats }: { readonly repeats: boolean },
+): Promise<number> {
+  const status = new StatusLine();
+  const interruption = onInterrupt(
+    (text) => status.print(text),
+    () => {},
+  );
+  const simulate = (
+    out: string,
+    onLine: (text: string) => void,
+    trace?: string,
+  ): Promise<RecordedSimulation> =>
+    simulateStore({
+      ...(trace !== undefined && { trace }),
+      words,
+      args,
+      out,
+      onLine,
+      plan: plan.summary,
+      directory: process.cwd(),
+      signal: interruption.signal,
+    });
+  try {
+    const { folder, facts, exitCode } = await simulate(plan.directory, (text) => status.show(text));
+    status.clear();
+    if (folder === undefined) return exitCode;
+    let run = await judgeSimulation(folder, plan);
+    if (
+      repeats &&
+      run.verdict.conclusion === 'violation' &&
+      facts !== undefined &&
+      !interruption.signal.aborted
+    ) {
+      status.wait(`found a violation; repeating the run ${repetitions} times …`);
+      const equal = await countEqual(facts, async (out, round) => {
+        const trace = join(out, 'calls.txt');
+        const again = await simulate(out, () => {}, round === 1 ? trace : undefined);
+        if (round === 1 && again.facts?.hash === facts.hash) await saveCalls(trace, folder);
+        return again.facts;
+      });
+      status.clear();
+      const notes = [...(run.notes ?? []), repetitionNote(equal, facts)];
+      changeRun(folder, () => ({ notes }));
+      run = { ...run, notes };
+    }
+    await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
+    print(await withLeaders(run, folder), folder, args);
+    return exitCodeOf(run.verdict.conclusion, interruption.by());
+  } finally {
+    interruption.release();
+  }
+}
+
+/** How many repetitions were equal, call by call. They run at the same time, since each uses one core. */
+async function countEqual(
+  { hash }: SimulationFacts,
+  repeat: (out: string, round: number) => Promise<SimulationFacts | undefined>,
+): Promise<number> {
+  const out = await mkdtemp(join(tmpdir(), 'faultline-repeat-'));
+  try {
+    const rounds = Array.from({ length: repetitions }, (_, i) => repeat(join(out, String(i)), i + 1));
+    // The folder stays until all have ended.
+    await Promise.allSettled(rounds);
+    return (await Promise.all(rounds)).filter((facts) => facts?.hash === hash).length;
+  } finally {
+    await rm(out, { recursive: true, force: true });
+  }
+}
+
+function repetitionNote(equal: number, facts: SimulationFacts): string {
+  const counted = `repeats: ${equal} of ${repetitions}`;
+  if (equal === repetitions) return `${counted}. The same seed gave the same run, call by call`;
+  return `${counted}. ${containerAdvice(facts) ?? 'The others differed; "faultline replay" names the first difference'}`;
+}
+
+function print(run: TestRun, folder: string, { json, out, verbose }: TestArguments): void {
+  if (json) process.stdout.write(resultsJson(run));
+  else printVerdict(run, { folder, isLatest: out === defaults.out, isVerbose: verbose });
+}

@@ -1,0 +1,38 @@
+// Repeats a simulated run of a store, to save every call of its programs beside it.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readSimulationFacts } from '../../environments/machines/launch.ts';
+import { planArguments } from '../../plan/plan-arguments.ts';
+import { commandOf, parseTestArguments } from '../fuzz/read-command.ts';
+import { saveCalls } from './saved-calls.ts';
+import { simulateStore } from './simulate-store.ts';
+
+/** Resolves to whether the repetition was the same run; only then its calls are saved. */
+export async function traceRun(folder: string, signal: AbortSignal): Promise<boolean> {
+  const before = await readSimulationFacts(folder);
+  if (before === undefined || signal.aborted) return false;
+  const words = await commandOf(folder);
+  const args = await parseTestArguments(words);
+  const { plan } = await planArguments(args, words);
+  const place = await mkdtemp(join(tmpdir(), 'faultline-trace-'));
+  const trace = join(place, 'calls.txt');
+  try {
+    const { facts } = await simulateStore({
+      args,
+      words,
+      trace,
+      signal,
+      out: place,
+      plan: plan.summary,
+      directory: process.cwd(),
+      onLine: () => {},
+    });
+    const isSame = facts?.hash === before.hash;
+    if (isSame) await saveCalls(trace, folder);
+    return isSame;
+  } finally {
+    await rm(place, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,47 @@
+// Writes the cause into the run folder that shows it: a note in its reports, and the file that `faultline keep` copies.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { writeReports } from '../../check/write-reports.ts';
+import { findingText } from '../../plan/kept-finding.ts';
+import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import { changeRun } from '../simulation/simulate-store.ts';
+import type { Cause } from './find-cause.ts';
+import { findingOfRun, violationSentence } from './finding-of-run.ts';
+import { messagesOfRun } from './messages-of-run.ts';
+import { readJudgedRun } from './read-judged-run.ts';
+
+export const causeFile = 'cause.json';
+
+export interface SavedCause {
+  /** With its rate. */
+  readonly sentence: string;
+  /** Those between the nodes, in simulated time; a line each. */
+  readonly messages: readonly string[];
+}
+
+/** `words`: the command of the workload's clients, without faults and seed. */
+export async function saveCause(
+  cause: Cause,
+  words: readonly string[],
+  signal: AbortSignal,
+): Promise<SavedCause> {
+  const { shown, times, tries, usual } = cause;
+  const run = await readJudgedRun(shown.folder);
+  const [found] = run.result.counterexamples ?? [];
+  const messages = found === undefined ? [] : await messagesOfRun(shown.folder, run, found, signal);
+  const what = violationSentence(run, true);
+  const sentence = tries === 0 ? what : `${what} in ${times} of ${tries} tries`;
+  const notes = [
+    ...(run.notes ?? []),
+    sentence,
+    ...(messages.length === 0 ? [] : [`Messages between the nodes meanwhile: ${messages.join('; ')}`]),
+  ];
+  changeRun(shown.folder, () => ({ notes }));
+  await writeReports({ ...run, notes }, openRunFolder(shown.folder), () => {});
+  await writeFile(
+    join(shown.folder, causeFile),
+    findingText(findingOfRun(run, usual.recording, words, true)),
+  );
+  return { sentence, messages };
+}

@@ -1,0 +1,132 @@
+// Repeats a test with other faults and fewer clients, each time as a `faultline test` in a separate process.
+
+import { mkdir, writeFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
+import type { FaultRecording } from '../../plan/fault-recording.ts';
+import { faultFileText } from '../../plan/recorded-faults.ts';
+import { withoutFlags } from '../../plan/repeated-words.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { runCell } from '../gate/cell-process.ts';
+import { seedOfRound, testCell } from '../gate/repeated-test.ts';
+import { isSameKind } from './same-kind.ts';
+
+/** What is repeated: the faults at their moments, and the flags that differ from those of the run. */
+export interface Variant {
+  readonly recording: FaultRecording;
+  readonly flags: Readonly<Record<string, string>>;
+}
+
+export interface Shown {
+  /** The run folder. */
+  readonly folder: string;
+  readonly seed: number;
+  /** The verdict. */
+  readonly sentence: string;
+}
+
+export interface Outcome {
+  /** The runs with the violation. */
+  readonly shown: readonly Shown[];
+  readonly runs: number;
+  /** Why a run had no verdict, if there was one. */
+  readonly failure?: string;
+}
+
+export interface TrialRunsOptions {
+  /** The folder of all trials. */
+  readonly folder: string;
+  /** The command of the run without `faultline`, faults and seed. */
+  readonly words: readonly string[];
+  readonly plan: PlanSummary;
+  /** The violations of the run. */
+  readonly kinds: readonly string[];
+  readonly signal: AbortSignal;
+}
+
+export interface Rounds {
+  readonly tries: number;
+  /** Ends after so many runs with the violation; absent: after all tries. */
+  readonly enough?: number;
+  /** Ends after more runs without the violation; absent: after all tries. */
+  readonly mostMisses?: number;
+  /** Of all tries; absent: another one for each try in the simulator. */
+  readonly seed?: number;
+  /** Ends each run at its first violation, where the workload's checker can see it during the run. */
+  readonly isBrief?: boolean;
+}
+
+const faultFile = 'faults.json';
+
+/** How many runs go on at the same time. Those of processes on this machine mostly wait, and others may share a cluster. */
+function jobsIn(environment: string): number {
+  if (environment === 'sim') return Math.min(4, availableParallelism());
+  return environment === 'local' ? 3 : 1;
+}
+
+export class TrialRuns {
+  readonly #options: TrialRunsOptions;
+  /** The same variant gets the same command, without which a seed would mean another simulated run. */
+  readonly #names = new Map<Variant, string>();
+  runs = 0;
+
+  constructor(options: TrialRunsOptions) {
+    this.#options = options;
+  }
+
+  async run(variant: Variant, rounds: Rounds): Promise<Outcome> {
+    const { tries, enough = tries, mostMisses = tries, seed, isBrief = false } = rounds;
+    const { folder, plan, kinds, signal } = this.#options;
+    const name = this.#names.get(variant) ?? `variant-${this.#names.size + 1}`;
+    this.#names.set(variant, name);
+    const canEndEarly = plan.checker !== undefined && makeLiveChecker(plan.checker) !== undefined;
+    const words = [
+      ...(await this.commandOf(variant, name)),
+      ...(isBrief && canEndEarly ? ['--fail-fast'] : []),
+    ];
+    const shown: Shown[] = [];
+    // Runs that are still going on when there are enough say nothing more.
+    const suffices = new AbortController();
+    const end = AbortSignal.any([signal, suffices.signal]);
+    let runs = 0;
+    let next = 0;
+    let failure: string | undefined;
+    const work = async (place: string): Promise<void> => {
+      while (next < tries && !end.aborted) {
+        const own = seed ?? seedOfRound(plan, next, true);
+        next++;
+        const cell = testCell(place, words, plan, own);
+        const attempt = await runCell(cell, folder, end);
+        // A run that was ended from outside says nothing without a violation.
+        if (end.aborted && attempt.conclusion !== 'violation') return;
+        runs++;
+        if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
+        if (attempt.folder !== undefined && isSameKind(attempt, kinds))
+          shown.push({ folder: join(folder, attempt.folder), seed: own, sentence: attempt.sentence });
+        if (shown.length >= enough || runs - shown.length > mostMisses) suffices.abort();
+      }
+    };
+    const jobs = Math.min(tries, jobsIn(plan.environment));
+    await Promise.all(Array.from({ length: jobs }, (_, job) => work(`${name}-${job + 1}`)));
+    this.runs += runs;
+    return { shown, runs, ...(failure !== undefined && { failure }) };
+  }
+
+  /** Without faults and seed. */
+  usualWords({ flags }: Variant): readonly string[] {
+    return [
+      ...withoutFlags(this.#options.words, Object.keys(flags)),
+      ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
+    ];
+  }
+
+  /** Without a seed. */
+  async commandOf(variant: Variant, name: string): Promise<readonly string[]> {
+    const { folder } = this.#options;
+    const file = join(folder, name, faultFile);
+    await mkdir(join(folder, name), { recursive: true });
+    await writeFile(file, faultFileText(variant.recording));
+    return [...this.usualWords(variant), '--faults', file];
+  }
+}

@@ -1,0 +1,37 @@
+// The verdict on one of many histories, as plain data.
+
+import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
+import { resultsJson } from '../../reports/files/results-json.ts';
+import { UsageError } from '../core/errors.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { type JudgeOptions } from './judge-options.ts';
+import { judgeRecording } from './judge-recording.ts';
+
+export type FileVerdict =
+  | { readonly code: number; readonly sentence: string; readonly results: string; readonly notes: string[] }
+  /** Why it could not be judged. */
+  | { readonly error: string; readonly notes: string[] }
+  /** Why there is no verdict, though the file may be right. */
+  | { readonly undecided: string; readonly notes: string[] };
+
+/** `results` is empty unless requested. `interrupted` is polled. */
+export async function judgeFile(
+  path: string,
+  options: JudgeOptions,
+  json: boolean,
+  interrupted?: () => boolean,
+): Promise<FileVerdict> {
+  const notes: string[] = [];
+  try {
+    const run = await judgeRecording(path, options, {
+      note: (text, line) => void notes.push(line === undefined ? text : `line ${line}: ${text}`),
+      interrupted,
+    });
+    const { sentence, conclusion } = run.verdict;
+    return { code: exitCodeOf(conclusion), sentence, results: json ? resultsJson(run) : '', notes };
+  } catch (error) {
+    if (error instanceof UsageError || error instanceof HistoryFileError)
+      return { error: error.message, notes };
+    throw error;
+  }
+}

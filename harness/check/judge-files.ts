@@ -1,0 +1,110 @@
+// Judges many histories in a few processes.
+
+import { stat } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
+import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
+import { inputName, standardStream } from '../plan/input-name.ts';
+import { exitCodes, worstExitCode } from '../run/exit-codes.ts';
+import { type FileVerdict, judgeFile } from './judge-file.ts';
+import type { JudgeOptions } from './judge-options.ts';
+import { type JudgeProcess, judgeProcess } from './judge-process.ts';
+
+/** Below this total size, starting processes takes longer than judging. */
+const WORTH_PROCESSES_BYTES = 2 ** 20;
+
+/** Judges every file and prints a line for each; files that could not be judged come last. */
+export async function judgeFiles(
+  paths: readonly string[],
+  options: JudgeOptions,
+  json: boolean,
+): Promise<number> {
+  const results: object[] = [];
+  const refused: string[] = [];
+  const codes: number[] = [];
+  const noted = new Map<string, string[]>();
+  // If the reader of the output leaves early, the process must not end as a pass.
+  process.exitCode = exitCodes.unknown;
+  for await (const [given, verdict] of inOrder(paths, options, json)) {
+    const path = inputName(given);
+    for (const note of verdict.notes) noted.set(note, [...(noted.get(note) ?? []), path]);
+    if ('error' in verdict) {
+      codes.push(exitCodes.usage);
+      refused.push(verdict.error);
+      results.push({ file: path, error: verdict.error });
+    } else {
+      const isUndecided = 'undecided' in verdict;
+      const sentence = isUndecided
+        ? `UNKNOWN: no violation was found, but ${verdict.undecided}`
+        : verdict.sentence;
+      codes.push(isUndecided ? exitCodes.unknown : verdict.code);
+      if (!json) process.stdout.write(`${safeLine(`${path}: ${sentence}`)}\n`);
+      else if (isUndecided) results.push({ file: path, verdict: 'unknown', sentence });
+      else results.push({ file: path, ...(JSON.parse(verdict.results) as object) });
+    }
+    process.exitCode = worstExitCode([...codes, exitCodes.unknown]);
+  }
+  if (json) process.stdout.write(`${JSON.stringify(results, undefined, 2)}\n`);
+  for (const [note, of] of noted) {
+    const whose = of.length === 1 ? of[0] : `${of.length} files, ${of[0]} the first`;
+    process.stderr.write(`${safeLine(`${whose}: ${note}`)}\n`);
+  }
+  for (const message of refused) process.stderr.write(`faultline: ${singleLine(message)}\n`);
+  // Never resolves if the reader has left: the process ends then. Node reports that only after all synchronous output, which
+  // may be all verdicts, so that the exit code of a pass has to wait for it.
+  await new Promise<void>((resolve) => {
+    process.stdout.write('', (error) => {
+      if (error === null || error === undefined) resolve();
+    });
+  });
+  return worstExitCode(codes);
+}
+
+/** The verdicts in the order of the paths, each as soon as it and all before it are known. */
+async function* inOrder(
+  paths: readonly string[],
+  options: JudgeOptions,
+  json: boolean,
+): AsyncGenerator<[path: string, verdict: FileVerdict]> {
+  const count = (await totalBytes(paths)) < WORTH_PROCESSES_BYTES ? 0 : availableParallelism();
+  if (count === 0) {
+    for (const path of paths) yield [path, await judgeFile(path, options, json)];
+    return;
+  }
+  // The memory budget is shared.
+  const share = { ...options, memoryBytes: options.memoryBytes / count };
+  const judges = Array.from({ length: Math.min(count, paths.length) }, () => judgeProcess(share, json));
+  const settle: ((verdict: Promise<FileVerdict>) => void)[] = [];
+  const verdicts = paths.map((_, at) => new Promise<FileVerdict>((resolve) => void (settle[at] = resolve)));
+  // One may reject while an earlier one is awaited, which must not count as an uncaught rejection.
+  for (const verdict of verdicts) verdict.catch(() => {});
+  const waiting = paths.entries();
+  const work = async (judge: JudgeProcess) => {
+    for (const [at, path] of waiting) {
+      // The other processes have no standard input.
+      const judged = path === standardStream ? judgeFile(path, share, json) : judge.judge(path);
+      settle[at]?.(judged);
+      await judged.catch(() => {});
+    }
+  };
+  try {
+    for (const judge of judges) void work(judge);
+    for (const [at, path] of paths.entries()) yield [path, (await verdicts[at]) as FileVerdict];
+  } finally {
+    for (const judge of judges) judge.end();
+  }
+}
+
+/** For a run folder, the size of its history counts. */
+async function totalBytes(paths: readonly string[]): Promise<number> {
+  const files = paths.flatMap((path) => [path, join(path, 'history.jsonl')]);
+  const sizes = await Promise.all(
+    files.map((file) =>
+      stat(file).then(
+        ({ size }) => size,
+        () => 0,
+      ),
+    ),
+  );
+  return sizes.reduce((sum, size) => sum + size, 0);
+}

@@ -1,0 +1,179 @@
+// Judges a history file by a model or a checker, or by what its calls are.
+
+import { existsSync, statSync } from 'node:fs';
+import type { Checker } from '../../checkers/checker.ts';
+import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
+import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
+import { withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
+import {
+  judgeable,
+  type LoadedHistory,
+  type ReadOptions,
+  readFileForConversion,
+  readForConversion,
+} from '../../checkers/formats/read-history-file.ts';
+import { nameTransactions } from '../../checkers/formats/records/name-transactions.ts';
+import type { History } from '../../checkers/history/history.ts';
+import type { CheckOptions } from '../../checkers/linearizability/check.ts';
+import { withoutNilReads } from '../../checkers/linearizability/explain/nil-reads.ts';
+import { linearizable } from '../../checkers/linearizability/linearizable.ts';
+import { objectChecker } from '../../checkers/objects/object-checker.ts';
+import {
+  type BuiltInChecker,
+  builtInChecker,
+  type ConsistencyChecker,
+  type ObjectChecker,
+} from '../../checkers/registry.ts';
+import { UsageError } from '../core/errors.ts';
+import { inputName, standardStream } from '../plan/input-name.ts';
+import { requireLevel } from '../plan/require-level.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { judgeLoadedHistory } from './judge-loaded-history.ts';
+import type { JudgeListener, JudgeOptions } from './judge-options.ts';
+import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
+import { hasTransactions, judgesOf, refuseUnknownCalls, usualModel } from './suggest-models.ts';
+import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
+import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
+
+/** Reports of larger files have values only for the transactions of violations. */
+const largeBytes = 4 * 2 ** 20;
+
+export async function judgeHistoryFile(
+  path: string,
+  requested: JudgeOptions,
+  listener: JudgeListener,
+): Promise<TestRun> {
+  const { model, checker, spec } = requested;
+  if (model !== undefined) await requestedModel(model);
+  else if (checker === undefined && spec === undefined) return judgeByItsCalls(path, requested, listener);
+  return judgeRecorded(path, await readRecorded(path, requested), requested, listener);
+}
+
+async function readRecorded(path: string, { read, checker }: JudgeOptions): Promise<LoadedHistory> {
+  const loaded = await (path === standardStream
+    ? readForConversion(process.stdin, inputName(path), read)
+    : readFileForConversion(path, read));
+  // A custom checker sees all fields.
+  return checker === undefined ? withKnownFields(loaded, inputName(path)) : loaded;
+}
+
+/** Throws a UsageError if several models fit. */
+async function judgeByItsCalls(
+  path: string,
+  options: JudgeOptions,
+  listener: JudgeListener,
+): Promise<TestRun> {
+  if (path !== standardStream && !existsSync(path))
+    throw new UsageError(`${path}: does not exist; give a run folder or a history file`);
+  const { format, keyed } = options.read;
+  if (format === undefined && keyed !== true && path !== standardStream && statSync(path).size > largeBytes) {
+    const { judgeTransactionLines } = await import('./judge-transaction-file.ts');
+    const run = await judgeTransactionLines(path, options, listener);
+    if (run !== undefined) return run;
+  }
+  const recorded = await readRecorded(path, options);
+  const loaded = { ...recorded, history: nameTransactions(recorded.history) };
+  if (hasTransactions(loaded.history)) {
+    const { judgeLoadedTransactions } = await import('./judge-transaction-file.ts');
+    return judgeLoadedTransactions(path, loaded, options, listener);
+  }
+  if (options.transactions === true)
+    throw new UsageError(`--workload: ${inputName(path)} has no transactions; allowed: ${judgesOf(loaded)}`);
+  const { consistency } = options;
+  const model = consistency === undefined || consistency === 'eventual' ? usualModel(loaded) : undefined;
+  if (model === undefined) throw noTransactions(path, loaded, options);
+  listener.note(`is judged as a ${model}; --model for another object`);
+  if (consistency === undefined) return judgeRecorded(path, recorded, { ...options, model }, listener);
+  const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
+  return judgeRecorded(path, recorded, { ...options, spec }, listener);
+}
+
+function noTransactions(path: string, loaded: LoadedHistory, { consistency }: JudgeOptions): UsageError {
+  const name = inputName(path);
+  const allowed = judgesOf(loaded);
+  return new UsageError(
+    consistency === undefined
+      ? `--model: ${name} is a history file, which needs one; allowed: ${allowed}`
+      : `--consistency: ${name} has no transactions; add --model with one of: ${allowed}`,
+  );
+}
+
+async function judgeRecorded(
+  path: string,
+  recorded: LoadedHistory,
+  requested: JudgeOptions,
+  listener: JudgeListener,
+): Promise<TestRun> {
+  const { spec, initial } = requested;
+  const model = requested.model === undefined ? undefined : await requestedModel(requested.model);
+  const read: ReadOptions = {
+    ...(model !== undefined && hasVersions(model) ? { versioned: 'detect' } : {}),
+    ...requested.read,
+    nullIsValue:
+      (typeof initial === 'object' && initial.value === null) || isModelFile(requested.model ?? ''),
+  };
+  const clean = judgeable(recorded, inputName(path), read);
+  const named = { ...clean, history: nameTransactions(clean.history) };
+  const judgedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
+  const used = judgedBy ?? { checker: 'custom', file: requested.checker ?? '' };
+  reportSearchOptions(used, requested, listener);
+  reportReadOptions(used, requested, hasReads(named.history), listener);
+  if (judgedBy === undefined) {
+    const checker = (await import('../plan/custom-checker.ts')).customChecker(requested.checker ?? '');
+    return judgeLoadedHistory(path, named, checker, checker.name, requested, listener);
+  }
+  const object = objectOf(judgedBy);
+  const loaded = withKnownCalls(named, inputName(path), object, { nilReads: requested.nilReads });
+  const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
+  const { algorithm, threads, nilReads } = options;
+  const search = { algorithm, threads, nilReads, orders: listener.orders };
+  const exact =
+    model === undefined
+      ? await checkerOf(
+          spec as ObjectChecker | ConsistencyChecker,
+          { ...options, areClientsUnknown: loaded.areClientsUnknown },
+          search,
+        )
+      : linearizable({ ...search, model: startOf(model, options.initial), assumptions: true });
+  // The weaker checks start from empty objects.
+  const checker =
+    judgedBy.checker === 'consistency' || initial !== undefined
+      ? exact
+      : suggestingWeakerCheck(exact, object);
+  const run = await judgeLoadedHistory(path, loaded, checker, model?.name ?? checker.name, options, listener);
+  // In a valid history, every result was understood.
+  if (run.result.validity !== 'valid') refuseUnknownCalls(path, loaded, judgedBy);
+  return run;
+}
+
+function hasReads(history: History): boolean {
+  const { columns, dictionary } = history.raw;
+  return ['read', 'get'].some((f) => columns.f.includes(dictionary.intern(f)));
+}
+
+/** The model, or the object whose checker it is. */
+function objectOf(spec: BuiltInChecker): string {
+  return spec.checker === 'linearizable' || spec.checker === 'consistency' ? spec.model : spec.checker;
+}
+
+/** Throws UsageError for an initial value that the checker cannot start from. */
+async function checkerOf(
+  spec: ObjectChecker | ConsistencyChecker,
+  settings: RecordingSettings,
+  search: CheckOptions,
+): Promise<Checker> {
+  const { initial, nilReads } = settings;
+  if (spec.checker === 'consistency' && spec.level !== 'eventual') {
+    const { keepsLevel } = await import('../../checkers/consistency/keeps-level.ts');
+    return keepsLevel(spec.model, spec.level, settings);
+  }
+  const checker =
+    spec.checker === 'bank' && initial !== undefined
+      ? objectChecker(bankFrom(initial), spec)
+      : builtInChecker(spec, search);
+  if (nilReads !== 'unknown') return checker;
+  return {
+    name: checker.name,
+    check: (history, budget) => checker.check(hasReads(history) ? withoutNilReads(history) : history, budget),
+  };
+}

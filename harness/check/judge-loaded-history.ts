@@ -1,0 +1,113 @@
+// A run as reports need it, from a history of another tool and a checker, without the coverage checks of a run.
+
+import { type Checker, compose } from '../../checkers/checker.ts';
+import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
+import type { History } from '../../checkers/history/history.ts';
+import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import type { TransactionChecker } from '../../checkers/registry.ts';
+import { stats } from '../../checkers/stats.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { wordsFor } from '../plan/flag-values.ts';
+import { standardStream } from '../plan/input-name.ts';
+import { conclude } from '../run/conclude.ts';
+import type { PlanSummary, TestRun } from '../run/finished-run.ts';
+import { countInvocations } from '../run/run-state.ts';
+import { budgetOf, type JudgeListener, type JudgeOptions, repetitionOf } from './judge-options.ts';
+
+const transactionChecker: TransactionChecker['checker'] = 'transactions';
+
+/** `model`: the name of what judges it. */
+export async function judgeLoadedHistory(
+  path: string,
+  { history: recorded, truncated, notes, areClientsUnknown }: LoadedHistory,
+  checker: Checker,
+  model: string,
+  options: JudgeOptions,
+  listener: JudgeListener,
+): Promise<TestRun> {
+  const history = recorded.withTimes();
+  const timeless = history !== recorded;
+  const partial = truncated !== undefined;
+  for (const note of notes) listener.note(note);
+  if (timeless) listener.note('reports show its events one millisecond apart');
+  if (truncated !== undefined) {
+    listener.note('the last line is cut off and was left out', truncated.line);
+  }
+  const budget = budgetOf(options, listener);
+  const judged = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget);
+  const { initial, nilReads } = options;
+  const settings = { initial, nilReads, areClientsUnknown };
+  const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };
+  const result = await withConsistency(judged, history, objects, budget);
+  const operations = countInvocations(history);
+  const plan = foreignPlan(path, model, options, history);
+  const repetition = repetitionOf(plan.command, options);
+  return {
+    plan: { ...plan, ...(timeless && { timeless }) },
+    history,
+    result,
+    verdict: conclude({ result, problems: [], interrupted: false, partial, operations, repetition }),
+    problems: [],
+    stages: [],
+    startedAt: '',
+    versions: {},
+  };
+}
+
+/** The plan of a history that was recorded by another tool, as far as reports need it. */
+function foreignPlan(path: string, model: string, options: JudgeOptions, history: History): PlanSummary {
+  const nodes = new Set<string>();
+  for (let index = 0; index < history.length; index++) {
+    const node = history.node(index);
+    if (node !== undefined) nodes.add(node);
+  }
+  return {
+    name: path,
+    workload: 'recorded',
+    model,
+    required: [],
+    environment: 'none',
+    system: { name: 'unknown' },
+    nodes: [...nodes].sort(),
+    // Unknown, because it is not recorded which process followed which.
+    concurrency: 0,
+    rate: 0,
+    timeLimitMs: 0,
+    opTimeoutMs: 0,
+    seed: 0,
+    faults: [],
+    command: repeatCommand(path, model, options),
+  };
+}
+
+/** The command with every option that the verdict depends on. */
+function repeatCommand(path: string, model: string, options: JudgeOptions): string {
+  const { initial, nilReads, read } = options;
+  const { format, keyed, versioned } = read;
+  return shellWords([
+    'faultline',
+    'check',
+    path === standardStream ? '-' : path,
+    ...checkerFlags(model, options),
+    ...wordsFor({
+      initial: typeof initial === 'object' ? JSON.stringify(initial.value) : initial,
+      'nil-reads': nilReads,
+      format,
+      keyed,
+      versioned: versioned === 'detect' ? undefined : versioned,
+    }),
+  ]);
+}
+
+/** `model`: the name of what judges the history; undefined for the checker of a run. */
+export function checkerFlags(
+  model: string | undefined,
+  { checker, spec, consistency, allow }: JudgeOptions,
+): readonly string[] {
+  if (checker !== undefined) return wordsFor({ checker });
+  if (spec?.checker === 'consistency') return wordsFor({ model: spec.model, consistency: spec.level });
+  // Each of these checkers belongs to the workload of the same name.
+  if (spec !== undefined) return wordsFor({ workload: spec.checker, allow: spec.allow?.join(',') });
+  const named = model === transactionChecker ? undefined : model;
+  return wordsFor({ model: named, consistency, allow: allow?.join(',') });
+}

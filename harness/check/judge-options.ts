@@ -1,0 +1,52 @@
+// How a recording is judged. The options are plain data, so that another process can get them.
+
+import { type Budget, budget } from '../../checkers/checker.ts';
+import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
+import type { Json } from '../../checkers/json.ts';
+import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.ts';
+import type { RequiredLevel } from '../plan/require-level.ts';
+import type { Repetition } from '../run/finished-run.ts';
+
+export interface JudgeOptions {
+  /** The name of a model, or a JavaScript file with one. */
+  readonly model?: string;
+  /** The history must consist of transactions. */
+  readonly transactions?: true;
+  /** A JavaScript file with a checker, in place of a model. */
+  readonly checker?: string;
+  /** A checker that needs no model, in place of one. */
+  readonly spec?: ObjectChecker | ConsistencyChecker;
+  /** The isolation level that transactions have to keep, or the guarantee that other objects have to keep. */
+  readonly consistency?: RequiredLevel;
+  /** Kinds of findings that are no violation, for the checker of a run. `spec` has its own. */
+  readonly allow?: readonly string[];
+  /** The value of every key before the history; `unknown`: any. */
+  readonly initial?: { readonly value: Json } | 'unknown';
+  /** The meaning of a read that returned nothing. */
+  readonly nilReads?: 'absent' | 'unknown';
+  readonly algorithm?: string;
+  /** Worker threads at most; 0: none. */
+  readonly threads?: number;
+  readonly read: ReadOptions;
+  readonly timeMs: number;
+  readonly memoryBytes: number;
+}
+
+/** Receives notes and orders besides the verdict. */
+export interface JudgeListener {
+  note(text: string, line?: number): void;
+  readonly orders?: OnOrder | undefined;
+  /** Whether to stop; polled in the search. */
+  readonly interrupted?: (() => boolean) | undefined;
+}
+
+/** Gets each key's linearization as ids of operations. */
+export type OnOrder = (key: string | undefined, order: Int32Array) => void;
+
+export function budgetOf({ timeMs, memoryBytes }: JudgeOptions, { interrupted }: JudgeListener): Budget {
+  return budget({ timeMs, memoryBytes, ...(interrupted === undefined ? {} : { interrupted }) });
+}
+
+export function repetitionOf(command: string, { timeMs, memoryBytes }: JudgeOptions): Repetition {
+  return { command, timeMs, memoryBytes };
+}

@@ -1,0 +1,43 @@
+// Reads the messages of a run folder that its report shows.
+
+import { existsSync } from 'node:fs';
+import { parseJson } from '../../checkers/json.ts';
+import { RelevantMessages } from '../../reports/model/relevant-messages.ts';
+import { messagesFile } from '../environments/messages/message-journal.ts';
+import type { PassedMessage } from '../environments/messages/message-network.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { fileInFolder } from '../run/run-folder/file-in-folder.ts';
+import type { SeenMessage } from '../run/watched-nodes.ts';
+import { readLogLines } from './read-log-lines.ts';
+
+const shownOfBody = 200;
+
+/** `beganMs`: the start of the history, in milliseconds since 1970. */
+export async function readMessages(
+  run: TestRun,
+  folder: string,
+  beganMs: number,
+): Promise<readonly SeenMessage[]> {
+  const file = await fileInFolder(folder, messagesFile);
+  const relevant = new RelevantMessages(run);
+  if (relevant.isFull || !existsSync(file)) return [];
+  const timeOf = (ms: number): number => (ms - beganMs) * 1e6;
+  for await (const { text } of readLogLines(file)) {
+    const { src, dest, body, cutOff, sentMs, arrivedMs } = Object(
+      parseJson(text),
+    ) as Partial<PassedMessage> & {
+      readonly cutOff?: string;
+    };
+    if (src === undefined || dest === undefined || body === undefined || sentMs === undefined) continue;
+    const seen = {
+      from: src,
+      to: dest,
+      time: timeOf(sentMs),
+      ...(arrivedMs !== undefined && { arrived: timeOf(arrivedMs) }),
+      text: (cutOff ?? JSON.stringify(body)).slice(0, shownOfBody),
+    };
+    relevant.offer(seen, body);
+    if (relevant.isFull) break;
+  }
+  return relevant.kept;
+}

@@ -1,0 +1,52 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { second } from '../../reports/testdata/synthetic-ops.ts';
+import { staleRun } from '../../reports/testdata/synthetic-run.ts';
+import { readWatchedNodes } from './read-watched-nodes.ts';
+
+let folder: string;
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'faultline-watched-'));
+});
+
+afterEach(() => rm(folder, { recursive: true, force: true }));
+
+const began = Date.parse('2026-03-14T09:27:00.000Z');
+
+it('reads the leaders and the log lines around the violation', async () => {
+  const run = staleRun({ operations: 60 });
+  const from = run.result.counterexamples?.[0]?.from ?? 0;
+  await writeFile(
+    join(folder, 'leaders.jsonl'),
+    `{"time":${second},"wallMs":${began + 1000},"node":"n3","term":4}\n{"time":5,"wall`,
+  );
+  await mkdir(join(folder, 'nodes/n3/data'), { recursive: true });
+  const stamp = new Date(began + from / 1e6).toISOString();
+  await writeFile(join(folder, 'nodes/n3/log.txt'), `${stamp} steps down\n2026-03-14T10:00:00.000Z later\n`);
+  await writeFile(join(folder, 'nodes/n3/data/log-1.seg'), 'no log');
+  const notes: string[] = [];
+  const watched = await readWatchedNodes(run, folder, (text) => notes.push(text));
+  expect(watched.leaders).toEqual([{ time: second, wallMs: began + 1000, node: 'n3', term: 4 }]);
+  expect(watched.logs).toEqual([
+    {
+      node: 'n3',
+      file: 'nodes/n3/log.txt',
+      leftOut: 0,
+      lines: [{ time: Math.floor(from / 1e6) * 1e6, text: `${stamp} steps down` }],
+    },
+  ]);
+  expect(notes).toEqual([]);
+});
+
+it('accepts earlier runs without these files, and reports an invalid line', async () => {
+  const run = staleRun({ operations: 60 });
+  const notes: string[] = [];
+  expect(await readWatchedNodes(run, folder, (text) => notes.push(text))).toEqual({ leaders: [], logs: [] });
+  expect(notes).toEqual([]);
+  await writeFile(join(folder, 'leaders.jsonl'), 'rubbish\n');
+  await readWatchedNodes(run, folder, (text) => notes.push(text));
+  expect(notes).toEqual(['leaders.jsonl:1: not a line of ours, left out']);
+});

@@ -1,0 +1,55 @@
+// Data about nodes in a run folder besides the history, for the reports: leadership claims, and the nodes' logs
+// around violations. Files that cannot be read are left out and named.
+
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { clockOf } from '../../reports/model/log-times.ts';
+import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { fileInFolder } from '../run/run-folder/file-in-folder.ts';
+import { readLeaders } from '../run/run-folder/read-leaders.ts';
+import type { LeaderLine } from '../run/watch-leaders.ts';
+import type { NodeLog, WatchedNodes } from '../run/watched-nodes.ts';
+import { readLogLines } from './read-log-lines.ts';
+import { readMessages } from './read-messages.ts';
+
+export async function readWatchedNodes(
+  run: TestRun,
+  folder: string,
+  say: (text: string) => void,
+): Promise<WatchedNodes> {
+  const leaders = await readLeaders(folder, say);
+  try {
+    const began = historyBegan(run, leaders);
+    const messages = began === undefined ? [] : await readMessages(run, folder, began.ms);
+    const logs = await readLogs(run, leaders, folder);
+    return { leaders, logs, ...(messages.length > 0 && { messages }) };
+  } catch (error) {
+    say(`the logs of the nodes cannot be read: ${(error as Error).message}`);
+    return { leaders, logs: [] };
+  }
+}
+
+/** Line by line: a log may be larger than memory. */
+async function readLogs(run: TestRun, leaders: readonly LeaderLine[], folder: string): Promise<NodeLog[]> {
+  const windows = logWindows(run);
+  const began = historyBegan(run, leaders);
+  if (windows.length === 0 || began === undefined) return [];
+  const logs: NodeLog[] = [];
+  for (const node of run.plan.nodes) {
+    for (const file of await logFiles(folder, node)) {
+      const parts = new LogParts({ windows, clock: clockOf(run, node), beganMs: began.ms });
+      for await (const { text, arrivedMs } of readLogLines(join(folder, file))) parts.offer(text, arrivedMs);
+      logs.push({ node, file, ...parts.end() });
+    }
+  }
+  return logs;
+}
+
+/** Files directly in the node's folder; its data are in folders below. */
+async function logFiles(folder: string, node: string): Promise<string[]> {
+  const place = await fileInFolder(folder, join('nodes', node));
+  const entries = await readdir(place, { withFileTypes: true }).catch(() => []);
+  const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
+  return names.map(({ name }) => `nodes/${node}/${name}`).sort();
+}

@@ -1,0 +1,56 @@
+// Checks the text of a history file with the flags of `faultline check`.
+
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+import { checkSyntax } from '../cli/arguments/check-arguments.ts';
+import { judgeOptionsOf } from '../cli/arguments/judge-argument.ts';
+import { readWords } from '../plan/read-words.ts';
+import { judgeRecording } from './judge-recording.ts';
+
+/** Returns the path of the file, in a directory that is removed after the test. */
+export async function temporaryFile(name: string, text: string): Promise<string> {
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-recorded-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  await writeFile(join(directory, name), text);
+  return join(directory, name);
+}
+
+/** The verdict or the refusal, followed by a line for each note. */
+export async function checkPath(path: string, flags = ''): Promise<string> {
+  const notes: string[] = [];
+  try {
+    const args = readWords(checkSyntax, [path, ...flags.split(' ').filter((word) => word !== '')]);
+    const { verdict } = await judgeRecording(path, await judgeOptionsOf(args), {
+      note: (text) => void notes.push(text),
+    });
+    return [verdict.sentence, ...notes].join('\n');
+  } catch (error) {
+    return `refused: ${(error as Error).message.replace(path, 'h')}`;
+  }
+}
+
+export async function checkText(text: string, flags = ''): Promise<string> {
+  return checkPath(await temporaryFile('h', text), flags);
+}
+
+/** An operation: the function, its argument, its result, and extra fields of the completion and of the invocation. */
+export type Line = readonly [
+  f: string,
+  argument?: unknown,
+  result?: unknown,
+  after?: object,
+  before?: object,
+];
+
+/** JSON lines in which each operation has its own process. */
+export function jsonLines(...lines: readonly Line[]): string {
+  return lines
+    .flatMap(([f, argument, result, after, before], process) => [
+      { type: 'invoke', process, f, value: argument, ...before },
+      { type: 'ok', process, f, value: result, ...before, ...after },
+    ])
+    .map((op, time) => `${JSON.stringify({ ...op, time })}\n`)
+    .join('');
+}

@@ -1,0 +1,56 @@
+// The model that the command line asks for.
+
+import type { Model } from '../../checkers/model.ts';
+import { bankTotal, bankTotalFrom } from '../../checkers/objects/bank/bank-total.ts';
+import type { ObjectAnalysis } from '../../checkers/objects/object-checker.ts';
+import { type ModelEntry, modelNamed, models } from '../../checkers/objects/registry.ts';
+import { InitialValueError } from '../../checkers/objects/unsupported-input.ts';
+import { UsageError } from '../core/errors.ts';
+import { entryNamed } from '../core/unknown-name.ts';
+import type { JudgeOptions } from './judge-options.ts';
+
+/** Throws UsageError for an unknown name. */
+export function modelOf(name: string): ModelEntry {
+  return modelNamed(name) ?? entryNamed('--model', name, models);
+}
+
+export function isModelFile(name: string): boolean {
+  return /\/|\.[cm]?[jt]s$/.test(name);
+}
+
+/** The model that `--model` names. This may run a file, so the name must come from the user. Throws UsageError. */
+export async function requestedModel(name: string): Promise<ModelEntry> {
+  return isModelFile(name) ? (await import('../plan/model-file.ts')).modelFromFile(name) : modelOf(name);
+}
+
+/** The model with the requested initial value. Throws UsageError where it cannot start from it. */
+export function startOf(model: ModelEntry, initial: JudgeOptions['initial']): Model<unknown> {
+  if (initial === 'unknown') {
+    if (model.makeFromUnknown !== undefined) return model.makeFromUnknown();
+    const able = models.filter(({ makeFromUnknown }) => makeFromUnknown !== undefined);
+    throw new UsageError(
+      `--initial: a ${model.name} cannot start from what is unknown; allowed: a value in JSON, ` +
+        `or unknown with --model ${able.map(({ name }) => name).join(' or ')}`,
+    );
+  }
+  return withInitialFlag(() => model.make(initial?.value));
+}
+
+/** The bank's checker with the requested balances. Throws UsageError for another value. */
+export function bankFrom(initial: NonNullable<JudgeOptions['initial']>): ObjectAnalysis {
+  return initial === 'unknown' ? bankTotal : withInitialFlag(() => bankTotalFrom(initial.value));
+}
+
+function withInitialFlag<Made>(make: () => Made): Made {
+  try {
+    return make();
+  } catch (error) {
+    if (error instanceof InitialValueError) throw new UsageError(`--initial: ${error.message}`);
+    throw error;
+  }
+}
+
+/** Whether recorded values may come with versions. */
+export function hasVersions({ make }: ModelEntry): boolean {
+  return make().type?.hasVersions === true;
+}

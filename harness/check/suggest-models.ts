@@ -1,0 +1,79 @@
+// What can judge a history, for messages about a model or workload that cannot.
+
+import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
+import type { History } from '../../checkers/history/history.ts';
+import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
+import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
+import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
+import { modelNamed, models } from '../../checkers/objects/registry.ts';
+import { type BuiltInChecker, objectCheckers, refusalsOf } from '../../checkers/registry.ts';
+import { operationNumber } from '../../reports/model/operation-numbers.ts';
+import { inputName } from '../plan/input-name.ts';
+
+/** Throws a HistoryFileError if a call, or the form of its result, is unknown to what judges the history. */
+export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {
+  const { history, lineOf } = loaded;
+  const refuses = refusalsOf(spec);
+  const found = refuses && refusedOperation(history, refuses);
+  if (found === undefined) return;
+  const { id, f, why, isAnswer } = found;
+  throw new HistoryFileError(
+    inputName(path),
+    lineOf?.(isAnswer ? history.partner(id) : id),
+    `operation ${operationNumber(history, id)} is ${f}, but ${why}; allowed: ${judgesOf(loaded)}`,
+  );
+}
+
+/** The simplest model of a register that knows every call, since most histories are of registers; otherwise the only judge that does. */
+export function usualModel(loaded: LoadedHistory): string | undefined {
+  const register = ['register', 'cas-register'].find((model) =>
+    knowsCalls(loaded, { checker: 'linearizable', model }),
+  );
+  const [only, ...others] = register === undefined ? fittingJudges(loaded) : [register];
+  return others.length === 0 && modelNamed(only ?? '') !== undefined ? only : undefined;
+}
+
+function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
+  const refuses = refusalsOf(spec);
+  try {
+    const { history } = withKnownCalls(
+      loaded,
+      '',
+      spec.checker === 'linearizable' ? spec.model : spec.checker,
+      { skipResults: true },
+    );
+    return refuses !== undefined && refusedOperation(history, refuses) === undefined;
+  } catch (error) {
+    if (error instanceof HistoryFileError) return false;
+    throw error;
+  }
+}
+
+/** Models by name, and workloads as a flag. */
+function fittingJudges(loaded: LoadedHistory): readonly string[] {
+  const names = models
+    .map(({ name }) => name)
+    .filter((name) => knowsCalls(loaded, { checker: 'linearizable', model: name }));
+  const workloads = objectCheckers.filter(
+    (name) => !names.includes(name) && knowsCalls(loaded, { checker: name }),
+  );
+  return [...names, ...workloads.map((name) => `--workload ${name}`)];
+}
+
+/** The models and workloads that know every call of the history, or why there is none. */
+export function judgesOf(loaded: LoadedHistory): string {
+  const fitting = fittingJudges(loaded);
+  if (fitting.length > 0) return fitting.join(', ');
+  return hasTransactions(loaded.history)
+    ? 'none, because it has transactions; omit --model, or use --consistency'
+    : 'none takes all of its calls, so rename them or change their values';
+}
+
+/** Jepsen's workload for Kafka also has calls named txn, which send and poll. */
+export function hasTransactions(history: History): boolean {
+  for (let id = 0; id < history.length; id++) {
+    if (history.f(id) === 'txn') return !hasMicroOps(history.value(id));
+  }
+  return false;
+}

@@ -1,0 +1,47 @@
+// A recording does not say what its system guarantees. If it fails one check but passes a related one, the verdict names that one.
+
+import { type Checker, withDeadline } from '../../checkers/checker.ts';
+import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
+
+const maxMs = 2_000;
+
+interface WeakerCheck {
+  readonly spec: BuiltInChecker;
+  readonly advice: string;
+}
+
+function eventual(model: string, workloads: string): WeakerCheck {
+  return {
+    spec: { checker: 'consistency', model, level: 'eventual' },
+    advice: `the final reads are correct: if the system is only eventually consistent, use --consistency eventual or --workload ${workloads}`,
+  };
+}
+
+/** By the name of a model or of an object's checker. */
+const weakerChecks: Readonly<Record<string, WeakerCheck>> = {
+  counter: eventual('counter', 'g-counter'),
+  set: eventual('set', 'g-set'),
+  'versioned-register': {
+    spec: { checker: 'linearizable', model: 'revision-register' },
+    advice: 'the versions never decrease: if they may have gaps or start at 0, use --model revision-register',
+  },
+};
+
+export function suggestingWeakerCheck(checker: Checker, object: string): Checker {
+  const weaker = Object.hasOwn(weakerChecks, object) ? weakerChecks[object] : undefined;
+  if (weaker === undefined) return checker;
+  return {
+    name: checker.name,
+    async check(history, budget) {
+      const result = await checker.check(history, budget);
+      if (result.validity !== 'invalid') return result;
+      const other = await builtInChecker(weaker.spec, { threads: 0 })?.check(
+        history,
+        withDeadline(maxMs, budget),
+      );
+      return other?.validity === 'valid'
+        ? { ...result, summary: `${result.summary}; ${weaker.advice}` }
+        : result;
+    },
+  };
+}

@@ -1,0 +1,44 @@
+// Options that the chosen checker does not use. They are never dropped silently.
+
+import type { CheckerSpec } from '../../checkers/registry.ts';
+import { UsageError } from '../core/errors.ts';
+import type { JudgeListener, JudgeOptions } from './judge-options.ts';
+
+/** Notes the options of the linearizability search if `spec` has none. Throws UsageError for `--orders`, which would be empty. */
+export function reportSearchOptions(
+  spec: CheckerSpec,
+  { algorithm, threads }: JudgeOptions,
+  listener: JudgeListener,
+): void {
+  if (spec.checker !== 'consistency' && 'model' in spec) return;
+  const reason = `the ${spec.checker} checker does not search for a linearization`;
+  if (listener.orders !== undefined) throw new UsageError(`--orders: ${reason}; use --model`);
+  for (const [flag, value] of Object.entries({ algorithm, threads })) {
+    if (value !== undefined) listener.note(`--${flag} has no effect: ${reason}`);
+  }
+}
+
+/** The same for the options that say how to read a history file. Throws UsageError if the verdict would ignore an initial value. */
+export function reportReadOptions(
+  spec: CheckerSpec,
+  { initial, nilReads }: JudgeOptions,
+  hasReads: boolean,
+  listener: JudgeListener,
+): void {
+  if (spec.checker === 'custom') {
+    for (const [flag, value] of Object.entries({ initial, 'nil-reads': nilReads })) {
+      if (value !== undefined) listener.note(`--${flag} has no effect: a custom checker does not receive it`);
+    }
+    return;
+  }
+  if (nilReads !== undefined && !hasReads)
+    listener.note('--nil-reads has no effect: the history has no reads');
+  if (initial === undefined || spec.checker === 'linearizable' || spec.checker === 'bank') return;
+  if (spec.checker === 'consistency' && spec.level !== 'eventual') return;
+  const [checker, model] =
+    spec.checker === 'consistency' ? ['eventual consistency', spec.model] : [spec.checker, spec.checker];
+  const fix = ['set', 'queue', 'counter'].includes(model)
+    ? `use --model ${model} alone to check linearizability from that value`
+    : 'leave it out';
+  throw new UsageError(`--initial: the ${checker} checker always starts from an empty object; ${fix}`);
+}

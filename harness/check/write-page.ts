@@ -1,0 +1,26 @@
+// Writes the report of a history file to a page of the user's choice.
+
+import { basename, dirname } from 'node:path';
+import { UsageError } from '../core/errors.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { openRunFolder } from '../run/run-folder/run-folder.ts';
+
+/** Throws UsageError for names that are not a page's, because an existing file is replaced. */
+export function pageFile(path: string): string {
+  if (/[^/\\]\.html?$/i.test(path)) return path;
+  const found = path === '' ? 'the name is empty' : `${path} is no name of a page`;
+  throw new UsageError(`--report: ${found}; allowed: a file that ends in .html`);
+}
+
+/** Throws UsageError where it cannot be written. */
+export async function writePage(run: TestRun, path: string): Promise<void> {
+  // Loaded when used, because most checks write no page.
+  const { htmlReport } = await import('../../reports/html/html-report.ts');
+  const [page] = htmlReport.render(run);
+  if (page === undefined) return;
+  try {
+    await openRunFolder(dirname(path)).write(basename(path), page.content);
+  } catch (error) {
+    throw new UsageError(`--report: ${path} cannot be written (${(error as Error).message})`);
+  }
+}

@@ -1,0 +1,47 @@
+// Resolves the argument of a command that works on an existing run: a path, a name from `faultline runs`, or nothing for the newest result.
+
+import { existsSync } from 'node:fs';
+import { join, resolve, sep } from 'node:path';
+import { safeLine } from '../../../reports/text/safe-text.ts';
+import { gateResult, isGateFolder, latestResult } from '../../campaigns/gate/gate-results.ts';
+import { UsageError } from '../../core/errors.ts';
+import { defaults } from '../../plan/test-options.ts';
+
+interface Choice {
+  readonly run?: string | undefined;
+  readonly out?: string | undefined;
+}
+
+/** The folder of a run. A gate stands for its first failing run. Throws UsageError. */
+export async function chosenRun(choice: Choice): Promise<string> {
+  const folder = await chosenResult(choice);
+  if (!isGateFolder(folder)) return folder;
+  const { verdict, run } = await gateResult(folder);
+  const sentence = safeLine(verdict.sentence);
+  if (run === undefined)
+    throw new UsageError(
+      `${folder}: no single run explains this gate (${sentence}); see "faultline open ${folder}"`,
+    );
+  process.stderr.write(`Gate: ${sentence}\nRun:  ${safeLine(run)}\n`);
+  return run;
+}
+
+/** The folder whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
+export async function chosenReport(choice: Choice): Promise<string> {
+  const folder = await chosenResult(choice);
+  if (choice.run !== undefined || !isGateFolder(folder)) return folder;
+  const { verdict, run = folder } = await gateResult(folder);
+  return verdict.conclusion === 'valid' ? folder : run;
+}
+
+async function chosenResult({ run, out }: Choice): Promise<string> {
+  const root = out ?? defaults.out;
+  if (run === undefined) return latestResult(root);
+  if (run === '')
+    throw new UsageError('run: the name is empty; allowed: a run folder, or nothing for the latest');
+  const listed = join(root, run);
+  if (out === undefined) return !existsSync(run) && existsSync(listed) ? listed : run;
+  if (existsSync(listed)) return listed;
+  if (resolve(run).startsWith(resolve(out) + sep)) return run;
+  throw new UsageError(`--out: ${run} is not in ${out}; omit --out to name a run by its path`);
+}

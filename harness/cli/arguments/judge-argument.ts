@@ -1,0 +1,126 @@
+// Judges a path from the command line with the given flags.
+
+import { type Json, maxNesting } from '../../../checkers/json.ts';
+import { bare, findFlaw, quoted } from '../../../checkers/json-flaws.ts';
+import { currentName } from '../../../checkers/linearizability/judge-subhistory.ts';
+import { MOST_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
+import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
+import type { BuiltInChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
+import { singleLine } from '../../../reports/text/safe-text.ts';
+import type { JudgeOptions, OnOrder } from '../../check/judge-options.ts';
+import { judgeRecording } from '../../check/judge-recording.ts';
+import { hasVersions, requestedModel, startOf } from '../../check/requested-model.ts';
+import { defined } from '../../core/defined.ts';
+import { UsageError } from '../../core/errors.ts';
+import { unknownName } from '../../core/unknown-name.ts';
+import { durationMs } from '../../plan/duration.ts';
+import { separated } from '../../plan/flag-values.ts';
+import { inputName } from '../../plan/input-name.ts';
+import { requireLevel } from '../../plan/require-level.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import type { JudgeFlags } from './judge-flags.ts';
+
+/** Throws UsageError and HistoryFileError. */
+export async function judgeArgument(path: string, flags: JudgeFlags): Promise<TestRun> {
+  return judgeShown(path, await judgeOptionsOf(flags));
+}
+
+/** Shows what is judged, and for how long. */
+export async function judgeShown(path: string, options: JudgeOptions, orders?: OnOrder): Promise<TestRun> {
+  using status = new StatusLine();
+  const begun = performance.now();
+  const show = () => {
+    const seconds = Math.floor((performance.now() - begun) / 1000);
+    status.wait(`checking ${inputName(path)} …${seconds === 0 ? '' : ` ${seconds} s`}`);
+  };
+  show();
+  return await judgeRecording(path, options, {
+    // The search polls this. It leaves no time for timers.
+    interrupted() {
+      show();
+      return false;
+    },
+    note: (text, line) =>
+      status.print(singleLine(`${inputName(path)}${line === undefined ? '' : `:${line}`}: ${text}`)),
+    orders,
+  });
+}
+
+/** Throws UsageError for mistakes that are visible before anything is read. */
+export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
+  if (args.checker !== undefined) {
+    const { loadChecker } = await import('../../plan/custom-checker.ts');
+    await loadChecker(args.checker);
+  }
+  const budgets = budgetsOf(args);
+  const initial = args.initial === undefined ? undefined : initialOf(args.initial);
+  const spec = args.workload === undefined ? undefined : await specOf(args.workload, args.allow);
+  const model = args.model ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
+  const entry = model === undefined ? undefined : await requestedModel(model);
+  if (entry !== undefined) startOf(entry, initial);
+  if (args.versioned !== undefined && (entry === undefined || !hasVersions(entry)))
+    throw new UsageError('--versioned: only with --model versioned-register or revision-register');
+  if (args.algorithm !== undefined && !everyAlgorithm().includes(currentName(args.algorithm)))
+    throw unknownName('--algorithm', args.algorithm, everyAlgorithm());
+  const required =
+    args.consistency === undefined || model === undefined
+      ? undefined
+      : requireLevel({ checker: 'linearizable', model }, args.consistency);
+  const judgedBy = required ?? spec;
+  return defined({
+    model: required === undefined ? model : undefined,
+    spec: judgedBy === undefined || isGeneral(judgedBy) ? undefined : judgedBy,
+    transactions: spec?.checker === 'transactions' || undefined,
+    checker: args.checker,
+    consistency: required === undefined ? args.consistency : undefined,
+    initial,
+    nilReads: args['nil-reads'],
+    algorithm: args.algorithm,
+    threads: args.threads === undefined ? undefined : threadsOf(args.threads),
+    allow: args.allow === undefined || spec !== undefined ? undefined : separated(args.allow),
+    read: defined({ format: args.format, keyed: args.keyed, versioned: args.versioned }),
+    ...budgets,
+  });
+}
+
+async function specOf(workload: string, allow: string | undefined): Promise<BuiltInChecker> {
+  const { workloadSpec } = await import('../../plan/workload-checker.ts');
+  return workloadSpec(workload, allow);
+}
+
+/** Whether the options name it without the workload: by a model, or as transactions, which need none. */
+function isGeneral(spec: BuiltInChecker): spec is LinearizableChecker | TransactionChecker {
+  return spec.checker === 'linearizable' || spec.checker === 'transactions';
+}
+
+function threadsOf(text: string): number {
+  const threads = /^\d{1,3}$/u.test(text) ? Number(text) : Infinity;
+  if (threads <= MOST_THREADS) return threads;
+  throw new UsageError(
+    `--threads: ${quoted(text)} is not a number of threads; allowed: 0 (none) to ${MOST_THREADS}`,
+  );
+}
+
+function initialOf(text: string): NonNullable<JudgeOptions['initial']> {
+  if (text === 'unknown') return text;
+  const flaw = findFlaw(text, maxNesting);
+  if (flaw === undefined) return { value: JSON.parse(text) as Json };
+  const found = text.trim() === '' ? 'nothing' : bare(text);
+  throw new UsageError(
+    `--initial: ${found} is not JSON; allowed: unknown, or a value such as 0, null or '"text"'`,
+  );
+}
+
+/** Throws UsageError for invalid times and sizes. */
+function budgetsOf(flags: Pick<JudgeFlags, 'time-budget' | 'memory-budget'>): {
+  readonly timeMs: number;
+  readonly memoryBytes: number;
+} {
+  const memory = flags['memory-budget'];
+  if (!(memory > 0 && Number.isFinite(memory))) {
+    const found = Number.isNaN(memory) ? 'not a number' : memory;
+    throw new UsageError(`--memory-budget: found ${found}; allowed: MiB, more than 0, such as 512`);
+  }
+  return { timeMs: durationMs('time-budget', flags['time-budget']), memoryBytes: memory * 1024 * 1024 };
+}

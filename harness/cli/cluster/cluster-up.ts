@@ -1,0 +1,130 @@
+// `faultline cluster up`: runs a register cluster on this machine until Ctrl-C. Besides the nodes that vote at first, it has
+// spare nodes whose programs start when they are added. Orders of other commands arrive as `POST /ACTION/NODE` on loopback.
+
+import { once } from 'node:events';
+import { rm } from 'node:fs/promises';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
+import type { Environment, Node } from '../../core/environment.ts';
+import { EnvironmentError, UsageError } from '../../core/errors.ts';
+import { identityOf, type ProcessIdentity } from '../../core/process/os-process.ts';
+import { errorLine } from '../../core/process/program-log.ts';
+import type { System } from '../../core/system.ts';
+import { localEnvironment } from '../../environments/local/provider.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { print } from '../../terminal/runnable-commands.ts';
+import { type ClusterArguments, clusterSize } from '../arguments/cluster-arguments.ts';
+import { removeCrashedCluster, writeCluster } from './cluster-file.ts';
+import { clusterOrders } from './cluster-orders.ts';
+
+const spareNodes = 4;
+const readyLimitMs = 30_000;
+const leaderPollMs = 50;
+
+export async function clusterUp(args: ClusterArguments): Promise<number> {
+  const size = clusterSize(args);
+  const directory = resolve(args.dir);
+  await removeCrashedCluster(directory);
+  const names = Array.from({ length: size.nodes + spareNodes }, (_, i) => `n${i + 1}`);
+  const voters = names.slice(0, size.nodes);
+  const system = registerSystem({ ...size, voters, powerLoss: args['power-loss'] ?? false });
+  let environment: Environment | undefined;
+  const { signal, release } = onInterrupt(print, () => environment?.abandon(), 'ending the cluster');
+  try {
+    environment = await localEnvironment().up({
+      nodes: names,
+      ports: system.ports,
+      directory,
+      signal,
+      onUnexpectedExit: ({ node, code, signal, lastWords }) =>
+        print(`${node} has ended by itself (${signal ?? code}): ${errorLine(lastWords)}`),
+    });
+    const { nodes } = environment;
+    const first = nodes.slice(0, size.nodes);
+    const leader = await startAll(first, nodes, system, signal);
+    await using server = orderServer(environment, system);
+    await once(server, 'listening');
+    const { port } = server.address() as AddressInfo;
+    writeCluster(directory, { owner: identityOf(process.pid) as ProcessIdentity, port });
+    print(introduction(first, leader, args.dir));
+    if (!signal.aborted) await once(signal, 'abort');
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    await environment?.[Symbol.asyncDispose]();
+    release();
+    await rm(directory, { recursive: true, force: true });
+  }
+  print('Ended; nothing is left.');
+  return exitCodes.valid;
+}
+
+/** Resolves to the name of the leader. */
+async function startAll(
+  first: readonly Node[],
+  nodes: readonly Node[],
+  system: System,
+  signal: AbortSignal,
+): Promise<string> {
+  const late = AbortSignal.timeout(readyLimitMs);
+  const inTime = AbortSignal.any([signal, late]);
+  try {
+    await Promise.all(first.map((node) => system.start(node, nodes)));
+    await Promise.all(first.map((node) => system.awaitReady(node, inTime)));
+    for (;;) {
+      const [claim] = (await system.leaders?.(first, inTime)) ?? [];
+      if (claim !== undefined) return claim.node;
+      await sleep(leaderPollMs, undefined, { signal: inTime });
+    }
+  } catch (error) {
+    if (!late.aborted) throw error;
+    throw new EnvironmentError(`no leader within ${readyLimitMs / 1000} s`, { cause: error });
+  }
+}
+
+function orderServer(environment: Environment, system: System) {
+  const orders: Readonly<Record<string, (node: Node) => Promise<string>>> = clusterOrders(
+    environment,
+    system,
+  );
+  const obey = async (url: string): Promise<[status: number, text: string]> => {
+    const [, action = '', name = ''] = url.split('/').map(decodeURIComponent);
+    const node = environment.nodes.find((each) => each.name === name);
+    if (name !== '' && node === undefined)
+      return [400, `no node ${name}; there are ${environment.nodes.map((each) => each.name).join(', ')}`];
+    try {
+      return [200, (await orders[action]?.(node as Node)) ?? ''];
+    } catch (error) {
+      const text = `cluster ${[action, name].join(' ').trim()}: ${(error as Error).message}`;
+      return [error instanceof UsageError ? 400 : 500, text];
+    }
+  };
+  const answer = async ({ url = '' }: IncomingMessage, response: ServerResponse) => {
+    const [status, text] = await obey(url).catch(() => [400, 'no such order'] as const);
+    response
+      .writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', Connection: 'close' })
+      .end(text);
+  };
+  return createServer((request, response) => void answer(request, response)).listen(0, '127.0.0.1');
+}
+
+function introduction(nodes: readonly Node[], leader: string, dir: string): string {
+  const where = dir === 'faultline-cluster' ? '' : ` --dir ${dir}`;
+  const urls = nodes.map((node) => `http://127.0.0.1:${node.endpoint('client').port}`);
+  return [
+    ...nodes.map(({ name }, i) => `${name}  ${urls[i]}${name === leader ? '  leads' : ''}`),
+    '',
+    `  curl -X PUT -d '"hello"' ${urls[0]}/registers/greeting`,
+    `  curl ${urls[0]}/registers/greeting`,
+    `  faultline cluster status${where}`,
+    '',
+    'In place of status: add, remove NODE, transfer [NODE], kill, pause, start, cut',
+    'or heal NODE, down.',
+    '',
+    'Ctrl-C ends it.',
+  ].join('\n');
+}

@@ -1,0 +1,32 @@
+// From argv through a command to the exit code: the only place that ends the process. Commands are loaded when used, so that
+// `--help` and a mistyped flag answer at once.
+
+import { exitCodes } from '../run/exit-codes.ts';
+import { reportError } from '../terminal/report-error.ts';
+import { parse } from './parse.ts';
+
+/** For example because the disk behind the standard output is full. */
+let resultsAreLost = false;
+
+function end(code: number): void {
+  process.exitCode = code;
+  // Writes to a pipe are asynchronous: wait for them.
+  process.stdout.write('', () =>
+    process.stderr.write('', () =>
+      process.exit(resultsAreLost && code === exitCodes.valid ? exitCodes.harnessFailure : code),
+    ),
+  );
+}
+
+process.on('uncaughtException', (error) => end(reportError(error)));
+process.on('unhandledRejection', (error) => end(reportError(error)));
+// If the reader of the output leaves early (`faultline test … | head`), the run goes on, and its exit code still counts.
+process.stderr.on('error', () => {});
+process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
+  if (code === 'EPIPE' || resultsAreLost) return;
+  resultsAreLost = true;
+  process.stderr.write(`faultline: the results could not be written: ${message}\n`);
+});
+
+// Without `await`: files that this one loads later may be in the same bundle, and would wait for it.
+parse(process.argv.slice(2)).then(end, (error: unknown) => end(reportError(error)));

@@ -1,0 +1,31 @@
+// `faultline scorecard compare`: several scorecards side by side.
+
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { compareScorecards } from '../campaigns/scorecard/comparison.ts';
+import { comparisonPage } from '../campaigns/scorecard/comparison-page.ts';
+import { comparisonText } from '../campaigns/scorecard/comparison-text.ts';
+import { findScorecard } from '../campaigns/scorecard/find-scorecards.ts';
+import { UsageError } from '../core/errors.ts';
+import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
+
+const others = ['system', 'env', 'nodes', 'mutant', 'base-image', 'short', 'resume'] as const;
+
+export async function compareCommand(args: ScorecardArguments): Promise<number> {
+  const { scorecards: wanted, out, json } = args;
+  const flag = others.find((name) => args[name] !== undefined && args[name] !== false);
+  if (flag !== undefined) throw new UsageError(`--${flag}: scorecard compare reads results; leave it out`);
+  if (wanted.length < 2)
+    throw new UsageError('scorecard compare: name two or more systems, or the folders of their scorecards');
+  const scorecards = await Promise.all(wanted.map((each) => findScorecard(each, out)));
+  const comparison = compareScorecards(scorecards);
+  const folder = join(out, 'scorecard');
+  const names = comparison.systems.map((name) => name.replaceAll(/[^\w.-]+/g, '-'));
+  const page = join(folder, `compare-${names.join('-')}`.slice(0, 200).replace(/[-.]*$/, '.html'));
+  await mkdir(folder, { recursive: true });
+  await writeFile(page, comparisonPage(comparison, scorecards));
+  process.stdout.write(
+    json ? `${JSON.stringify(comparison, null, 2)}\n` : `${comparisonText(comparison)}\nReport:  ${page}\n`,
+  );
+  return 0;
+}

@@ -1,0 +1,58 @@
+// `faultline completion`: the script that completes commands in a shell, and the words that it offers.
+
+import { flagNames } from '../plan/read-words.ts';
+import type { Command, ListName } from './commands.ts';
+
+const script = `# Completion for bash and zsh. Add this line to ~/.bashrc or ~/.zshrc:
+#   eval "$(faultline completion)"
+_faultline() {
+  local word="\${COMP_WORDS[COMP_CWORD]}"
+  COMPREPLY=($(compgen -W "$(faultline completion -- "\${COMP_WORDS[@]:1:COMP_CWORD}")" -- "$word"))
+}
+[ -z "$ZSH_VERSION" ] || { autoload -U +X compinit bashcompinit && compinit -u && bashcompinit; }
+complete -o default -F _faultline faultline
+`;
+
+/** Of flags and arguments, by name. */
+const listOf: Readonly<Record<string, ListName>> = {
+  nemesis: 'faults',
+  fault: 'faults',
+  env: 'environments',
+  system: 'systems',
+  model: 'models',
+  mutant: 'mutants',
+  workload: 'workloads',
+};
+
+/** `words`: the command line up to the word to complete, without the program; none for the script. */
+export async function completionCommand(
+  commands: readonly Command[],
+  words: readonly string[] = [],
+): Promise<number> {
+  process.stdout.write(words.length === 0 ? script : `${(await completions(commands, words)).join('\n')}\n`);
+  return 0;
+}
+
+/** Without any, the shell offers files. */
+export async function completions(
+  commands: readonly Command[],
+  words: readonly string[],
+): Promise<readonly string[]> {
+  const [current = '', ...earlier] = words.toReversed();
+  // For bash, `--env=sim` is three words.
+  const before = earlier.find((word) => word !== '=') ?? '';
+  if (words.length === 1) return commands.map(({ name }) => name);
+  const command = commands.find(({ name }) => name === words[0]);
+  if (command === undefined) return [];
+  if (current.startsWith('-')) return flagNames(command.flags);
+  const [place] = Object.keys(command.places);
+  const name = (words.length === 2 ? place : undefined) ?? before.replace(/^--/, '');
+  const choices = { ...command.flags, ...command.places }[name]?.choices;
+  if (choices !== undefined) return choices;
+  const list = listOf[name];
+  if (list === undefined) return [];
+  // Faults are separated by commas, and the shell replaces the whole word.
+  const typed = current.slice(0, current.lastIndexOf(',') + 1);
+  const { nameLists } = await import('./listed-names.ts');
+  return nameLists[list].entries.map((entry) => typed + entry.name);
+}

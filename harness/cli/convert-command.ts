@@ -1,0 +1,120 @@
+// `faultline convert`: writes a history in another format, completely or not at all.
+
+import { once } from 'node:events';
+import { link, realpath, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { readFileForConversion, readForConversion } from '../../checkers/formats/read-history-file.ts';
+import { type WrittenFormat, writtenFormats } from '../../checkers/formats/registry.ts';
+import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts';
+import { writeHistory } from '../../checkers/formats/write-history.ts';
+import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import { UsageError } from '../core/errors.ts';
+import { inputName, standardStream } from '../plan/input-name.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import type { ConvertArguments } from './arguments/check-arguments.ts';
+
+const chunkCharacters = 1024 * 1024;
+
+export async function convertCommand(args: ConvertArguments): Promise<number> {
+  const { in: from, out, force } = args;
+  if (from === '')
+    throw new UsageError('in: the name is empty; allowed: a history file, or - for standard input');
+  if (out !== standardStream) await checkPlace(out, force);
+  else if (force) throw new UsageError('--force: only with a file, not with standard output');
+  const to = args.to ?? formatByName(out);
+  if (args.versioned !== undefined && to !== 'jsonl')
+    throw new UsageError('--versioned: only with --to jsonl; other formats keep values unchanged');
+  const { format, keyed } = args;
+  using waiting = new StatusLine();
+  waiting.wait(`converting ${inputName(from)} …`);
+  const asFound =
+    from === standardStream
+      ? await readForConversion(process.stdin, 'stdin', { format, keyed })
+      : await readFileForConversion(from, { format, keyed });
+  const loaded = to === 'jsonl' ? withVersionsTold(asFound, args) : asFound;
+  for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
+  const chunks = inChunks(writeHistory(loaded.history, to));
+  if (out !== standardStream) await writeWhole(out, chunks, force);
+  else for (const chunk of chunks) if (!process.stdout.write(chunk)) await once(process.stdout, 'drain');
+  return exitCodes.valid;
+}
+
+/** In our format, Jepsen's `[nil 7]`, which has an unknown version, is 7: that is how the model versioned-register reads it. */
+function withVersionsTold(
+  loaded: LoadedHistory,
+  { in: from, keyed, versioned }: ConvertArguments,
+): LoadedHistory {
+  if (versioned === undefined && loaded.ambiguity === undefined) return loaded;
+  const converted = withoutVersions(loaded, inputName(from), { keyed, versioned: versioned ?? 'detect' });
+  if (converted.history === loaded.history) return converted;
+  return { ...converted, notes: [...converted.notes, 'the new file needs --model versioned-register'] };
+}
+
+function formatByName(path: string): WrittenFormat {
+  const format = writtenFormats.find((name) => path.toLowerCase().endsWith(`.${name}`));
+  if (format !== undefined) return format;
+  const place = path === standardStream ? 'standard output' : path;
+  throw new UsageError(
+    `--to: the format does not follow from ${place}; allowed: ${writtenFormats.join(', ')}`,
+  );
+}
+
+/** Ambiguous values can be written to formats that keep the ambiguity. Ours does not. */
+function notesOn(from: string, { notes, truncated, ambiguity }: LoadedHistory, to: WrittenFormat): string[] {
+  if (ambiguity !== undefined && to === 'jsonl') throw ambiguity;
+  return [
+    ...notes.map((note) => `${from}: ${note}`),
+    ...(ambiguity === undefined ? [] : [ambiguity.message]),
+    ...(truncated === undefined
+      ? []
+      : [`${from}:${truncated.line}: the last line is incomplete and was ignored`]),
+  ];
+}
+
+function* inChunks(parts: Iterable<string>): Generator<string> {
+  let chunk = '';
+  for (const part of parts) {
+    chunk += part;
+    if (chunk.length < chunkCharacters) continue;
+    yield chunk;
+    chunk = '';
+  }
+  yield chunk;
+}
+
+/** Written to a temporary file first, so that the file is complete or absent. */
+async function writeWhole(path: string, chunks: Iterable<string>, force: boolean): Promise<void> {
+  const part = `${path}.${process.pid}.part`;
+  try {
+    await writeFile(part, chunks, { flag: 'wx' });
+    // Replace the file, not a link to it.
+    if (force) await rename(part, await realpath(path).catch(() => path));
+    else await link(part, path);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EEXIST') throw taken(path);
+    if (code === 'ENOENT') throw new UsageError(`${path}: cannot be written: its folder does not exist`);
+    if (code !== undefined) throw new UsageError(`${path}: cannot be written: ${message}`);
+    throw error;
+  } finally {
+    await rm(part, { force: true });
+  }
+}
+
+/** Only regular files may be replaced, never devices. Throws UsageError. */
+async function checkPlace(path: string, force: boolean): Promise<void> {
+  if (path === '') throw new UsageError('out: the name is empty; allowed: a file, or - for standard output');
+  const there = await stat(path).catch(() => undefined);
+  if (there === undefined) return;
+  if (!there.isFile()) {
+    const what = there.isDirectory() ? 'a directory' : 'not a regular file';
+    throw new UsageError(
+      `${path}: is ${what}; allowed: a new name, - for standard output, or a file and --force`,
+    );
+  }
+  if (!force) throw taken(path);
+}
+
+function taken(path: string): UsageError {
+  return new UsageError(`${path}: already exists; use another name, or --force to overwrite it`);
+}

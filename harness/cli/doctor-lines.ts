@@ -1,0 +1,56 @@
+// The findings of `faultline doctor` for a terminal.
+
+import { groupBy } from '../core/group-by.ts';
+import type { Diagnosis } from '../doctor/doctor.ts';
+import type { FaultRow } from '../doctor/faults-by-environment.ts';
+import type { Finding } from '../doctor/finding.ts';
+import { textTable } from '../terminal/text-table.ts';
+
+const stateWidth = 'degraded'.length;
+
+export function doctorLines(diagnosis: Diagnosis): readonly string[] {
+  const { sections, environments, faults, defaultJobWorks } = diagnosis;
+  const names = sections.flatMap(({ findings }) => findings.map(({ name }) => name.length));
+  const width = Math.max(...names);
+  return [
+    ...sections.flatMap(({ title, findings }) => [
+      title,
+      ...findings.flatMap((one) => findingLines(one, width)),
+      '',
+    ]),
+    ...tableLines(faults, environments),
+    '',
+    defaultJobWorks
+      ? 'The default test can run here: faultline test register'
+      : 'The default test (faultline test register) cannot run here; what is missing is listed above.',
+  ];
+}
+
+function findingLines({ state, name, seen, why, fix }: Finding, width: number): readonly string[] {
+  const indent = ' '.repeat(2 + stateWidth + 2 + width + 2);
+  const start = `  ${state.padEnd(stateWidth)}  ${name.padEnd(width)}  ${seen}`;
+  if (state === 'ok') return [`${start} (for ${why})`];
+  return [start, `${indent}for: ${why}`, ...(fix === undefined ? [] : [`${indent}fix: ${fix}`])];
+}
+
+/** A table of faults by environment, and below it each reason for a missing one. */
+export function tableLines(rows: readonly FaultRow[], environments: readonly string[]): readonly string[] {
+  const missing = rows.flatMap(({ fault, rulings }) =>
+    environments.flatMap((name) => {
+      const ruling = rulings[name];
+      return ruling === undefined || ruling.verdict === 'works'
+        ? []
+        : [{ fault, reason: `${name}: ${ruling.reason}` }];
+    }),
+  );
+  const cells = rows.map(({ fault, rulings }) => [
+    fault,
+    ...environments.map((name) => (rulings[name]?.verdict ?? '').padEnd(stateWidth)),
+  ]);
+  return [
+    ...textTable([['Faults', ...environments], ...cells]),
+    ...[...groupBy(missing, ({ reason }) => reason)].map(
+      ([reason, of]) => `  ${of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
+    ),
+  ];
+}

@@ -1,0 +1,77 @@
+// The clock fault on a static Go binary, from the command line.
+
+import { chmod } from 'node:fs/promises';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, processesIn, type Workplace } from './compiled-tool.fixture.ts';
+import { leaseStore } from './lease-store.fixture.ts';
+
+const isSupported = process.platform === 'linux' && process.arch === 'x64';
+if (!isSupported)
+  process.stderr.write('skipped: the clock of a Go program can only be skewed on Linux x86-64\n');
+const canRun = isSupported && testsNeed(['go'], 'golang-go');
+
+const timeout = 400_000;
+const test = ['test', 'register', '--system', './leases.mjs', '--nodes', '3', '--seed', '1', '--rate', '100'];
+const schedule = ['--time-limit', '12s', '--nemesis-interval', '2s'];
+
+let place: Workplace;
+beforeAll(async () => {
+  if (canRun) place = await leaseStore();
+}, timeout);
+afterAll(() => place?.[Symbol.asyncDispose]());
+
+function leaseTests(environment: string): void {
+  const run = (faults: string) =>
+    decided(() => place.start(...test, ...schedule, '--env', environment, '--nemesis', faults));
+
+  it.runIf(canRun)('is linearizable while the clocks agree', { timeout }, async () => {
+    const { stdout, exitCode } = await run('kill:follower');
+    expect(stdout).toMatch(/^VALID: linearizable/);
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it.runIf(canRun)('serves stale reads under clock skew', { timeout }, async () => {
+    const { stdout, exitCode } = await run('clock');
+    expect(stdout).toMatch(/^INVALID: /);
+    expect(exitCode).toBe(exitCodes.violation);
+    expect(await processesIn(place.path)).toEqual([]);
+  });
+}
+
+describe('a Go store with a wall-clock lease, in local processes', () => {
+  leaseTests('local');
+
+  it.runIf(canRun)(
+    'without leases survives skew, pauses and kills, and needs no privileges',
+    { timeout },
+    async () => {
+      await chmod(place.path, 0o777);
+      const main = programPath('harness/cli/main.ts');
+      const options = { cwd: place.path, reject: false };
+      const nobody = { ...options, uid: 65_534, gid: 65_534 };
+      // Root switches to another user, if that user can read this checkout.
+      const canSwitch =
+        process.getuid?.() === 0 && !(await execa(process.execPath, [main, '--version'], nobody)).failed;
+      const flags = [
+        '--system',
+        './no-leases.mjs',
+        '--nemesis',
+        'clock,pause:one/db,kill:one',
+        '--out',
+        'unprivileged',
+      ];
+      const { stdout, exitCode } = await decided(() =>
+        execa(process.execPath, [main, ...test, ...schedule, ...flags], canSwitch ? nobody : options),
+      );
+      expect(stdout).toMatch(/^VALID: linearizable[^]*clock applied/);
+      expect(exitCode).toBe(exitCodes.valid);
+    },
+  );
+});
+
+await describeDocker('a Go store with a wall-clock lease, in containers', () => leaseTests('docker'));

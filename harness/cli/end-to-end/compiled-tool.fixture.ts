@@ -1,0 +1,76 @@
+// Runs the compiled tool as a child process in a temporary folder, for end-to-end tests of the command line.
+
+import { mkdtemp, readdir, readFile, readlink, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+
+export interface Workplace extends AsyncDisposable {
+  readonly path: string;
+  /** Starts the tool in this folder. Does not throw for nonzero exit codes. */
+  start(...argv: readonly string[]): ReturnType<typeof startTool>;
+  /** The same with additional environment variables. */
+  startWith(env: Readonly<Record<string, string>>, ...argv: readonly string[]): ReturnType<typeof startTool>;
+}
+
+export async function workplace(): Promise<Workplace> {
+  const path = await mkdtemp(join(tmpdir(), 'faultline-'));
+  return {
+    path,
+    start: (...argv) => startTool(path, argv),
+    startWith: (env, ...argv) => startTool(path, argv, env),
+    [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }),
+  };
+}
+
+function startTool(cwd: string, argv: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  return execa(process.execPath, [programPath('harness/cli/main.ts'), ...argv], {
+    reject: false,
+    cwd,
+    env,
+    // A run that was asked to end may need longer on a busy machine.
+    forceKillAfterDelay: false,
+  });
+}
+
+type Ended = Awaited<ReturnType<typeof startTool>>;
+
+/**
+ * Repeats a run up to three times while its verdict is unknown. That is a legitimate result on a busy machine, where a fault
+ * can heal too late for an operation to succeed after it.
+ */
+export async function decided<T extends Pick<Ended, 'exitCode'>>(run: () => PromiseLike<T>): Promise<T> {
+  let ended = await run();
+  for (let attempt = 1; attempt < 3 && isUndecided(ended); attempt++) ended = await run();
+  return ended;
+}
+
+export function isUndecided({ exitCode }: Pick<Ended, 'exitCode'>): boolean {
+  return exitCode === exitCodes.unknown;
+}
+
+/** Command lines and working directories of running processes that refer to a folder. Linux only. */
+export async function processesIn(folder: string): Promise<string[]> {
+  const found: string[] = [];
+  for (const entry of await readdir('/proc')) {
+    if (!/^\d+$/.test(entry) || Number(entry) === process.pid) continue;
+    const command = await readFile(`/proc/${entry}/cmdline`, 'utf8').catch(() => '');
+    const place = await readlink(`/proc/${entry}/cwd`).catch(() => '');
+    if (command.includes(folder) || place.startsWith(folder))
+      found.push(`${entry}: ${command.replaceAll('\0', ' ')}`);
+  }
+  return found;
+}
+
+/** Polls a condition every 50 ms. Throws with the last value after the timeout. */
+export async function eventually<T>(limitMs: number, look: () => Promise<T | undefined>): Promise<T> {
+  const deadline = performance.now() + limitMs;
+  for (;;) {
+    const seen = await look();
+    if (seen !== undefined) return seen;
+    if (performance.now() > deadline) throw new Error(`not seen within ${limitMs} ms`);
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}

@@ -1,0 +1,208 @@
+// End-to-end tests of runs in containers: verdicts, and what remains on the engine after each way of ending.
+
+import { readFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { beforeAll, expect, it } from 'vitest';
+import type { Engine } from '../../../docker/engine/engine.ts';
+import { runLabel } from '../../../docker/engine/labels.ts';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { ensureImage } from '../../../docker/images/image.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, eventually, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+const quick = ['--env', 'docker', '--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms'];
+const aRun = ['test', 'register', ...quick];
+
+/** A folder for one test, since the tests run at the same time. */
+function runsIn(place: Workplace, engine: Engine) {
+  const runOf = async (out: string): Promise<string> => {
+    const ledger = await readFile(join(place.path, out, 'latest', 'ledger.jsonl'), 'utf8');
+    const run = /"run":"([0-9a-f]+)"/.exec(ledger)?.[1];
+    if (run === undefined) throw new Error(`the ledger of ${out} names no run`);
+    return run;
+  };
+  return {
+    place,
+    runOf,
+    isAllGone: async (out: string) => expect(await thingsOf(engine, await runOf(out))).toEqual([]),
+    /** Waits until the run has recorded operations under a fault. */
+    whileOperating: (out: string) =>
+      eventually(120_000, async () => {
+        const history = join(place.path, out, 'latest', 'history.jsonl');
+        if ((await stat(history).catch(() => undefined)) === undefined) return undefined;
+        return /"evidence":\{"[^\n]*"status":"applied"/.test(await readFile(history, 'utf8'))
+          ? true
+          : undefined;
+      }),
+  };
+}
+
+await describeDocker('a run in Docker from the command line', (engine) => {
+  beforeAll(async () => {
+    // The image is built here, so that its build time does not count for a test.
+    await ensureImage(engine, { software: 'register', note: () => {}, signal: new AbortController().signal });
+  }, 300_000);
+
+  type Body = (runs: ReturnType<typeof runsIn>) => Promise<void>;
+  const inWorkplace = (body: Body) => async () => {
+    await using place = await workplace();
+    await body(runsIn(place, engine));
+  };
+  /** Most of a run is waiting, and runs must not interfere, so several run at the same time. */
+  const test = (title: string, body: Body) => it.concurrent(title, { timeout: 600_000 }, inWorkplace(body));
+  /** For leftovers, which the next run of any test would remove. */
+  const testAlone = (title: string, body: Body) => it(title, { timeout: 600_000 }, inWorkplace(body));
+
+  test('exits 0 on a correct cluster under every classic fault, removes everything, and prints its timings', async ({
+    place,
+    isAllGone,
+  }) => {
+    const firewall = await foreignRules();
+    const faults = ['--nemesis', 'partition,kill,pause,clock', '--time-limit', '30s', '--seed', '11'];
+    const { stdout, stderr, exitCode } = await decided(() =>
+      place.start(...aRun, ...faults, '--out', 'valid'),
+    );
+    expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+    expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill, clock, seed 11/);
+    expect(stderr).toMatch(/Docker: images [\d.]+ s, network [\d.]+ s, helpers [\d.]+ s, nodes [\d.]+ s/);
+    await isAllGone('valid');
+    expect(await foreignRules()).toEqual(firewall);
+    expect(await processesIn(place.path)).toEqual([]);
+    const saved = JSON.parse(await readFile(join(place.path, 'valid', 'latest', 'run.json'), 'utf8')) as {
+      versions: Record<string, string>;
+    };
+    expect(saved.versions['image']).toMatch(/^faultline\/register:\w+ \(sha256:\w+\)$/);
+  });
+
+  test('after one SIGINT heals faults, checks the recorded part, writes reports and removes everything', async ({
+    place,
+    isAllGone,
+    whileOperating,
+  }) => {
+    const running = place.start(
+      ...aRun,
+      '--time-limit',
+      '60s',
+      '--nemesis',
+      'partition,pause',
+      '--out',
+      'stopped',
+    );
+    await whileOperating('stopped');
+    running.kill('SIGINT');
+    const { stdout, exitCode } = await running;
+    expect(stdout).toContain('INTERRUPTED');
+    expect(exitCode).toBe(exitCodes.interrupted);
+    await isAllGone('stopped');
+  });
+
+  test('after kill -9 everything is removed, and check reports the history as partial', async ({
+    place,
+    runOf,
+    whileOperating,
+  }) => {
+    const running = place.start(
+      ...aRun,
+      '--time-limit',
+      '60s',
+      '--nemesis',
+      'partition,freeze',
+      '--out',
+      'killed',
+    );
+    await whileOperating('killed');
+    running.kill('SIGKILL');
+    await running;
+    await eventually(20_000, async () =>
+      (await thingsOf(engine, await runOf('killed'))).length === 0 ? true : undefined,
+    );
+    const { stdout, exitCode } = await place.start('check', join('killed', 'latest'));
+    expect(stdout).toContain('partial');
+    expect(exitCode, stdout).toBe(exitCodes.unknown);
+    expect((await place.start('clean', '--out', 'killed')).exitCode).toBe(0);
+  });
+
+  testAlone(
+    'after the reaper is killed too, clean removes the leftovers and lists them',
+    async ({ place, isAllGone, whileOperating }) => {
+      const cleanAfterCrash = async (out: string) => {
+        const running = place.start(...aRun, '--time-limit', '60s', '--nemesis', 'pause', '--out', out);
+        await whileOperating(out);
+        const reaper = (await processesIn(join(place.path, out))).find((found) => found.includes('reaper'));
+        process.kill(Number.parseInt(reaper ?? '', 10), 'SIGKILL');
+        running.kill('SIGKILL');
+        await running;
+        const { stdout, exitCode } = await place.start('clean', '--out', out);
+        await isAllGone(out);
+        return `exit code ${exitCode}: ${stdout}`;
+      };
+      const expected = /exit code 0: .*removed 6 containers, 1 network, 3 volumes/;
+      let cleaned = await cleanAfterCrash('orphaned');
+      // Any run that starts on this machine meanwhile removes the leftovers too, also one of another test.
+      for (let attempt = 2; attempt <= 5 && !expected.test(cleaned); attempt++) {
+        cleaned = await cleanAfterCrash(`orphaned-${attempt}`);
+      }
+      expect(cleaned).toMatch(expected);
+    },
+  );
+
+  test('keeps the cluster with --keep until clean removes it', async ({ place, isAllGone }) => {
+    const { stderr, exitCode } = await place.start(
+      ...aRun,
+      '--nemesis',
+      'none',
+      '--time-limit',
+      '3s',
+      '--keep',
+      '--out',
+      'kept',
+    );
+    expect(exitCode).toBe(exitCodes.valid);
+    const container = /docker exec -it (\S+) sh/.exec(stderr)?.[1] ?? '';
+    const client = /client at ([\d.]+:\d+)/.exec(stderr)?.[1] ?? '';
+    const status: unknown = await (await fetch(`http://${client}/status`)).json();
+    expect(status).toMatchObject({ role: expect.stringMatching(/leader|follower/) });
+    expect((await place.start('clean', '--out', 'kept')).exitCode).toBe(0);
+    await engine.attempt('look at a kept node', (docker) => docker.getContainer(container).inspect());
+    const cleaned = await place.start('clean', '--out', 'kept', '--kept');
+    expect(cleaned.stdout).toMatch(/removed 6 containers, 1 network, 3 volumes of the kept run/);
+    await isAllGone('kept');
+  });
+
+  test('exits 3 with one line if there is no engine', async ({ place }) => {
+    const host = `unix://${join(place.path, 'docker.sock')}`;
+    const { stdout, stderr, exitCode } = await place.startWith({ DOCKER_HOST: host }, ...aRun);
+    expect(`${stdout}\n${stderr}`).toMatch(/no Docker engine at .*docker\.sock.*DOCKER_HOST/);
+    expect(stderr).not.toMatch(/\bat .*:\d+:\d+/);
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+});
+
+/** Names of all objects of a run on the engine. */
+async function thingsOf(engine: Engine, run: string): Promise<string[]> {
+  const filters = { label: [`${runLabel}=${run}`] };
+  return engine.attempt('list what a run has', async (docker) => {
+    const containers = await docker.listContainers({ all: true, filters });
+    const networks = await docker.listNetworks({ filters });
+    const { Volumes: volumes } = await docker.listVolumes({ filters });
+    return [
+      ...containers.flatMap(({ Names: names }) => names),
+      ...networks.map(({ Name: name }) => name),
+      ...(volumes ?? []).map(({ Name: name }) => name),
+    ];
+  });
+}
+
+/** The firewall rules of the machine, without counters and without the engine's rules for networks of other tests. */
+async function foreignRules(): Promise<string[]> {
+  const { stdout } = await execa('iptables-save', { reject: false });
+  return (
+    stdout
+      .split('\n')
+      .map((line) => line.replace(/\s*\[\d+:\d+\]/, ''))
+      .filter((line) => line.startsWith('-A') && !/br-[0-9a-f]{12}|-s (\S+) -d \1 .*-j MASQUERADE/.test(line))
+      // The engine moves its jumps while another test makes a network.
+      .sort()
+  );
+}

@@ -1,0 +1,94 @@
+// Every pair of faults against correct stores in the simulator: both faults must take effect, and the verdict must be valid.
+// FAULTLINE_LONG=1 runs all pairs; otherwise only some whose faults compete for the same nodes.
+
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
+import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
+import type { EnvironmentProvider } from '../../core/environment.ts';
+import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { planTest, type TestConfig } from '../../plan/plan-test.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { faultNames, faultNeeds, leastNodes } from '../../run/nemesis/registry.ts';
+import { runTest } from '../../run/run-test.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { leaseStore } from './lease-store.fixture.ts';
+
+const isLong = process.env['FAULTLINE_LONG'] !== undefined;
+const timeout = 400_000;
+
+const possibleIn = (environment: EnvironmentProvider): readonly string[] =>
+  faultNames.filter((name) => faultNeeds(name).every((need) => environment.never?.(need) === undefined));
+
+function pairsOf(faults: readonly string[]): readonly string[] {
+  const pairs = faults.flatMap((first, i) => faults.slice(i + 1).map((second) => `${first},${second}`));
+  // The command line rejects these: the two clock faults together, and a fault both with and without a target.
+  return pairs.filter((pair) => pair !== 'clock,monotonic' && !/^([\w-]+),\1:/.test(pair));
+}
+
+describe('the built-in register', { timeout }, () => {
+  const groupFaults = /move-shard|leave-group|stop-group/;
+  const faults = possibleIn(simEnvironment({ seed: 1 })).filter((name) => name !== 'upgrade');
+
+  it.each(isLong ? pairsOf(faults) : ['kill,clock', 'pause,terminate', 'freeze,power'])(
+    '%s',
+    async (pair) => {
+      await using place = await workplace();
+      const config: TestConfig = {
+        workload: 'register',
+        environment: 'sim',
+        nemesis: [pair],
+        ...(groupFaults.test(pair) && { groups: 2 }),
+        rate: 20,
+        timeLimitMs: 40_000,
+        nemesisIntervalMs: 2_000,
+        seed: 1,
+        out: place.path,
+      };
+      const { run } = await runTest(planTest(config, []));
+      expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+    },
+  );
+});
+
+const canSimulate = process.platform === 'linux' && process.arch === 'x64';
+if (!canSimulate) process.stderr.write('skipped: adapters are simulated on Linux x86-64 only\n');
+
+describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
+  'a store with two programs per node',
+  { timeout },
+  () => {
+    /** These need administration commands or replicated data. */
+    const unsupported = /corrupt|snapshot|transfer|membership|move-shard|leave-group|stop-group/;
+    const faults = [
+      ...possibleIn(simulatedMachines).filter((name) => !unsupported.test(name)),
+      'touch',
+      'pause:one/sidecar',
+      'kill:one/db',
+    ];
+    const some = ['upgrade,pause:one/sidecar', 'terminate,pause:one/sidecar', 'kill,upgrade', 'kill,clock'];
+    let place: Workplace;
+    beforeAll(async () => {
+      place = await leaseStore();
+    }, timeout);
+    afterAll(() => place[Symbol.asyncDispose]());
+
+    // With a single node, both faults always want the same one.
+    const cases = (isLong ? pairsOf(faults) : some).map((pair) => {
+      const nodes = Math.max(...pair.split(',').map(leastNodes));
+      return [pair, nodes] as const;
+    });
+    it.each(cases)('%s with --nodes %i', async (pair, nodes) => {
+      const store = ['--env', 'sim', '--system', './no-leases.mjs', '--nodes', String(nodes)];
+      const schedule = ['--rate', '20', '--time-limit', '20s', '--nemesis-interval', '1s', '--seed', '1'];
+      const { exitCode, stdout, stderr } = await place.start(
+        'test',
+        'register',
+        ...store,
+        ...schedule,
+        '--nemesis',
+        pair,
+      );
+      expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+    });
+  },
+);

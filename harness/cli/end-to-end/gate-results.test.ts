@@ -1,0 +1,72 @@
+// After a gate, the commands that work on runs take its results and not those of an older run.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { serveRuns } from '../serve/run-server.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+
+const quick = ['--env', 'sim', '--nodes', '3', '--nemesis', 'partition', '--time-limit', '3s'];
+
+async function afterValidRun() {
+  const place = await workplace();
+  onTestFinished(async () => place[Symbol.asyncDispose]());
+  const test = () => place.start('test', 'register', ...quick, '--seed', '1');
+  expect((await test()).exitCode).toBe(exitCodes.valid);
+  const opened = async () => (await place.startWith({ BROWSER: 'true' }, 'open')).stdout;
+  return { place, test, opened };
+}
+
+it('a failed gate stands for its first failing run', { timeout: 300_000 }, async () => {
+  const { place, test, opened } = await afterValidRun();
+  await place.start('gate', 'register', ...quick, '--system', 'register,register-stale');
+  expect(await opened()).toMatch(/gate\/[^/]+\/register-register-stale-[^/]+\/[^/]+\/report\.html$/);
+  const explained = await place.start('explain');
+  expect(explained.stdout).toMatch(/^INVALID: stale read/);
+  expect(explained.stderr).toContain('Gate: FAILED: 2 cells: 1 invalid, 1 valid');
+
+  const [gate, run] = JSON.parse((await place.start('runs', '--json')).stdout);
+  expect(gate).toMatchObject({ kind: 'gate', conclusion: 'violation', system: 'register,register-stale' });
+  expect(run).toMatchObject({ conclusion: 'valid' });
+  const server = await serveRuns(join(place.path, 'faultline-runs'), 0);
+  onTestFinished(() => void server.close());
+  const page = async (path: string) =>
+    (await fetch(`http://127.0.0.1:${(server.address() as { port: number }).port}${path}`)).text();
+  expect(await page('/?system=register-stale')).toContain(`href="/runs/${gate.id}/report.html"`);
+  expect(await page(`/runs/${gate.id}/report.html`)).toContain('2 cells');
+
+  expect((await place.start('keep', '--name', 'stale', '--tries', '5')).stdout).toMatch(/^Kept as /);
+  const planned = async (...flags: string[]) =>
+    (await place.start('gate', '--dry-run', ...flags)).stdout.split('\n');
+  expect(await planned()).toEqual(Array(5).fill(expect.stringContaining('faultline-findings/stale.json')));
+  expect(await planned('set')).toHaveLength(6);
+
+  await test();
+  expect((await place.start('explain')).stdout).toMatch(/^VALID/);
+  expect((await place.start('explain', gate.id)).stdout).toMatch(/^INVALID/);
+});
+
+it('a gate that fails although its runs are valid is never explained as valid', async () => {
+  const { place, opened } = await afterValidRun();
+  const config = { tests: { a: { workload: 'register' } }, requiredFaults: ['kill'] };
+  await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify(config));
+  expect((await place.start('gate', ...quick)).exitCode).toBe(exitCodes.unknown);
+  expect(await readFile(await opened(), 'utf8')).toContain('the required fault kill');
+  const { exitCode, stderr } = await place.start('explain');
+  expect(stderr).toContain(
+    'no single run explains this gate (UNKNOWN: 1 cell: 1 valid; missing: the required',
+  );
+  expect(exitCode).toBe(exitCodes.usage);
+});
+
+it('a gate draws fresh seeds, and prints how to repeat them', async () => {
+  await using place = await workplace();
+  const plan = (...flags: string[]) => place.start('gate', 'register', '--dry-run', '--seeds', ...flags);
+  const drawn = await plan('random:3');
+  const [, seeds = ''] = /repeat them with --seeds (\d+\.\.\d+)/.exec(drawn.stderr) ?? [];
+  expect(drawn.stdout.split('\n')).toHaveLength(3);
+  expect((await plan(seeds)).stdout).toBe(drawn.stdout);
+  expect((await plan('random:3')).stdout).not.toBe(drawn.stdout);
+  expect((await plan('random:3', '--shard', '1/2')).stderr).toContain('different random seeds');
+});

@@ -1,0 +1,122 @@
+// End-to-end tests of a gate: cells of all kinds, an interruption, shards, and the workflow of a CI server.
+
+import { mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Gate } from '../../campaigns/gate/gate.ts';
+import { programPath } from '../../core/process/program-path.ts';
+import { root } from '../../documents.fixture.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let place: Workplace;
+beforeAll(async () => {
+  place = await workplace();
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+const latest = (out: string, file: string) => readFile(join(place.path, out, 'gate', 'latest', file), 'utf8');
+
+describe('a gate', { timeout: 300_000 }, () => {
+  it('has one verdict for cells that pass, fail, are unknown and break', async () => {
+    await writeFile(
+      join(place.path, 'broken.mjs'),
+      `export default { name: 'broken', start: () => ['/does/not/exist'], read: () => 1, write: () => 1 };`,
+    );
+    const sim = { workload: 'register', environment: 'sim', nodes: 3, nemesis: ['partition'] };
+    const tests = {
+      passes: { ...sim, timeLimitMs: 2000 },
+      fails: { ...sim, timeLimitMs: 3000, system: 'register-stale' },
+      // Without faults the bug does not show.
+      unknown: { ...sim, timeLimitMs: 500, mutant: 'stale-read', nemesis: [] },
+      breaks: { workload: 'register', system: './broken.mjs', nodes: 1, nemesis: [], timeLimitMs: 1000 },
+    };
+    await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify({ tests }));
+    const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(place.path, 'step.md') };
+    const { exitCode, stdout, stderr } = await place.startWith(env, 'gate', '-j', '2', '--out', 'all');
+    expect(stdout).toContain('FAILED: 4 cells: 1 invalid, 1 harness failed, 1 unknown, 1 valid');
+    expect(exitCode).toBe(exitCodes.violation);
+    expect(stderr.match(/^::error title=fails/gm)).toHaveLength(1);
+    expect(stderr.match(/^::warning title=/gm)).toHaveLength(2);
+    expect(await readFile(join(place.path, 'step.md'), 'utf8')).toBe(await latest('all', 'summary.md'));
+    expect(await latest('all', 'junit.xml')).toContain('tests="4" failures="1" errors="2"');
+    const { results } = JSON.parse(await latest('all', 'gate.json')) as Gate;
+    const attempts = Object.entries(results).map(([name, result]) => [
+      name.split('-')[0],
+      result.attempts.length,
+    ]);
+    expect(Object.fromEntries(attempts)).toEqual({ passes: 1, fails: 1, unknown: 1, breaks: 2 });
+    const page = await latest('all', 'report.html');
+    for (const [, link = ''] of page.matchAll(/href="([^"]+\/report\.html)"/g)) {
+      expect(await latest('all', decodeURIComponent(link))).toContain('<html');
+    }
+  });
+
+  it('continues after an interruption, and joins its shards', async () => {
+    await writeFile(
+      join(place.path, 'shards.json'),
+      JSON.stringify({
+        tests: {
+          a: { workload: 'register', environment: 'sim', nodes: 3, nemesis: ['partition'], seeds: '1..5' },
+        },
+      }),
+    );
+    const flags = ['--config', 'shards.json', '--time-limit', '1s'];
+    const running = place.start('gate', ...flags, '--shard', '1/2', '--out', 'one');
+    await eventually(120_000, async () => {
+      const gate = JSON.parse(await latest('one', 'gate.json').catch(() => '{"results":{}}')) as Gate;
+      return Object.keys(gate.results).length > 0 ? gate : undefined;
+    });
+    running.kill('SIGINT');
+    const { exitCode, stdout } = await running;
+    expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 cells: .*not run$/m);
+    expect(exitCode).toBe(exitCodes.interrupted);
+    const resumed = await place.start('gate', '--resume', '--out', 'one');
+    expect(resumed.stdout).toMatch(/ 3 cells: /);
+    expect(resumed.stderr).not.toMatch(/^1\/3/m);
+    await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
+    const alone = await place.start('merge', 'two', '--out', 'merged');
+    expect(alone.stdout).toMatch(/^UNKNOWN: 5 cells: .*3 not run$/m);
+    const merged = await place.start('merge', 'one', 'two', '--out', 'merged');
+    expect(merged.stdout).toMatch(/ 5 cells: /);
+    expect(merged.stdout).not.toContain('not run');
+    const { results } = JSON.parse(await latest('merged', 'gate.json')) as Gate;
+    for (const { attempts } of Object.values(results)) {
+      expect(await latest('merged', `${attempts.at(-1)?.folder}/history.jsonl`)).not.toBe('');
+    }
+  });
+
+  it('runs on a CI server with the written workflow', async () => {
+    const project = join(place.path, 'project');
+    await mkdir(join(project, 'node_modules/.bin'), { recursive: true });
+    // The root of a repository, where the search for a configuration file ends.
+    await mkdir(join(project, '.git'));
+    await symlink(root, join(project, 'node_modules/faultline'));
+    const program = `#!/bin/sh\nexec node '${programPath('harness/cli/main.ts')}' "$@"\n`;
+    await writeFile(join(project, 'node_modules/.bin/faultline'), program, { mode: 0o755 });
+    await writeFile(join(project, 'package.json'), '{ "devDependencies": { "faultline": "1" } }');
+    const inProject = { cwd: project, reject: false } as const;
+    const written = await execa('npx', ['--no', 'faultline', 'init', '--ci', 'github'], inProject);
+    expect(written.stdout).toBe(
+      'Written: .github/workflows/faultline.yml\nWritten: faultline.config.mjs\nWritten: .gitignore\nNext: npx faultline gate',
+    );
+    const copied = await execa('npx', ['--no', 'faultline', 'init', 'zookeeper'], inProject);
+    expect(copied.stdout).toMatch(/^Written: zookeeper\.mjs\nNext: /);
+    expect(await import(join(project, 'zookeeper.mjs'))).toMatchObject({ default: { name: 'zookeeper' } });
+    const workflow = await readFile(join(project, '.github/workflows/faultline.yml'), 'utf8');
+    const [command, nightly] = workflow.match(/(?<=run: )exec npx --no faultline .*/g) ?? [];
+    const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
+    expect(drawn.stderr).toMatch(/^Random seeds: \d+\.\.\d+/m);
+    // The real cells would take a minute.
+    const quick = `${command} --env sim --seeds 1 --time-limit 3s`;
+    const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
+    expect(stdout).toMatch(/^[A-Z]+: 1 cell: 1 (valid|unknown)/m);
+    expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
+    const [, kept = ''] = /path: \|\s+(\S+)/.exec(workflow) ?? [];
+    expect(await realpath(join(project, kept, 'latest/report.html'))).toContain(project);
+    expect((await execa('npx', ['--no', 'faultline', 'init', '--ci', 'github'], inProject)).exitCode).toBe(
+      exitCodes.usage,
+    );
+  });
+});

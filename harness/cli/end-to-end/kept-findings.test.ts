@@ -1,0 +1,55 @@
+// From a violation to its cause, to a kept finding, to a gate that fails until the mistake is gone.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let place: Workplace;
+beforeAll(async () => {
+  place = await workplace();
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+const gate = ['gate', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s'];
+
+it('a violation is explained, kept, and tried by the gate until it is gone', {
+  timeout: 600_000,
+}, async () => {
+  const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '3'];
+  const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s');
+  expect(found.exitCode).toBe(exitCodes.violation);
+
+  const why = await place.start('why', '--repeat', '2');
+  const sentence = /^cut (n\d) from n\d and n\d while \1 leads, .*read at \1: a stale read in 2 of 2 tries$/m;
+  expect(why.stdout).toMatch(sentence);
+  expect(why.exitCode).toBe(exitCodes.violation);
+  const run = /^Report: +(\S+)\/report\.html$/m.exec(why.stdout)?.[1] ?? '';
+  expect(await readFile(join(place.path, run, 'report.html'), 'utf8')).toContain(
+    'a stale read in 2 of 2 tries',
+  );
+
+  const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
+  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: it failed at try \d of 4/);
+  const failing = await place.start(...gate);
+  expect(failing.stdout).toMatch(/^old-leader: still fails, in 1 of \d$/m);
+  expect(failing.exitCode).toBe(exitCodes.violation);
+
+  const file = join(place.path, 'faultline-findings', 'old-leader.json');
+  const text = await readFile(file, 'utf8');
+  await writeFile(file, text.replace(' --mutant stale-read', ''));
+  const passing = await place.start(...gate);
+  expect(passing.stdout).toMatch(/^old-leader: failed until \d+ \w+, passes 4 of 4 now$/m);
+  expect(passing.exitCode).toBe(exitCodes.valid);
+});
+
+it('a run without a violation has no cause, and nothing to keep', { timeout: 120_000 }, async () => {
+  const out = ['--out', 'valid-runs'];
+  await place.start('test', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s', ...out);
+  const why = await place.start('why', ...out);
+  expect(why.stderr).toMatch(/has no violation to look into/);
+  expect(why.exitCode).toBe(exitCodes.usage);
+  const kept = await place.start('keep', ...out, '--name', 'nothing');
+  expect(kept.stderr).toMatch(/has no violation to keep/);
+});

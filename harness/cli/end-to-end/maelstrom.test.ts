@@ -1,0 +1,135 @@
+// Programs that speak Maelstrom's protocol, from the command line: right ones, wrong ones, and those that do not keep to it.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+/** Answers each request with what its handler returns, and calls `every` ten times a second. */
+const library = `
+  const node = { id: '', peers: [] };
+  const send = (dest, body) => process.stdout.write(JSON.stringify({ src: node.id, dest, body }) + '\\n');
+  module.exports = { node, send, serve(handlers, every = () => {}) {
+    require('node:readline').createInterface({ input: process.stdin }).on('line', (line) => {
+      const { src, body } = JSON.parse(line);
+      if (body.type === 'init') {
+        Object.assign(node, { id: body.node_id, peers: body.node_ids.filter((id) => id !== body.node_id) });
+        setInterval(every, 100);
+      }
+      const isGreeting = body.type === 'init' || body.type === 'topology';
+      const answer = isGreeting ? {} : handlers[body.type]?.(body);
+      if (answer) send(src, { type: body.type + '_ok', ...answer, in_reply_to: body.msg_id });
+    });
+  } };`;
+
+const programs = {
+  library,
+  /** Repeats all messages, so that nothing stays lost. */
+  gossip: `
+    const { node, send, serve } = require('./library.js');
+    const all = new Set();
+    serve({
+      broadcast: ({ message }) => { all.add(message); return {}; },
+      gossip: ({ messages }) => { for (const each of messages) all.add(each); },
+      read: () => ({ messages: [...all] }),
+    }, () => { for (const peer of node.peers) send(peer, { type: 'gossip', messages: [...all] }); });`,
+  /** Sends each message once: what a partition loses never arrives. */
+  once: `
+    const { node, send, serve } = require('./library.js');
+    const all = new Set();
+    serve({
+      broadcast: ({ message }) => {
+        all.add(message);
+        for (const peer of node.peers) send(peer, { type: 'gossip', message });
+        return {};
+      },
+      gossip: ({ message }) => { all.add(message); },
+      read: () => ({ messages: [...all] }),
+    });`,
+  logs: `
+    const logs = {};
+    const committed = {};
+    require('./library.js').serve({
+      send: ({ key, msg }) => ({ offset: (logs[key] ??= []).push(msg) - 1 }),
+      poll({ offsets }) {
+        const from = (key, first) => (logs[key] ?? []).map((msg, offset) => [offset, msg]).slice(first);
+        return { msgs: Object.fromEntries(Object.entries(offsets).map(([key, first]) => [key, from(key, first)])) };
+      },
+      commit_offsets({ offsets }) {
+        for (const [key, offset] of Object.entries(offsets)) committed[key] = offset + (process.ahead ?? 0);
+        return {};
+      },
+      list_committed_offsets: () => ({ offsets: committed }),
+    });`,
+  /** Says that more records are committed than requested. */
+  ahead: `process.ahead = 50; require('./logs.js');`,
+  chatty: `console.log('listening'); process.stdin.resume();`,
+  silent: `console.error('waiting for a leader'); process.stdin.resume();`,
+  broken: `process.stdin.once('data', () => { throw new Error('no such table'); });`,
+  mumbling: `require('./library.js').serve({ echo: () => ({ text: 'hello' }) });`,
+};
+
+describe('a program of Maelstrom', { timeout: 300_000 }, () => {
+  let place: Workplace;
+  beforeAll(async () => {
+    place = await workplace();
+    for (const [name, text] of Object.entries(programs))
+      await writeFile(join(place.path, `${name}.js`), text);
+  });
+  afterAll(() => place[Symbol.asyncDispose]());
+
+  const test = (workload: string, program: string, ...flags: readonly string[]) =>
+    place.start(
+      'test',
+      workload,
+      '--bin',
+      `node ${program}.js`,
+      '--time-limit',
+      '3s',
+      '--rate',
+      '40',
+      ...flags,
+    );
+
+  it('that repeats what was lost converges', async () => {
+    const ended = await decided(() => test('broadcast', 'gossip', '--nodes', '3', '--latency', '20ms'));
+    expect(ended.stdout).toMatch(/^VALID: all nodes agree in the end/);
+    expect(ended.exitCode).toBe(exitCodes.valid);
+    expect(await processesIn(place.path)).toEqual([]);
+  });
+
+  it('that sends everything once does not, after a partition', async () => {
+    const ended = await decided(() =>
+      test('broadcast', 'once', '--nodes', '3', '--nemesis-interval', '300ms'),
+    );
+    expect(ended.stdout).toMatch(
+      /^INVALID: nodes disagree on key s1: in the end, n\d has \d+ and n\d does not/,
+    );
+    expect(ended.exitCode).toBe(exitCodes.violation);
+  });
+
+  it.each([
+    ['logs', /^VALID: every acknowledged record was delivered in order/],
+    [
+      'ahead',
+      /^INVALID: .*wrong committed offset on key l\d: n0 found offset \d+ committed, though clients had/,
+    ],
+  ])('with committed offsets: %s', async (program, line) => {
+    const ended = await decided(() => test('kafka', program, '--nodes', '1', '--rate', '200'));
+    expect(ended.stdout).toMatch(line);
+  });
+
+  it.each([
+    ['chatty', /\(n0\): wrote to its standard output what is no message: listening/],
+    ['broken', /n0.* ended .*Error: no such table/],
+    [
+      'mumbling',
+      /\(n0\): answered echo with \{"type":"echo_ok","text":"hello".*it must be echo_ok with a value "echo"/,
+    ],
+  ])('that does not keep to the protocol gets one clear line: %s', async (program, line) => {
+    const { exitCode, stdout } = await test('echo', program, '--nodes', '1');
+    expect(stdout.split('\n')[0]).toMatch(line);
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+});

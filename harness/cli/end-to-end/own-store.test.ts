@@ -1,0 +1,112 @@
+// Tests a user's store: the example file of docs/your-own-store.md, unchanged, with a program beside it.
+
+import { chmod, copyFile, readFile, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let place: Workplace;
+let example = '';
+
+beforeAll(async () => {
+  place = await workplace();
+  const page = await readFile(new URL('../../../docs/your-own-store.md', import.meta.url), 'utf8');
+  example = /```js\n(\/\/ my-store\.mjs\n.*?)```/s.exec(page)?.[1] ?? '';
+  expect(example).toContain('export default');
+  await writeFile(join(place.path, 'my-store.mjs'), example);
+  const program = new URL('../../../cluster/systems/custom-store/testdata/my-store.cjs', import.meta.url);
+  await copyFile(fileURLToPath(program), join(place.path, 'my-store'));
+  await chmod(join(place.path, 'my-store'), 0o755);
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+const flags = ['--system', 'my-store.mjs', '--nodes', '3', '--warm-up', '1s', '--nemesis-interval', '1500ms'];
+
+/** Runs the example after replacing `from` in its text. */
+async function changed(from: string, to: string) {
+  expect(example).toContain(from);
+  await writeFile(join(place.path, 'changed.mjs'), example.replace(from, to));
+  return place.start('test', 'register', '--system', 'changed.mjs', '--nodes', '2');
+}
+
+describe("a user's store", { timeout: 400_000 }, () => {
+  it('passes under partitions, kills and pauses, without any cas, and leaves nothing running', async () => {
+    const { exitCode, stdout, stderr } = await decided(() =>
+      place.start('test', 'register', ...flags, '--time-limit', '15s'),
+    );
+    expect(stdout).toMatch(/^VALID: linearizable/);
+    expect(exitCode).toBe(exitCodes.valid);
+    expect(stderr).not.toContain('Warning');
+    expect(await processesIn(place.path)).toEqual([]);
+  });
+
+  it('is invalid if its followers serve reads from their own copy', async () => {
+    const words = ['test', 'register', ...flags, '--nemesis', 'none', '--time-limit', '60s', '--fail-fast'];
+    const { exitCode, stdout } = await place.startWith({ STALE: '1' }, ...words);
+    expect(stdout).toMatch(/^INVALID: .* on key \S+: /);
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('that does not start fails with the last lines of its log, not with a violation', async () => {
+    const { exitCode, stdout } = await changed("'--listen'", "'--lisen'");
+    expect(stdout).toMatch(
+      /^HARNESS FAILURE: environment \(n[12]\): it ended before it served .* exit code 1: /,
+    );
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+
+  it('with inconsistent read and write functions fails with one line, not with a violation', async () => {
+    const { exitCode, stderr } = await changed('Number(await reply.text())', '{ text: await reply.text() }');
+    expect(stderr.split('\n').at(-1)).toMatch(
+      /^faultline: my-store: n\d has acknowledged the write of 1 .* and read returns \{"text":"1"\}/,
+    );
+    expect(exitCode).toBe(exitCodes.usage);
+  });
+
+  it.each([
+    ['', /missing\.mjs: does not exist/, 'missing.mjs'],
+    ['export default {', /wrong\.mjs:1: cannot be loaded: SyntaxError: /, 'wrong.mjs'],
+    ['export const store = {};', /has no default export that is an object/, 'wrong.mjs'],
+    ["export default { name: 'x', start() {} };", /wrong\.mjs: has no function read; /, 'wrong.mjs'],
+  ])('in a file with %j is rejected in one line', async (text, complaint, name) => {
+    if (text !== '') await writeFile(join(place.path, name), text);
+    const { exitCode, stderr } = await place.start('test', 'register', '--system', `./${name}`);
+    expect(stderr).toMatch(complaint);
+    expect(stderr.split('\n')).toHaveLength(1);
+    expect(exitCode).toBe(exitCodes.usage);
+  });
+
+  it('can be in TypeScript, whose mistakes are named with their line', async () => {
+    // Older versions of Node use the compiler of the project.
+    await symlink(
+      fileURLToPath(new URL('../../../node_modules', import.meta.url)),
+      join(place.path, 'node_modules'),
+    );
+    await writeFile(
+      join(place.path, 'typed.ts'),
+      'const name: string = "x"; export default { name, start() {} };',
+    );
+    const { exitCode, stderr } = await place.start('test', 'register', '--system', './typed.ts');
+    expect(stderr).toMatch(/typed\.ts: has no function read; /);
+    expect(exitCode).toBe(exitCodes.usage);
+    await writeFile(join(place.path, 'wrong.ts'), 'const a: number = 1;\nexport default {');
+    const wrong = await place.start('test', 'register', '--system', './wrong.ts');
+    expect(wrong.stderr).toMatch(/wrong\.ts:2: cannot be loaded: SyntaxError: /);
+  });
+});
+
+await describeDocker("a user's store in containers", () => {
+  const where = ['--system', 'my-store.mjs', '--env', 'docker', '--nodes', '3'];
+  const words = ['test', 'register', ...where, '--nemesis', 'none', '--time-limit', '3s'];
+
+  it('runs from the folder of its file', { timeout: 400_000 }, async () => {
+    // Nodes run as another user.
+    await chmod(place.path, 0o755);
+    const { exitCode, stdout } = await place.start(...words);
+    expect(stdout).toMatch(/^VALID: linearizable/);
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+});

@@ -1,0 +1,91 @@
+// Tests compatibility with the released version b569b00: exports, commands, flags, and a run folder that it created.
+
+import { execFileSync } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import * as library from '../../library.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type CommandFolder, commandFolder } from './tool-in-process.fixture.ts';
+
+const exported = `
+  EnvironmentError History HistoryBuilder HistoryError HistoryFileError OnlineChecker Stream UsageError any assertModel budget
+  casRegister check checkModel compose concat concurrencyLimit concurrentKeys counter cycle defineConfig delay during eachThread
+  fencedLock filter flipFlop fromFunction illegal imperfect kvAppend legal limit linearizable list localEnvironment map mapModel
+  mix mutex none onClients onNemesis onThreads onUpdate once parseHistory perfect perfectInfo phases pipe processLimit queue quick
+  readHistoryFile register repeat reserve run sequence set simulate sleep stack stagger storeSystem strictCasRegister synchronize
+  timeLimit untilOk untilTold versionedRegister`;
+
+const flags: Readonly<Record<string, string>> = {
+  test: `--nodes --nemesis --nemesis-interval --time-limit --warm-up --rate --concurrency --values --ops-per-key --seed --env
+    --system --keep --cut-clients --base-image --node-memory --fail-fast --mutant --op-timeout --out --time-budget --check-timeout
+    --memory-budget --check-memory --json`,
+  check: `--model --initial --format --keyed --versioned --algorithm --threads --orders --report --time-budget --check-timeout
+    --memory-budget --check-memory --json`,
+  runs: '--out --verdict --limit --json',
+  explain: '--out --model --time-budget --check-timeout --memory-budget --check-memory',
+  report: '--out --time-budget --check-timeout --memory-budget --check-memory',
+  open: '--out',
+  serve: '--out --port',
+  convert: '--to --force --format --keyed --versioned',
+  list: '',
+  cluster: '--nodes --dir --snapshot-every --power-loss',
+  fuzz: '--seeds --for --jobs --shard --until-failure --steer --mutant --corpus --json -j',
+  replay: '--out',
+  shrink: '--time-budget',
+  demo: '',
+  clean: '--out --kept --images',
+  doctor: '--json --out',
+};
+
+const words = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
+
+let place: CommandFolder;
+beforeAll(async () => {
+  place = await commandFolder();
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+it('the package still exports every name', () => {
+  expect(Object.keys(library)).toEqual(expect.arrayContaining(words(exported)));
+});
+
+it.each(Object.entries(flags))('%s still accepts every flag', async (command, names) => {
+  const { stdout, exitCode } = await place.start(command, '--help');
+  expect(exitCode).toBe(0);
+  expect(words(stdout.replaceAll(',', ' '))).toEqual(expect.arrayContaining([command, ...words(names)]));
+});
+
+describe('a run folder', () => {
+  const archive = fileURLToPath(new URL('testdata/run-format-1.tar.gz', import.meta.url));
+  const violation = /INVALID: .*stale read/;
+
+  beforeAll(() => {
+    execFileSync('tar', ['-xzf', archive, '-C', place.path]);
+  });
+
+  it('gets the same verdict as before', async () => {
+    const { stdout, exitCode } = await place.start('check', 'run');
+    expect(stdout).toMatch(violation);
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('can be explained, and regenerated reports have all earlier fields', async () => {
+    const results = join(place.path, 'run/results.json');
+    const before = JSON.parse(await readFile(results, 'utf8'));
+    expect((await place.start('explain', 'run')).stdout).toMatch(violation);
+    await place.start('report', 'run');
+    expect(pathsOf(JSON.parse(await readFile(results, 'utf8')))).toEqual(
+      expect.arrayContaining(pathsOf(before)),
+    );
+    expect(await readFile(join(place.path, 'run/report.html'), 'utf8')).toMatch(violation);
+  });
+});
+
+/** All field paths below a value, with the elements of an array merged: `keys[].name`. */
+function pathsOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return [...new Set(value.flatMap((element) => pathsOf(element, `${path}[]`)))];
+  if (typeof value !== 'object' || value === null) return [path];
+  return Object.entries(value).flatMap(([name, field]) => pathsOf(field, `${path}.${name}`));
+}

@@ -1,0 +1,193 @@
+// A cluster of containers that other tooling has started: tested under faults, and left as it was, after kill -9 too.
+
+import { randomBytes } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { helperName, helperPrefix } from '../../../docker/attach/joined-helper.ts';
+import type { Engine } from '../../../docker/engine/engine.ts';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { ensureImage } from '../../../docker/images/image.ts';
+import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, eventually, workplace } from './compiled-tool.fixture.ts';
+
+const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
+const program = readFileSync(testdata('one-writer.mjs'), 'utf8');
+const label = 'faultline.test.running';
+const names = ['db1', 'db2', 'db3'];
+
+await describeDocker('containers that run already', (engine) => {
+  const mark = randomBytes(4).toString('hex');
+  const nameOf = (name: string) => `running-${mark}-${name}`;
+  const place = ['--env', 'containers', '--label', `${label}=${mark}`];
+  const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000'];
+  const flags = [...place, ...store, '--nemesis-interval', '1500ms'];
+
+  beforeAll(async () => {
+    const signal = new AbortController().signal;
+    const { name: Image } = await ensureImage(engine, { software: 'register', note: () => {}, signal });
+    await engine.attempt('make a cluster', async (docker) => {
+      await docker.createNetwork({ Name: nameOf('net'), Labels: { [label]: mark } });
+      for (const name of names) {
+        const container = await docker.createContainer({
+          name: nameOf(name),
+          Image,
+          Hostname: name,
+          Labels: { [label]: mark },
+          User: '1000:1000',
+          Entrypoint: ['node', '--input-type=module', '-e', program],
+          HostConfig: {
+            NetworkMode: nameOf('net'),
+            RestartPolicy: { Name: name === 'db2' ? 'always' : 'no' },
+          },
+          NetworkingConfig: { EndpointsConfig: { [nameOf('net')]: { Aliases: [name] } } },
+        });
+        await container.start();
+      }
+    });
+  }, 300_000);
+
+  afterAll(async () => {
+    await engine.attempt('remove the cluster', async (docker) => {
+      await Promise.all(names.map((name) => docker.getContainer(nameOf(name)).remove({ force: true })));
+      await docker.getNetwork(nameOf('net')).remove();
+    });
+  });
+
+  const state = () => Promise.all(names.map((name) => stateOf(engine, nameOf(name))));
+
+  it('is judged under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
+    await using folder = await workplace();
+    const before = await state();
+    const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '25s', '--yes'];
+    const { stdout, stderr, exitCode } = await decided(() =>
+      folder.start('test', 'register', ...flags, ...faults),
+    );
+    expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+    expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
+    expect(await state()).toEqual(before);
+  });
+
+  describe.runIf(whyNoClockBinary(engine) === undefined)('clock skew', { timeout: 600_000 }, () => {
+    /** How far the Date header of the first server is ahead, to the nearest 30 seconds, which is what `inject clock` sets it back by. */
+    async function aheadSeconds(): Promise<number> {
+      const { NetworkSettings } = await engine.attempt('look', (docker) =>
+        docker.getContainer(nameOf('db1')).inspect(),
+      );
+      const address = NetworkSettings.Networks[nameOf('net')]?.IPAddress;
+      const reply = await fetch(`http://${address}:7000/alive`).catch(() => undefined);
+      return 30 * Math.round((Date.parse(reply?.headers.get('date') ?? '') - Date.now()) / 30_000) + 0;
+    }
+    const expectAhead = (seconds: number) => expect.poll(aheadSeconds, { timeout: 60_000 }).toBe(seconds);
+
+    it('needs no software in the containers, and works together with kills and pauses', async () => {
+      await using folder = await workplace();
+      const before = await state();
+      const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '25s', '--yes'];
+      const { stdout, stderr, exitCode } = await decided(() =>
+        folder.start('test', 'register', ...flags, ...faults),
+      );
+      expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+      expect(await state()).toEqual(before);
+      await expectAhead(0);
+    });
+
+    it('outlasts a restart of the container, and is undone after its helper was killed', async () => {
+      await using folder = await workplace();
+      const injection = folder.start('inject', 'clock', nameOf('db1'), ...place, '--yes');
+      let said = '';
+      injection.stdout.on('data', (text: Buffer) => {
+        said += text.toString('utf8');
+      });
+      await eventually(120_000, async () => (said.includes('injected') ? true : undefined));
+      await expectAhead(-30);
+      await engine.attempt('restart', (docker) => docker.getContainer(nameOf('db1')).restart({ t: 0 }));
+      await expectAhead(-30);
+      await engine.attempt('kill the helper', async (docker) => {
+        const { Id: id } = await docker.getContainer(nameOf('db1')).inspect();
+        await docker.getContainer(helperName({ id })).kill();
+      });
+      injection.kill('SIGINT');
+      await injection;
+      await expectAhead(0);
+    });
+  });
+
+  it('is held by one run, whose faults end when it is killed', { timeout: 600_000 }, async () => {
+    await using folder = await workplace();
+    const before = await state();
+    const first = folder.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
+    let said = '';
+    first.stdout.on('data', (text: Buffer) => {
+      said += text.toString('utf8');
+    });
+    await eventually(120_000, async () => (said.includes('injected') ? true : undefined));
+    expect(JSON.stringify(await state())).toContain('DROP');
+    const second = await folder.start('test', 'register', ...flags, '--yes');
+    expect(second.stderr).toContain('is under test by another run (process');
+    expect(second.exitCode).toBe(exitCodes.harnessFailure);
+    first.kill('SIGKILL');
+    await first;
+    await eventually(60_000, async () =>
+      JSON.stringify(await state()) === JSON.stringify(before) ? true : undefined,
+    );
+  });
+
+  it.skipIf(process.getuid?.() !== 0)(
+    'is healed from another machine when that of the run is gone',
+    { timeout: 600_000 },
+    async () => {
+      await using folder = await workplace();
+      const before = await state();
+      const isOff = async () => {
+        const look = () => engine.attempt('look', (docker) => docker.getContainer(nameOf('db1')).inspect());
+        return (await look()).State.Status === 'exited';
+      };
+      const power = ['inject', 'power', nameOf('db1'), ...place, '--yes', '--out', 'first'];
+      // Its processes end together, as those of a machine do, and are invisible from outside.
+      const machine = ['--pid', '--fork', '--kill-child', '--mount-proc', process.execPath];
+      const running = execa('unshare', [...machine, programPath('harness/cli/main.ts'), ...power], {
+        reject: false,
+        cwd: folder.path,
+      });
+      await eventually(120_000, async () => ((await isOff()) ? true : undefined));
+      running.kill('SIGKILL');
+      await running;
+      const heal = (...flags: string[]) => folder.start('heal', '--out', 'second', ...flags);
+      const own = ['--env', 'containers', '--label', `${label}=${mark}`];
+      const other = await heal('--env', 'containers', '--label', `${label}=another`);
+      expect(other.exitCode).toBe(exitCodes.harnessFailure);
+      expect((await heal('--dry-run', ...own)).stdout).toContain(`would start ${nameOf('db1')}`);
+      expect(await isOff()).toBe(true);
+      const healed = await heal(...own);
+      expect(healed.stdout, healed.stderr).toContain(`healed the outage of ${nameOf('db1')}`);
+      expect(await state()).toEqual(before);
+    },
+  );
+});
+
+/** What a test must not change: settings, state, rules, and the containers beside it. */
+async function stateOf(engine: Engine, name: string) {
+  return engine.attempt('look at a container', async (docker) => {
+    const { Id, Image, HostConfig, Config, State } = await docker.getContainer(name).inspect();
+    const looking = await docker.createContainer({
+      Image,
+      User: '0:0',
+      Entrypoint: ['sh', '-c', 'iptables-save -t filter | grep -v "^#"; tc qdisc show dev eth0'],
+      Tty: true,
+      HostConfig: { NetworkMode: `container:${Id}`, CapAdd: ['NET_ADMIN'] },
+    });
+    await looking.start();
+    await looking.wait();
+    const rules = (await looking.logs({ stdout: true, stderr: true })).toString('utf8');
+    await looking.remove();
+    const beside = await docker.listContainers({
+      all: true,
+      filters: { name: [helperPrefix + Id.slice(0, 12)] },
+    });
+    return { HostConfig, Config, status: State.Status, rules, beside: beside.length };
+  });
+}

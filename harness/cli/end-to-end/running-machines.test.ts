@@ -1,0 +1,77 @@
+// Clusters on other machines, reached through ssh and kubectl. The machines are namespaces of this one: hosts with a real sshd, and pods with
+// a stand-in for kubectl.
+
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { describe, expect, it } from 'vitest';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided, workplace } from './compiled-tool.fixture.ts';
+
+const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
+const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
+const tool = [process.execPath, programPath('harness/cli/main.ts')];
+const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000', '--yes'];
+const run = ['--time-limit', '12s', '--nemesis-interval', '1500ms'];
+
+const isPossible = process.getuid?.() === 0 && existsSync('/usr/sbin/sshd');
+if (!isPossible && process.env['CI'] === 'true')
+  throw new Error('CI needs root and sshd; .ci/run installs it');
+
+describe.skipIf(!isPossible)('machines that run already', () => {
+  const beside = (machines: string, cwd: string, ...command: readonly string[]) =>
+    execa('unshare', [...namespaces, 'sh', testdata(machines), testdata('one-writer.mjs'), ...command], {
+      reject: false,
+      cwd,
+      forceKillAfterDelay: false,
+    });
+
+  it('hosts are judged under faults, which end with the controller', { timeout: 600_000 }, async () => {
+    await using folder = await workplace();
+    const hosts = ['--env', 'ssh', '--nodes', 'db1,db2,db3', '--ssh-config', '/run/lab/ssh_config'];
+    const program = ['--process', 'keeper', '--start-command', '/run/lab/keeper /run/lab/start'];
+    const faults = ['--nemesis', 'partition,kill,pause'];
+    const { stdout, stderr, exitCode } = await decided(() =>
+      beside(
+        'on-hosts.sh',
+        folder.path,
+        ...tool,
+        'test',
+        'register',
+        ...hosts,
+        ...program,
+        ...store,
+        ...run,
+        ...faults,
+      ),
+    );
+    expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+    expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
+
+    const killed = await beside(
+      'on-hosts.sh',
+      folder.path,
+      'sh',
+      testdata('kill-controller.sh'),
+      ...tool,
+      'inject',
+      'partition',
+      'db1',
+      ...hosts,
+      '--yes',
+    );
+    expect(killed.stdout, killed.stderr).toMatch(/in force: .*DROP[^]*afterwards: $/);
+  });
+
+  it('pods are judged under faults, and come back in another place', { timeout: 600_000 }, async () => {
+    await using folder = await workplace();
+    const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'partition,power'];
+    const { stdout, stderr, exitCode } = await decided(() =>
+      beside('on-pods.sh', folder.path, ...tool, 'test', 'register', ...pods, ...store, ...run),
+    );
+    expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
+    expect(stdout).toMatch(/^VALID: .*faults: partition, power/);
+    expect(stderr).toMatch(/db\d is now the pod db\d-1/);
+  });
+});

@@ -1,0 +1,109 @@
+// End-to-end tests of simulated runs: they are identical byte for byte wherever and whenever they run.
+
+import { readFile, realpath, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let places: [Workplace, Workplace];
+
+beforeAll(async () => {
+  places = [await workplace(), await workplace()];
+});
+afterAll(() => Promise.all(places.map((place) => place[Symbol.asyncDispose]())));
+
+const simulated = ['test', 'register', '--env', 'sim', '--nodes', '3', '--time-limit', '3s'];
+
+async function latest(place: Workplace, file: string): Promise<string> {
+  return readFile(join(await realpath(join(place.path, 'faultline-runs', 'latest')), file), 'utf8');
+}
+
+describe('a simulated run from the command line', { timeout: 120_000 }, () => {
+  it('with the same seed is identical in two processes with different folders, options and load', async () => {
+    const argv = [...simulated, '--seed', '7', '--nemesis', 'partition,kill,pause,power,clock'];
+    const other = { TZ: 'Asia/Kathmandu', LANG: 'de_DE.UTF-8', NODE_OPTIONS: '--max-semi-space-size=1' };
+    const [one, two] = await Promise.all([places[0].start(...argv), places[1].startWith(other, ...argv)]);
+    expect({ code: one.exitCode, stderr: one.exitCode === 0 ? '' : one.stderr }).toEqual({
+      code: exitCodes.valid,
+      stderr: '',
+    });
+    expect(two.exitCode).toBe(exitCodes.valid);
+    for (const file of [
+      'history.jsonl',
+      'results.json',
+      'leaders.jsonl',
+      'nodes/n1/log.txt',
+      'report.html',
+    ]) {
+      expect(await latest(places[0], file)).toBe(await latest(places[1], file));
+    }
+    const results = JSON.parse(await latest(places[0], 'results.json')) as { startedAt: string };
+    expect(results.startedAt).toBe('2030-01-01T00:00:00.000Z');
+    const again = await places[0].start('check', 'faultline-runs/latest');
+    expect(again.stdout).toContain('VALID');
+    expect((await places[0].start('runs', '--json')).stdout).not.toContain('"startedAt": "2030');
+  });
+
+  it('of a mutant leaves out the faults that the violation does not need', { timeout: 300_000 }, async () => {
+    const [partition, kill] = [
+      { f: 'start-partition', value: 'leader' },
+      { f: 'kill', value: ['n1'] },
+    ];
+    const faults = {
+      format: 1,
+      nodes: ['n1', 'n2', 'n3'],
+      faults: ['partition', 'kill'],
+      seed: 1,
+      lengthMs: 2500,
+      calls: [
+        { atMs: 200, ...partition },
+        { atMs: 1400, f: 'stop-partition' },
+        { atMs: 1600, ...kill },
+        { atMs: 1900, f: 'start' },
+      ],
+    };
+    await writeFile(join(places[0].path, 'faults.json'), JSON.stringify(faults));
+    const argv = ['test', 'register', '--env', 'sim', '--mutant', 'stale-read', '--warm-up', '500ms'];
+    const { stdout, exitCode } = await places[0].start(
+      ...argv,
+      '--faults',
+      'faults.json',
+      '--shrink',
+      '--repeat',
+      '1',
+    );
+    expect(stdout).toContain('The violation came back with 1 of 2 faults:\n  partition: the leader ');
+    expect(stdout).toContain('INVALID [mutant stale-read]');
+    expect(exitCode).toBe(exitCodes.violation);
+    const [, smallest = ''] = /faultline replay (\S+)/.exec(stdout) ?? [];
+    const history = await readFile(join(places[0].path, smallest, 'history.jsonl'), 'utf8');
+    expect(history).toContain('"f":"start-partition"');
+    expect(history).not.toContain('"f":"kill"');
+    expect((await places[0].start('replay', smallest)).stdout).toContain('The same run');
+  });
+
+  it('makes a node install a snapshot', async () => {
+    const argv = [...simulated, '--nemesis', 'snapshot', '--time-limit', '6s', '--seed', '1'];
+    const { stdout, exitCode } = await places[0].start(...argv);
+    expect(stdout).toContain('VALID: linearizable');
+    expect(exitCode).toBe(exitCodes.valid);
+    expect(await latest(places[0], 'history.jsonl')).toMatch(
+      /"f":"install-snapshot".*"installed":\{"n\d":[1-9]/,
+    );
+  });
+
+  it.each([
+    [['--keep'], '--keep is not possible with --env sim: its nodes live in the controller'],
+    [
+      ['--nemesis', 'slow-cpu'],
+      '--nemesis: slow-cpu is not possible with --env sim: simulated programs use no CPU time',
+    ],
+    [['--nodes', 'n1,clients'], '--nodes: "clients" is no node name'],
+  ])('%j is rejected in one line', async (argv, line) => {
+    const { stderr, exitCode } = await places[0].start('test', 'register', '--env', 'sim', ...argv);
+    expect(stderr).toContain(line);
+    expect(stderr.trim().split('\n')).toHaveLength(1);
+    expect(exitCode).toBe(exitCodes.usage);
+  });
+});

@@ -1,0 +1,148 @@
+// A user's store in simulated time, from the command line.
+
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { keptSeeds } from '../../campaigns/simulation/kept-seeds.ts';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+const canSimulate = process.platform === 'linux' && process.arch === 'x64';
+if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux with x86-64 only\n');
+
+/** The followers of this store answer reads from a copy that is a little behind, if `staleness` is set. */
+const store = (staleness: string) => `
+  import { join } from 'node:path';
+  const flags = ({ name, listen, peers, data }) =>
+    ['--id', name, '--listen', listen.client, '--data', data, ...peers.flatMap((peer) => ['--peer', peer.name + '=' + peer.client])];
+  export default {
+    name: 'small-store',
+    start: (node) => ['env', 'STALE=${staleness}', process.execPath, join(import.meta.dirname, 'program.cjs'), ...flags(node)],
+    async read({ url }, key, signal) {
+      const reply = await fetch(url + '/' + key, { signal });
+      if (reply.constructor === Response) throw new Error('the slow fetch');
+      if (reply.status === 404) return undefined;
+      if (!reply.ok) throw new Error('HTTP ' + reply.status);
+      return Number(await reply.text());
+    },
+    async write({ url }, key, value, signal) {
+      const reply = await fetch(url + '/' + key, { method: 'PUT', body: String(value), signal });
+      if (!reply.ok) throw new Error('HTTP ' + reply.status);
+    },
+  };`;
+
+describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400_000 }, () => {
+  let place: Workplace;
+  beforeAll(async () => {
+    place = await workplace();
+    const program = new URL('../../../cluster/systems/custom-store/testdata/my-store.cjs', import.meta.url);
+    await copyFile(fileURLToPath(program), join(place.path, 'program.cjs'));
+    await writeFile(join(place.path, 'sound.mjs'), store(''));
+    await writeFile(join(place.path, 'stale.mjs'), store('1'));
+    const twoVersions = store('')
+      .replace("name: 'small-store',", "name: 'small-store', versions: ['1.4', '2.0'],")
+      .replace("'STALE='", "'FORMAT=' + node.version[0]");
+    await writeFile(join(place.path, 'upgraded.mjs'), twoVersions);
+    const configured = store('')
+      .replace(
+        "name: 'small-store',",
+        "name: 'small-store', files: () => ({ settings: 'on' }), neverLogged: ['no settings'],",
+      )
+      .replace(
+        "['env',",
+        "['sh', '-c', '[ -s $0/settings ] || echo no settings; exec \"$@\"', node.data, 'env',",
+      );
+    await writeFile(join(place.path, 'configured.mjs'), configured);
+  });
+  afterAll(() => place[Symbol.asyncDispose]());
+
+  const flags = ['--env', 'sim', '--nodes', '2', '--time-limit', '4s', '--warm-up', '500ms', '--rate', '40'];
+
+  it('passes under faults, and the same seed repeats every call', async () => {
+    const faults = ['--nemesis', 'pause,freeze', '--nemesis-interval', '300ms', '--seed', '7'];
+    const first = await place.start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
+    expect(first.stdout).toMatch(/^VALID: linearizable/);
+    expect(first.exitCode).toBe(exitCodes.valid);
+    // The run notes the commit, and does not depend on it.
+    const git = (...words: string[]) => execa('git', words, { cwd: place.path });
+    await git('init');
+    await git(
+      '-c',
+      'user.name=A',
+      '-c',
+      'user.email=a@example.com',
+      'commit',
+      '--allow-empty',
+      '-m',
+      'later',
+    );
+    const again = await place.start('replay', 'faultline-runs/latest');
+    expect(again.stdout).toMatch(/^VALID: [^\n]*\nThe same run: \d+ calls of all programs are equal\./);
+    expect(again.exitCode).toBe(exitCodes.valid);
+    const run = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
+    expect(JSON.parse(run).versions).toMatchObject({ 'commit subject': 'later' });
+  });
+
+  it('loses writes when it goes back to a version that overlooks the log of the newer one', async () => {
+    const words = [...flags, '--nemesis', 'upgrade', '--seed', '1'];
+    const { stdout, exitCode } = await place.start('test', 'register', '--system', 'upgraded.mjs', ...words);
+    expect(stdout).toMatch(/^INVALID: [^\n]* faults: upgrade from 1\.4 to 2\.0, /);
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('keeps the files that Faultline has written for it when the power fails', async () => {
+    const faults = ['--nemesis', 'power:all', '--nemesis-interval', '500ms', '--seed', '1'];
+    const { stdout } = await place.start(
+      'test',
+      'register',
+      '--system',
+      'configured.mjs',
+      ...flags,
+      ...faults,
+    );
+    expect(stdout).toMatch(/power applied [1-9]/);
+    expect(stdout).not.toContain('no settings');
+  });
+
+  it('repeats a run without namespaces, as in a container, where processes get other numbers each time', async () => {
+    const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
+    const confined = [...user, '--net', 'setpriv', '--bounding-set', '-sys_admin', process.execPath];
+    const start = (...words: string[]) =>
+      execa('unshare', [...confined, programPath('harness/cli/main.ts'), ...words], {
+        cwd: place.path,
+        reject: false,
+      });
+    const faults = ['--nemesis', 'pause,kill,power', '--nemesis-interval', '300ms', '--seed', '7'];
+    const first = await start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
+    expect(first.stdout).toMatch(/pause applied [1-9]/);
+    expect((await start('replay', 'faultline-runs/latest')).stdout).toContain('The same run');
+    const sendsItsNumber = store('').replace(
+      "url + '/' + key, { signal }",
+      "url + '/' + key, { signal, headers: { pid: process.pid } }",
+    );
+    await writeFile(join(place.path, 'numbered.mjs'), sendsItsNumber);
+    await start('test', 'register', '--system', 'numbered.mjs', ...flags, '--nemesis', 'none');
+    expect((await start('replay', 'faultline-runs/latest')).stdout).toMatch(
+      /\nAnother run.*--cap-add SYS_ADMIN/s,
+    );
+  });
+
+  it('with a violation says how often that repeats', async () => {
+    const words = ['--nemesis', 'none', '--seed', '1'];
+    const { stdout, exitCode } = await place.start(
+      'test',
+      'register',
+      '--system',
+      'stale.mjs',
+      ...flags,
+      ...words,
+    );
+    expect(stdout).toMatch(/^INVALID: stale read/);
+    expect(stdout).toContain('Repeats: 3 of 3.');
+    expect(exitCode).toBe(exitCodes.violation);
+    expect(await keptSeeds(join(place.path, 'faultline-runs/register-small-store'))).toContain(1);
+  });
+});

@@ -1,0 +1,147 @@
+// Tests errors in a user's store file and its client code: they never cause a violation and never hide one.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { programPath } from '../../core/process/program-path.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+let place: Workplace;
+beforeAll(async () => {
+  place = await workplace();
+});
+afterAll(() => place[Symbol.asyncDispose]());
+
+/** A store in the controller's memory, and a program that only listens. Line numbers count from 1. */
+const parts = {
+  start:
+    'start: ({ listen }) => [process.execPath, "-e", `require("net").createServer().listen(${listen.client.split(":")[1]}, "127.0.0.1")`],',
+  read: 'read: (at, key) => data.get(key),',
+  write: 'write: (at, key, value) => Boolean(data.set(key, value)),',
+};
+
+function storeText(changes: Partial<typeof parts> & { readonly more?: string } = {}): string {
+  const { start, read, write } = { ...parts, ...changes };
+  return `const data = new Map(); let calls = 0;
+export default {
+name: 'small',
+${start}
+${read}
+${write}
+${changes.more ?? ''}
+};`;
+}
+
+async function run(text: string, ...more: readonly string[]) {
+  await writeFile(join(place.path, 'store.mjs'), text);
+  const flags = ['--nodes', '1', '--nemesis', 'none', '--time-limit', '3s', '--seed', '1', ...more];
+  return place.start('test', 'register', '--system', './store.mjs', ...flags);
+}
+
+describe("a user's store", { timeout: 120_000 }, () => {
+  it('with an uncaught error in its client code is still checked, with one note', async () => {
+    const { exitCode, stdout } = await run(
+      storeText({
+        read: `read(at, key) { if (++calls > 5) setTimeout(() => { throw new Error('a bug of mine'); });
+          return calls === 15 ? 999999 : data.get(key); },`,
+      }),
+    );
+    expect(stdout).toMatch(/^INVALID: .* read 999999/);
+    expect(stdout).toMatch(
+      /\n {2}- Uncaught error in client code, store\.mjs:5: a bug of mine \(\d+ times\)\.\n/,
+    );
+    expect(exitCode).toBe(exitCodes.violation);
+    const folder = join(place.path, 'faultline-runs', 'latest');
+    for (const report of ['results.json', 'report.html', 'summary.md', 'junit.xml'])
+      expect(await readFile(join(folder, report), 'utf8')).toContain('a bug of mine');
+    const again = await place.start('check', folder);
+    expect(again.stdout).toContain('a bug of mine');
+  });
+
+  it('whose function returns something else than a value is noted with its line', async () => {
+    const { exitCode, stdout } = await run(
+      storeText({ read: "read: (at, key) => (++calls % 9 === 0 ? { error: 'no leader' } : data.get(key))," }),
+    );
+    expect(stdout).toMatch(
+      /\n {2}- Mistake in client code: read returned {"error":"no leader"}; it must return a single value \(store\.mjs:5\) \(\d+ calls without a result\)\.\n/,
+    );
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
+  it('does not hide an internal error of the harness, which leaves no process running', async () => {
+    const ours = pathToFileURL(programPath('bundle/command-line.ts')).href;
+    const { exitCode, stderr } = await run(
+      storeText({
+        // The timer begins outside of any call.
+        read: `[(setInterval(() => { if (calls > 5)
+          throw Object.assign(new Error('ours'), { stack: 'Error: ours\\n    at f (${ours}:1:1)' }); }, 20), 'read')]
+          (at, key) { calls++; return data.get(key); },`,
+      }),
+    );
+    expect(stderr).toContain('this is a bug in Faultline, please report it\nError: ours');
+    expect(exitCode).toBe(exitCodes.bug);
+    expect(await processesIn(place.path)).toEqual([]);
+  });
+
+  it('cannot pass by calling process.exit', async () => {
+    const { exitCode, stderr } = await run(
+      storeText({ read: 'read(at, key) { if (++calls === 5) process.exit(0); return data.get(key); },' }),
+    );
+    expect(stderr).toContain('process.exit was called');
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+
+  it('whose port is already in use causes no violation', async () => {
+    const program =
+      'setTimeout(() => { throw new Error("listen EADDRINUSE: address already in use") }, 2500)';
+    const { exitCode, stdout } = await run(
+      storeText({ start: parts.start.replace('`require', `\`${program}; require`) }),
+    );
+    expect(stdout).toMatch(/^HARNESS FAILURE: environment \(n1\): its program ended because .*EADDRINUSE/);
+    expect(exitCode).toBe(exitCodes.harnessFailure);
+  });
+
+  it.each([
+    [storeText({ start: "start: () => ['./nosuch']," }), exitCodes.harnessFailure, /cannot start \.\/nosuch/],
+    [
+      storeText({ read: 'read: () => dta,' }),
+      exitCodes.usage,
+      /read: dta is not defined \(.*store\.mjs:5\)$/m,
+    ],
+    [
+      storeText({
+        more: 'cas: (at, key, from, to) => data.get(key) === from ? Boolean(data.set(key, to)) : new Response(),',
+      }),
+      exitCodes.usage,
+      /cas returned a Response; it must return true \(swapped\) or false \(store\.mjs:7\)$/m,
+    ],
+    [
+      storeText({ start: "start: () => ['sh', '-c', 'exit 0']," }),
+      exitCodes.harnessFailure,
+      /with exit code 0\. If it goes into the background, start it in the foreground; see /,
+    ],
+  ])('with an invalid definition is rejected in one line', async (text, code, complaint) => {
+    const { exitCode, stdout, stderr } = await run(text);
+    expect(`${stdout}\n${stderr}`).toMatch(complaint);
+    expect(exitCode).toBe(code);
+  });
+
+  it('is handled the same way through the API, which restores the error handlers of the program', async () => {
+    const script = `import { run, storeSystem } from ${JSON.stringify(pathToFileURL(programPath('harness/library.ts')).href)};
+import store from './store.mjs';
+const mine = () => {};
+process.on('uncaughtException', mine);
+const { run: { verdict, notes } } = await run({ workload: 'register', system: storeSystem(store), nodes: 1, nemesis: ['none'], timeLimitMs: 2000 });
+console.log(verdict.conclusion, notes, process.listeners('uncaughtException').includes(mine), process.listenerCount('unhandledRejection'));`;
+    const text = storeText({
+      read: `read(at, key) { if (++calls === 5) Promise.reject(new Error('lost')); return data.get(key); },`,
+    });
+    await writeFile(join(place.path, 'store.mjs'), text);
+    await writeFile(join(place.path, 'script.mjs'), script);
+    const { stdout } = await execa(process.execPath, ['script.mjs'], { cwd: place.path, reject: false });
+    expect(stdout).toMatch(/^valid \[\s*'uncaught error in client code, store\.mjs:5: lost'\s*\] true 0$/);
+  });
+});

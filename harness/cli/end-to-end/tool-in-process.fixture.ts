@@ -1,0 +1,69 @@
+// Runs commands in the process of the test, in a temporary folder: they take milliseconds, a process of their own half a second.
+// For commands that start no nodes and receive no signals.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { vi } from 'vitest';
+import { reportError } from '../../terminal/report-error.ts';
+import { parse } from '../parse.ts';
+
+export interface Printed {
+  readonly exitCode: number;
+  /** Both without the last line break. */
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface CommandFolder extends AsyncDisposable {
+  readonly path: string;
+  /** Runs a command in this folder, after the previous one. */
+  start(...argv: readonly string[]): Promise<Printed>;
+}
+
+export async function commandFolder(): Promise<CommandFolder> {
+  const path = await mkdtemp(join(tmpdir(), 'faultline-'));
+  let previous: Promise<unknown> = Promise.resolve();
+  return {
+    path,
+    start: (...argv) => {
+      const printed = previous.then(() => runIn(path, argv));
+      previous = printed.catch(() => undefined);
+      return printed;
+    },
+    [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }),
+  };
+}
+
+/** Calls must not overlap. */
+export async function runIn(folder: string, argv: readonly string[]): Promise<Printed> {
+  const printed = { stdout: '', stderr: '' };
+  const into =
+    (stream: keyof typeof printed): typeof process.stdout.write =>
+    (chunk: string | Uint8Array, ...more: readonly unknown[]) => {
+      printed[stream] += typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString();
+      const done = more.at(-1);
+      if (typeof done === 'function') done();
+      return true;
+    };
+  const spies = [
+    vi.spyOn(process.stdout, 'write').mockImplementation(into('stdout')),
+    vi.spyOn(process.stderr, 'write').mockImplementation(into('stderr')),
+    // The parser prints help and version this way.
+    vi.spyOn(console, 'log').mockImplementation((text) => void into('stdout')(`${text}\n`)),
+  ];
+  const [before, exitCodeBefore] = [process.cwd(), process.exitCode];
+  process.chdir(folder);
+  try {
+    const exitCode = await parse(argv).catch(reportError);
+    return {
+      exitCode,
+      stdout: printed.stdout.replace(/\n$/, ''),
+      stderr: printed.stderr.replace(/\n$/, ''),
+    };
+  } finally {
+    process.chdir(before);
+    process.exitCode = exitCodeBefore;
+    for (const spy of spies) spy.mockRestore();
+  }
+}

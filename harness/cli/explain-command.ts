@@ -1,0 +1,20 @@
+// `faultline explain`: the violation in words and as a diagram.
+
+import { explanationText } from '../../reports/model/verdict-text.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
+import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { outputWidth } from '../terminal/terminal.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
+import { judgeArgument } from './arguments/judge-argument.ts';
+import type { JudgeArguments } from './arguments/run-arguments.ts';
+
+export async function explainCommand(args: JudgeArguments): Promise<number> {
+  const path = await chosenRun(args);
+  const checked = await judgeArgument(path, args);
+  const run = (await isRunFolder(path)) ? await withLeaders(checked, path) : checked;
+  print(wrappedText(explanationText(run), outputWidth()));
+  return exitCodeOf(run.verdict.conclusion);
+}

@@ -1,0 +1,38 @@
+// The running cluster that the flags of a command name.
+
+import { defined } from '../core/defined.ts';
+import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
+import { UsageError } from '../core/errors.ts';
+import { environmentOf } from '../plan/environments.ts';
+import { separated } from '../plan/flag-values.ts';
+import type { TestConfig } from '../plan/plan-test.ts';
+import { isOfRunningNodes, runningEnvironments, withRunningNodes } from '../plan/running-cluster.ts';
+import { type RunningFlags, runningOf } from '../plan/test-config.ts';
+
+export interface ClusterFlags extends RunningFlags {
+  readonly env: string;
+  readonly nodes?: string | undefined;
+  readonly 'base-image'?: string | undefined;
+}
+
+/** `faults`: those that it will get. Throws UsageError and EnvironmentError. */
+export async function findCluster(
+  flags: ClusterFlags,
+  faults: readonly string[] = [],
+): Promise<{ readonly provider: EnvironmentProvider; readonly nodes: readonly NodeName[] }> {
+  if (!isOfRunningNodes(flags.env))
+    throw new UsageError(
+      `--env ${flags.env}: running clusters are found by ${runningEnvironments.join(', ')}`,
+    );
+  const { nodes = [], ...config } = await withRunningNodes({ ...configOf(flags), nemesis: faults });
+  return { provider: environmentOf(config, 0), nodes: typeof nodes === 'number' ? [] : nodes };
+}
+
+export function configOf({ env, nodes, 'base-image': baseImage, ...flags }: ClusterFlags): TestConfig {
+  return {
+    workload: 'register',
+    environment: env,
+    ...defined({ nodes: nodes === undefined ? undefined : separated(nodes), baseImage }),
+    ...runningOf(flags),
+  };
+}

@@ -1,0 +1,161 @@
+// `faultline gate`: many runs, one verdict.
+
+import { randomInt } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
+import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
+import { findingsFolder, readFindings } from '../campaigns/gate/findings/findings-folder.ts';
+import { type Gate, gateFormat, type Policy } from '../campaigns/gate/gate.ts';
+import { matrixOf, policyOf, refuseWrongImage } from '../campaigns/gate/gate-config.ts';
+import { gateFile, readGate } from '../campaigns/gate/gate-folder.ts';
+import { findConfig, loadConfig } from '../campaigns/gate/load-config.ts';
+import type { Matrix } from '../campaigns/gate/matrix.ts';
+import { planCells } from '../campaigns/gate/plan-cells.ts';
+import { commandOf } from '../campaigns/gate/reports/cell-groups.ts';
+import { gateText } from '../campaigns/gate/reports/gate-text.ts';
+import { runGate } from '../campaigns/gate/run-gate.ts';
+import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
+import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
+import { UsageError } from '../core/errors.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { rememberStart } from '../core/started-here.ts';
+import { unknownName } from '../core/unknown-name.ts';
+import { defaults } from '../plan/test-options.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { createSeriesFolder, latestSeries } from '../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import {
+  type GateArguments,
+  type GateSettings,
+  gateSettings,
+  givenCellFlags,
+  refuseReplanning,
+  usualMatrix,
+  withFlags,
+} from './arguments/gate-arguments.ts';
+import { gateProgress } from './gate-progress.ts';
+import { refuseForeignPlan } from './refuse-foreign-plan.ts';
+
+export async function gateCommand(args: GateArguments): Promise<number> {
+  const settings = gateSettings(args);
+  const { gate, folder } = args.resume ? await earlierGate(args) : await plannedGate(args, settings);
+  if (folder === undefined) {
+    const cells = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
+    print(cells.map(commandOf).join('\n'));
+    return exitCodes.valid;
+  }
+  const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
+  const next = shellWords(['faultline', 'gate', '--resume', ...elsewhere]);
+  const progress = gateProgress(shardOf(gate).length, folder);
+  const interruption = onInterrupt(
+    (text) => progress.say(text),
+    () => {},
+    `ending the running cells; continue with: ${next}`,
+  );
+  let verdict: GateVerdict;
+  try {
+    verdict = await runGate(gate, folder, {
+      ...settings,
+      signal: interruption.signal,
+      onCell: (judged, done, all) => progress.cell(judged, done, all),
+    });
+  } finally {
+    progress.end();
+    interruption.release();
+  }
+  if (args.json) process.stdout.write(readFileSync(join(folder, gateFile)));
+  else print(`${gateText(verdict, folder)}${interruption.by() === undefined ? '' : `\nNext:   ${next}`}`);
+  for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);
+  return exitCodeOf(verdict.conclusion, interruption.by());
+}
+
+interface PlannedGate {
+  readonly gate: Gate;
+  /** Undefined for --dry-run. */
+  readonly folder: string | undefined;
+}
+
+async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<PlannedGate> {
+  const findings = await readFindings(findingsFolder(process.cwd()));
+  const { matrices, policy: configured } = await matricesOf(args, findings.length > 0);
+  const { image } = args;
+  if (image !== undefined) refuseWrongImage('--image', image);
+  const policy = image === undefined ? configured : { ...configured, image };
+  const cells = [
+    ...(await Promise.all(findings.map(findingCells))).flat(),
+    ...(await planCells(
+      withDrawnSeeds(
+        matrices.map((matrix) => withFlags(matrix, args)),
+        shard !== undefined,
+      ),
+      rounds,
+    )),
+  ];
+  if (shard !== undefined && shard.count > cells.length)
+    throw new UsageError(
+      `--shard: ${shard.count} shards for ${cells.length} cells; allowed: at most one a cell`,
+    );
+  const startedAt = new Date();
+  const gate: Gate = {
+    format: gateFormat,
+    startedAt: startedAt.toISOString(),
+    cells,
+    policy,
+    ...(shard === undefined ? {} : { shard }),
+    results: {},
+  };
+  if (args['dry-run']) return { gate, folder: undefined };
+  rememberStart(['plan', cells]);
+  return { gate, folder: await createSeriesFolder(args.out, 'gate', startedAt) };
+}
+
+/** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */
+function withDrawnSeeds(matrices: readonly Matrix[], isSharded: boolean): readonly Matrix[] {
+  const count = Math.max(
+    0,
+    ...matrices.map(({ seeds, hasRandomSeeds }) => (hasRandomSeeds ? seeds.length : 0)),
+  );
+  if (count === 0) return matrices;
+  if (isSharded)
+    throw new UsageError(
+      '--shard: each shard would draw different random seeds; give all shards the same fresh seed, such as --seeds "$GITHUB_RUN_ID"',
+    );
+  const first = randomInt(2 ** 32);
+  const range = count === 1 ? `${first}` : `${first}..${first + count - 1}`;
+  process.stderr.write(`Random seeds: ${range} (repeat them with --seeds ${range})\n`);
+  return matrices.map((matrix) =>
+    matrix.hasRandomSeeds ? { ...matrix, seeds: matrix.seeds.map((offset) => first + offset) } : matrix,
+  );
+}
+
+async function matricesOf(
+  args: GateArguments,
+  hasFindings: boolean,
+): Promise<{ matrices: readonly Matrix[]; policy: Policy }> {
+  const path = args.config ?? findConfig(process.cwd());
+  if (path === undefined) {
+    // A project with findings has a store of its own, about which the built-in register says nothing.
+    const describesTests = args.names.length > 0 || givenCellFlags(args).length > 0;
+    return { matrices: hasFindings && !describesTests ? [] : [usualMatrix(args)], policy: {} };
+  }
+  process.stderr.write(`Configuration: ${path}\n`);
+  const config = await loadConfig(path);
+  const names = args.names.length === 0 ? Object.keys(config.tests) : args.names;
+  const matrices = names.map((name) => {
+    const test = Object.hasOwn(config.tests, name) ? config.tests[name] : undefined;
+    if (test === undefined) throw unknownName('gate', name, Object.keys(config.tests));
+    return matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
+  });
+  return { matrices, policy: policyOf(config) };
+}
+
+async function earlierGate(args: GateArguments): Promise<PlannedGate> {
+  refuseReplanning(args);
+  const folder = await latestSeries(args.out, 'gate');
+  const gate = await readGate(folder);
+  const commands = gate.cells.map(({ words }) => words);
+  await refuseForeignPlan({ folder, plan: gate.cells, commands, system: args.system });
+  return { gate, folder: args['dry-run'] ? undefined : folder };
+}

@@ -1,0 +1,32 @@
+// The progress of a gate on stderr: a line for each cell, and on a terminal a last line that counts the time.
+
+import { plural } from '../../reports/text/safe-text.ts';
+import type { JudgedCell } from '../campaigns/gate/conclude-gate.ts';
+import { cellName } from '../campaigns/gate/reports/cell-groups.ts';
+import { durationText } from '../plan/duration.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+
+export function gateProgress(cells: number, folder: string) {
+  const begun = performance.now();
+  const line = new StatusLine();
+  let finished = 0;
+  line.print(`${plural(cells, 'cell')}; results in ${folder}`);
+  const timer = setInterval(() => {
+    const seconds = Math.floor((performance.now() - begun) / 1000);
+    line.wait(`${plural(finished, 'cell')} finished, ${durationText(seconds * 1000)}`);
+  }, 1000);
+  return {
+    say: (text: string) => line.print(text),
+    cell({ cell, state, attempt }: JudgedCell, done: number, all: number) {
+      finished++;
+      const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
+      line.print(
+        `${String(done).padStart(String(all).length)}/${all}  ${state}: ${cellName(cell)} (${seconds} s)`,
+      );
+    },
+    end() {
+      clearInterval(timer);
+      line.clear();
+    },
+  };
+}

@@ -1,0 +1,80 @@
+// `faultline heal`: ends the faults in running clusters, also of tests that still run, and undoes what crashed ones left.
+
+import { errorText } from '../core/error-text.ts';
+import { UsageError } from '../core/errors.ts';
+import { endRunOn, repairsOn } from '../environments/attach/hosts/look-at-host.ts';
+import { healPod, repairsOfPod } from '../environments/attach/kubernetes/helper-pod.ts';
+import { choosePods, podsOf } from '../environments/attach/kubernetes/pods.ts';
+import { separated } from '../plan/flag-values.ts';
+import type { ArgumentsOf } from '../plan/read-words.ts';
+import { podSettings, withRunningNodes } from '../plan/running-cluster.ts';
+import { runningOf } from '../plan/test-config.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import type { healSyntax } from './commands.ts';
+import { configOf } from './find-cluster.ts';
+import { healContainers } from './heal-containers.ts';
+
+export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise<number> {
+  const { out, env, nodes, 'dry-run': isTrial } = args;
+  if (env === 'ssh' || env === 'kubernetes') return healNodes(env, args);
+  const { running: place = {} } = runningOf(args);
+  const [flag] = Object.keys(place);
+  if (env === undefined && (nodes !== undefined || flag !== undefined))
+    throw new UsageError('--nodes and the other flags that find a cluster need --env, such as --env compose');
+  if (env === 'containers' && nodes === undefined && place.label === undefined)
+    throw new UsageError('--env containers: name the nodes with --nodes NAME,NAME or with --label KEY=VALUE');
+  const cluster =
+    env === undefined
+      ? {}
+      : { cluster: { environment: env, place, nodes: nodes === undefined ? undefined : separated(nodes) } };
+  return healContainers({ out, isTrial, ...cluster });
+}
+
+/** Each node has what it needs to undo the faults, so no folder of runs is. */
+async function healNodes(env: string, flags: ArgumentsOf<typeof healSyntax>): Promise<number> {
+  const config = configOf({ ...flags, env });
+  const names = ((await withRunningNodes(config)).nodes ?? []) as readonly string[];
+  const isTrial = flags['dry-run'];
+  const heal =
+    env === 'ssh' ? healHost(flags['ssh-config'], isTrial) : await podHealer(config, names, isTrial);
+  const ends = await Promise.allSettled(names.map(heal));
+  for (const [i, end] of ends.entries()) {
+    if (end.status === 'rejected') process.stderr.write(`${errorText(end.reason)}\n`);
+    else process.stdout.write(`${names[i]}: ${end.value ?? 'nothing to heal'}\n`);
+  }
+  return ends.some(({ status }) => status === 'rejected') ? exitCodes.harnessFailure : exitCodes.valid;
+}
+
+/** What was done, or would be, in words; undefined: there is nothing to heal. */
+type Heal = (node: string) => Promise<string | undefined>;
+
+function healHost(configFile: string | undefined, isTrial: boolean): Heal {
+  const settings = configFile === undefined ? {} : { configFile };
+  return async (host) => {
+    if (isTrial) return intended(await repairsOn(host, settings));
+    return healedOf(await endRunOn(host, settings));
+  };
+}
+
+async function podHealer(
+  config: Parameters<typeof podSettings>[0],
+  names: readonly string[],
+  isTrial: boolean,
+): Promise<Heal> {
+  const settings = podSettings(config);
+  const pods = choosePods(await podsOf(settings), names);
+  return async (name) => {
+    const pod = pods.find((one) => one.name === name);
+    if (pod === undefined) return undefined;
+    if (isTrial) return intended(await repairsOfPod(pod, settings));
+    return healedOf(await healPod(pod, settings));
+  };
+}
+
+function healedOf(owner: string | undefined): string | undefined {
+  return owner === undefined ? undefined : `healed the faults of ${owner}`;
+}
+
+function intended(repairs: readonly string[]): string | undefined {
+  return repairs.length === 0 ? undefined : `would ${repairs.join(', ')}`;
+}

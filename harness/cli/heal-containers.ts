@@ -1,0 +1,78 @@
+// The part of `faultline heal` for containers: all clusters of the engine, or one.
+
+import { existsSync } from 'node:fs';
+import { type ClusterPlace, clusterContainers } from '../../docker/attach/cluster-containers.ts';
+import { endHeldRun } from '../../docker/attach/end-runs.ts';
+import { type HeldRun, heldRuns } from '../../docker/attach/engine-records.ts';
+import { repairOf } from '../../docker/attach/target-changes.ts';
+import { Engine } from '../../docker/engine/engine.ts';
+import { clean } from '../core/clean-up/clean-up.ts';
+import type { LedgerEntry } from '../core/clean-up/ledger.ts';
+import { errorText } from '../core/error-text.ts';
+import { EnvironmentError } from '../core/errors.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { allUndoers, cleanCommand, cleanedLines } from './clean-command.ts';
+
+export interface HealedContainers {
+  /** The folder of runs. */
+  readonly out: string;
+  /** With --dry-run. */
+  readonly isTrial: boolean;
+  /** Absent: every cluster. */
+  readonly cluster?: {
+    readonly environment: string;
+    readonly place: ClusterPlace;
+    readonly nodes: readonly string[] | undefined;
+  };
+}
+
+const openLimitMs = 3_000;
+
+export async function healContainers({ out, isTrial, cluster }: HealedContainers): Promise<number> {
+  const engine = await Engine.open(openLimitMs).catch((error: unknown) => {
+    // Without an engine, there may still be ledgers of processes.
+    if (cluster === undefined && error instanceof EnvironmentError) return undefined;
+    throw error;
+  });
+  const ids =
+    engine === undefined || cluster === undefined
+      ? undefined
+      : await clusterContainers(engine, cluster.environment, cluster.place, cluster.nodes);
+  const runs = engine === undefined ? [] : await heldRuns(engine);
+  const ours = runs.filter(({ changes }) => ids === undefined || changes.some((one) => isOn(ids, one)));
+  const ends =
+    engine === undefined ? [] : await Promise.allSettled(ours.map((run) => heal(engine, run, isTrial)));
+  for (const end of ends) {
+    if (end.status === 'rejected') process.stderr.write(`${errorText(end.reason)}\n`);
+    else for (const line of end.value) process.stdout.write(`${line}\n`);
+  }
+  const isLeft = ends.some(({ status }) => status === 'rejected');
+  const code =
+    ids === undefined
+      ? await cleanCommand({ out, kept: false, images: false, isTrial, isQuiet: ends.length > 0 })
+      : await cleanLedgers(out, isTrial, ids, ends.length);
+  return isLeft ? exitCodes.harnessFailure : code;
+}
+
+async function heal(engine: Engine, run: HeldRun, isTrial: boolean): Promise<readonly string[]> {
+  return isTrial ? run.changes.map((change) => `would ${repairOf(change)}`) : endHeldRun(engine, run);
+}
+
+/** What only the ledgers of this machine know. */
+async function cleanLedgers(
+  out: string,
+  isTrial: boolean,
+  ids: ReadonlySet<string>,
+  healed: number,
+): Promise<number> {
+  const isOurs = (entries: readonly LedgerEntry[]) => entries.some(({ undo }) => isOn(ids, undo));
+  const report = existsSync(out) ? await clean(out, allUndoers, { isOurs, isTrial }) : { runs: [] };
+  const lines = cleanedLines(report, isTrial);
+  if (lines.length === 0 && healed === 0) lines.push('Nothing to heal in this cluster.');
+  for (const line of lines) process.stdout.write(`${line}\n`);
+  return report.runs.some(({ state }) => state === 'dirty') ? exitCodes.harnessFailure : exitCodes.valid;
+}
+
+function isOn(ids: ReadonlySet<string>, undo: object): boolean {
+  return 'id' in undo && typeof undo.id === 'string' && ids.has(undo.id);
+}

@@ -1,0 +1,118 @@
+// `faultline inject`: one fault in a running cluster, by hand.
+
+import { existsSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Json } from '../../checkers/json.ts';
+import { ledgerFile, unsettledEntries } from '../core/clean-up/ledger.ts';
+import type { Environment } from '../core/environment.ts';
+import { UsageError } from '../core/errors.ts';
+import { injectFault } from '../environments/attach/inject-fault.ts';
+import { durationMs } from '../plan/duration.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import type { FaultOutcome } from '../run/nemesis/nemesis.ts';
+import { faultNeeds, leastNodes, parseFaultNames } from '../run/nemesis/registry.ts';
+import { confirmFaults } from '../terminal/confirm-faults.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { printDryRun } from '../terminal/print-dry-run.ts';
+import type { InjectArguments } from './arguments/inject-arguments.ts';
+import { cleanUp } from './clean-command.ts';
+import { findCluster } from './find-cluster.ts';
+
+export async function injectCommand(args: InjectArguments): Promise<number> {
+  const [fault, ...others] = parseFaultNames(args.fault, { flag: 'inject', all: [] });
+  if (fault === undefined || fault === 'none' || others.length > 0)
+    throw new UsageError(`inject ${args.fault}: name one fault, such as partition`);
+  const lastsMs = args.for === undefined ? undefined : durationMs('for', args.for);
+  const { provider, nodes: names } = await findCluster(args, [fault]);
+  const targets = targetsOf(fault, args.targets, names);
+  if (args['dry-run'])
+    return printDryRun({ environment: provider, nodes: names, faults: [fault], targets, keys: 'none' });
+  await cleanUp(args.out, provider);
+  await confirmFaults({
+    environment: provider,
+    nodes: names,
+    faults: [fault],
+    targets,
+    isAgreed: args.yes,
+  });
+
+  const directory = join(args.out, 'inject', String(Date.now()));
+  await mkdir(directory, { recursive: true });
+  const lost = new AbortController();
+  let environment: Environment | undefined;
+  const interruption = onInterrupt(say, () => environment?.abandon(), 'healing the fault');
+  try {
+    environment = await provider.up({
+      nodes: names,
+      ports: [],
+      directory,
+      signal: interruption.signal,
+      needs: faultNeeds(fault),
+      note: say,
+      onUnexpectedExit: ({ node, code }) => say(`${node} ended by itself, with exit code ${code}`),
+      onLost: (reason) => {
+        say(`the cluster was lost: ${reason}`);
+        lost.abort();
+      },
+    });
+    const wasSeen = await injectFault({
+      environment,
+      fault,
+      targets,
+      hold: async () => {
+        say(lastsMs === undefined ? 'In force until Ctrl-C.' : `In force for ${args.for}. Ctrl-C ends it.`);
+        // Without a time, the longest that a timer can wait.
+        const signal = AbortSignal.any([interruption.signal, lost.signal]);
+        await sleep(lastsMs ?? 2 ** 31 - 1, undefined, { signal }).catch(() => {});
+      },
+      onOutcome: (what, outcome) => process.stdout.write(`${outcomeLines(what, outcome).join('\n')}\n`),
+    });
+    return wasSeen ? exitCodes.valid : exitCodes.harnessFailure;
+  } finally {
+    await environment?.[Symbol.asyncDispose]();
+    interruption.release();
+    // `faultline clean` needs the ledger of changes that were not undone.
+    const isUndone = !existsSync(join(directory, ledgerFile)) || unsettledEntries(directory).length === 0;
+    if (isUndone) await rm(directory, { recursive: true, force: true });
+  }
+}
+
+function targetsOf(fault: string, targets: readonly string[], nodes: readonly string[]): readonly string[] {
+  const unknown = targets.find((name) => !nodes.includes(name));
+  if (unknown !== undefined)
+    throw new UsageError(`inject ${fault} ${unknown}: no such node; there are ${nodes.join(', ')}`);
+  if (targets.length === 0)
+    throw new UsageError(`inject ${fault}: name the nodes that it hits: ${nodes.join(', ')}`);
+  if (nodes.length < leastNodes(fault) || (fault === 'partition' && targets.length === nodes.length))
+    throw new UsageError(`inject ${fault}: no other node is left; there are ${nodes.join(', ')}`);
+  return targets;
+}
+
+function outcomeLines(what: string, { status, reason, evidence }: FaultOutcome): readonly string[] {
+  const { links, nodes } = evidence;
+  const seen = Object.entries((links ?? nodes ?? {}) as Readonly<Record<string, Json>>);
+  const state = status === 'failed' ? `not ${what}` : status === 'skipped' ? 'nothing to do' : what;
+  return [
+    `${state}${reason === undefined ? '' : `: ${reason}`}`,
+    ...seen.map(([subject, words]) => `  ${subject}: ${typeof words === 'string' ? words : nodeText(words)}`),
+  ];
+}
+
+function nodeText(seen: Json): string {
+  const { was, now, reason, offsetMs } = seen as {
+    readonly was?: string;
+    readonly now?: string;
+    readonly reason?: string;
+    readonly offsetMs?: number;
+  };
+  if (reason !== undefined) return reason;
+  return offsetMs === undefined
+    ? `was ${was}, is ${now}`
+    : `its clock is off by ${Math.round(offsetMs / 100) / 10} s`;
+}
+
+function say(text: string): void {
+  process.stderr.write(`${text}\n`);
+}

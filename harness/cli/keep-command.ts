@@ -1,0 +1,109 @@
+// `faultline keep RUN --name NAME`: a violation as a small file in the user's repository, which the gate tries again.
+
+import { existsSync, rmSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
+import { plural } from '../../reports/text/safe-text.ts';
+import { parseTestArguments, wordsOf } from '../campaigns/fuzz/read-command.ts';
+import { runCell } from '../campaigns/gate/cell-process.ts';
+import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
+import {
+  findingPath,
+  findingsFolder,
+  type NamedFinding,
+} from '../campaigns/gate/findings/findings-folder.ts';
+import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
+import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
+import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
+import { isSameKind } from '../campaigns/why/same-kind.ts';
+import { causeFile } from '../campaigns/why/save-cause.ts';
+import { UsageError } from '../core/errors.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { wholeNumber } from '../plan/flag-values.ts';
+import { findingText, type KeptFinding, parseFinding } from '../plan/kept-finding.ts';
+import { withoutFlags } from '../plan/repeated-words.ts';
+import { isOfRunningNodes } from '../plan/running-cluster.ts';
+import { defaults } from '../plan/test-options.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
+import type { KeepArguments } from './arguments/run-arguments.ts';
+import { repeatableCommand, replacedFlags } from './repeatable-command.ts';
+
+export async function keepCommand(args: KeepArguments): Promise<number> {
+  const tries = wholeNumber('tries', args.tries, 1, 1000);
+  const folder = findingsFolder(process.cwd());
+  const path = findingPath(folder, args.name);
+  const shownPath = relative(process.cwd(), path);
+  if (existsSync(path))
+    throw new UsageError(`--name: ${shownPath} is there already; choose another name, or remove the file`);
+  const found = await findingIn(await chosenRun(args), args.system);
+  const finding = { ...found, tries, test: testFrom(dirname(folder), found.test) };
+  await mkdir(folder, { recursive: true });
+  await writeFile(path, findingText(finding));
+  let failedAt: number | undefined;
+  try {
+    failedAt = await firstFailure({ name: args.name, path, finding }, args.out ?? defaults.out);
+  } finally {
+    if (failedAt === undefined) rmSync(path, { force: true });
+  }
+  if (failedAt === undefined) {
+    print(
+      `Not kept: the violation did not come back in ${plural(tries, 'try', 'tries')}, so that a test of it would always pass. "faultline why" looks for the faults that it needs; --tries gives it more.`,
+    );
+    return exitCodes.unknown;
+  }
+  print(
+    `Kept as ${shownPath}: it failed at try ${failedAt} of ${tries}.\n"faultline gate" tries it first, and passes when it fails no more.`,
+  );
+  return exitCodes.valid;
+}
+
+/** The smallest one that "faultline why" has found, or that of the run itself. */
+async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
+  const judged = await readJudgedRun(run);
+  if (judged.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
+  const words = await repeatableCommand(run, judged, system);
+  if (isOfRunningNodes((await parseTestArguments(words)).env))
+    throw new UsageError(
+      `${run}: was found in a running cluster, into which a gate must not inject faults by itself; find it with --env local, docker or sim to keep it`,
+    );
+  const file = join(run, causeFile);
+  if (existsSync(file)) return parseFinding(await readFile(file, 'utf8'), file);
+  return findingOfRun(judged, faultsOfViolation(judged), withoutFlags(words, [...replacedFlags, 'seed']));
+}
+
+/** The command with the file of the store as it is named from this folder. */
+function testFrom(project: string, test: string): string {
+  const words = wordsOf(test);
+  return shellWords(
+    words.map((word, i) => (words[i - 1] === '--system' ? systemFromHere(word, '.', project) : word)),
+  );
+}
+
+/** The number of the first try with the violation, from 1. */
+async function firstFailure(kept: NamedFinding, out: string): Promise<number | undefined> {
+  const cells = await findingCells(kept);
+  const folder = await createSeriesFolder(out, 'keep', new Date());
+  const status = new StatusLine();
+  const { signal, release } = onInterrupt(
+    status.print,
+    () => rmSync(kept.path, { force: true }),
+    'ending the current run; nothing is kept',
+  );
+  try {
+    for (const [i, cell] of cells.entries()) {
+      const attempt = await runCell(cell, folder, signal);
+      if (signal.aborted) return undefined;
+      if (isSameKind(attempt, kept.finding.kinds)) return i + 1;
+      status.show(`try ${i + 1} of ${cells.length}: ${attempt.sentence}`);
+    }
+    return undefined;
+  } finally {
+    status.clear();
+    release();
+  }
+}

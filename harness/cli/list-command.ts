@@ -1,0 +1,24 @@
+// `faultline list`: the names of workloads, systems, faults and more.
+
+import { print } from '../terminal/runnable-commands.ts';
+import { outputWidth } from '../terminal/terminal.ts';
+import type { ListName } from './commands.ts';
+import { nameLists } from './listed-names.ts';
+import { nameSection } from './name-section.ts';
+
+const first: readonly ListName[] = ['workloads', 'systems', 'faults', 'environments'];
+
+/** Without `what`, a terminal gets the most useful names, and a pipe all of them. */
+export function listCommand(what?: ListName | 'all'): Promise<number> {
+  const names = Object.keys(nameLists) as ListName[];
+  const isShort = what === undefined && process.stdout.isTTY;
+  const shown = isShort ? first : what === undefined || what === 'all' ? names : [what];
+  const sections = shown.map((name) => {
+    const { title, entries } = nameLists[name];
+    return nameSection(title, entries, outputWidth());
+  });
+  const others = names.filter((name) => !first.includes(name)).map((name) => `faultline list ${name}`);
+  if (isShort) sections.push(`More: ${others.join(', ')}`);
+  print(sections.join('\n\n'));
+  return Promise.resolve(0);
+}

@@ -1,0 +1,23 @@
+// `faultline merge`: one verdict and one page for the shards of a gate, one result for those of a fuzz campaign.
+
+import { stat } from 'node:fs/promises';
+import { copyCells, gateFolders, mergedGate, readGates } from '../campaigns/gate/merge-gates.ts';
+import { gateText } from '../campaigns/gate/reports/gate-text.ts';
+import { closeGate } from '../campaigns/gate/run-gate.ts';
+import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { print } from '../terminal/runnable-commands.ts';
+
+export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {
+  const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
+  if (found.every((each) => each?.isFile())) return (await import('./merge-trials.ts')).mergeTrials(paths);
+  const folders = [...new Set((await Promise.all(paths.map(gateFolders))).flat())];
+  const gate = mergedGate(await readGates(folders));
+  const folder = await createSeriesFolder(out, 'gate', new Date());
+  await copyCells(folders, folder);
+  const verdict = closeGate(gate, folder);
+  print(gateText(verdict, folder));
+  for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);
+  return exitCodeOf(verdict.conclusion);
+}

@@ -1,0 +1,58 @@
+// `faultline merge` for the shards of a fuzz campaign, from their lines of `faultline fuzz --json`.
+
+import { open } from 'node:fs/promises';
+import { parseJson } from '../../checkers/json.ts';
+import { plural } from '../../reports/text/safe-text.ts';
+import { Tally, type TrialLine } from '../campaigns/fuzz/tally.ts';
+import { UsageError } from '../core/errors.ts';
+import { durationText } from '../plan/duration.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { fuzzExitCode } from './fuzz-command.ts';
+
+/** A shard without trials, or one that was killed, is no pass. */
+export async function mergeTrials(files: readonly string[]): Promise<number> {
+  const tally = new Tally();
+  const missing: string[] = [];
+  for (const file of files) {
+    const before = tally.trials;
+    for await (const line of trialLines(file)) {
+      if (line === undefined) {
+        missing.push(`${file} ends within a line: its shard was killed`);
+        continue;
+      }
+      tally.add(line);
+      const { seed, finding, kept } = line;
+      if (finding === undefined) continue;
+      const where = kept === undefined ? '' : `; saved as ${kept}`;
+      process.stdout.write(`seed ${seed}: ${finding.kind}: ${finding.summary}${where}\n`);
+    }
+    if (tally.trials === before) missing.push(`${file} has no trials`);
+  }
+  const simulated = durationText(Math.round(tally.simulatedMs / 1000) * 1000);
+  const trials = `${plural(tally.trials, 'trial')} of ${plural(files.length, 'shard')}`;
+  for (const line of [...missing, ...tally.advice]) process.stderr.write(`${line}\n`);
+  process.stdout.write(`${[trials, `${simulated} simulated`, ...tally.results].join('; ')}\n`);
+  const code = fuzzExitCode(tally, false);
+  return code === exitCodes.valid && missing.length > 0 ? exitCodes.unknown : code;
+}
+
+/** Undefined for a last line that is incomplete. Throws UsageError. */
+async function* trialLines(file: string): AsyncGenerator<TrialLine | undefined> {
+  await using handle = await open(file);
+  let number = 0;
+  let broken: number | undefined;
+  for await (const text of handle.readLines({ autoClose: false })) {
+    number++;
+    if (broken !== undefined) break;
+    if (text.trim() === '') continue;
+    const trial = parseJson(text) as Partial<TrialLine> | undefined;
+    if (typeof trial?.seed === 'number' && typeof trial.digest === 'string') yield trial as TrialLine;
+    else broken = number;
+  }
+  if (broken === undefined) return;
+  if (broken < number || broken === 1)
+    throw new UsageError(
+      `merge ${file}: line ${broken} is no trial; allowed: the output of "faultline fuzz --json"`,
+    );
+  yield undefined;
+}

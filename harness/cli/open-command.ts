@@ -1,0 +1,44 @@
+// `faultline open`: opens the report of a run in the desktop's browser, or prints its path where there is none.
+
+import { constants, existsSync, statSync } from 'node:fs';
+import { access } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { UsageError } from '../core/errors.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { chosenReport } from './arguments/chosen-run.ts';
+import type { OpenArguments } from './arguments/run-arguments.ts';
+
+export async function openCommand(args: OpenArguments): Promise<number> {
+  const folder = await chosenReport(args);
+  const report = resolve(join(folder, 'report.html'));
+  if (!existsSync(folder)) throw new UsageError(`${folder}: does not exist; give a run folder`);
+  if (!statSync(folder).isDirectory()) {
+    const page = shellWords(['faultline', 'check', folder, '--report', 'page.html']);
+    throw new UsageError(`${folder}: is not a run folder; for the report of a history file, run: ${page}`);
+  }
+  await access(report, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
+    const why =
+      code === 'ENOENT' ? 'does not exist; create it with faultline report' : `cannot be read (${code})`;
+    throw new UsageError(`${report}: ${why}`);
+  });
+  const [program, ...words] = opener();
+  const { failed } = await execa(program, [...words, report], {
+    stdio: 'ignore',
+    reject: false,
+    timeout: 10_000,
+  });
+  process.stdout.write(`${report}\n`);
+  if (failed) {
+    process.stderr.write(`faultline: could not start a browser with ${program}; open the file above\n`);
+  }
+  return 0;
+}
+
+/** $BROWSER if it is set. */
+function opener(): [program: string, ...words: string[]] {
+  const browser = process.env['BROWSER'];
+  if (browser !== undefined && browser !== '') return [browser];
+  if (process.platform === 'darwin') return ['open'];
+  return process.platform === 'win32' ? ['cmd', '/c', 'start', ''] : ['xdg-open'];
+}

@@ -1,0 +1,71 @@
+// A gate or a scorecard that is continued. Its folder can come from elsewhere, and its plan names programs and machines.
+
+import { readdir } from 'node:fs/promises';
+import { join, relative } from 'node:path';
+import { UsageError } from '../core/errors.ts';
+import { wasStartedHere } from '../core/started-here.ts';
+import type { Flag } from '../plan/flag.ts';
+import { isOfRunningNodes } from '../plan/running-cluster.ts';
+import { isSystemFile } from '../plan/system-file.ts';
+import { placeFlags, testOptions } from '../plan/test-options.ts';
+import { realPathIn } from '../run/run-folder/file-in-folder.ts';
+
+/** Flags that name files, images or machines, or that answer a question for the user. */
+const reaching: readonly string[] = [...placeFlags, 'client-port', 'yes', 'engines', 'base-image', 'faults'];
+
+const harmless: ReadonlySet<string> = new Set(
+  Object.entries<Flag>(testOptions)
+    .filter(([name]) => !reaching.includes(name))
+    .flatMap(([name, { alias = name }]) => [name, alias]),
+);
+
+export interface ContinuedPlan {
+  readonly folder: string;
+  /** As it was remembered when it was made. */
+  readonly plan: unknown;
+  /** The commands of the plan, without `faultline`. */
+  readonly commands: readonly (readonly string[])[];
+  /** The value of `--system`, which names files that may run. */
+  readonly system: string | undefined;
+}
+
+/** Throws UsageError unless the plan was made on this machine, or names nothing but what Faultline contains and `system`. */
+export async function refuseForeignPlan({ folder, plan, commands, system }: ContinuedPlan): Promise<void> {
+  const named = system?.split(',') ?? [];
+  if (named.some((name) => !commands.some((words) => words.includes(name))))
+    throw new UsageError('--resume continues what was planned; leave out --system');
+  if (wasStartedHere(['plan', plan])) return;
+  for (const words of commands) {
+    const found = foreignPart(words, named);
+    if (found === undefined) continue;
+    const remedy = found.startsWith('--system ')
+      ? `to run this file, add ${found}`
+      : 'start it again instead';
+    throw new UsageError(`${folder}: was not planned on this machine, and has ${found}; ${remedy}`);
+  }
+  await refuseLinksOut(folder);
+}
+
+/** New results would be written through them. */
+async function refuseLinksOut(folder: string): Promise<void> {
+  const entries = await readdir(folder, { withFileTypes: true, recursive: true });
+  for (const link of entries.filter((entry) => entry.isSymbolicLink())) {
+    const path = join(link.parentPath, link.name);
+    if ((await realPathIn(folder, relative(folder, path))) === undefined)
+      throw new UsageError(`${path}: is a link out of results from elsewhere; remove it to continue them`);
+  }
+}
+
+/** The first flag that could start code of others or reach other machines, with its value. */
+function foreignPart(words: readonly string[], named: readonly string[]): string | undefined {
+  const at = words.findIndex((word, i) => {
+    if (i === 0) return word !== 'test';
+    const flag = words[i - 1];
+    if (flag === '--system' && isSystemFile(word)) return !named.includes(word);
+    if (flag === '--env' && isOfRunningNodes(word)) return true;
+    return word.startsWith('-') && !(word.startsWith('--') && harmless.has(word.slice(2)));
+  });
+  if (at === -1) return undefined;
+  const word = words[at] ?? '';
+  return word.startsWith('-') || at === 0 ? word : `${words[at - 1]} ${word}`;
+}

@@ -1,0 +1,65 @@
+// `faultline test … --repeat 20`: how often the test finds a violation.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { sentenceParts } from '../../reports/model/sentence-parts.ts';
+import { type Gate, gateFormat } from '../campaigns/gate/gate.ts';
+import { gateFile } from '../campaigns/gate/gate-folder.ts';
+import { repetitionSummary, seedOfRound, testCell } from '../campaigns/gate/repeated-test.ts';
+import { runGate } from '../campaigns/gate/run-gate.ts';
+import { wholeNumber } from '../plan/flag-values.ts';
+import type { PlannedArguments } from '../plan/plan-arguments.ts';
+import { repeatedWords } from '../plan/repeated-words.ts';
+import type { TestArguments } from '../plan/test-options.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+
+export async function repeatTest(
+  args: TestArguments,
+  words: readonly string[],
+  { plan, recording }: PlannedArguments,
+): Promise<number> {
+  const runs = wholeNumber('repeat', args.repeat ?? 1, 1, 10_000);
+  const startedAt = new Date();
+  const folder = await createSeriesFolder(args.out, 'repeat', startedAt);
+  const isSeedChosen = args.seed !== undefined || recording !== undefined;
+  const digits = String(runs).length;
+  const gate: Gate = {
+    format: gateFormat,
+    startedAt: startedAt.toISOString(),
+    cells: Array.from({ length: runs }, (_, i) =>
+      testCell(
+        `run-${String(i + 1).padStart(digits, '0')}`,
+        repeatedWords(words, plan),
+        plan.summary,
+        seedOfRound(plan.summary, i, isSeedChosen),
+      ),
+    ),
+    isRepetition: true,
+    policy: {},
+    results: {},
+  };
+  const status = new StatusLine();
+  status.print(`${runs} runs in ${folder}`);
+  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  const verdict = await runGate(gate, folder, {
+    jobs: 1,
+    budgetMs: Number.POSITIVE_INFINITY,
+    retries: 0,
+    untilFailure: false,
+    signal: interruption.signal,
+    onCell({ attempt }, done) {
+      const { word, claim } = sentenceParts(attempt?.sentence ?? '');
+      const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
+      status.print(`${String(done).padStart(digits)}/${runs}  ${word}${claim} (${seconds} s)`);
+    },
+  });
+  process.stdout.write(
+    args.json
+      ? readFileSync(join(folder, gateFile))
+      : `${repetitionSummary(verdict.cells)}\nReport: ${folder}/report.html\n`,
+  );
+  return exitCodeOf(verdict.conclusion, interruption.by());
+}

@@ -1,0 +1,39 @@
+// `faultline replay`: repeats a trial of the fuzzer or a simulated run, with a run folder and reports.
+
+import { isRunPath, readTrial } from '../campaigns/fuzz/corpus.ts';
+import { judgedByRules, rulesPrefix } from '../campaigns/fuzz/trial/judged-rules.ts';
+import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
+import { writeReports } from '../check/write-reports.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { runTest } from '../run/run-test.ts';
+import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
+import { replayRun } from './replay-run.ts';
+
+export async function replayCommand({ trial: path, out }: ReplayArguments): Promise<number> {
+  if (await isRunPath(path)) return replayRun(path, out);
+  const kept = await readTrial(path);
+  const watched = planTrial(kept.trial, { out, scenario: kept.scenario });
+  const { plan, broken } = watched;
+  const isSeenInside = kept.finding.kind === 'invariant';
+  const { run, folder } = await runTest({
+    ...plan,
+    summary: { ...plan.summary, command: `faultline replay ${path}` },
+    checker: isSeenInside ? judgedByRules(plan.checker, broken) : plan.checker,
+  });
+  const { findings: all, digest } = resultOf(kept.trial, watched, run);
+  // Broken rules are in the report's verdict, and a separate kind of finding here.
+  const findings = all.filter(({ summary }) => !summary.startsWith(rulesPrefix));
+  await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
+  const say = (text: string) => void process.stdout.write(`${text}\n`);
+  for (const { kind, summary } of findings) say(`${kind}: ${summary}`);
+  if (findings.length === 0) say('No failure this time.');
+  say(
+    digest === kept.digest
+      ? `This run is identical to the saved one (${digest}).`
+      : `This run differs from the one saved by version ${kept.version} (${kept.digest}, now ${digest}).`,
+  );
+  say(`Report: ${folder.path}/report.html`);
+  const [worst] = findings;
+  if (worst === undefined) return exitCodes.valid;
+  return worst.kind === 'harness' ? exitCodes.harnessFailure : exitCodes.violation;
+}

@@ -1,0 +1,134 @@
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { commandOf, parseTestArguments, trialOfRun, wordsOf } from '../campaigns/fuzz/read-command.ts';
+import { planTest } from '../plan/plan-test.ts';
+import { testConfig } from '../plan/test-config.ts';
+import { runTest } from '../run/run-test.ts';
+import { differencesOf, replayRun } from './replay-run.ts';
+
+async function folder(): Promise<string> {
+  const path = await mkdtemp(join(tmpdir(), 'faultline-replay-'));
+  onTestFinished(() => rm(path, { recursive: true, force: true }));
+  return path;
+}
+
+const words = [
+  'test',
+  'register',
+  '--env=sim',
+  '--nodes=3',
+  '--time-limit=1s',
+  '--rate=50',
+  '--nemesis=kill',
+];
+
+async function made(out: string, more: readonly string[]): Promise<string> {
+  const all = [...words, ...more];
+  const config = { ...testConfig(await parseTestArguments(all)), out };
+  return (await runTest(planTest(config, all))).folder.path;
+}
+
+describe('a run folder', () => {
+  it('contains the command that repeats its run byte for byte', { timeout: 120_000 }, async () => {
+    const out = await folder();
+    const first = await made(out, ['--seed=3', '--ops-per-key=20']);
+    const command = await commandOf(first);
+    expect(command).toEqual([...words, '--seed=3', '--ops-per-key=20']);
+    const config = testConfig(await parseTestArguments(command));
+    const again = (await runTest(planTest({ ...config, out }, command))).folder.path;
+    const same = await differencesOf(first, again, false);
+    expect(same.filter(({ isSame }) => !isSame)).toEqual([]);
+    expect(same.map(({ file }) => file)).toContain('history.jsonl');
+    const other = await differencesOf(first, await made(out, ['--seed=4', '--ops-per-key=20']), false);
+    expect(other.find(({ file }) => file === 'history.jsonl')?.isSame).toBe(false);
+    await expect(trialOfRun(first)).rejects.toThrow(`${first}: nothing is found when it is done again`);
+  });
+
+  it('with stale lease reads converts to a trial that has them too', { timeout: 120_000 }, async () => {
+    const faults = ['--system=register-lease', '--nemesis=partition,monotonic', '--nemesis-interval=1s'];
+    const size = ['--time-limit=4s', '--rate=100', '--seed=1'];
+    const kept = await trialOfRun(await made(await folder(), [...faults, ...size]));
+    expect(kept.trial.leases).toBe('all');
+    expect(kept.finding).toMatchObject({ kind: 'violation' });
+  });
+
+  it('of a real environment or of a fuzzer trial is rejected', async () => {
+    const path = await folder();
+    const plan = async (environment: string, command: string) => {
+      const rest = {
+        name: 'r',
+        workload: 'register',
+        model: 'm',
+        required: [],
+        system: { name: 'register' },
+      };
+      const size = {
+        nodes: ['n1'],
+        concurrency: 1,
+        rate: 1,
+        timeLimitMs: 1,
+        opTimeoutMs: 1,
+        seed: 1,
+        faults: [],
+      };
+      const run = {
+        format: 1,
+        plan: { ...rest, ...size, environment, command },
+        startedAt: '',
+        versions: {},
+      };
+      await writeFile(join(path, 'run.json'), JSON.stringify(run));
+    };
+    await plan('local', 'faultline test register --seed 1');
+    await expect(commandOf(path)).rejects.toThrow(`${path}: a run with --env local`);
+    await plan('sim', 'faultline fuzz --seed 1');
+    await expect(commandOf(path)).rejects.toThrow(`${path}: made from a trial of the fuzzer`);
+    await plan('sim', "faultline test register --name 'it'\\''s'");
+    expect(await commandOf(path)).toEqual(['test', 'register', '--name', "it's"]);
+    await expect(parseTestArguments(['test', 'register', '--gone=1'])).rejects.toThrow(
+      'is not understood any more',
+    );
+  });
+});
+
+it('a simulated run with the command of another environment is refused', async () => {
+  const path = await folder();
+  const command = 'faultline test register --env local --system ./sent.mjs';
+  const size = { nodes: ['n1'], concurrency: 1, rate: 1, timeLimitMs: 1, opTimeoutMs: 1, seed: 1 };
+  const names = { name: 'r', workload: 'register', model: 'm', system: { name: 'register' } };
+  const plan = { ...names, ...size, required: [], faults: [], environment: 'sim', command };
+  await writeFile(join(path, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions: {} }));
+  await expect(replayRun(path, path)).rejects.toThrow(`${path}: its command has --env local`);
+});
+
+it('a command is split as in the shell', () => {
+  expect(wordsOf("a 'b c' --d='e' 'f'\\''g'")).toEqual(['a', 'b c', '--d=e', "f'g"]);
+});
+
+describe('two folders', () => {
+  const fill = async (path: string, files: Readonly<Record<string, string>>) => {
+    await mkdir(join(path, 'nodes', 'n1'), { recursive: true });
+    for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text);
+    return path;
+  };
+  const files = { 'history.jsonl': 'one\ntwo\n', 'leaders.jsonl': '', 'nodes/n1/log.txt': 'up\n' };
+
+  it('are equal if their recordings are equal, even if the reports differ', async () => {
+    const one = await fill(await folder(), { ...files, 'results.json': '{"format":1}' });
+    const two = await fill(await folder(), files);
+    expect((await differencesOf(one, two, false)).every(({ isSame }) => isSame)).toBe(true);
+    await writeFile(join(two, 'nodes/n1/log.txt'), 'uq\n');
+    const differ = (await differencesOf(one, two, false)).filter(({ isSame }) => !isSame);
+    expect(differ).toEqual([{ file: 'nodes/n1/log.txt', isSame: false, what: 'differs from byte 1 on' }]);
+  });
+
+  it('are compared up to the end of a truncated first recording', async () => {
+    const one = await fill(await folder(), { ...files, 'history.jsonl': 'one\nt' });
+    const two = await fill(await folder(), files);
+    expect((await differencesOf(one, two, true)).every(({ isSame }) => isSame)).toBe(true);
+    expect((await differencesOf(one, two, false)).some(({ isSame }) => !isSame)).toBe(true);
+    expect(await readFile(join(one, 'history.jsonl'), 'utf8')).toBe('one\nt');
+  });
+});

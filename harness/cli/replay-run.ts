@@ -1,0 +1,99 @@
+// Repeats a simulated run from its folder and compares the new recording with the old one byte by byte.
+
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { singleLine } from '../../reports/text/safe-text.ts';
+import { commandOf, parseTestArguments } from '../campaigns/fuzz/read-command.ts';
+import { refuseForeignStore } from '../campaigns/simulation/store-of-run.ts';
+import { writeReports } from '../check/write-reports.ts';
+import { UsageError } from '../core/errors.ts';
+import { simulatedMachines } from '../environments/machines/provider.ts';
+import { planArguments } from '../plan/plan-arguments.ts';
+import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
+import { readSavedRun } from '../run/run-folder/read-run.ts';
+import { runTest } from '../run/run-test.ts';
+import { version } from '../run/version.ts';
+
+/**
+ * Resolves with the exit code of the repeated run, or with a failure code if the recordings differ. Throws UsageError for a
+ * run that cannot be repeated.
+ */
+export async function replayRun(folder: string, out: string): Promise<number> {
+  const words = await commandOf(folder);
+  const args = await parseTestArguments(words);
+  // Its plan is simulated. In a folder from elsewhere the command may differ, and name code or machines.
+  if (args.env !== 'sim')
+    throw new UsageError(`${folder}: its command has --env ${args.env}; only --env sim can be repeated`);
+  if (args.system !== undefined) await refuseForeignStore(folder, args.system);
+  const saved = await readSavedRun(folder);
+  const made = saved.versions['faultline'] ?? 'unknown';
+  const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
+  const isOlder = made !== version();
+  if (isOlder) {
+    say(`${folder} was made by version ${made}, this is ${version()}: a seed may mean another run here.`);
+  }
+  const { plan } = await planArguments(args, words, { out });
+  if (plan.environment === simulatedMachines)
+    return (await import('../campaigns/simulation/replay-store.ts')).replayStore(folder, {
+      args,
+      words,
+      plan,
+    });
+  const { run, folder: again } = await runTest(plan);
+  await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
+  const differences = await differencesOf(folder, again.path, saved.partial);
+  say(run.verdict.sentence);
+  for (const { file, what } of differences) say(`${file}: ${what}`);
+  const isSame = differences.every(({ isSame }) => isSame);
+  const same = saved.partial ? 'The same run, as far as it was recorded.' : 'The same run, byte by byte.';
+  say(isSame ? same : 'Another run than the one that was recorded.');
+  say(`Report: ${again.path}/report.html`);
+  const code = exitCodeOf(run.verdict.conclusion);
+  if (isSame) return code;
+  return worstExitCode([code, isOlder ? exitCodes.unknown : exitCodes.harnessFailure]);
+}
+
+interface Comparison {
+  readonly file: string;
+  readonly isSame: boolean;
+  readonly what: string;
+}
+
+/** Compares recordings only: the verdict follows from them, and the wording of reports depends on the version. */
+export async function differencesOf(
+  before: string,
+  after: string,
+  isPartial: boolean,
+): Promise<readonly Comparison[]> {
+  const files = ['history.jsonl', 'leaders.jsonl', ...(await logsIn(after))];
+  return Promise.all(
+    files.map(async (file): Promise<Comparison> => {
+      const [one, two] = await Promise.all([bytesOf(join(before, file)), bytesOf(join(after, file))]);
+      const comparison = (isSame: boolean, what: string): Comparison => ({ file, isSame, what });
+      if (one === undefined || two === undefined) {
+        const isSame = one === two || isPartial;
+        return comparison(isSame, one === undefined ? 'was not there before' : 'is not there now');
+      }
+      if (one.equals(two)) return comparison(true, `the same ${one.length} bytes`);
+      if (isPartial && two.subarray(0, one.length).equals(one))
+        return comparison(true, `the same ${one.length} bytes as far as it was recorded, ${two.length} now`);
+      return comparison(false, `differs from byte ${firstDifference(one, two)} on`);
+    }),
+  );
+}
+
+async function logsIn(folder: string): Promise<readonly string[]> {
+  const nodes = await readdir(join(folder, 'nodes')).catch((): string[] => []);
+  return nodes.sort().map((node) => `nodes/${node}/log.txt`);
+}
+
+/** Undefined if the file cannot be read. */
+async function bytesOf(path: string): Promise<Buffer | undefined> {
+  return readFile(path).catch(() => undefined);
+}
+
+function firstDifference(one: Buffer, two: Buffer): number {
+  let at = 0;
+  while (at < one.length && at < two.length && one[at] === two[at]) at += 1;
+  return at;
+}

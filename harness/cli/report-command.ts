@@ -1,0 +1,34 @@
+// `faultline report`: regenerates a run's reports.
+
+import { existsSync } from 'node:fs';
+import { singleLine } from '../../reports/text/safe-text.ts';
+import { writeReports } from '../check/write-reports.ts';
+import { UsageError } from '../core/errors.ts';
+import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
+import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
+import { openRunFolder } from '../run/run-folder/run-folder.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
+import { judgeArgument } from './arguments/judge-argument.ts';
+import type { JudgeArguments } from './arguments/run-arguments.ts';
+
+export async function reportCommand(args: JudgeArguments): Promise<number> {
+  const path = await chosenRun(args);
+  if (!existsSync(path)) throw new UsageError(`${path}: does not exist; give a run folder`);
+  if (!(await isRunFolder(path)))
+    throw new UsageError(
+      `${path}: not a run folder; for a history file use faultline check FILE --report page.html`,
+    );
+  const run = await judgeArgument(path, args);
+  const missing = await writeReports(run, openRunFolder(path), (text) => {
+    process.stderr.write(`${singleLine(text)}\n`);
+  });
+  // The verdict is printed even if a report cannot be written.
+  process.stdout.write(`${singleLine(run.verdict.sentence)}\n`);
+  const code = exitCodeOf(run.verdict.conclusion);
+  if (missing === 0) {
+    process.stdout.write(`Report:  ${singleLine(path)}/report.html\n`);
+    return code;
+  }
+  process.stderr.write(`faultline: ${singleLine(path)}: some reports could not be written\n`);
+  return worstExitCode([code, exitCodes.harnessFailure]);
+}

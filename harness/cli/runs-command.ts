@@ -1,0 +1,61 @@
+// `faultline runs`: lists the runs and gates in this folder, newest first.
+
+import { safeLine, shortened } from '../../reports/text/safe-text.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { listResults } from '../campaigns/gate/gate-results.ts';
+import { UsageError } from '../core/errors.ts';
+import type { RunListing } from '../run/run-folder/list-runs.ts';
+import { print, runnable } from '../terminal/runnable-commands.ts';
+import { outputWidth } from '../terminal/terminal.ts';
+import { textTable } from '../terminal/text-table.ts';
+import type { RunsArguments } from './arguments/run-arguments.ts';
+
+export async function runsCommand({ out, verdict, limit, json }: RunsArguments): Promise<number> {
+  if (!Number.isInteger(limit) || limit < 0) {
+    const given = Number.isNaN(limit) ? 'not a number' : limit;
+    throw new UsageError(`--limit: ${given}; allowed: a whole number, 0 for all`);
+  }
+  const all = await listResults(out);
+  const chosen = verdict === undefined ? all : all.filter(({ conclusion }) => conclusion === verdict);
+  const shown = limit === 0 ? chosen : chosen.slice(0, limit);
+  if (json) process.stdout.write(`${JSON.stringify(shown, undefined, 2)}\n`);
+  else if (all.length === 0)
+    print(
+      wrappedText(
+        `There are no runs in ${out} yet; start one with: ${runnable('faultline test register')}`,
+        outputWidth(),
+      ),
+    );
+  else process.stdout.write(`${lines(shown, chosen.length, out).join('\n')}\n`);
+  return 0;
+}
+
+function lines(shown: readonly RunListing[], total: number, out: string): readonly string[] {
+  if (shown.length === 0) return [`No run in ${out} has this verdict.`];
+  const head = ['STARTED (UTC)', 'VERDICT', 'WORKLOAD', 'SYSTEM', 'WHERE', 'FAULTS', 'RUN'];
+  const table = fitting([head, ...shown.map(row)], outputWidth());
+  const more = total - shown.length;
+  return more > 0 ? [...table, `${more} more; use --limit 0 to list all.`] : table;
+}
+
+/** The name of a run has its time and workload, so these columns are the first to go in a narrow terminal. */
+const spare = ['STARTED (UTC)', 'WORKLOAD', 'WHERE', 'FAULTS', 'SYSTEM'];
+
+function fitting(rows: readonly (readonly string[])[], width: number): readonly string[] {
+  const lines = textTable(rows);
+  const column = rows[0]?.indexOf(spare.find((name) => rows[0]?.includes(name)) ?? '') ?? -1;
+  if (column === -1 || lines.every((line) => line.length <= width)) return lines;
+  return fitting(
+    rows.map((cells) => cells.toSpliced(column, 1)),
+    width,
+  );
+}
+
+function row(run: RunListing): string[] {
+  const faults = run.faults.length === 0 ? '-' : run.faults.join(',');
+  const system = run.mutant === undefined ? run.system : `${run.system} (mutant ${run.mutant})`;
+  const started = run.startedAt.slice(0, 19).replace('T', ' ');
+  return [started, run.conclusion, run.workload, system, run.environment, faults, run.id].map((cell) =>
+    cell === '' ? '-' : safeLine(shortened(cell, 60)),
+  );
+}

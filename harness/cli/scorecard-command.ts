@@ -1,0 +1,126 @@
+// `faultline scorecard`: which promises of a replicated system are held.
+
+import { join } from 'node:path';
+import { systemNamed } from '../../cluster/systems/registry.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import {
+  leftOutOf,
+  scorecardCode,
+  standingWords,
+  summaryOf,
+} from '../campaigns/scorecard/conclude-scorecard.ts';
+import { planOf } from '../campaigns/scorecard/run-experiment.ts';
+import { readScorecard, runScorecard } from '../campaigns/scorecard/run-scorecard.ts';
+import { type Row, type Scorecard, type Setting, scorecardFormat } from '../campaigns/scorecard/scorecard.ts';
+import { defined } from '../core/defined.ts';
+import type { Environment } from '../core/environment.ts';
+import { UsageError } from '../core/errors.ts';
+import { rememberStart } from '../core/started-here.ts';
+import { isSystemFile } from '../plan/system-file.ts';
+import { nodesOf, seedOf } from '../plan/test-config.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { createSeriesFolder, latestSeries } from '../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import { outputWidth } from '../terminal/terminal.ts';
+import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
+import { cleanUp } from './clean-command.ts';
+import { compareCommand } from './compare-scorecards.ts';
+import { refuseForeignPlan } from './refuse-foreign-plan.ts';
+
+export async function scorecardCommand(args: ScorecardArguments): Promise<number> {
+  if (args.action === 'compare') return compareCommand(args);
+  if (args.action !== undefined) {
+    const hint = `to test a system: faultline scorecard --system ${args.action}`;
+    throw new UsageError(`scorecard ${args.action}: the only action is compare; ${hint}`);
+  }
+  const { scorecard, folder } = args.resume ? await earlier(args) : await fresh(args);
+  await cleanUp(args.out, { name: scorecard.setting.environment });
+  using status = new StatusLine();
+  let environment: Environment | undefined;
+  using interruption = onInterrupt(
+    status.print,
+    () => environment?.abandon(),
+    'ending the running experiment; continue with: faultline scorecard --resume',
+  );
+  const finished = await runScorecard(scorecard, {
+    folder,
+    signal: interruption.signal,
+    say: status.print,
+    onEnvironment: (up) => {
+      environment = up;
+    },
+    onStart: ({ name }, number, all) => status.show(`${number}/${all}  ${name}`),
+    onRow: (row) => status.print(rowText(row)),
+  });
+  status.clear();
+  if (args.json) process.stdout.write(`${JSON.stringify(finished, null, 2)}\n`);
+  else print(wrappedText(endText(finished, folder), outputWidth()));
+  const code = scorecardCode(finished);
+  return interruption.signal.aborted && code !== 1 ? exitCodeOf('interrupted', interruption.by()) : code;
+}
+
+function rowText({ title, standing, sentence }: Row): string {
+  return `${standingWords[standing].toUpperCase()}: ${title}\n  ${sentence}`;
+}
+
+function endText(scorecard: Scorecard, folder: string): string {
+  const leftOut = leftOutOf(scorecard);
+  return [
+    summaryOf(scorecard),
+    ...(leftOut.length === 0 ? [] : [`Left out by --short: ${leftOut.join('; ')}`]),
+    `Report:  ${join(folder, 'report.html')}`,
+  ].join('\n');
+}
+
+interface Begun {
+  readonly scorecard: Scorecard;
+  readonly folder: string;
+}
+
+async function fresh(args: ScorecardArguments): Promise<Begun> {
+  const setting = settingOf(args);
+  // Mistakes in the arguments are no results.
+  await planOf({ name: 'arguments', config: { nemesis: ['none'] } }, setting, args.out);
+  rememberStart(['plan', setting]);
+  const startedAt = new Date();
+  const scorecard: Scorecard = {
+    format: scorecardFormat,
+    startedAt: startedAt.toISOString(),
+    setting,
+    isShort: args.short,
+    rows: [],
+  };
+  return { scorecard, folder: await createSeriesFolder(args.out, 'scorecard', startedAt) };
+}
+
+function settingOf(args: ScorecardArguments): Setting {
+  const { system = 'register', env, nodes, mutant, seed } = args;
+  const usual = isSystemFile(system) ? 'local' : systemNamed(system)?.isOurs === false ? 'docker' : 'sim';
+  return {
+    system,
+    environment: env ?? usual,
+    seed: seedOf(seed),
+    ...(nodes === undefined ? {} : { nodes: nodesOf(nodes, env ?? usual) }),
+    ...defined({ mutant, baseImage: args['base-image'] }),
+  };
+}
+
+async function earlier(args: ScorecardArguments): Promise<Begun> {
+  const given = (['env', 'nodes', 'mutant', 'base-image'] as const).find((name) => args[name] !== undefined);
+  const wrong = given ?? (args.short ? 'short' : undefined);
+  if (wrong !== undefined)
+    throw new UsageError(`--resume continues the scorecard as it was planned; leave out --${wrong}`);
+  const folder = await latestSeries(args.out, 'scorecard');
+  const scorecard = readScorecard(folder);
+  const { system, environment, baseImage } = scorecard.setting;
+  const image = baseImage === undefined ? [] : ['--base-image', baseImage];
+  await refuseForeignPlan({
+    folder,
+    plan: scorecard.setting,
+    commands: [['test', 'register', '--system', system, '--env', environment, ...image]],
+    system: args.system,
+  });
+  return { scorecard, folder };
+}

@@ -1,0 +1,25 @@
+// `faultline serve`: shows the runs of this folder in a browser, until Ctrl-C.
+
+import type { AddressInfo } from 'node:net';
+import { EnvironmentError } from '../core/errors.ts';
+import { wholeNumber } from '../plan/flag-values.ts';
+import { eraseKeyPress } from '../terminal/terminal.ts';
+import type { ServeArguments } from './arguments/run-arguments.ts';
+import { serveRuns } from './serve/run-server.ts';
+
+export async function serveCommand({ out, port }: ServeArguments): Promise<number> {
+  const server = await serveRuns(out, wholeNumber('port', port, 0, 65_535)).catch((error: unknown) => {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const why = code === 'EADDRINUSE' ? 'the port is in use; use --port 0 for any free port' : message;
+    throw new EnvironmentError(`cannot serve at 127.0.0.1:${port}: ${why}`, { cause: error });
+  });
+  const { port: taken } = server.address() as AddressInfo;
+  process.stdout.write(`Runs in ${out}: http://127.0.0.1:${taken}/ (press Ctrl-C to stop)\n`);
+  await new Promise<void>((resolve) => {
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
+  });
+  eraseKeyPress();
+  server.close();
+  server.closeAllConnections();
+  return 0;
+}

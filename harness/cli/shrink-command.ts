@@ -1,0 +1,104 @@
+// `faultline shrink`: reduces a trial to the few calls and faults that it needs, and prints its trace.
+
+import { join } from 'node:path';
+import { mutantNamed } from '../../cluster/mutants/catalogue.ts';
+import { systemNamed } from '../../cluster/systems/registry.ts';
+import { plural } from '../../reports/text/safe-text.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { isRunPath, readTrial, saveScenario } from '../campaigns/fuzz/corpus.ts';
+import { commandOf, parseTestArguments, trialOfRun } from '../campaigns/fuzz/read-command.ts';
+import { NothingSmallerError } from '../campaigns/fuzz/shrink/shrink.ts';
+import { shrinkToRule } from '../campaigns/fuzz/shrink/shrink-to-rule.ts';
+import { findingText, scenarioTrace } from '../campaigns/fuzz/trace/scenario-trace.ts';
+import { type Scenario, sizeOf } from '../campaigns/fuzz/trial/scenario.ts';
+import { UsageError } from '../core/errors.ts';
+import { durationMs } from '../plan/duration.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import type { ShrinkArguments } from './arguments/fuzz-arguments.ts';
+
+/** Of the smallest test of a store, to count the violations. */
+const countedRuns = 3;
+
+/** Resolves to the exit code of the finding. */
+export async function shrinkCommand({
+  trial: path,
+  'time-budget': budget,
+}: ShrinkArguments): Promise<number> {
+  const limitMs = durationMs('time-budget', budget ?? '60s');
+  const isRun = await isRunPath(path);
+  if (isRun) {
+    const words = await commandOf(path);
+    const { system } = await parseTestArguments(words);
+    if (system !== undefined && systemNamed(system)?.isOurs !== true)
+      return (await import('./why-command.ts')).whyCommand({
+        run: path,
+        out: undefined,
+        system: undefined,
+        'time-budget': budget ?? '10m',
+        repeat: countedRuns,
+        yes: false,
+      });
+  }
+  const kept = isRun ? await trialOfRun(path) : await readTrial(path);
+  const status = new StatusLine();
+  const say = status.print;
+  const begun = performance.now();
+  const seconds = () => ((performance.now() - begun) / 1_000).toFixed(1);
+  let shown = '';
+  const interruption = onInterrupt(
+    say,
+    () => process.exit(exitCodes.interrupted),
+    'the smallest trial so far is saved',
+  );
+  try {
+    const shrunk = await shrinkToRule(kept, {
+      elapsed: () => (interruption.signal.aborted ? 1 : (performance.now() - begun) / limitMs),
+      onBetter(what, better, happenedThen) {
+        const line = `${sizeText(better, happenedThen, 'operation')} (${what})`;
+        // Steps without progress are reported once.
+        if (line !== shown) status.show(`${seconds()} s: ${line}`);
+        shown = line;
+      },
+    });
+    status.clear();
+    const { scenario, happened } = shrunk;
+    const file = await saveScenario(isRun ? join(path, 'run.json') : path, shrunk);
+    for (const line of await scenarioTrace(shrunk)) print(line);
+    print('');
+    const { ledTo } = shrunk;
+    if (ledTo !== undefined) {
+      const calls = plural(sizeOf(ledTo.scenario).operations, 'client operation');
+      print(wrappedText(`The original failure needs ${calls}: ${findingText(ledTo.finding)}`, 120));
+    }
+    const { mutant } = shrunk.trial;
+    if (mutant !== undefined) {
+      print(`Injected bug: ${mutant} (${mutantNamed(mutant)?.about ?? 'unknown to this version'})`);
+    }
+    print(
+      `${sizeText(scenario, happened, 'client operation')}, ${scenario.nodes.length} nodes; reduced in ${seconds()} s`,
+    );
+    print(`Saved as ${file}; for a report run: faultline replay ${file}`);
+    return exitCodes.violation;
+  } catch (error) {
+    if (error instanceof NothingSmallerError && !interruption.signal.aborted) {
+      say(`${error.message}; this is the whole trial`);
+      for (const line of await scenarioTrace(kept)) print(line);
+      return exitCodes.violation;
+    }
+    // Stopped before anything was removed.
+    if (!interruption.signal.aborted || !(error instanceof UsageError)) throw error;
+    say('Interrupted before the trial could be reduced.');
+    return exitCodes.interrupted;
+  } finally {
+    interruption.release();
+  }
+}
+
+/** Triggered faults are not steps of the scenario, and happened nevertheless. */
+function sizeText(scenario: Scenario, happened: readonly string[], operation: string): string {
+  const { faultEvents, operations } = sizeOf(scenario);
+  return `${plural(faultEvents + happened.length, 'fault event')}, ${plural(operations, operation)}`;
+}

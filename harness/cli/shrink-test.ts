@@ -1,0 +1,98 @@
+// `faultline test … --faults RUN --shrink`: the few faults that a violation needs, by delta debugging. Real clusters answer differently each
+// time, so that each schedule has several tries.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { shadedSpans, spanText } from '../../reports/model/fault-history.ts';
+import { sentenceParts } from '../../reports/model/sentence-parts.ts';
+import { plural } from '../../reports/text/safe-text.ts';
+import { ddmin } from '../campaigns/fuzz/shrink/ddmin.ts';
+import { attemptOf } from '../campaigns/gate/attempt.ts';
+import { type Shown, TrialRuns } from '../campaigns/why/trial-runs.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { type FaultRecording, recordedInjections, withInjections } from '../plan/fault-recording.ts';
+import { wholeNumber } from '../plan/flag-values.ts';
+import type { PlannedArguments } from '../plan/plan-arguments.ts';
+import { repeatedWords, withoutFlags } from '../plan/repeated-words.ts';
+import type { TestArguments } from '../plan/test-options.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { readSavedRun } from '../run/run-folder/read-run.ts';
+import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+
+const usualTries = 3;
+
+export async function shrinkTest(
+  args: TestArguments,
+  words: readonly string[],
+  { plan, recording }: PlannedArguments,
+): Promise<number> {
+  const tries = wholeNumber('repeat', args.repeat ?? usualTries, 1, 1000);
+  const all = recording as FaultRecording;
+  const folder = await createSeriesFolder(args.out, 'thin', new Date());
+  const status = new StatusLine();
+  const injections = recordedInjections(all);
+  const count = plural(injections.length, 'fault');
+  status.print(`${count}, up to ${plural(tries, 'run')} for each schedule, in ${folder}`);
+  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  const { signal } = interruption;
+  const trials = new TrialRuns({
+    folder,
+    words: withoutFlags(repeatedWords(words, plan), ['faults', 'fail-fast']),
+    plan: plan.summary,
+    kinds: await kindsIn(args.faults ?? ''),
+    signal,
+  });
+  let best: { readonly recording: FaultRecording; readonly shown: Shown } | undefined;
+  let lastFailure: string | undefined;
+  const fails = async (some: typeof injections): Promise<boolean> => {
+    if (signal.aborted) return false;
+    const variant = { recording: withInjections(all, some), flags: {} };
+    const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, isBrief: true });
+    lastFailure = failure ?? lastFailure;
+    const [first] = shown;
+    const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'no violation');
+    status.print(`${plural(some.length, 'fault')}: ${word}${claim} (${plural(runs, 'run')})`);
+    if (first !== undefined) best = { recording: variant.recording, shown: first };
+    return first !== undefined;
+  };
+  if (await fails(injections)) await ddmin(injections, fails);
+  if (best === undefined) {
+    print(`The violation did not come back in ${plural(trials.runs, 'run')}; --repeat gives it more`);
+    if (signal.aborted) return exitCodeOf('interrupted', interruption.by());
+    return lastFailure === undefined ? exitCodes.unknown : exitCodes.harnessFailure;
+  }
+  const { shown } = best;
+  const { history, plan: shownPlan } = await readSavedRun(shown.folder);
+  const left = recordedInjections(best.recording).length;
+  // In simulated time another command is another run.
+  const command =
+    plan.summary.environment === 'sim'
+      ? ['replay', shown.folder]
+      : [
+          ...(await trials.commandOf({ recording: best.recording, flags: {} }, '.')),
+          '--seed',
+          String(shown.seed),
+        ];
+  print(
+    [
+      left === 0
+        ? 'The violation came back without faults'
+        : `The violation came back with ${left} of ${count}:`,
+      ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
+      shown.sentence,
+      `Report:  ${shown.folder}/report.html`,
+      `Repeat:  ${shellWords(['faultline', ...command])}`,
+    ].join('\n'),
+  );
+  return exitCodes.violation;
+}
+
+/** The violations of the run whose faults are repeated. A file of faults has none; most are wrong answers. */
+async function kindsIn(folder: string): Promise<readonly string[]> {
+  const results = await readFile(join(folder, 'results.json'), 'utf8').catch(() => undefined);
+  const violations = results === undefined ? [] : attemptOf(results, folder, 0).violations;
+  return violations.length === 0 ? ['other'] : violations.map(({ shape = 'other' }) => shape);
+}

@@ -1,0 +1,50 @@
+// Ends the program when its main thread has not turned its event loop for too long, and names the line where it is. The clean-up process of the
+// run then ends the cluster.
+
+import { closeSync, writeSync } from 'node:fs';
+import { Session } from 'node:inspector';
+import { fileURLToPath } from 'node:url';
+import { workerData } from 'node:worker_threads';
+import { exitCodes } from '../run/exit-codes.ts';
+
+const shared = workerData as Int32Array;
+const ownFiles = new URL('../../', import.meta.url).href;
+const advice = '`faultline check` with its run folder judges what was recorded';
+let seen = -1;
+let stuckSeconds = 0;
+
+// Seconds are counted, not measured: while a machine is suspended, both threads are.
+setInterval(() => {
+  const [turns = 0, limit = 0] = shared;
+  stuckSeconds = turns === seen ? stuckSeconds + 1 : 0;
+  seen = turns;
+  if (limit > 0 && stuckSeconds === limit) endProgram();
+}, 1_000);
+
+function endProgram(): void {
+  setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5_000);
+  const files = new Map<string, string>();
+  const session = new Session();
+  session.connectToMainThread();
+  session.on('Debugger.scriptParsed', ({ params }) => files.set(params.scriptId, params.url));
+  session.on('Debugger.paused', ({ params: { callFrames } }) => {
+    const places = callFrames.map(
+      ({ location }) => `${files.get(location.scriptId)}:${location.lineNumber + 1}`,
+    );
+    const place = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
+    const where = place === undefined ? 'the code of the store' : fileURLToPath(place);
+    writeSync(
+      2,
+      `faultline: ${where} has not yielded for ${stuckSeconds} s, so the run was ended; ${advice}\n`,
+    );
+    // Node would write about the debugger.
+    closeSync(2);
+    const expression = `process.exit(${exitCodes.harnessFailure})`;
+    session.post('Debugger.evaluateOnCallFrame', {
+      callFrameId: callFrames.at(-1)?.callFrameId ?? '',
+      expression,
+    });
+  });
+  session.post('Debugger.enable');
+  session.post('Debugger.pause');
+}

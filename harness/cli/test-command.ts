@@ -1,0 +1,116 @@
+// `faultline test`: a run, its reports and its exit code.
+
+import { url } from 'node:inspector';
+import { basename } from 'node:path';
+import { resultsJson } from '../../reports/files/results-json.ts';
+import { placeOfCell } from '../campaigns/gate/cell-process.ts';
+import { writeReports } from '../check/write-reports.ts';
+import type { Environment } from '../core/environment.ts';
+import { UsageError } from '../core/errors.ts';
+import { rememberStart } from '../core/started-here.ts';
+import { ownKeysInWords } from '../environments/attach/own-keys.ts';
+import { insidePlace } from '../environments/machines/orders.ts';
+import { simulatedMachines } from '../environments/machines/provider.ts';
+import { idleSettings } from '../plan/config-effects.ts';
+import { planArguments } from '../plan/plan-arguments.ts';
+import { withoutFlags } from '../plan/repeated-words.ts';
+import { isSystemFile } from '../plan/system-file.ts';
+import { defaults, type TestArguments } from '../plan/test-options.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { runTest } from '../run/run-test.ts';
+import { survivingErrors, type UncaughtErrors } from '../run/uncaught-errors.ts';
+import { confirmFaults } from '../terminal/confirm-faults.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { printDryRun } from '../terminal/print-dry-run.ts';
+import { printVerdict } from '../terminal/print-verdict.ts';
+import { progress } from '../terminal/progress.ts';
+import { isLive } from '../terminal/terminal.ts';
+import { cleanUp } from './clean-command.ts';
+import { watchStuckCode } from './watch-stuck-code.ts';
+
+/** `words` repeat the run, without its seed. */
+export async function testCommand(args: TestArguments, words: readonly string[]): Promise<number> {
+  const inside = insidePlace();
+  const place = inside === undefined ? placeOfCell() : { out: inside };
+  if (inside !== undefined)
+    globalThis.fetch = (await import('../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
+  const planned = await planArguments(args, words, place);
+  const { config, plan } = planned;
+  refuseRepeating(args);
+  if (inside === undefined) for (const note of idleSettings(config)) process.stderr.write(`${note}\n`);
+  const { environment: provider, faults, summary } = plan;
+  const { nodes } = summary;
+  if (args['dry-run'])
+    return printDryRun({ environment: provider, nodes, faults, targets: nodes, keys: ownKeysInWords });
+  await cleanUp(plan.directory, provider);
+  await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
+  // "faultline why" starts it again.
+  if (inside === undefined) rememberStart(['plan', withoutFlags(words, ['seed'])]);
+  if (args.shrink) return (await import('./shrink-test.ts')).shrinkTest(args, words, planned);
+  if (args.repeat !== undefined) return (await import('./repeat-test.ts')).repeatTest(args, words, planned);
+  if (provider === simulatedMachines && inside === undefined)
+    return (await import('../campaigns/simulation/simulated-test.ts')).simulatedTest(args, words, planned, {
+      // A gate tries each of its tests again where that was asked for.
+      repeats: place.name === undefined,
+    });
+  const display = progress(plan.summary, process.stderr, args.verbose);
+  let environment: Environment | undefined;
+  const interruption = onInterrupt(
+    (text) => display.say(text),
+    () => environment?.abandon(),
+  );
+  const hasUserCode = isSystemFile(args.system);
+  // In a debugger, code may stand still. The simulator of machines notices it itself.
+  const watch = hasUserCode && inside === undefined && url() === undefined ? watchStuckCode() : () => {};
+  const work = async (uncaught: UncaughtErrors) => {
+    const { run, folder } = await runTest(plan, {
+      observer: {
+        ...display,
+        stage(name) {
+          watch(name);
+          display.stage?.(name);
+        },
+      },
+      signal: interruption.signal,
+      uncaught,
+      onEnvironment: (up) => {
+        environment = up;
+      },
+    });
+    display.end();
+    // The recording is judged outside.
+    if (inside !== undefined) return exitCodeOf(run.verdict.conclusion);
+    await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
+    if (args.json) process.stdout.write(resultsJson(run));
+    else {
+      const isLatest = args.out === defaults.out;
+      printVerdict(await withLeaders(run, folder.path), {
+        folder: folder.path,
+        isLatest,
+        isVerbose: args.verbose,
+      });
+    }
+    if (!isLive(process.stderr)) process.stderr.write(`Seed: ${run.plan.seed}\n`);
+    return exitCodeOf(run.verdict.conclusion, interruption.by());
+  };
+  try {
+    return await survivingErrors({ hasUserCode, abandon: () => environment?.abandon() }, work);
+  } catch (error) {
+    const isOfStore = error instanceof UsageError && error.message.startsWith(`${plan.system.name}: `);
+    const file = basename(args.system ?? '');
+    if (!hasUserCode || !isOfStore || error.message.includes(file)) throw error;
+    throw new UsageError(`${error.message} (${file})`, { cause: error });
+  } finally {
+    display.end();
+    interruption.release();
+  }
+}
+
+/** Throws UsageError. */
+function refuseRepeating({ repeat, shrink, faults, keep }: TestArguments): void {
+  if (shrink && faults === undefined)
+    throw new UsageError('--shrink leaves out faults of an earlier run; name it with --faults RUN');
+  if (keep && (shrink || repeat !== undefined))
+    throw new UsageError('--keep leaves one cluster running; leave it out with --repeat and --shrink');
+}

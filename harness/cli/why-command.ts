@@ -1,0 +1,116 @@
+// `faultline why RUN`: the few faults and operations that a violation needs, in one sentence, with how often they show it.
+
+import { plural, safeLine, singleLine } from '../../reports/text/safe-text.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { parseTestArguments } from '../campaigns/fuzz/read-command.ts';
+import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
+import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
+import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
+import { saveCause } from '../campaigns/why/save-cause.ts';
+import { TrialRuns } from '../campaigns/why/trial-runs.ts';
+import { UsageError } from '../core/errors.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { timeoutSignal } from '../core/time/run-time.ts';
+import { durationMs } from '../plan/duration.ts';
+import { wholeNumber } from '../plan/flag-values.ts';
+import { planArguments } from '../plan/plan-arguments.ts';
+import { repeatedWords, withoutFlags } from '../plan/repeated-words.ts';
+import { defaults } from '../plan/test-options.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { confirmFaults } from '../terminal/confirm-faults.ts';
+import { onInterrupt } from '../terminal/interrupt.ts';
+import { print } from '../terminal/runnable-commands.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import { outputWidth } from '../terminal/terminal.ts';
+import { chosenRun } from './arguments/chosen-run.ts';
+import type { WhyArguments } from './arguments/run-arguments.ts';
+import { cleanUp } from './clean-command.ts';
+import { repeatableCommand, replacedFlags } from './repeatable-command.ts';
+
+/** The most runs of a variant until the violation comes back. */
+const tries = 3;
+
+export async function whyCommand(
+  args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'>,
+): Promise<number> {
+  const limitMs = durationMs('time-budget', args['time-budget']);
+  const counted = wholeNumber('repeat', args.repeat, 1, 1000);
+  const path = await chosenRun(args);
+  const run = await readJudgedRun(path);
+  if (run.verdict.conclusion !== 'violation')
+    throw new UsageError(`${path}: has no violation to look into: ${singleLine(run.verdict.sentence)}`);
+  const command = await repeatableCommand(path, run, args.system);
+  const testArgs = await parseTestArguments(command);
+  const { plan } = await planArguments(testArgs, command);
+  await cleanUp(plan.directory, plan.environment);
+  const { nodes } = run.plan;
+  const faults = run.plan.faults.map(({ name }) => name);
+  await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
+
+  const folder = await createSeriesFolder(args.out ?? defaults.out, 'why', new Date());
+  const status = new StatusLine();
+  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  const signal = AbortSignal.any([interruption.signal, timeoutSignal(limitMs)]);
+  const begun = performance.now();
+  const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
+  const trials = new TrialRuns({
+    folder,
+    words: withoutFlags(repeatedWords(command, plan), replacedFlags),
+    plan: run.plan,
+    kinds: kindsOfRun(run),
+    signal,
+  });
+  status.print(`Repeating the violation with fewer faults, in ${folder}`);
+  const cause = await findCause(run, trials, {
+    folder: path,
+    tries,
+    counted,
+    isExact: run.plan.environment === 'sim',
+    signal,
+    readRun: readJudgedRun,
+    onStep: (text) => status.print(`${clock()}  ${text}`),
+  });
+  if (cause === undefined) return notSeenAgain(run, trials.runs, interruption.by() !== undefined);
+  await printCause(cause, trials, signal, run.plan.environment === 'sim');
+  return exitCodes.violation;
+}
+
+function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): number {
+  const once = violationSentence(run, false);
+  if (isInterrupted) {
+    print(`Interrupted before the violation came back. It was seen once: ${once}`);
+    return exitCodes.interrupted;
+  }
+  print(`${once}, once, and not again in ${plural(runs, 'run')}`);
+  print('A longer --time-budget gives it more runs. "faultline explain" shows what was recorded.');
+  return exitCodes.unknown;
+}
+
+async function printCause(
+  cause: Cause,
+  trials: TrialRuns,
+  signal: AbortSignal,
+  isExact: boolean,
+): Promise<void> {
+  const { shown, smallest, tries: all } = cause;
+  const { sentence, messages } = await saveCause(cause, trials.usualWords(cause.usual), signal);
+  // In simulated time another command is another run.
+  const command = isExact
+    ? ['replay', shown.folder]
+    : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];
+  print(
+    [
+      '',
+      wrappedText(safeLine(sentence), outputWidth()),
+      ...(all === 0 ? ['The time was up before these steps could be repeated.'] : []),
+      ...(messages.length === 0 ? [] : ['', 'Messages between the nodes meanwhile:']),
+      ...messages.map((line) => `  ${line}`),
+      '',
+      `Report:  ${shown.folder}/report.html`,
+      `Repeat:  ${shellWords(['faultline', ...command])}`,
+      `Keep:    ${shellWords(['faultline', 'keep', shown.folder, '--name', 'NAME'])}`,
+    ].join('\n'),
+  );
+}

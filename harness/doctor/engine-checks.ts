@@ -1,0 +1,79 @@
+// What the doctor reports about the Docker engine, and how to get the capabilities that it lacks.
+
+import { Engine } from '../../docker/engine/engine.ts';
+import { endpointText } from '../../docker/engine/engine-endpoint.ts';
+import type { Capability } from '../core/environment.ts';
+import { type Finding, finding } from './finding.ts';
+
+const openLimitMs = 5_000;
+
+/** The engine, or the reason why it cannot be used. */
+export async function openEngine(): Promise<Engine | string> {
+  try {
+    return await Engine.open(openLimitMs);
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
+export function engineFindings(engine: Engine | string): readonly Finding[] {
+  if (typeof engine === 'string') {
+    const why = 'nodes in containers (--env docker); --env local needs none';
+    return [finding('engine', why, { state: 'missing', ...splitAdvice(engine) })];
+  }
+  const { version, apiVersion, system, kernel, cgroupVersion } = engine.facts;
+  const { problem } = engine.config;
+  return [
+    finding('engine', 'nodes in containers (--env docker)', {
+      state: 'ok',
+      seen: `${describeEndpoint(engine)}: ${version}, API ${apiVersion}, ${system}, kernel ${kernel}, cgroups version ${cgroupVersion}`,
+    }),
+    ...(problem === undefined
+      ? []
+      : [
+          finding('docker configuration', 'the current context, registry logins and proxies', {
+            state: 'degraded',
+            seen: problem,
+            fix: 'correct the file, or set DOCKER_CONFIG to another folder',
+          }),
+        ]),
+  ];
+}
+
+/** The address of the engine, and the setting that has chosen it. */
+function describeEndpoint({ endpoint, isRemote, host, ownContainer }: Engine): string {
+  const chosenBy = endpoint.chosenBy === 'default' ? 'default' : `set by ${endpoint.chosenBy}`;
+  const remote = isRemote ? `, published ports at ${host}` : '';
+  const inside = ownContainer === undefined ? '' : ', which also runs the container of this process';
+  return `${endpointText(endpoint)} (${chosenBy}${remote}${inside})`;
+}
+
+const kernelModules = (names: string) =>
+  `on the engine’s machine: modprobe ${names}; cloud and minimal kernels lack them (Debian: apt-get install linux-image-amd64, then restart)`;
+
+const libfaketime = 'use a base image with a dynamically linked Node and Debian’s libfaketime';
+
+/** How an engine gets the capabilities that it may lack. */
+export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', string>>> = {
+  basics: `${kernelModules('ip_tables nf_tables')}; "faultline clean" removes what earlier runs left`,
+  reset: kernelModules('ipt_REJECT ip6t_REJECT'),
+  loss: kernelModules('xt_statistic'),
+  limit: kernelModules('sch_htb sch_tbf cls_u32'),
+  delay: kernelModules('sch_netem sch_htb cls_u32'),
+  duplicate: kernelModules('sch_netem sch_htb cls_u32'),
+  reorder: kernelModules('sch_netem sch_htb cls_u32'),
+  power: 'the engine must allow privileged containers, and its kernel needs the modules loop and ext4',
+  freeze: 'the engine needs the cgroup freezer; for a rootless engine delegate it (systemd: Delegate=)',
+  cpu: 'the engine needs the cgroup cpu with quotas; for a rootless engine delegate it (systemd: Delegate=)',
+  'disk-full': 'the engine must support volumes in memory (driver local, type=tmpfs)',
+  clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
+  'clock-monotonic': libfaketime,
+};
+
+/** Separates the advice that the messages of the Docker environment contain. */
+export function splitAdvice(message: string): { readonly seen: string; readonly fix?: string } {
+  const at = message.search(
+    /: (?:start one|join the group|is it running|"docker context ls"|set DOCKER_CERT_PATH)|; without a registry|; the build cannot reach/,
+  );
+  return at < 0 ? { seen: message } : { seen: message.slice(0, at), fix: message.slice(at + 2) };
+}

@@ -1,0 +1,36 @@
+// `--dry-run`: what a command would touch in a running cluster. Changes nothing.
+
+import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
+import { UsageError } from '../core/errors.ts';
+import { plannedChanges } from '../environments/attach/planned-changes.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { endsPrograms, programsHit } from '../run/nemesis/registry.ts';
+
+export interface DryRun {
+  readonly environment: EnvironmentProvider;
+  readonly nodes: readonly NodeName[];
+  readonly faults: readonly string[];
+  /** The nodes that they hit. */
+  readonly targets: readonly NodeName[];
+  /** The keys that clients write, in words. */
+  readonly keys: string;
+}
+
+/** Throws UsageError for a cluster that does not run yet, and EnvironmentError for one that cannot be tested. */
+export async function printDryRun(planned: DryRun): Promise<number> {
+  const { environment, nodes, faults, targets, keys } = planned;
+  const found = await environment.attached?.look(nodes, programsHit(faults, targets));
+  if (found === undefined)
+    throw new UsageError(
+      `--dry-run says what would be touched in a running cluster, and --env ${environment.name} starts a new one; leave it out`,
+    );
+  // A partition has rules on both of its sides.
+  const changes = faults.flatMap((fault) => plannedChanges([fault], endsPrograms(fault) ? targets : nodes));
+  const lines = [
+    'Nothing was changed. This would be touched, and left as it was:',
+    ...[...found.lines, ...(found.beside ?? []), ...changes].map((line) => `  ${line}`),
+    `  keys: ${keys}`,
+  ];
+  process.stdout.write(`${lines.join('\n')}\n`);
+  return exitCodes.valid;
+}

@@ -1,0 +1,40 @@
+// Prints the verdict on standard output: short on a terminal, complete elsewhere.
+
+import { relative } from 'node:path';
+import { terminalSummary } from '../../reports/model/terminal-summary.ts';
+import { verdictText } from '../../reports/model/verdict-text.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { print } from './runnable-commands.ts';
+import { isLive, outputWidth } from './terminal.ts';
+
+export interface PrintOptions {
+  /** The run folder, if there is one. */
+  readonly folder: string | undefined;
+  /** Whether commands find the run without its name. */
+  readonly isLatest?: boolean;
+  /** The complete text on a terminal too. */
+  readonly isVerbose?: boolean;
+}
+
+export function printVerdict(
+  run: TestRun,
+  { folder, isLatest = false, isVerbose = false }: PrintOptions,
+): void {
+  const { stdout } = process;
+  const text =
+    isLive(stdout) && !isVerbose
+      ? terminalSummary(run, {
+          columns: outputWidth(),
+          isLatest,
+          colours: stdout.hasColors(),
+          ...(folder === undefined ? {} : { folder: nearer(folder) }),
+        })
+      : verdictText(run, folder);
+  print(text);
+}
+
+/** The path from here, unless it leads upwards. */
+function nearer(path: string): string {
+  const short = relative(process.cwd(), path);
+  return short === '' || short.startsWith('..') ? path : short;
+}

@@ -1,0 +1,27 @@
+// Errors of a command as a message on stderr and an exit code.
+
+import { singleLine } from '../../reports/text/safe-text.ts';
+import { UsageError } from '../core/errors.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { runnable } from './runnable-commands.ts';
+import { errorText } from './terminal.ts';
+
+/** One line for mistakes of the user; the stack only for a bug in Faultline. */
+export function reportError(error: unknown): number {
+  if (error instanceof UsageError || isNamed(error, 'HistoryFileError')) {
+    process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
+    return exitCodes.usage;
+  }
+  if (isNamed(error, 'EnvironmentError')) {
+    process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);
+    return exitCodes.harnessFailure;
+  }
+  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  process.stderr.write(`faultline: this is a bug in Faultline, please report it\n${stack}\n`);
+  return exitCodes.bug;
+}
+
+/** By name, because importing the classes would make `--help` slow. */
+function isNamed(error: unknown, name: string): error is Error {
+  return error instanceof Error && error.name === name;
+}

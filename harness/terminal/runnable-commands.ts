@@ -1,0 +1,18 @@
+// Commands in messages as the user has to type them: `npx faultline check …` where the program was started through npm.
+
+import { withNpx } from '../../reports/text/npx-commands.ts';
+import { wrappedCommands } from '../../reports/text/wrap-text.ts';
+import { outputWidth } from './terminal.ts';
+
+const isThroughNpm =
+  /[\\/]node_modules[\\/]\.bin[\\/]/.test(process.argv[1] ?? '') ||
+  process.env['npm_lifecycle_event'] === 'start';
+
+/** Prints lines on standard output. */
+export function print(text: string): void {
+  process.stdout.write(`${wrappedCommands(runnable(text), outputWidth())}\n`);
+}
+
+export function runnable(text: string, needsNpx = isThroughNpm): string {
+  return needsNpx ? withNpx(text) : text;
+}
