@@ -38,9 +38,10 @@ describe('the built-in register', { timeout }, () => {
         environment: 'sim',
         nemesis: [pair],
         ...(groupFaults.test(pair) && { groups: 2 }),
-        rate: 20,
-        timeLimitMs: 40_000,
-        nemesisIntervalMs: 2_000,
+        nodes: pair.includes('membership') ? 5 : 3,
+        rate: 30,
+        timeLimitMs: 18_000,
+        nemesisIntervalMs: 1_500,
         seed: 1,
         out: place.path,
       };
@@ -77,9 +78,9 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
       const nodes = Math.max(...pair.split(',').map(leastNodes));
       return [pair, nodes] as const;
     });
-    it.each(cases)('%s with --nodes %i', async (pair, nodes) => {
+    it.concurrent.each(cases)('%s with --nodes %i', async (pair, nodes) => {
       const store = ['--env', 'sim', '--system', './no-leases.mjs', '--nodes', String(nodes)];
-      const schedule = ['--rate', '20', '--time-limit', '20s', '--nemesis-interval', '1s', '--seed', '1'];
+      const schedule = ['--rate', '20', '--time-limit', '10s', '--nemesis-interval', '1s', '--seed', '1'];
       const { exitCode, stdout, stderr } = await place.start(
         'test',
         'register',

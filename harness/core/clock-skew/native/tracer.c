@@ -180,7 +180,8 @@ static bool stopThreads(const Thread *process) {
 }
 
 const char *attachProcess(pid_t pid) {
-  if (findThread(pid) != NULL && mode == ATTACHED) return NULL;
+  const Thread *known = findThread(pid);
+  if (known != NULL && known->vdso.memory >= 0 && known->problem == NULL && mode == ATTACHED) return NULL;
   mode = ATTACHED;
   const char *problem = seizeThreads(pid);
   Thread *process = findThread(pid);
