@@ -31,7 +31,12 @@ describe('the packed package', () => {
       { cwd: root },
     );
     const packed = JSON.parse(stdout) as { filename: string; files: { path: string }[] }[];
-    const files = packed[0]?.files.map((file) => file.path) ?? [];
+    const paths = packed[0]?.files.map((file) => file.path) ?? [];
+    // The C sources are there for machines on which the binaries have to be built.
+    const isCSource = (path: string) => /\/native\/(?!testdata).*\.[chS]$/.test(path);
+    expect(paths).toContain('harness/core/clock-skew/native/stub.S');
+    expect(paths).toContain('harness/environments/machines/native/main.c');
+    const files = paths.filter((path) => !isCSource(path));
     expect(files).toContain('dist/harness/cli/main.js');
     if (existsSync(join(root, machines))) expect(files).toContain(machines);
     expect(files).toContain('README.md');

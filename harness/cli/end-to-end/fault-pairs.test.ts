@@ -29,26 +29,29 @@ describe('the built-in register', { timeout }, () => {
   const groupFaults = /move-shard|leave-group|stop-group/;
   const faults = possibleIn(simEnvironment({ seed: 1 })).filter((name) => name !== 'upgrade');
 
-  it.each(isLong ? pairsOf(faults) : ['kill,clock', 'pause,terminate', 'freeze,power'])(
-    '%s',
-    async (pair) => {
-      await using place = await workplace();
-      const config: TestConfig = {
-        workload: 'register',
-        environment: 'sim',
-        nemesis: [pair],
-        ...(groupFaults.test(pair) && { groups: 2 }),
-        nodes: pair.includes('membership') ? 5 : 3,
-        rate: 30,
-        timeLimitMs: 18_000,
-        nemesisIntervalMs: 1_500,
-        seed: 1,
-        out: place.path,
-      };
-      const { run } = await runTest(planTest(config, []));
-      expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
-    },
+  // The sharded register does not support these administration commands.
+  const all = pairsOf(faults).filter(
+    (pair) => !(groupFaults.test(pair) && /snapshot|transfer|membership/.test(pair)),
   );
+
+  it.each(isLong ? all : ['kill,clock', 'pause,terminate', 'freeze,power'])('%s', async (pair) => {
+    await using place = await workplace();
+    const config: TestConfig = {
+      workload: 'register',
+      environment: 'sim',
+      nemesis: [pair],
+      ...(groupFaults.test(pair) && { groups: 2 }),
+      nodes: pair.includes('membership') ? 5 : 3,
+      rate: 30,
+      // A file is damaged only while all links are healthy.
+      timeLimitMs: pair.includes('corrupt') ? 60_000 : 18_000,
+      nemesisIntervalMs: 1_500,
+      seed: 1,
+      out: place.path,
+    };
+    const { run } = await runTest(planTest(config, []));
+    expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+  });
 });
 
 const canSimulate = process.platform === 'linux' && process.arch === 'x64';
