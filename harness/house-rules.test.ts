@@ -110,6 +110,11 @@ describe('house rules', () => {
     expect(bad).toEqual([]);
   });
 
+  it('code asks for the traits of an environment, not whether it is the simulator', () => {
+    const byName = /[!=]== 'sim'|\('sim'\)/;
+    expect(production.filter((file) => byName.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
+  });
+
   it('no import fails on an old Node.js before its version is checked: what it lacks is looked up when it is used', () => {
     const early = /import \{[^}]*\bcrc32\b[^}]*\} from 'node:zlib'/;
     expect(production.filter((file) => early.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);

@@ -2,6 +2,7 @@
 
 import { parseTestArguments, wordsOf } from '../campaigns/fuzz/read-command.ts';
 import { refuseForeignStore } from '../campaigns/simulation/store-of-run.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { withoutFlags } from '../plan/repeated-words.ts';
 import type { TestRun } from '../run/finished-run.ts';
@@ -24,7 +25,7 @@ export async function repeatableCommand(
   const repeated = withoutFlags(words, ['seed']);
   // Not the environment of its plan: in a folder from elsewhere the command may differ, and name machines.
   const { env, system: own } = await parseTestArguments(words);
-  if (env === 'sim' && own !== undefined && system === undefined) {
+  if (traitsOf(env).isDeterministic && own !== undefined && system === undefined) {
     await refuseForeignStore(path, own);
     return words;
   }

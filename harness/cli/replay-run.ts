@@ -6,6 +6,7 @@ import { singleLine } from '../../reports/text/safe-text.ts';
 import { commandOf, parseTestArguments } from '../campaigns/fuzz/read-command.ts';
 import { refuseForeignStore } from '../campaigns/simulation/store-of-run.ts';
 import { writeReports } from '../check/write-reports.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { planArguments } from '../plan/plan-arguments.ts';
@@ -22,7 +23,7 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   const words = await commandOf(folder);
   const args = await parseTestArguments(words);
   // Its plan is simulated. In a folder from elsewhere the command may differ, and name code or machines.
-  if (args.env !== 'sim')
+  if (!traitsOf(args.env).isDeterministic)
     throw new UsageError(`${folder}: its command has --env ${args.env}; only --env sim can be repeated`);
   if (args.system !== undefined) await refuseForeignStore(folder, args.system);
   const saved = await readSavedRun(folder);

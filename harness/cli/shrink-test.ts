@@ -9,6 +9,7 @@ import { plural } from '../../reports/text/safe-text.ts';
 import { ddmin } from '../campaigns/fuzz/shrink/ddmin.ts';
 import { attemptOf } from '../campaigns/gate/attempt.ts';
 import { type Shown, TrialRuns } from '../campaigns/why/trial-runs.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { type FaultRecording, recordedInjections, withInjections } from '../plan/fault-recording.ts';
 import { wholeNumber } from '../plan/flag-values.ts';
@@ -68,14 +69,13 @@ export async function shrinkTest(
   const { history, plan: shownPlan } = await readSavedRun(shown.folder);
   const left = recordedInjections(best.recording).length;
   // In simulated time another command is another run.
-  const command =
-    plan.summary.environment === 'sim'
-      ? ['replay', shown.folder]
-      : [
-          ...(await trials.commandOf({ recording: best.recording, flags: {} }, '.')),
-          '--seed',
-          String(shown.seed),
-        ];
+  const command = traitsOf(plan.summary.environment).isDeterministic
+    ? ['replay', shown.folder]
+    : [
+        ...(await trials.commandOf({ recording: best.recording, flags: {} }, '.')),
+        '--seed',
+        String(shown.seed),
+      ];
   print(
     [
       left === 0

@@ -8,6 +8,7 @@ import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.t
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
 import { saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
@@ -67,13 +68,13 @@ export async function whyCommand(
     folder: path,
     tries,
     counted,
-    isExact: run.plan.environment === 'sim',
+    isExact: traitsOf(run.plan.environment).isDeterministic,
     signal,
     readRun: readJudgedRun,
     onStep: (text) => status.print(`${clock()}  ${text}`),
   });
   if (cause === undefined) return notSeenAgain(run, trials.runs, interruption.by() !== undefined);
-  await printCause(cause, trials, signal, run.plan.environment === 'sim');
+  await printCause(cause, trials, signal, traitsOf(run.plan.environment).isDeterministic);
   return exitCodes.violation;
 }
 

@@ -5,6 +5,7 @@ import { systemNamed } from '../../cluster/systems/registry.ts';
 import { type DockerOptions, dockerEnvironment } from '../../docker/provider.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { type EnvironmentName } from '../core/environment-traits.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
@@ -14,7 +15,7 @@ import type { TestConfig } from './plan-test.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
 
 interface NamedEnvironment {
-  readonly name: string;
+  readonly name: EnvironmentName;
   readonly about: string;
   /** The faults of `--nemesis all`; default the usual ones. */
   readonly all?: readonly string[];

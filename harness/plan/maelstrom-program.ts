@@ -5,6 +5,7 @@ import { basename, resolve } from 'node:path';
 import { maelstromSystem } from '../../cluster/systems/maelstrom/maelstrom-system.ts';
 import { type TopologyName, topologyNames } from '../../cluster/systems/maelstrom/topologies.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import type { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
@@ -30,7 +31,7 @@ export function maelstromProgram(
   const better = typeof workload === 'string' ? severalObjects[workload] : undefined;
   if (better !== undefined)
     throw new UsageError(`--bin: this workload uses several objects, and a program has one; use ${better}`);
-  if (base.name !== 'local' && base.name !== 'sim')
+  if (!traitsOf(base.name).runsLocally)
     throw new UsageError(`--bin: programs run on this machine, with --env local or sim, not ${base.name}`);
   if (!(latencyMs >= 0)) throw new UsageError(`--latency: ${latencyMs}; allowed: 0 or more`);
   if (!isTopology(topology)) throw unknownName('--topology', topology, topologyNames);

@@ -1,6 +1,7 @@
 // How to detect a mutant that a run has not detected.
 
 import type { Condition, Mutant } from '../../cluster/mutants/mutant.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 
 /** Faults of `faultline test` that cause a condition; the register's workload has readers on each node already. */
 const faultsFor: Partial<Record<Condition, readonly string[]>> = {
@@ -17,10 +18,9 @@ export function mutantAdvice(
   const conditions = unmasking.conditions ?? [];
   const wanted = [...new Set([...nemesis, ...conditions.flatMap((each) => faultsFor[each] ?? [])])];
   const others = conditions.filter((each) => faultsFor[each] === undefined);
-  const more =
-    environment === 'sim'
-      ? ', or another --seed'
-      : ', another --seed, or --env sim, which is faster than real time';
+  const more = traitsOf(environment).hasVirtualTime
+    ? ', or another --seed'
+    : ', another --seed, or --env sim, which is faster than real time';
   const besides = others.length === 0 ? '' : ` and has what this bug needs: ${others.join(', ')}`;
   return [
     ...(wanted.every((fault) => faults.includes(fault))

@@ -8,6 +8,7 @@ import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import type { ValueMode } from '../../workloads/register-writes.ts';
 import { allWorkloads, defaultOpsPerKey, type WorkloadSize } from '../../workloads/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { Stream } from '../core/random.ts';
@@ -186,7 +187,7 @@ export function planTest(config: TestConfig, argv: readonly string[]): TestPlan 
       config,
       system,
       faults,
-      isSimulated: environment.name === 'sim',
+      isSimulated: traitsOf(environment.name).hasVirtualTime,
     }),
     finalMs: positive('final-timeout', config.finalTimeoutMs ?? 30 * SECOND),
     setUpMs: positive('start-timeout', config.startTimeoutMs ?? 60 * SECOND),

@@ -4,6 +4,7 @@ import type { CheckResult } from '../../checkers/checker.ts';
 import { type History, HistoryBuilder } from '../../checkers/history/history.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
+import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { errorLine } from '../core/process/program-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -251,7 +252,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     const wasSlow =
       conclusion === 'unknown' ||
       this.problems.some(({ message }) => isLate.test(message) && !quotesRepeatedLine(message));
-    if (!wasSlow || this.#plan.summary.environment === 'sim') return [];
+    if (!wasSlow || traitsOf(this.#plan.summary.environment).hasVirtualTime) return [];
     const needsHigherRate = advice.some((line) => line.includes('--rate'));
     return [overloadNote(overload(), { needsHigherRate }) ?? []].flat();
   }

@@ -4,6 +4,7 @@ import { FAIL, INFO, INVOKE, NEMESIS } from '../../checkers/history/columns.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { OpType } from '../../checkers/history/operation.ts';
 import { ABSENT } from '../../checkers/history/value-dictionary.ts';
+import { traitsOf } from '../../harness/core/environment-traits.ts';
 
 /** The number of operations by outcome. `info` includes those without a completion, whose outcome is unknown too. */
 export interface OutcomeCounts {
@@ -48,7 +49,7 @@ export function isImported({ plan }: { readonly plan: { readonly environment: st
 
 /** Whether the run was simulated. Its times come from simulated clocks, which always start at the same date. */
 export function isSimulated({ plan }: { readonly plan: { readonly environment: string } }): boolean {
-  return plan.environment === 'sim';
+  return traitsOf(plan.environment).hasVirtualTime;
 }
 
 export function runFacts(history: History): RunFacts {

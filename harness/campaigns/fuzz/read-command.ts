@@ -1,6 +1,7 @@
 // Reads the command that made a simulated run from its folder, so that the run can be repeated or shrunk.
 
 import { defaultOpsPerKey } from '../../../workloads/registry.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { readWords } from '../../plan/read-words.ts';
@@ -15,7 +16,7 @@ import type { Trial } from './trial/trial.ts';
 export async function commandOf(folder: string): Promise<readonly string[]> {
   const { environment, command, seed } = await readSavedPlan(folder);
   const bad = (what: string): UsageError => new UsageError(`${folder}: ${what}`);
-  if (environment !== 'sim') {
+  if (!traitsOf(environment).isDeterministic) {
     throw bad(
       `a run with --env ${environment}, of which no two are the same; only --env sim can be repeated`,
     );

@@ -1,6 +1,7 @@
 // One test as many cells, and how often its violation came back.
 
 import { plural } from '../../../reports/text/safe-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type JudgedCell, troubledCells } from './conclude-gate.ts';
 import type { Attempt, Cell } from './gate.ts';
@@ -28,7 +29,7 @@ export function seedOfRound(
   round: number,
   isChosen: boolean,
 ): number {
-  return isChosen && environment !== 'sim' ? seed : seed + round;
+  return isChosen && !traitsOf(environment).isDeterministic ? seed : seed + round;
 }
 
 /** `Violation in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */

@@ -1,5 +1,6 @@
 // Runs the cells of a gate, several at the same time, within a budget. Only failures of the harness are tried again.
 
+import { traitsOf } from '../../core/environment-traits.ts';
 import type { Attempt, Cell, CellResult, Gate } from './gate.ts';
 
 export interface Schedule {
@@ -68,5 +69,5 @@ function expectedMs(
       cell.workload === workload && cell.environment === environment && cell.timeLimitMs >= timeLimitMs,
   );
   if (similar.length > 0) return Math.max(...similar.map(({ ms }) => ms));
-  return environment === 'sim' ? 0 : timeLimitMs;
+  return traitsOf(environment).hasVirtualTime ? 0 : timeLimitMs;
 }

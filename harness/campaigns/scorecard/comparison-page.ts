@@ -5,6 +5,7 @@ import { badge } from '../../../reports/html/icons.ts';
 import { factList, table } from '../../../reports/html/table.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { type ComparedFigure, type ComparedRow, type Comparison, differencesTitle } from './comparison.ts';
 import type { Scorecard } from './scorecard.ts';
 import { promisesPage, standingLooks } from './scorecard-page.ts';
@@ -12,7 +13,7 @@ import { valuesLegend, valuesPicture } from './values-picture.ts';
 
 export function comparisonPage(comparison: Comparison, scorecards: readonly Scorecard[]): string {
   const { systems, rows } = comparison;
-  const isSimulated = scorecards.every(({ setting }) => setting.environment === 'sim');
+  const isSimulated = scorecards.every(({ setting }) => traitsOf(setting.environment).hasVirtualTime);
   return promisesPage({
     look: { mark: 'dash', word: 'compared', tone: 'info' },
     title: `Compared: ${systems.join(', ')}`,

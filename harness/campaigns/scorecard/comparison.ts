@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { shortened } from '../../../reports/text/safe-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { medianOf, rangeText, type Unit, valueText } from './measured-values.ts';
 import { promises } from './promises/registry.ts';
 import type { Plot, Row, Scorecard, Setting } from './scorecard.ts';
@@ -48,8 +49,9 @@ export function compareScorecards(scorecards: readonly Scorecard[]): Comparison 
   const titles = new Map(scorecards.flatMap(({ rows }) => rows.map(({ name, title }) => [name, title])));
   const order = promises.map(({ name }) => name).filter((name) => titles.has(name));
   const environments = new Set(scorecards.map(({ setting }) => setting.environment));
-  const isSimulated = environments.has('sim') && environments.size === 1;
-  const isComparable = isSimulated || !environments.has('sim');
+  const simulated = [...environments].filter((name) => traitsOf(name).hasVirtualTime);
+  const isSimulated = simulated.length > 0 && simulated.length === environments.size;
+  const isComparable = isSimulated || simulated.length === 0;
   return {
     systems,
     ...(isComparable

@@ -1,6 +1,7 @@
 // One fault after the other, each on chosen nodes for a given time, with healthy times between them.
 
 import type { Json } from '../../../checkers/json.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
 import { once, phases } from '../../run/generator/order.ts';
 import { repeat } from '../../run/generator/sources.ts';
@@ -45,5 +46,5 @@ export function roundsOf(
 
 /** The short form has all simulated rounds, which are quick: a spread needs several values. */
 export function hasFewRounds(isShort: boolean, { environment }: Setting): boolean {
-  return isShort && environment !== 'sim';
+  return isShort && !traitsOf(environment).hasVirtualTime;
 }

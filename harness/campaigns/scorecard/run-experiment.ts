@@ -4,6 +4,7 @@ import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { defined } from '../../core/defined.ts';
 import type { Environment } from '../../core/environment.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
@@ -50,7 +51,7 @@ export async function runExperiment(
     return refused(experiment.name, withoutFlags(error.message));
   }
   let environment: Environment | undefined;
-  const isSimulated = plan.environment.name === 'sim';
+  const isSimulated = traitsOf(plan.environment.name).hasVirtualTime;
   const processors = experiment.load === undefined || isSimulated ? undefined : watchProcessors();
   const { run, folder } = await survivingErrors(
     { hasUserCode: isSystemFile(setting.system), abandon: () => environment?.abandon() },

@@ -8,6 +8,7 @@ import { renderSection, type Section } from '../../../reports/html/section.ts';
 import { factList, table } from '../../../reports/html/table.ts';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../reports/text/time-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { leftOutOf, standingWords, summaryOf } from './conclude-scorecard.ts';
 import { growthPicture } from './growth-picture.ts';
 import type { ExperimentResult, Row, Scorecard, Standing } from './scorecard.ts';
@@ -32,7 +33,7 @@ export function scorecardPage(scorecard: Scorecard): string {
       ...rows.map((row) => ({
         id: row.name,
         title: row.title,
-        body: () => measuredValues(row, scorecard.setting.environment === 'sim'),
+        body: () => measuredValues(row, traitsOf(scorecard.setting.environment).hasVirtualTime),
       })),
       { id: 'runs', title: 'Runs', body: () => runTable(rows) },
     ],

@@ -2,6 +2,7 @@
 
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { plural } from '../../../reports/text/safe-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { withChanges } from '../../run/provenance.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
@@ -113,7 +114,8 @@ function measuredChanges({ title, of, text, spread }: Measure, versions: readonl
     const earlier = since;
     since = runs.findLast((run) => of(run) !== undefined);
     const [before, now] = [medianOf(usual), medianOf(values)];
-    const isBetter = earlier && isOutside(values, usual, spread, earlier.environment === 'sim');
+    const isBetter =
+      earlier && isOutside(values, usual, spread, traitsOf(earlier.environment).isDeterministic);
     usual = isBetter === undefined ? [...usual, ...values] : values;
     if (earlier === undefined || isBetter === undefined) return undefined;
     return { isBetter, text: `${title.toLowerCase()}: ${text(now)}, before ${text(before)}`, since: earlier };

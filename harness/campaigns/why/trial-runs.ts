@@ -4,6 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import type { FaultRecording } from '../../plan/fault-recording.ts';
 import { faultFileText } from '../../plan/recorded-faults.ts';
 import { withoutFlags } from '../../plan/repeated-words.ts';
@@ -61,8 +62,9 @@ const faultFile = 'faults.json';
 
 /** How many runs go on at the same time. Those of processes on this machine mostly wait, and others may share a cluster. */
 function jobsIn(environment: string): number {
-  if (environment === 'sim') return Math.min(4, availableParallelism());
-  return environment === 'local' ? 3 : 1;
+  const { hasVirtualTime, runsLocally } = traitsOf(environment);
+  if (hasVirtualTime) return Math.min(4, availableParallelism());
+  return runsLocally ? 3 : 1;
 }
 
 export class TrialRuns {

@@ -3,6 +3,7 @@
 import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
 import { systemNamed } from '../../../../cluster/systems/registry.ts';
 import { plural } from '../../../../reports/text/safe-text.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
 import { roundsOf } from '../fault-rounds.ts';
 import { medianOf, valueText } from '../measured-values.ts';
 import type { Experiment, ExperimentResult, Judgement, PromiseType, Setting } from '../scorecard.ts';
@@ -57,7 +58,9 @@ function speed(names: readonly string[], { system, environment, seed }: Setting)
     config: {
       system: sideBySide(systems, groupSize),
       nodes: phase.clients,
-      ...(system === 'register' && environment === 'sim' ? { environment: simEnvironment({ seed }) } : {}),
+      ...(system === 'register' && traitsOf(environment).hasVirtualTime
+        ? { environment: simEnvironment({ seed }) }
+        : {}),
     },
     load: () => ({ phases: Array.from({ length: 10 }, () => phase), groupSize }),
   };

@@ -1,6 +1,7 @@
 // Safe under every fault: one run for each fault, with the verdict of the usual check. The built-in register also gets transactions and
 // locks under faults.
 
+import { traitsOf } from '../../../core/environment-traits.ts';
 import { faultNames } from '../../../run/nemesis/registry.ts';
 import type { RandomSchedules } from '../random-schedules.ts';
 import type { Experiment, PromiseType, Setting } from '../scorecard.ts';
@@ -27,7 +28,7 @@ export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
   leftOut({ system, environment }) {
     const tested = [...short, ofOthers].flat();
     const left = faults.filter((fault) => !tested.includes(fault)).join(', ');
-    return `safety under ${left}${system === 'register' && environment !== 'sim' ? '; transactions and locks' : ''}`;
+    return `safety under ${left}${system === 'register' && !traitsOf(environment).hasVirtualTime ? '; transactions and locks' : ''}`;
   },
   experiments: (isShort, setting) => [
     ...(isShort ? short : faults.map((fault) => [fault])).map((each) => safetyUnder(each, setting)),
@@ -56,14 +57,14 @@ export function randomSchedules(
   isShort: boolean,
   { system, environment }: Setting,
 ): readonly Experiment[] {
-  if (system !== 'register' || environment !== 'sim') return [];
+  if (system !== 'register' || !traitsOf(environment).hasVirtualTime) return [];
   const schedules = { count: isShort ? 100 : 400, breaks };
   return [{ name: `${promise}-random-schedules`, config: {}, schedules }];
 }
 
 /** Other systems promise different isolation levels. */
 function transactionRuns(isShort: boolean, setting: Setting): readonly Experiment[] {
-  if (setting.system !== 'register' || (isShort && setting.environment !== 'sim')) return [];
+  if (setting.system !== 'register' || (isShort && !traitsOf(setting.environment).hasVirtualTime)) return [];
   const { config } = safetyUnder(['partition'], setting);
   return Object.entries(ofTransactions).map(([what, workload]) => ({
     name: `safety-${what}`,
@@ -73,7 +74,8 @@ function transactionRuns(isShort: boolean, setting: Setting): readonly Experimen
 
 /** Clients have to succeed under each fault, and real systems take seconds to elect a leader. */
 export function safetyUnder(nemesis: readonly string[], { environment }: Setting): Experiment {
-  const length =
-    environment === 'sim' ? { timeLimitMs: 10_000 } : { timeLimitMs: 14_000, nemesisIntervalMs: 4_000 };
+  const length = traitsOf(environment).hasVirtualTime
+    ? { timeLimitMs: 10_000 }
+    : { timeLimitMs: 14_000, nemesisIntervalMs: 4_000 };
   return { name: `safety-${nemesis.join('-and-')}`, config: { nemesis, ...length } };
 }

@@ -3,6 +3,7 @@
 
 import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
 import { calmProfile } from '../../../../cluster/simulator/world/profile.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
 import { figuresOf } from '../figures.ts';
 import type { LoadPhase, LoadResult } from '../load.ts';
 import { medianOf, valueText } from '../measured-values.ts';
@@ -36,9 +37,10 @@ const BUSY = 0.9;
 export const scaling: PromiseType = {
   name: 'scaling',
   title: 'Scales with clients, nodes and replicas that answer reads',
-  leftOut: ({ environment }) => (environment === 'sim' ? undefined : 'clusters of other sizes'),
+  leftOut: ({ environment }) =>
+    traitsOf(environment).hasVirtualTime ? undefined : 'clusters of other sizes',
   experiments(isShort, setting) {
-    const isSimulated = setting.environment === 'sim';
+    const isSimulated = traitsOf(setting.environment).hasVirtualTime;
     const ms = isSimulated ? 200 : 250;
     const sizes = isShort && !isSimulated ? [] : clusterSizes;
     const runs = isSimulated ? 1 : isShort ? SHORT_RUNS : RUNS;
@@ -73,11 +75,11 @@ function experiment(
   system?: string,
 ): Experiment {
   const profile = { ...calmProfile, eventUs: EVENT_US };
-  const repeats = environment === 'sim' ? SIMULATED_REPEATS : REPEATS_IN_RUN;
+  const repeats = traitsOf(environment).hasVirtualTime ? SIMULATED_REPEATS : REPEATS_IN_RUN;
   return {
     name: `scaling-${name}${run === 0 ? '' : `-again-${run}`}`,
     config: {
-      ...(environment === 'sim' ? { environment: simEnvironment({ seed, profile }) } : {}),
+      ...(traitsOf(environment).hasVirtualTime ? { environment: simEnvironment({ seed, profile }) } : {}),
       ...(nodes === undefined ? {} : { nodes }),
       ...(system === undefined ? {} : { system }),
     },

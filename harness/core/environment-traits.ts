@@ -1,0 +1,30 @@
+// What each environment guarantees. Saved runs, gates and scorecards hold only an environment's name, so the traits are
+// declared by name.
+
+export interface EnvironmentTraits {
+  /** The same test with the same seed repeats a run byte for byte. */
+  readonly isDeterministic: boolean;
+  /** Time is simulated: a run takes CPU time rather than its time limit, and a busy machine does not change its result. */
+  readonly hasVirtualTime: boolean;
+  /** Each run starts its own nodes directly on this machine, so they can use its files, and runs do not share a cluster. */
+  readonly runsLocally: boolean;
+}
+
+const remote: EnvironmentTraits = { isDeterministic: false, hasVirtualTime: false, runsLocally: false };
+
+const traits = {
+  local: { isDeterministic: false, hasVirtualTime: false, runsLocally: true },
+  sim: { isDeterministic: true, hasVirtualTime: true, runsLocally: true },
+  docker: remote,
+  compose: remote,
+  containers: remote,
+  ssh: remote,
+  kubernetes: remote,
+} satisfies Record<string, EnvironmentTraits>;
+
+export type EnvironmentName = keyof typeof traits;
+
+/** An unknown environment, such as a library user's or the `none` of an imported history, guarantees nothing. */
+export function traitsOf(environment: string): EnvironmentTraits {
+  return Object.hasOwn(traits, environment) ? traits[environment as EnvironmentName] : remote;
+}
