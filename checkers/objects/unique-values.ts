@@ -69,31 +69,33 @@ function contentsAt(
   now: number,
   poll: Poll,
 ): Contents | number {
-  const stays = new Map<string | number, Stay>();
-  const takes: (readonly [value: string | number, Span])[] = [];
+  const stays: Stay[] = [];
+  const places = new Map<string | number, number>();
+  const takes: Span[] = [];
   const empty: Span[] = [];
   const crashed: Span[] = [];
-  for (const [row, { call, result, invokedAt: start, completedAt }] of operations.entries()) {
+  for (let row = 0; row < operations.length; row++) {
+    const { call, result, invokedAt: start, completedAt } = operations[row]!;
     if (start > now) break;
     poll();
-    const span = { row, start, end: completedAt <= now ? completedAt : Infinity };
+    const end = completedAt <= now ? completedAt : Infinity;
     if (call.f === put) {
-      const stay = { put: row, a: start, l: span.end, take: NONE, r: Infinity, b: Infinity };
-      stays.set(registerKey(call.value), stay);
-    } else if (span.end === Infinity) crashed.push(span);
-    else if (result?.value === undefined) empty.push(span);
-    else takes.push([registerKey(result.value), span]);
+      places.set(registerKey(call.value), stays.length);
+      stays.push({ put: row, a: start, l: end, take: NONE, r: Infinity, b: Infinity });
+    } else
+      (end === Infinity ? crashed : result?.value === undefined ? empty : takes).push({ row, start, end });
   }
-  for (const [value, span] of takes) {
-    const stay = stays.get(value);
+  for (const span of takes) {
+    const place = places.get(registerKey(operations[span.row]!.result?.value)) ?? stays.length;
+    const stay = stays[place];
     if (stay === undefined || stay.take !== NONE || stay.a > span.end) return span.end;
-    stays.set(value, takenBy(stay, span));
+    stays[place] = takenBy(stay, span);
   }
-  return { stays: [...stays.values()].filter(({ l }) => l < Infinity), empty, crashed };
+  return { stays: stays.filter(({ l }) => l < Infinity), empty, crashed };
 }
 
-export function takenBy(stay: Stay, { row, start, end }: Span): Stay {
-  return { ...stay, l: Math.min(stay.l, end), take: row, r: Math.max(start, stay.a), b: end };
+export function takenBy({ put, a, l }: Stay, { row, start, end }: Span): Stay {
+  return { put, a, l: Math.min(l, end), take: row, r: Math.max(start, a), b: end };
 }
 
 /** Puts rows in the order of their keys. Rows with the same key stay in the order in which they are added. */
@@ -108,7 +110,13 @@ export class KeyedRows {
 
   sorted(): Int32Array {
     const size = this.#rows.length;
-    const places = Float64Array.from(this.#keys, (key, place) => key * size + place).sort();
-    return Int32Array.from(places, (place) => this.#rows[place % size] as number);
+    // Plain loops, because `from` with a callback takes several times as long as the sort.
+    const places = new Float64Array(size);
+    for (let place = 0; place < size; place++) places[place] = this.#keys[place]! * size + place;
+    places.sort();
+    const rows = new Int32Array(size);
+    for (let at = 0; at < size; at++)
+      rows[at] = this.#rows[places[at]! - Math.floor(places[at]! / size) * size]!;
+    return rows;
   }
 }

@@ -15,7 +15,7 @@
 
 import type { Algorithm } from '../../linearizability/algorithm.ts';
 import { NONE } from '../../linearizability/subhistory.ts';
-import { KeyedRows, type Stay, takenBy, uniqueValuesAlgorithm } from '../unique-values.ts';
+import { KeyedRows, takenBy, uniqueValuesAlgorithm } from '../unique-values.ts';
 
 export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enqueue', (contents, poll) => {
   const empty = contents.empty.toSorted((x, y) => x.end - y.end);
@@ -27,13 +27,13 @@ export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enq
       return dequeue === undefined ? stay : takenBy(stay, dequeue);
     });
   const byDequeue = byEnqueue.toSorted((x, y) => x.b - y.b);
-  const placed = new Set<Stay | undefined>();
+  const placed = new Set<number | undefined>();
   const order = new KeyedRows();
   let [enqueuedAt, dequeuedAt] = [0, 0];
   for (let [i, j, k] = [0, 0, 0]; ; ) {
     poll();
-    while (placed.has(byEnqueue[i])) i++;
-    while (placed.has(byDequeue[j])) j++;
+    while (placed.has(byEnqueue[i]?.put)) i++;
+    while (placed.has(byDequeue[j]?.put)) j++;
     const [first, next] = [byEnqueue[i], byDequeue[j]];
     // The queue can be empty once the values so far are out, and before another one is certainly in.
     for (let one = empty[k]; one !== undefined; one = empty[++k]) {
@@ -45,7 +45,7 @@ export const uniqueQueue: Algorithm = uniqueValuesAlgorithm('unique-queue', 'enq
     if (first === undefined || next === undefined) return k === empty.length ? order.sorted() : empty[k]?.end;
     const stay = first.r <= next.b ? first : next;
     if (stay.a > first.l) return stay.b;
-    placed.add(stay);
+    placed.add(stay.put);
     enqueuedAt = Math.max(enqueuedAt, stay.a);
     dequeuedAt = Math.max(dequeuedAt, stay.r);
     order.add(stay.put, enqueuedAt);

@@ -38,31 +38,36 @@ export class MinTree {
     this.#updateAbove(to - 1 + this.#leaves);
   }
 
-  /** Infinity for an empty range. */
+  /** Infinity for an empty range. Only for a tree that nothing was added to. */
   min(from: number, to: number): number {
-    return this.#minBelow(1, 0, this.#leaves, from, to);
+    const min = this.#min;
+    let result = Infinity;
+    let left = from + this.#leaves;
+    for (let right = to + this.#leaves; left < right; left >>= 1, right >>= 1) {
+      if (left & 1) result = Math.min(result, min[left++]!);
+      if (right & 1) result = Math.min(result, min[--right]!);
+    }
+    return result;
   }
 
   /** The first index from `from` on whose number is at most `bound`; Infinity if there is none. */
   firstAtMost(from: number, bound: number): number {
-    return this.#firstBelow(1, 0, this.#leaves, from, bound);
-  }
-
-  #minBelow(node: number, start: number, end: number, from: number, to: number): number {
-    if (to <= start || end <= from) return Infinity;
-    if (from <= start && end <= to) return this.#min[node]!;
-    const middle = (start + end) >> 1;
-    const left = this.#minBelow(2 * node, start, middle, from, to);
-    return this.#added[node]! + Math.min(left, this.#minBelow(2 * node + 1, middle, end, from, to));
-  }
-
-  #firstBelow(node: number, start: number, end: number, from: number, bound: number): number {
-    if (end <= from || this.#min[node]! > bound) return Infinity;
-    if (node >= this.#leaves) return start;
-    const middle = (start + end) >> 1;
-    const rest = bound - this.#added[node]!;
-    const left = this.#firstBelow(2 * node, start, middle, from, rest);
-    return left === Infinity ? this.#firstBelow(2 * node + 1, middle, end, from, rest) : left;
+    const min = this.#min;
+    const added = this.#added;
+    let node = from + this.#leaves;
+    /** The bound without what was added to the ancestors of the node. */
+    let rest = bound;
+    for (let above = node >> 1; above > 0; above >>= 1) rest -= added[above]!;
+    // Goes right and up to the first subtree that has such a number, then down to it.
+    for (; min[node]! > rest; node++) {
+      for (; node & 1; node >>= 1) rest += added[node >> 1]!;
+      if (node === 0) return Infinity;
+    }
+    while (node < this.#leaves) {
+      rest -= added[node]!;
+      node = min[2 * node]! <= rest ? 2 * node : 2 * node + 1;
+    }
+    return node - this.#leaves;
   }
 
   #addBelow(node: number, amount: number): void {

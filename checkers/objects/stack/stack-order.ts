@@ -109,16 +109,15 @@ function orderOf(values: readonly Stay[], empty: readonly Span[], poll: Poll): I
 /** Adds the pushes and pops of values that are sorted by l. If a stretch has no bottom value, returns when the last candidate was popped. */
 function addNested(stays: readonly Stay[], order: KeyedRows, poll: Poll): number | undefined {
   const size = stays.length;
-  /** Value i covers the l of the values after it and before this index. */
-  const reach = Int32Array.from(stays, ({ r }) => firstIndex(size, (at) => stays[at]!.l > r));
+  const { reach, negatedPopStarts, byStart } = columnsOf(stays);
   // In all three trees, placed values have Infinity. The last two hold negated times, so that the minimum is the latest.
   const covers = new MinTree(countCovers(reach));
-  const popStarts = new MinTree(stays.map(({ r }) => -Math.min(r, NEVER)));
+  const popStarts = new MinTree(negatedPopStarts);
   /** Only of values whose push began before the current stretch. */
   const popEnds = new MinTree(new Float64Array(size).fill(Infinity));
-  const byStart = Int32Array.from(stays.keys()).sort((x, y) => stays[x]!.a - stays[y]!.a);
   const isPlaced = new Uint8Array(size);
-  const pops: (readonly [row: number, at: number])[] = [];
+  const popRows: number[] = [];
+  const popTimes: number[] = [];
   let begun = 0;
   for (let from = 0; from < size; ) {
     poll();
@@ -131,23 +130,43 @@ function addNested(stays: readonly Stay[], order: KeyedRows, poll: Poll): number
     if (bottom >= to) return -popEnds.min(from, to);
     const { put, take } = stays[bottom]!;
     order.add(put, 3 * (first - 1) + 2);
-    if (last < NEVER) pops.push([take, last]);
+    if (last < NEVER) {
+      popRows.push(take);
+      popTimes.push(last);
+    }
     covers.add(bottom + 1, reach[bottom]!, -1);
-    for (const tree of [covers, popStarts, popEnds]) tree.set(bottom, Infinity);
     isPlaced[bottom] = 1;
+    // No later query includes the values before `from`.
+    if (bottom > from) for (const tree of [covers, popStarts, popEnds]) tree.set(bottom, Infinity);
     while (isPlaced[from] === 1) from++;
   }
   // Of two values that are popped at the same instant, the upper one was placed later.
-  for (const [row, at] of pops.reverse()) order.add(row, 3 * at);
+  for (let at = popRows.length - 1; at >= 0; at--) order.add(popRows[at]!, 3 * popTimes[at]!);
   return undefined;
+}
+
+/** Value i covers the l of the values after it and before `reach[i]`. `byStart` has the indexes in the order of a. */
+function columnsOf(stays: readonly Stay[]): Record<'reach' | 'negatedPopStarts' | 'byStart', Int32Array> {
+  const size = stays.length;
+  const pushEnds = new Int32Array(size);
+  const negatedPopStarts = new Int32Array(size);
+  const starts = new KeyedRows();
+  for (let index = 0; index < size; index++) {
+    const { a, l, r } = stays[index]!;
+    pushEnds[index] = l;
+    negatedPopStarts[index] = -Math.min(r, NEVER);
+    starts.add(index, a);
+  }
+  const reach = negatedPopStarts.map((start) => firstIndex(size, (at) => pushEnds[at]! > -start));
+  return { reach, negatedPopStarts, byStart: starts.sorted() };
 }
 
 /** By value: how many earlier values cover its l. */
 function countCovers(reach: Int32Array): Int32Array {
   const counts = new Int32Array(reach.length + 1);
-  for (const [index, end] of reach.entries()) {
+  for (let index = 0; index < reach.length; index++) {
     counts[index + 1]!++;
-    counts[end]!--;
+    counts[reach[index]!]!--;
   }
   for (let index = 1; index < counts.length; index++) counts[index]! += counts[index - 1]!;
   return counts.subarray(0, reach.length);
