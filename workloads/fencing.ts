@@ -17,6 +17,7 @@ export function fencingWorkload(size: WorkloadSize): WorkloadParts {
     generator: onLocks(size, size.opsPerKey, asHolder),
     checker: { checker: 'fencing' },
     required: ['acquire', 'put'],
+    minClients: 2,
   };
 }
 

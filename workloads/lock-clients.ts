@@ -21,12 +21,17 @@ export function onLocks(
   calls: number,
   client: (pause: HolderPause) => OpGenerator,
 ): OpGenerator {
-  const clients = concurrency % nodes === 0 ? nodes : concurrency;
+  // One client from each node, but never a single one: a lock that nobody contends for cannot fail.
+  const clients = nodes > 1 && concurrency % nodes === 0 ? nodes : concurrency;
   return concurrentKeys({
     keys: (n) => `lock-${n + 1}`,
     threadsPerKey: clients,
     stream,
-    plan: (_, keyStream) => pipe(eachThread(client(holderPause(keyStream, clients))), limit(calls)),
+    plan(key, keyStream) {
+      // If all clients share one lock at a time, every other lock in turn has no pauses.
+      const isBrisk = clients === concurrency && /[13579]$/.test(key);
+      return pipe(eachThread(client(isBrisk ? () => 0 : holderPause(keyStream, clients))), limit(calls));
+    },
   });
 }
 

@@ -16,6 +16,7 @@ export function lockWorkload(size: WorkloadSize): WorkloadParts {
     generator: onLocks(size, Math.ceil(size.opsPerKey / 4), acquireThenRelease),
     checker: { checker: 'linearizable', model: 'fenced-lock' },
     required: ['acquire', 'release'],
+    minClients: 2,
   };
 }
 

@@ -6,7 +6,7 @@ import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
 import { concurrentKeys } from '../harness/run/generator/keys.ts';
 import { limit, phases } from '../harness/run/generator/order.ts';
 import { mix } from '../harness/run/generator/parallel.ts';
-import { fromFunction, fromState, repeat } from '../harness/run/generator/sources.ts';
+import { fromFunction, repeat, sequence } from '../harness/run/generator/sources.ts';
 import { sleep } from '../harness/run/generator/timing.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
@@ -26,22 +26,21 @@ export function setWorkload({ nodes, concurrency, opsPerKey, stream }: WorkloadS
         return pipe(mix(random, adds, repeat(read)), limit(opsPerKey));
       },
     }),
-    finalGenerator: phases(onAllKeys('s', read), sleep(catchUpMs), onAllKeys('s', read)),
+    finalGenerator: onUsedKeys(read),
+    finalSeesAll: true,
     checker: { checker: 'set', model: 'set' },
     required: ['add', 'read'],
     progressCalls: ['add'],
   };
 }
 
-const maxKeys = 10_000;
-
-/** Makes the call once on each key `PREFIX1`, `PREFIX2` …, until a reply shows a key that was never used. */
-export function onAllKeys(prefix: string, call: Call): OpGenerator {
-  return fromState(1, {
-    next: (n) => (n > maxKeys ? undefined : { call: { ...call, key: `${prefix}${n}` }, after: n + 1 }),
-    update(n, { type, f, value = null }) {
-      const isUnused = value === null || (Array.isArray(value) && value.length === 0);
-      return type === 'ok' && f === call.f && isUnused ? Infinity : n;
-    },
-  });
+/** Makes the call on every key that was used, twice. Needs the events of the earlier phases. */
+function onUsedKeys(call: Call, keys: readonly string[] = []): OpGenerator {
+  const calls = sequence(keys.map((key) => ({ ...call, key })));
+  const self: OpGenerator = {
+    next: (context) => phases(calls, sleep(catchUpMs), calls).next(context),
+    update: (_, { key }) =>
+      key === undefined || keys.lastIndexOf(key) >= 0 ? self : onUsedKeys(call, [...keys, key]),
+  };
+  return self;
 }

@@ -157,7 +157,7 @@ describe('violations', () => {
     ],
     [
       'bank',
-      'wrong total: n3 read a total of 95, and the total of all accounts is 100',
+      'wrong total: n3 read a total of 95, and the total of all accounts is 100 (the most frequent total)',
       [
         [0, 5, 'read', undefined, { a: 50, b: 50 }],
         [0, 5, 'read', undefined, { a: 45, b: 55 }],
@@ -254,6 +254,27 @@ describe('valid histories', () => {
         [20, 25, 'committed', undefined, 4],
         [30, 45, 'commit', 7],
         [31, 35, 'committed', undefined, 7],
+      ],
+    ],
+    [
+      'a commit that begins while the committed offset is being read may be seen',
+      'log',
+      [
+        [0, 5, 'send', 'a', 0],
+        [6, 9, 'poll', 0, [[0, 'a']]],
+        [10, 20, 'committed', undefined, 5],
+        [12, 18, 'commit', 5],
+      ],
+    ],
+    [
+      'a bank may be empty until it is opened, and transfers may cancel out',
+      'bank',
+      [
+        [0, 1, 'read', undefined, {}],
+        [2, 3, 'read', undefined, { a: 5, b: 5 }],
+        [4, 5, 'transfer', { from: 'a', to: 'b', amount: 2 }],
+        [6, 7, 'transfer', { from: 'b', to: 'a', amount: 2 }],
+        [8, 9, 'read', undefined, { a: 5, b: 5 }],
       ],
     ],
     [

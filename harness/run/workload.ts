@@ -25,6 +25,8 @@ export interface Workload {
   readonly checker: Checker | CheckerSpec;
   /** Functions that need a successful operation before, during and after faults; without one the verdict is unknown. */
   readonly required: readonly string[];
+  /** With fewer clients, no store could fail this workload. */
+  readonly minClients?: number;
   /** Functions of which one must succeed again after all faults are healed. Absent: liveness is not checked. */
   readonly progressCalls?: readonly string[];
   /** Where `checker` is an object: the name of the model against which `faultline check` judges the history. */

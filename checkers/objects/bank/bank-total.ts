@@ -8,6 +8,7 @@ import { isInteger } from '../counter/amount.ts';
 import { type Members, memberName, membersOf } from '../map/map-members.ts';
 import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
+import { transfersHadNoEffect } from './transfer-effects.ts';
 
 export const bankTotal: ObjectAnalysis = {
   name: 'bank',
@@ -67,10 +68,7 @@ interface Balances extends Total {
 }
 
 function analyseBank({ operations }: ObjectOperations, found: Findings, initial?: Total): string | undefined {
-  const values = operations.flatMap((read): [Operation, Members][] => {
-    const accounts = read.call.f === 'read' ? (accountsIn(read.result?.value) ?? []) : [];
-    return accounts.length === 0 ? [] : [[read, accounts]];
-  });
+  const values = accountsRead(operations);
   if (values.length === 0) return 'no read of the accounts succeeded';
   found.count('reads', values.length);
   const reads: Balances[] = [];
@@ -87,7 +85,19 @@ function analyseBank({ operations }: ObjectOperations, found: Findings, initial?
     if (read.total !== right?.total) found.find('wrong-total', () => wrongTotal(read, right));
     if (read.negative !== undefined) found.find('negative', () => negativeBalance(read));
   }
-  return undefined;
+  return transfersHadNoEffect(operations, values) ? 'no read showed the effect of any transfer' : undefined;
+}
+
+/** A read without accounts is left out until its node has returned some: they may not have been opened there yet. */
+function accountsRead(operations: readonly Operation[]): (readonly [Operation, Members])[] {
+  const openSince = new Map<string, number>();
+  return operations.flatMap((read) => {
+    if (read.call.f !== 'read' || read.result === undefined) return [];
+    const accounts = accountsIn(read.result.value) ?? [];
+    const since = openSince.get(actor(read)) ?? Infinity;
+    if (accounts.length > 0) openSince.set(actor(read), Math.min(since, read.completedAt));
+    return accounts.length > 0 || since < read.invokedAt ? [[read, accounts] as const] : [];
+  });
 }
 
 /** The balances by account. Some banks number their accounts, and return a list. Undefined for another form. */
@@ -114,14 +124,16 @@ function balancesOf(read: Operation, accounts: Members): Balances {
 }
 
 /** For a history without the opening of the accounts. Most reads are right even in a broken bank, and the first one may be wrong. */
-function mostFrequent(reads: readonly Balances[]): Balances | undefined {
+function mostFrequent(all: readonly Balances[]): Total | undefined {
+  const reads = all.filter(({ accounts }) => accounts > 0);
   const counts = new Map<number, { count: number; example: Balances }>();
   for (const read of reads) {
     const entry = counts.get(read.total) ?? { count: 0, example: read };
     entry.count++;
     counts.set(read.total, entry);
   }
-  return [...counts.values()].sort((a, b) => b.count - a.count)[0]?.example;
+  const [first] = [...counts.values()].sort((a, b) => b.count - a.count);
+  return first && { ...first.example, origin: 'the most frequent total' };
 }
 
 function wrongTotal({ read, total, accounts }: Balances, right: Total | undefined): Finding {

@@ -3,7 +3,7 @@
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { valueText } from '../../linearizability/explain/describe-operation.ts';
+import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { acted, actor, when } from '../../linearizability/explain/explanation.ts';
 import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
@@ -29,7 +29,9 @@ function analyseIds({ history, operations }: ObjectOperations, found: Findings):
     if (first === undefined) known.set(registerKey(id), operation);
     else found.find('duplicated', () => duplicated(history, id, first, operation));
   }
-  return known.size === 0 ? 'no id was generated' : undefined;
+  if (known.size === 0) return 'no id was generated';
+  const empty = operations.filter(({ result }) => result !== undefined && (result.value ?? null) === null);
+  return empty.length === 0 ? undefined : `${counted(empty.length, 'successful generate')} returned no id`;
 }
 
 function duplicated(history: History, id: Json, first: Operation, second: Operation): Finding {

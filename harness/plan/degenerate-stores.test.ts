@@ -1,0 +1,137 @@
+// No workload may accept a store that does no work. Every workload in the registry runs against every store here, in simulated time.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import type { Call, Outcome } from '../../checkers/history/operation.ts';
+import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
+import { storeSystem } from '../../cluster/systems/custom-store/custom-store-system.ts';
+import { registerSystem } from '../../cluster/systems/register/register-system.ts';
+import { allWorkloads } from '../../workloads/registry.ts';
+import { Stream } from '../core/random.ts';
+import type { System } from '../core/system.ts';
+import { runTest } from '../run/run-test.ts';
+import type { Workload } from '../run/workload.ts';
+import { planTest } from './plan-test.ts';
+
+/** An adapter whose functions all return `reply(call)`. It skips the smoke check, which a store could pass before it degenerates. */
+function replying(
+  { object = 'register', required, calls = [...required, 'cas'] }: Workload,
+  reply: (call: Call) => unknown,
+): System {
+  const functions = Object.fromEntries(calls.map((f) => [f, async (_: unknown, call: Call) => reply(call)]));
+  const adapter = storeSystem({
+    name: 'degenerate',
+    start: () => ['true'],
+    connect: async () => ({}),
+    objects: { [object]: functions },
+  });
+  const nothing = async () => {};
+  return { ...adapter, start: nothing, awaitReady: nothing, warnings: async () => [] };
+}
+
+/** A correct store, whose replies `change` may replace. */
+function changing(workload: Workload, change: (call: Call, outcome: Outcome) => Outcome): System {
+  const store = workload.object === 'echo' ? replying(workload, ({ value }) => value) : registerSystem({});
+  return {
+    ...store,
+    async openClient(...args) {
+      const client = await store.openClient(...args);
+      return {
+        close: () => client.close(),
+        async invoke(call, signal) {
+          return change(call, await client.invoke(call, signal));
+        },
+      };
+    },
+  };
+}
+
+/** Repeats the first reply that `counts`, for each function and key. */
+function frozen(workload: Workload, counts: (outcome: Outcome) => boolean): System {
+  const first = new Map<string, Outcome>();
+  return changing(workload, ({ f, key }, outcome) => {
+    if (!first.has(`${f} ${key}`) && outcome.type === 'ok' && counts(outcome))
+      first.set(`${f} ${key}`, outcome);
+    return first.get(`${f} ${key}`) ?? outcome;
+  });
+}
+
+const valueOf = (outcome: Outcome) => (outcome.type === 'ok' ? outcome.value : undefined);
+const hasData = (outcome: Outcome) =>
+  !['[]', '{}', '0', undefined].includes(JSON.stringify(valueOf(outcome)));
+
+/** The same form of reply, without any data. */
+function emptied(call: Call, outcome: Outcome): Outcome {
+  const value = valueOf(outcome);
+  if (call.f === 'txn') return { type: 'ok', value: call.value ?? [] };
+  return Array.isArray(value) ? { type: 'ok', value: [] } : { type: 'ok' };
+}
+
+const writes = ['write', 'cas', 'add', 'enqueue', 'send', 'open', 'transfer'];
+
+/** Answers writes as a correct store does. From call number `from` on, all other calls succeed and find it empty. */
+function forgetful(workload: Workload, from: number): System {
+  let calls = 0;
+  return changing(workload, (call, outcome) =>
+    calls++ < from || writes.includes(call.f) ? outcome : emptied(call, outcome),
+  );
+}
+
+const stores: Record<string, (workload: Workload) => System> = {
+  'acknowledges and stores nothing': (workload) => forgetful(workload, 0),
+  'loses everything during the test': (workload) => forgetful(workload, 30),
+  'returns its request': (workload) => replying(workload, ({ value }) => value),
+  'returns nothing': (workload) => replying(workload, () => undefined),
+  'returns an empty list': (workload) => replying(workload, () => []),
+  'returns an empty object': (workload) => replying(workload, () => ({})),
+  'returns false': (workload) => replying(workload, () => false),
+  'returns true': (workload) => replying(workload, () => true),
+  'returns 0': (workload) => replying(workload, () => 0),
+  'repeats its first reply': (workload) => frozen(workload, () => true),
+  'repeats its first reply with data': (workload) => frozen(workload, hasData),
+};
+
+/** Behavior that the workload's specification allows. */
+const legal = new Set(['echo: returns its request']);
+
+async function verdictOf(workload: string, system: System) {
+  const out = await mkdtemp(join(tmpdir(), 'faultline-degenerate-'));
+  onTestFinished(() => rm(out, { recursive: true, force: true }));
+  const environment = simEnvironment({ seed: 1 });
+  const size = {
+    nodes: 1,
+    concurrency: 3,
+    rate: 100,
+    timeLimitMs: 2000,
+    finalTimeoutMs: 2000,
+    recoveryTimeoutMs: 1000,
+  };
+  const plan = planTest({ workload, system, environment, nemesis: ['none'], seed: 1, out, ...size }, []);
+  return (await runTest(plan)).run;
+}
+
+it.each(['lock', 'fencing'])('%s refuses a single client, whom every store would satisfy', (workload) => {
+  expect(() => planTest({ workload, nodes: 1, concurrency: 1, nemesis: [] }, [])).toThrow(
+    'at least 2 clients',
+  );
+});
+
+describe.each(allWorkloads)('the workload $name', ({ name, make }) => {
+  const workload = make({ nodes: 1, concurrency: 3, values: 'unique', opsPerKey: 200, stream: Stream.of(1) });
+
+  it('accepts a correct store', async () => {
+    const { verdict } = await verdictOf(
+      name,
+      changing(workload, (_, outcome) => outcome),
+    );
+    expect(verdict.conclusion, verdict.sentence).toBe('valid');
+  });
+
+  it.each(Object.entries(stores))('with a store that %s', async (behavior, storeFor) => {
+    const { verdict, history } = await verdictOf(name, storeFor(workload));
+    expect([...history].some(({ type, process }) => type !== 'invoke' && process !== 'nemesis')).toBe(true);
+    expect(verdict.conclusion === 'valid', verdict.sentence).toBe(legal.has(`${name}: ${behavior}`));
+  });
+});
