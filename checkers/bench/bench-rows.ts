@@ -1,8 +1,10 @@
 // The rows of the benchmark: the generated histories and the model for each.
 
 import type { History } from '../history/history.ts';
+import type { ObjectCheckerName } from '../registry.ts';
 import { simulatedBacklog } from './simulated-backlog.ts';
 import { type SimulationShape, simulatedHistory } from './simulated-history.ts';
+import { simulatedKv } from './simulated-kv.ts';
 import { type QueueShape, simulatedQueue } from './simulated-queue.ts';
 
 export interface BenchRow {
@@ -10,6 +12,8 @@ export interface BenchRow {
   readonly name: string;
   /** The name of a model in the registry. */
   readonly model: string;
+  /** Checks the history in place of the model alone. Only the whole check is timed. */
+  readonly checker?: ObjectCheckerName;
   /** Numbers of operations, increasing. */
   readonly lengths: readonly number[];
   /** The number of histories, one per seed. With more than one, the figures summarize all of them. */
@@ -139,6 +143,14 @@ export const rows: readonly BenchRow[] = [
   queueRow('queue 100-clients 0%-crashed good', { clients: 100 }),
   queueRow('queue 10-clients 0%-crashed swapped', { clients: 10, swapped: true }),
   ...backlogRows(),
+  {
+    name: 'kv watched 10-clients 0%-crashed good',
+    model: 'kv',
+    checker: 'kv',
+    lengths: POWERS,
+    seeds: 1,
+    history: (_, operations) => simulatedKv(operations),
+  },
 ];
 
 export function rowNamed(name: string): BenchRow {

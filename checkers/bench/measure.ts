@@ -1,7 +1,7 @@
 // Measures one row at one length, in this process.
 
 import { writeFileSync } from 'node:fs';
-import { type Budget, budget } from '../checker.ts';
+import { type Budget, budget, type Checker } from '../checker.ts';
 import { writeHistory } from '../formats/write-history.ts';
 import type { History } from '../history/history.ts';
 import { check } from '../linearizability/check.ts';
@@ -11,6 +11,7 @@ import type { Subhistory } from '../linearizability/subhistory.ts';
 import { findOrderError } from '../linearizability/verify.ts';
 import type { Model } from '../model.ts';
 import { modelNamed } from '../objects/registry.ts';
+import { builtInChecker } from '../registry.ts';
 import { type BenchRow, rowNamed } from './bench-rows.ts';
 import { median, processorMs } from './process-usage.ts';
 
@@ -66,6 +67,8 @@ export function modelOf(name: string): Model<unknown> {
 /** `file`: where to write the history for the reference checker. */
 export async function measure(name: string, operations: number, file?: string): Promise<Measures> {
   const row = rowNamed(name);
+  if (row.checker !== undefined)
+    return measureChecker(builtInChecker({ checker: row.checker }), row, operations);
   const model = modelOf(row.model);
   const warmUp = row.history(2, Math.min(operations, 20_000));
   // The first check shows whether the history can be decided quickly. If not, it is not repeated.
@@ -91,6 +94,23 @@ export async function measure(name: string, operations: number, file?: string): 
     verifyMs: median(runs.map((run) => run.verifyMs)),
     checkMs: median(checks.map(({ ms }) => ms)),
     ...(shown === undefined ? {} : { shown }),
+  };
+}
+
+async function measureChecker(checker: Checker, row: BenchRow, operations: number): Promise<Measures> {
+  await checker.check(row.history(2, Math.min(operations, 20_000)), limits());
+  const history = row.history(1, operations);
+  globalThis.gc?.();
+  const began = processorMs();
+  const { validity } = await checker.check(history, limits());
+  const checkMs = processorMs() - began;
+  return {
+    verdict: validity,
+    algorithm: checker.name,
+    columnsMs: 0,
+    decideMs: checkMs,
+    verifyMs: 0,
+    checkMs,
   };
 }
 

@@ -87,6 +87,10 @@ const objectRounds: Readonly<Partial<Record<ObjectCheckerName, Round>>> = {
     ['acquire', 'a', n],
     ['put', n],
   ],
+  kv: (n) => [
+    ['put', n, { revision: n }],
+    ['get', undefined, { value: n, version: n, revision: n }],
+  ],
   echo: (n) => [
     ['echo', n, n],
     ['echo', -n, -n],

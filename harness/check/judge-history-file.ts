@@ -31,7 +31,13 @@ import type { TestRun } from '../run/finished-run.ts';
 import { judgeLoadedHistory } from './judge-loaded-history.ts';
 import type { JudgeListener, JudgeOptions } from './judge-options.ts';
 import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
-import { hasTransactions, judgesOf, refuseUnknownCalls, usualModel } from './suggest-models.ts';
+import {
+  hasTransactions,
+  isKeyValueHistory,
+  judgesOf,
+  refuseUnknownCalls,
+  usualModel,
+} from './suggest-models.ts';
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
 
@@ -80,6 +86,10 @@ async function judgeByItsCalls(
   if (options.transactions === true)
     throw new UsageError(`--workload: ${inputName(path)} has no transactions; allowed: ${judgesOf(loaded)}`);
   const { consistency } = options;
+  if (consistency === undefined && isKeyValueHistory(loaded)) {
+    listener.note('is checked as a key-value store; --model for another object');
+    return judgeRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
+  }
   const model = consistency === undefined || consistency === 'eventual' ? usualModel(loaded) : undefined;
   if (model === undefined) throw noTransactions(path, loaded, options);
   listener.note(`is judged as a ${model}; --model for another object`);

@@ -4,6 +4,8 @@ import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
+import type { Op } from '../../checkers/history/operation.ts';
+import { replyOf } from '../../checkers/objects/kv/kv-calls.ts';
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
 import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
@@ -32,6 +34,20 @@ export function usualModel(loaded: LoadedHistory): string | undefined {
   );
   const [only, ...others] = register === undefined ? fittingJudges(loaded) : [register];
   return others.length === 0 && modelNamed(only ?? '') !== undefined ? only : undefined;
+}
+
+/** Whether the history has calls or versions that only the kv checker understands. Plain gets, puts and deletes are a register's. */
+export function isKeyValueHistory(loaded: LoadedHistory): boolean {
+  if (!knowsCalls(loaded, { checker: 'kv' })) return false;
+  const { history } = withKnownCalls(loaded, '', 'kv');
+  const isBeyondRegisters = ({ f, type, value }: Op): boolean => {
+    if (f === 'put' && type === 'ok') {
+      const { version, revision } = replyOf(f, value);
+      return (version ?? revision) !== undefined;
+    }
+    return ['create', 'update', 'batch', 'list', 'watch'].includes(f);
+  };
+  return history.opsWhere(isBeyondRegisters).length > 0;
 }
 
 function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {

@@ -20,7 +20,10 @@ export const nameLists: Readonly<Record<ListName, NameList>> = {
   environments: { title: 'Environments (--env NAME)', entries: environments },
   models: {
     title: 'Models (faultline check PATH --model NAME)',
-    entries: models.map(({ name, description }) => ({ name, about: description })),
+    entries: [
+      ...models.map(({ name, description }) => ({ name, about: description })),
+      { name: 'kv', about: 'keys with versions: get, put, create, update, delete, list, watch' },
+    ],
   },
   mutants: { title: 'Mutants: the register with an injected bug (--mutant NAME)', entries: mutants },
 };

@@ -12,6 +12,7 @@ import { counterAmounts } from './counter-amounts.ts';
 import { echoReplies } from './echo-replies.ts';
 import { emptyQueue } from './empty-queue.ts';
 import { functionNames } from './function-names.ts';
+import { kvTokens } from './kv-tokens.ts';
 import { lockOwners } from './lock-owners.ts';
 import { nullKeys } from './null-keys.ts';
 import { storedValues } from './stored-values.ts';
@@ -84,6 +85,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   map: [updateResults({ write: {}, cas: conditional }), absentMembers],
   bank: [updateResults({ open: {}, transfer: conditional })],
   echo: [echoReplies],
+  kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens],
 };
 
 /** `name` stands for the file, and `object` for what judges it. Throws a HistoryFileError. */

@@ -55,8 +55,12 @@ export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
   }
   const budgets = budgetsOf(args);
   const initial = args.initial === undefined ? undefined : initialOf(args.initial);
-  const spec = args.workload === undefined ? undefined : await specOf(args.workload, args.allow);
-  const model = args.model ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
+  // The model of a key-value store covers lists and watches too, so it is the checker of the workload.
+  const isKv = args.model === 'kv';
+  const workload = isKv ? 'kv' : args.workload;
+  const spec = workload === undefined ? undefined : await specOf(workload, args.allow);
+  const model =
+    (isKv ? undefined : args.model) ?? (spec?.checker === 'linearizable' ? spec.model : undefined);
   const entry = model === undefined ? undefined : await requestedModel(model);
   if (entry !== undefined) startOf(entry, initial);
   if (args.versioned !== undefined && (entry === undefined || !hasVersions(entry)))
