@@ -3,10 +3,10 @@ import { whyNoLocalSkew } from '../core/clock-skew/clock-binary.ts';
 import type { Environment, EnvironmentProvider, Evidence, Node } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
-import type { FaultDescription } from '../run/nemesis/nemesis.ts';
 import { faultDescriptions } from '../run/nemesis/registry.ts';
 import { capabilityFixes, engineFindings } from './engine-checks.ts';
 import { type Trial, tryEnvironment } from './environment-trial.ts';
+import type { FaultNeeds } from './faults-by-environment.ts';
 import { assumedTrial, faultTable, needsOf } from './faults-by-environment.ts';
 import { judgeMachine, type MachineFacts, openFilesOf, readMachine } from './machine-checks.ts';
 
@@ -79,15 +79,10 @@ describe('the Docker engine', () => {
   });
 });
 
-const faults: readonly FaultDescription[] = [
-  { name: 'plain', about: '', band: { name: '', from: [], to: [], colour: '#000000' } },
-  { name: 'clock', about: '', needs: ['clock'], band: { name: '', from: [], to: [], colour: '#000000' } },
-  {
-    name: 'slow',
-    about: '',
-    needs: ['delay', 'limit'],
-    band: { name: '', from: [], to: [], colour: '#000000' },
-  },
+const faults: readonly FaultNeeds[] = [
+  { name: 'plain', needs: [] },
+  { name: 'clock', needs: ['clock'] },
+  { name: 'slow', needs: ['delay', 'limit'] },
 ];
 
 describe('the table of faults', () => {

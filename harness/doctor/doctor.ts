@@ -1,10 +1,15 @@
 // `faultline doctor`: which faults work in each environment on this machine, and how to get the others.
 
 import type { EnvironmentProvider } from '../core/environment.ts';
-import type { FaultDescription } from '../run/nemesis/nemesis.ts';
 import { capabilityFixes, engineFindings, openEngine, splitAdvice } from './engine-checks.ts';
 import { type Ruling, type Trial, tryEnvironment } from './environment-trial.ts';
-import { assumedTrial, type FaultRow, faultTable, needsOf } from './faults-by-environment.ts';
+import {
+  assumedTrial,
+  type FaultNeeds,
+  type FaultRow,
+  faultTable,
+  needsOf,
+} from './faults-by-environment.ts';
 import { type Finding, finding } from './finding.ts';
 import { judgeMachine, readMachine } from './machine-checks.ts';
 
@@ -19,7 +24,7 @@ export interface Diagnosis {
 export interface DoctorOptions {
   /** `local` and `docker` are tried. The others are assumed to work. */
   readonly environments: readonly EnvironmentProvider[];
-  readonly faults: readonly FaultDescription[];
+  readonly faults: readonly FaultNeeds[];
   readonly defaults: { readonly environment: string; readonly faults: readonly string[] };
   /** The folder of runs. */
   readonly directory: string;

@@ -4,6 +4,8 @@ import type { Capability, EnvironmentProvider } from '../core/environment.ts';
 import type { FaultDescription } from '../run/nemesis/nemesis.ts';
 import type { Ability, Ruling, Trial } from './environment-trial.ts';
 
+export type FaultNeeds = Pick<FaultDescription, 'name' | 'needs'>;
+
 export interface FaultRow {
   readonly fault: string;
   /** By environment. */
@@ -11,16 +13,16 @@ export interface FaultRow {
 }
 
 /** The capabilities that these faults need, without duplicates. */
-export function needsOf(faults: readonly FaultDescription[]): readonly Capability[] {
-  return [...new Set(faults.flatMap(({ needs = [] }) => needs))];
+export function needsOf(faults: readonly FaultNeeds[]): readonly Capability[] {
+  return [...new Set(faults.flatMap(({ needs }) => needs))];
 }
 
 /** The result of a fault is the worst of the capabilities that it needs. */
 export function faultTable(
-  faults: readonly FaultDescription[],
+  faults: readonly FaultNeeds[],
   trials: ReadonlyMap<string, Trial>,
 ): readonly FaultRow[] {
-  return faults.map(({ name, needs = [] }) => ({
+  return faults.map(({ name, needs }) => ({
     fault: name,
     rulings: Object.fromEntries(
       [...trials].map(([environment, trial]) => [environment, worst(['basics', ...needs], trial)]),

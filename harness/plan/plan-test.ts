@@ -140,7 +140,16 @@ export function planTest(config: TestConfig, argv: readonly string[]): TestPlan 
     throw new UsageError('--system: name what runs on these nodes, such as etcd, or a file of yours');
   const system = environment.attached === undefined ? own : attachedSystem(own);
   const workload = workloadOf(config, system, { nodes: nodes.length, concurrency, seed });
-  refuseImpossible({ config, environment, system, entry, workload, faults, nodes: nodes.length });
+  refuseImpossible({
+    config,
+    environment,
+    system,
+    entry,
+    workload,
+    faults,
+    nodes: nodes.length,
+    concurrency,
+  });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);

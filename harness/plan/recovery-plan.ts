@@ -2,13 +2,10 @@
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { System } from '../core/system.ts';
-import { endsPrograms } from '../run/nemesis/registry.ts';
+import { faultTraits, killsProcess } from '../run/nemesis/registry.ts';
 import type { RecoveryPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
 import type { TestConfig } from './plan-test.ts';
-
-/** A correct store may stop for good, or until an operator helps: damaged or unwritable data, and leases from a clock that was wrong. */
-const mayNeedOperator = ['corrupt', 'disk-full', 'disk-read-only', 'clock', 'monotonic'];
 
 interface Test {
   readonly config: Pick<TestConfig, 'bin' | 'allow'>;
@@ -33,10 +30,10 @@ function excuseOf({ config, system, faults, isSimulated }: Test): string | undef
   if (!isSimulated) return 'in real time a slow machine looks the same';
   const fatal = faults.find(
     (fault) =>
-      mayNeedOperator.includes(fault) ||
+      faultTraits(fault).storeOwes !== 'recovery' ||
       (fault === 'power' && system.syncsLater === true) ||
       // Maelstrom nodes keep their state in memory.
-      (config.bin !== undefined && endsPrograms(fault)),
+      (config.bin !== undefined && killsProcess(fault)),
   );
   return fatal && `this store is not required to recover from the fault ${fatal}`;
 }

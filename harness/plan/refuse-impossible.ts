@@ -4,9 +4,7 @@ import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
-import { whyExcluded } from '../environments/attach/excluded-faults.ts';
-import { changesMembers } from '../run/nemesis/administration/membership.ts';
-import { faultNeeds, leastNodes } from '../run/nemesis/registry.ts';
+import { faultNeeds, faultTraits, leastNodes, whyExcluded } from '../run/nemesis/registry.ts';
 import type { Workload } from '../run/workload.ts';
 import { environments } from './environments.ts';
 import type { TestConfig } from './plan-test.ts';
@@ -21,6 +19,7 @@ interface Planned {
   readonly faults: readonly string[];
   /** How many. */
   readonly nodes: number;
+  readonly concurrency: number;
 }
 
 /** Throws UsageError for the first obstacle. */
@@ -35,7 +34,7 @@ const fleeting: Readonly<Record<string, string>> = {
   sim: 'its nodes live in the controller, and no longer than its run',
 };
 
-function* obstacles({ config, environment, system, entry, workload, faults, nodes }: Planned) {
+function* obstacles({ config, environment, system, entry, workload, faults, nodes, concurrency }: Planned) {
   const { keep = false, cutClients = false, engines } = config;
   const { name, attached } = environment;
   const unable = cutClients ? environment.never?.('cut-clients') : undefined;
@@ -61,7 +60,13 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
     const least = leastNodes(lonely) === 2 ? 'two' : 'three';
     yield `--nemesis: ${lonely} needs ${least} nodes or more, and there ${nodes === 1 ? 'is one' : 'are two'}; try --nemesis ${rest}`;
   }
-  yield* refusedOrders(system, faults);
+  for (const fault of faults) {
+    const reason = faultTraits(fault).whyUnsupported(system);
+    if (reason !== undefined) yield `--nemesis: ${fault} ${reason}`;
+  }
+  const { minClients = 1 } = workload;
+  if (concurrency < minClients)
+    yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because no store can fail it with fewer`;
   if (config.nemesis?.some((each) => each.includes('/')) && system.programs === undefined)
     yield `--nemesis: only a store's file can have several programs on a node, of which one is hit; ${system.name} has one`;
   if (config.nemesis?.some((each) => each.includes('power:')) && system.syncsLater === true)
@@ -82,26 +87,6 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
     its === undefined ? each : `${each} (${its.join(', ')})`,
   );
   yield `the workload ${workload.name} calls ${calls.join(', ')} on a ${object}, and the system ${system.name} serves: ${known.join('; ')}`;
-}
-
-/** Faults that need administration or files, which not every system offers. */
-function* refusedOrders({ name, administration, shards, dataFiles }: System, faults: readonly string[]) {
-  if (faults.includes('corrupt') && dataFiles === undefined)
-    yield `--nemesis: corrupt damages files that the system names, and ${name} names none; add dataFiles: ['*.log'] to your own`;
-  const orWith = (f: string) => `our own register does, and a store's file with the function ${f}`;
-  const ofGroups = [shards !== undefined, '--groups 4 does'] as const;
-  const orders: Readonly<Record<string, readonly [isTaken: boolean, does: string]>> = {
-    membership: [changesMembers(administration), orWith('leave')],
-    transfer: [administration?.handOver !== undefined, orWith('transferLeadership')],
-    snapshot: [administration?.snapshots !== undefined, orWith('takeSnapshot')],
-    'move-shard': ofGroups,
-    'leave-group': ofGroups,
-    'stop-group': ofGroups,
-  };
-  for (const fault of faults) {
-    const [isTaken, does] = orders[fault] ?? [true];
-    if (!isTaken) yield `--nemesis: ${fault} is an order that ${name} does not take; ${does}`;
-  }
 }
 
 /** The calls of each object that the system serves; undefined: any. */

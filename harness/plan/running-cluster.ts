@@ -6,13 +6,12 @@ import { attachedContainers } from '../../docker/attach/provider.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
-import { whyExcluded } from '../environments/attach/excluded-faults.ts';
 import type { HostProgram } from '../environments/attach/hosts/host-script.ts';
 import { sshHosts } from '../environments/attach/hosts/ssh-hosts.ts';
 import type { HelperSettings } from '../environments/attach/kubernetes/helper-pod.ts';
 import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts';
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
-import { leastNodes } from '../run/nemesis/registry.ts';
+import { leastNodes, whyExcluded } from '../run/nemesis/registry.ts';
 import type { TestConfig } from './plan-test.ts';
 
 /** Where the cluster is, besides the names of its nodes. */

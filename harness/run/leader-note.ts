@@ -3,21 +3,9 @@
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { PlanSummary } from './finished-run.ts';
+import { faultTraits } from './nemesis/registry.ts';
 import { liveClaims } from './run-folder/live-leaders.ts';
 import type { LeaderLine } from './watch-leaders.ts';
-
-/** Faults that take the leader from the others, some of them with `targets` in their evidence. */
-const separating = [
-  'partition',
-  'long-delay',
-  'kill',
-  'terminate',
-  'crash-loop',
-  'crash-voter',
-  'pause',
-  'power',
-  'freeze',
-];
 
 /** Undefined if a leader changed, if none was seen, or if no fault hit one. */
 export function leaderNote(
@@ -27,7 +15,7 @@ export function leaderNote(
 ): string | undefined {
   if (nodes.length < 2 || liveClaims(lines).changes !== 1) return undefined;
   const leader = lines.find(({ term }) => term !== undefined)?.node ?? '';
-  const bands = faults.filter(({ name }) => separating.includes(name));
+  const bands = faults.filter(({ name }) => faultTraits(name).effect !== 'other');
   const hits = faultSpans(history, bands).filter(({ outcome }) => {
     const { targets } = outcome.evidence;
     return !Array.isArray(targets) || targets.includes(leader);

@@ -4,7 +4,7 @@ import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { plannedChanges } from '../environments/attach/planned-changes.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { endsPrograms, programsHit } from '../run/nemesis/registry.ts';
+import { killsProcess, programsHit } from '../run/nemesis/registry.ts';
 
 export interface DryRun {
   readonly environment: EnvironmentProvider;
@@ -25,7 +25,7 @@ export async function printDryRun(planned: DryRun): Promise<number> {
       `--dry-run says what would be touched in a running cluster, and --env ${environment.name} starts a new one; leave it out`,
     );
   // A partition has rules on both of its sides.
-  const changes = faults.flatMap((fault) => plannedChanges([fault], endsPrograms(fault) ? targets : nodes));
+  const changes = faults.flatMap((fault) => plannedChanges([fault], killsProcess(fault) ? targets : nodes));
   const lines = [
     'Nothing was changed. This would be touched, and left as it was:',
     ...[...found.lines, ...(found.beside ?? []), ...changes].map((line) => `  ${line}`),

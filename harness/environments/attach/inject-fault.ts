@@ -9,9 +9,8 @@ import { realTime } from '../../core/time/run-time.ts';
 import type { FaultOutcome } from '../../run/nemesis/nemesis.ts';
 import { linkRules } from '../../run/nemesis/network/link-rules.ts';
 import { nodeStates } from '../../run/nemesis/process/node-states.ts';
-import { makeFault, needsOfRunning } from '../../run/nemesis/registry.ts';
+import { makeFault, needsOfRunning, whyExcluded } from '../../run/nemesis/registry.ts';
 import { attachedSystem } from './attached-system.ts';
-import { whyExcluded } from './excluded-faults.ts';
 
 export interface Injection {
   readonly environment: Environment;

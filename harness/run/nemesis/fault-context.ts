@@ -5,6 +5,7 @@ import type { Environment, Node, NodeName } from '../../core/environment.ts';
 import type { Random, Stream } from '../../core/random.ts';
 import type { System } from '../../core/system.ts';
 import type { Timer } from '../../core/time/clock.ts';
+import type { FaultEvidence } from './fault-evidence.ts';
 import { findLeaders } from './find-leaders.ts';
 import type { Fault, FaultDescription, FaultOutcome } from './nemesis.ts';
 import type { LinkRules } from './network/link-rules.ts';
@@ -64,7 +65,7 @@ export async function recordIntent(context: FaultContext, intent: Intent): Promi
     await context.intend?.(intent);
     return undefined;
   } catch (error) {
-    return failed(`not started: ${reasonOf(error)}`, { targets: intent.targets });
+    return failed(`not started: ${reasonOf(error)}`, { intended: intent.targets });
   }
 }
 
@@ -119,11 +120,11 @@ function runningMinority(context: FaultContext, random: Random): Targets {
   return { nodes: running.filter((name) => chosen.includes(name)) };
 }
 
-export function failed(reason: string, evidence: Details = {}): FaultOutcome {
+export function failed(reason: string, evidence: FaultEvidence = {}): FaultOutcome {
   return { status: 'failed', reason, evidence };
 }
 
-export function skipped(reason: string, evidence: Details = {}): FaultOutcome {
+export function skipped(reason: string, evidence: FaultEvidence = {}): FaultOutcome {
   return { status: 'skipped', reason, evidence };
 }
 

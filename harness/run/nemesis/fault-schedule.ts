@@ -2,13 +2,13 @@
 // the others.
 
 import type { Call, Op } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
 import type { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type Context, exhausted, type Next, type OpGenerator, pending } from '../generator/generator.ts';
 import { pickWeighted } from '../generator/parallel.ts';
 import { sequence } from '../generator/sources.ts';
 import type { FaultContext } from './fault-context.ts';
-import { aimedAt } from './fault-targets.ts';
 import type { Fault } from './nemesis.ts';
 
 /** One way to inject a fault, and how often it is chosen compared with the others. */
@@ -152,4 +152,14 @@ function choose({ injections, stream }: ScheduleOptions, count: number): Injecti
   const weights = injections.map(({ weight }) => weight);
   const place = count === 0 ? 0 : pickWeighted(weights, stream.fork('choice').draw(count));
   return injections[place] as Injection;
+}
+
+/** The injections of a fault with only these targets. */
+function aimedAt(targets: readonly Json[], injections: readonly Injection[]): readonly Injection[] {
+  return targets.flatMap((value) => {
+    const same = injections.filter(({ call }) => call.value === value);
+    if (same.length > 0) return same;
+    const fs = [...new Set(injections.map(({ call }) => call.f))];
+    return fs.map((f) => ({ call: { f, value }, weight: 1 }));
+  });
 }

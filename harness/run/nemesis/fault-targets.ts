@@ -4,8 +4,8 @@ import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
-import type { Injection } from './fault-schedule.ts';
 import { shapeNames } from './network/partition-shapes.ts';
+import { faultNames, faultTraits } from './registry.ts';
 import { namedOnly, targetWords } from './targets.ts';
 
 /** The targets of the faults that have some, as values of their calls. */
@@ -17,22 +17,8 @@ const ofNodes: Readonly<Record<string, string>> = Object.fromEntries(
 );
 const shapes: Readonly<Record<string, string>> = Object.fromEntries(shapeNames.map((name) => [name, name]));
 
-/** Orders of an administrator choose by themselves, and damaged files always belong to the same minority. */
-const withoutTargets = [
-  'corrupt',
-  'snapshot',
-  'transfer',
-  'membership',
-  'move-shard',
-  'leave-group',
-  'stop-group',
-];
-
 /** In place of two versions: a gate tries all. */
 export const everyPair = 'pairs';
-
-/** They can hit one of several programs on a node. */
-const ofPrograms = ['kill', 'pause'];
 
 /** Divides `kill:leader,pause` into the names `kill,pause` and the targets. Throws UsageError for a target that the fault cannot have. */
 export function splitTargets(
@@ -54,17 +40,19 @@ export function splitTargets(
 }
 
 function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json {
-  if (withoutTargets.includes(fault) || fault === 'all' || fault === 'none')
+  const kind = faultTraits(fault).targets;
+  if (kind === 'none' || fault === 'all' || fault === 'none')
     throw new UsageError(`--nemesis: ${fault} takes no target; leave out ':${text}'`);
-  if (fault === 'upgrade') return pairOf(text);
+  if (kind === 'versions') return pairOf(text);
   const [, place, program] = /^([^/]*)\/(.*)$/s.exec(text) ?? [];
   if (place !== undefined && program !== undefined) {
-    if (ofPrograms.includes(fault)) return { targets: targetOf(fault, place, nodes), program };
+    if (kind === 'processes') return { targets: targetOf(fault, place, nodes), program };
+    const able = faultNames.filter((name) => faultTraits(name).targets === 'processes');
     throw new UsageError(
-      `--nemesis: ${fault} cannot hit one program; leave out '/${program}', or use ${ofPrograms.join(' or ')}`,
+      `--nemesis: ${fault} cannot hit one program; leave out '/${program}', or use ${able.toSorted().join(' or ')}`,
     );
   }
-  const words = fault === 'partition' ? shapes : ofNodes;
+  const words = kind === 'partitions' ? shapes : ofNodes;
   const word = Object.hasOwn(words, text) ? words[text] : undefined;
   if (word !== undefined) return word;
   const named = text.split('+');
@@ -76,7 +64,7 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json
       `--nemesis: ${fault} cannot hit '${unknown}'; ${allowedInstead(unknown, known, list)}`,
     );
   }
-  if (fault !== 'partition') return named;
+  if (kind !== 'partitions') return named;
   const others = nodes.filter((name) => !named.includes(name));
   if (others.length > 0) return [named, others];
   throw new UsageError(`--nemesis: partition:${text} leaves no node on the other side`);
@@ -90,14 +78,4 @@ function pairOf(text: string): Json {
       ? `--nemesis: upgrade:${everyPair} is for faultline gate, which runs a test for each pair of versions; one test takes upgrade:OLD..NEW`
       : `--nemesis: upgrade takes two versions, and not '${text}'; write upgrade:OLD..NEW`,
   );
-}
-
-/** The injections of a fault with only these targets. */
-export function aimedAt(targets: readonly Json[], injections: readonly Injection[]): readonly Injection[] {
-  return targets.flatMap((value) => {
-    const same = injections.filter(({ call }) => call.value === value);
-    if (same.length > 0) return same;
-    const fs = [...new Set(injections.map(({ call }) => call.f))];
-    return fs.map((f) => ({ call: { f, value }, weight: 1 }));
-  });
 }

@@ -2,9 +2,9 @@
 
 import type { FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
-import type { Json } from '../../../checkers/json.ts';
-import type { Capability } from '../../core/environment.ts';
 import type { OpGenerator } from '../generator/generator.ts';
+import type { FaultEvidence } from './fault-evidence.ts';
+import type { FaultTraits } from './fault-traits.ts';
 
 /**
  * - `applied`: a probe confirmed the requested state.
@@ -14,12 +14,7 @@ import type { OpGenerator } from '../generator/generator.ts';
 export interface FaultOutcome {
   readonly status: 'applied' | 'skipped' | 'failed';
   readonly reason?: string;
-  /**
-   * What was chosen and what was seen. Common members: `shape` or `targets` for the choice, `note` if it differs from the
-   * request, `nodes` or `links` for what was seen on each, `ms` for the duration, and `unused` if the system does not use these
-   * links, in which case the fault does not count.
-   */
-  readonly evidence: { readonly [subject: string]: Json };
+  readonly evidence: FaultEvidence;
 }
 
 export interface Nemesis {
@@ -42,12 +37,10 @@ export interface Nemesis {
 export const restoreOrder = { net: 0, paused: 1, machine: 2, dead: 3, clocks: 4 } as const;
 
 /** The properties of a fault that do not depend on a cluster. */
-export interface FaultDescription {
+export interface FaultDescription extends FaultTraits {
   readonly name: string;
   /** One line for `faultline list`. */
   readonly about: string;
-  /** Required capabilities, besides those that every environment has: cutting links, signals and starting programs. */
-  readonly needs?: readonly Capability[];
   readonly band: FaultBand;
 }
 

@@ -14,6 +14,7 @@ import {
   recordIntent,
 } from './fault-context.ts';
 import { injectionsOn, scheduled } from './fault-schedule.ts';
+import { anySystem, type FaultTraits } from './fault-traits.ts';
 import { type Fault, type FaultBand, type FaultOutcome, restoreOrder } from './nemesis.ts';
 import { parseTargets, type TargetSpec } from './targets.ts';
 
@@ -29,8 +30,19 @@ export function ownBand(name: string): FaultBand {
   return { name, from: [`start-${name}`], to: [`stop-${name}`], colour };
 }
 
+/** Only the adapter knows what its fault does. */
+export const ownTraits: FaultTraits = {
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'other',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'whatever the functions of the adapter do' },
+};
+
 export function ownFault(name: string, fault: SystemFault): FaultType {
-  const description = { name, about: fault.about, band: ownBand(name) };
+  const description = { ...ownTraits, name, about: fault.about, band: ownBand(name) };
   return { description, make: (context) => ({ ...description, ...partsOf(name, fault, context) }) };
 }
 

@@ -7,11 +7,12 @@ import {
   faultNames,
   faultNeeds,
   faultSets,
+  faultTraits,
   makeFault,
   parseFaultNames,
   usualFaults,
 } from './registry.ts';
-import { FakeCluster } from './testdata/fake-cluster.ts';
+import { FakeCluster, never } from './testdata/fake-cluster.ts';
 
 function complaint(text: string): string {
   try {
@@ -103,4 +104,23 @@ describe('the registry of faults', () => {
       `--nemesis: 'none' stands alone, but 'none,kill' names others as well; ${allowed}`,
     );
   });
+});
+
+describe('the traits of faults', () => {
+  it.each(faultNames.filter((name) => ['nodes', 'processes'].includes(faultTraits(name).targets)))(
+    '%s kills or pauses a node exactly if it says so',
+    async (name) => {
+      const cluster = new FakeCluster(3);
+      const { nemesis, band } = makeFault(name, cluster.context());
+      const outcome = await nemesis.invoke({ f: band.from[0] ?? '', value: ['n2'] }, never);
+      const { effect } = faultTraits(name);
+      const state = await cluster.node('n2').state();
+      const wasKilled = state === 'dead' || cluster.journal.includes('start n2');
+      expect(outcome.status, outcome.reason).toBe('applied');
+      expect({ kills: wasKilled, pauses: state === 'paused' }).toEqual({
+        kills: effect === 'kills',
+        pauses: effect === 'pauses',
+      });
+    },
+  );
 });

@@ -9,12 +9,13 @@ import { snapshot } from './administration/snapshot.ts';
 import { transfer } from './administration/transfer.ts';
 import { monotonicClock, wallClock } from './clock/clock-faults.ts';
 import type { FaultContext, FaultType } from './fault-context.ts';
+import { type FaultTraits } from './fault-traits.ts';
 import { corrupt } from './files/corrupt.ts';
 import { diskFull, diskReadOnly, freeze, power, slowCpu } from './machine/machine-faults.ts';
 import type { Fault, FaultBand, FaultDescription } from './nemesis.ts';
 import { linkFaults } from './network/link-faults.ts';
 import { partition } from './network/partition.ts';
-import { ownBand, ownFault } from './own-fault.ts';
+import { ownBand, ownFault, ownTraits } from './own-fault.ts';
 import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
@@ -42,15 +43,6 @@ const faults: readonly FaultType[] = [
   wallClock,
   monotonicClock,
 ];
-
-/** With a single node these would be skipped each time. */
-const needTwoNodes: readonly FaultType[] = [partition, ...linkFaults, snapshot, transfer, membership];
-
-/** They end the programs of nodes, and start them again. */
-const enders: readonly FaultType[] = [kill, power, terminate, crashLoop, crashVoter, diskReadOnly];
-
-/** They keep programs from answering, also their health checks. */
-const pausers: readonly FaultType[] = [pause, freeze];
 
 export const faultDescriptions: readonly FaultDescription[] = faults.map(({ description }) => description);
 
@@ -106,30 +98,40 @@ export function faultBands(names: readonly string[]): readonly FaultBand[] {
   return names.map((name) => registered(name)?.description.band ?? ownBand(name));
 }
 
+/** A name that is not registered is a fault of the system's adapter. */
+export function faultTraits(name: string): FaultTraits {
+  return registered(name)?.description ?? ownTraits;
+}
+
 /** The capabilities that a fault needs from its environment. */
 export function faultNeeds(name: string): readonly Capability[] {
-  return registered(name)?.description.needs ?? [];
+  return faultTraits(name).needs;
 }
 
-/** The same with what only running hosts may lack: dropping packets. */
+/** With the capabilities that only running clusters may lack, such as dropping packets. */
 export function needsOfRunning(name: string): readonly Capability[] {
-  return name === 'partition' ? ['drop'] : faultNeeds(name);
+  const { needs, onRunningCluster } = faultTraits(name);
+  return [...needs, ...(('changes' in onRunningCluster && onRunningCluster.alsoNeeds) || [])];
 }
 
-export function endsPrograms(name: string): boolean {
-  return enders.some(({ description }) => description.name === name);
+/** Why a fault is never possible in a running cluster; undefined if it may be. */
+export function whyExcluded(name: string): string | undefined {
+  const { onRunningCluster } = faultTraits(name);
+  return 'refused' in onRunningCluster ? onRunningCluster.refused : undefined;
 }
 
-/** The targets whose programs these faults end or pause. */
+export function killsProcess(name: string): boolean {
+  return faultTraits(name).effect === 'kills';
+}
+
+/** The targets whose processes these faults kill or pause. */
 export function programsHit(faults: readonly string[], targets: readonly NodeName[]): ProgramsHit {
-  const isPaused = faults.some((name) => pausers.some(({ description }) => description.name === name));
-  return { ended: faults.some(endsPrograms) ? targets : [], paused: isPaused ? targets : [] };
+  const isPaused = faults.some((name) => faultTraits(name).effect === 'pauses');
+  return { ended: faults.some(killsProcess) ? targets : [], paused: isPaused ? targets : [] };
 }
 
-/** The smallest cluster in which a fault can take effect. */
-export function leastNodes(name: string): 1 | 2 | 3 {
-  if (name === crashVoter.description.name) return 3;
-  return needTwoNodes.some(({ description }) => description.name === name) ? 2 : 1;
+export function leastNodes(name: string): FaultTraits['minNodes'] {
+  return faultTraits(name).minNodes;
 }
 
 export function makeFault(name: string, context: FaultContext): Fault {

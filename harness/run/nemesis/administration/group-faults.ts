@@ -2,13 +2,21 @@
 // group is down. They show whether operations are lost or executed twice on the way, and whether the other groups serve meanwhile.
 
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
+import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { giveOrder, orderFault } from './order-fault.ts';
+
+const traits = {
+  ...commandTraits(({ shards }) => shards !== undefined, 'the built-in register with --groups 4'),
+  minNodes: 1,
+  effect: 'other',
+} as const;
 
 const moveShard: FaultType = orderFault(
   {
     name: 'move-shard',
     about: 'moves a part of the keys to another Raft group and back (--groups 4)',
+    ...traits,
     band: { name: 'moved shard', from: ['move-shard'], to: ['return-shard'], colour: '#BFD8F5' },
   },
   (context) => {
@@ -36,6 +44,7 @@ const leaveGroup: FaultType = orderFault(
   {
     name: 'leave-group',
     about: 'a Raft group leaves, so that the others take over its keys, and joins again (--groups 4)',
+    ...traits,
     band: { name: 'group left', from: ['leave-group'], to: ['join-group'], colour: '#F5D8BF' },
   },
   (context) => {
@@ -71,6 +80,7 @@ const stopGroup: FaultType = orderFault(
   {
     name: 'stop-group',
     about: 'stops a Raft group on all nodes while the others serve, and starts it again (--groups 4)',
+    ...traits,
     band: { name: 'stopped group', from: ['stop-group'], to: ['start-group'], colour: '#D9B3C9' },
   },
   (context) => {

@@ -21,6 +21,7 @@ import {
   runningNodes,
   skipped,
 } from '../fault-context.ts';
+import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { type Orders, orderFault } from './order-fault.ts';
 
@@ -41,7 +42,13 @@ const fewestVoters = 2;
 export const membership: FaultType = orderFault(
   {
     name: 'membership',
-    about: 'removes a node from the cluster and has it join again, empty, as a new one',
+    about: 'removes a node from the cluster, then adds it again as a new, empty member',
+    ...commandTraits(
+      ({ administration }) => changesMembers(administration),
+      'the built-in register, or an adapter with the function leave',
+    ),
+    minNodes: 2,
+    effect: 'kills',
     band: { name: 'membership', from: ['shrink'], to: ['grow'], colour: '#C0A0E9' },
   },
   (context) => {

@@ -21,6 +21,7 @@ import {
   runningNodes,
   skipped,
 } from '../fault-context.ts';
+import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
 import { startProgram } from '../process/start-program.ts';
@@ -42,8 +43,13 @@ const TIMEOUT_MS = 40_000;
 export const snapshot: FaultType = orderFault(
   {
     name: 'snapshot',
-    about:
-      'has nodes take a snapshot of their state now, and one that has fallen behind install it; seen by its index',
+    about: 'makes nodes take a snapshot, and a lagging node install one',
+    ...commandTraits(
+      ({ administration }) => administration?.snapshots !== undefined,
+      'the built-in register, or an adapter with the function takeSnapshot',
+    ),
+    minNodes: 2,
+    effect: 'kills',
     band: {
       name: 'snapshot',
       from: ['install-snapshot', 'take-snapshot'],

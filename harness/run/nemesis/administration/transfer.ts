@@ -2,6 +2,7 @@
 // answers too early.
 
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
+import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
 import { giveOrder, orderFault } from './order-fault.ts';
 
@@ -9,7 +10,13 @@ import { giveOrder, orderFault } from './order-fault.ts';
 export const transfer: FaultType = orderFault(
   {
     name: 'transfer',
-    about: 'has the leader hand over to another node, chosen at random',
+    about: 'transfers leadership to a random node',
+    ...commandTraits(
+      ({ administration }) => administration?.handOver !== undefined,
+      'the built-in register, or an adapter with the function transferLeadership',
+    ),
+    minNodes: 2,
+    effect: 'other',
     band: { name: 'transfer', from: ['transfer-leader'], to: ['settle-leader'], colour: '#C9E9A0' },
   },
   (context) => {

@@ -3,6 +3,7 @@
 
 import type { FaultType } from '../fault-context.ts';
 import { injectionsOn } from '../fault-schedule.ts';
+import { anySystem } from '../fault-traits.ts';
 import { clockFault } from './clock-fault.ts';
 
 const weights = { primaries: 2, one: 1, minority: 1, majority: 1, all: 1 };
@@ -11,8 +12,16 @@ const weights = { primaries: 2, one: 1, minority: 1, majority: 1, all: 1 };
 export const wallClock: FaultType = clockFault(
   {
     name: 'clock',
-    about: 'sets the clocks of some nodes forwards or back, back and forth, or faster or slower; then right',
+    about: 'makes the wall clocks of some nodes jump, strobe or drift, then resets them',
     needs: ['clock'],
+    whyUnsupported: anySystem,
+    minNodes: 1,
+    targets: 'nodes',
+    effect: 'other',
+    storeOwes: 'safety',
+    onRunningCluster: {
+      changes: 'ptrace and a patch of the processes’ vDSO (with libfaketime: files in /dev/shm/faultline)',
+    },
     band: {
       name: 'clock',
       from: ['bump-clock', 'strobe-clock', 'rate-clock'],
@@ -35,8 +44,14 @@ export const wallClock: FaultType = clockFault(
 export const monotonicClock: FaultType = clockFault(
   {
     name: 'monotonic',
-    about: 'lets the clocks of some nodes, the monotonic one too, go too fast or too slow; then right again',
+    about: 'makes the monotonic and wall clocks of some nodes run fast or slow, then resets them',
     needs: ['clock-monotonic'],
+    whyUnsupported: anySystem,
+    minNodes: 1,
+    targets: 'nodes',
+    effect: 'other',
+    storeOwes: 'nothing',
+    onRunningCluster: { refused: 'the monotonic clock of a running process cannot be changed' },
     band: { name: 'monotonic', from: ['rate-monotonic'], to: ['reset-monotonic'], colour: '#A0CDE9' },
   },
   [

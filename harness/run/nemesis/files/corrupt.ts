@@ -23,7 +23,17 @@ const damages = new WeakMap<Node, Damage>();
 /** A program that does not run on damaged data behaves well: its exit is expected from then on. */
 export const corrupt = nodeFault({
   name: 'corrupt',
-  about: 'kills programs and flips a bit of a data file, cuts off its end or puts it back to an older state',
+  about: 'kills some nodes and damages a data file: flips a bit, truncates it, or restores an older copy',
+  needs: [],
+  whyUnsupported: ({ name, dataFiles }) =>
+    dataFiles === undefined
+      ? `damages files that the system names, and ${name} names none; add dataFiles: ['*.log'] to your adapter`
+      : undefined,
+  minNodes: 1,
+  targets: 'none',
+  effect: 'kills',
+  storeOwes: 'nothing',
+  onRunningCluster: { refused: 'the data of a running cluster are never changed' },
   colour: '#A4B85C',
   restoreOrder: restoreOrder.dead,
   losesData: hasCopies,

@@ -2,6 +2,7 @@
 
 import type { Node } from '../../../core/environment.ts';
 import { type FaultContext, reasonOf } from '../fault-context.ts';
+import { anySystem } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
@@ -12,8 +13,14 @@ import { verifyDisk, verifyShare } from './verify-machine.ts';
 /** The whole machine stops, so that no program on it notices that time has passed. */
 export const freeze = nodeFault({
   name: 'freeze',
-  about: 'freezes the whole machines of some nodes, with everything that runs on them, and thaws them',
+  about: 'freezes every process on some nodes, then thaws them',
   needs: ['freeze'],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'pauses',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'all processes frozen and thawed' },
   colour: '#B9A0E9',
   restoreOrder: restoreOrder.paused,
   inject: { action: 'freeze', act: (node) => requireCapability(node, 'freezer').freeze() },
@@ -23,8 +30,14 @@ export const freeze = nodeFault({
 /** The machine loses its network, its processes and its memory. */
 export const power = nodeFault({
   name: 'power',
-  about: 'turns the machines of some nodes off at once, and on again with their programs',
+  about: 'cuts the power of some nodes, then boots them again',
   needs: ['power'],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'kills',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'off and on again: SIGKILL to the processes' },
   colour: '#C98F8B',
   restoreOrder: restoreOrder.dead,
   losesData: reliesOnCopies,
@@ -57,8 +70,14 @@ const MOST_SHARE = 0.3;
 /** The node is alive, but misses its deadlines. */
 export const slowCpu = nodeFault({
   name: 'slow-cpu',
-  about: 'leaves the machines of some nodes 5 to 30 % of one processor, and then all they want',
+  about: 'limits some nodes to 5 to 30% of one CPU',
   needs: ['cpu'],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'other',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'the CPU limit (cgroup)' },
   colour: '#D9C39A',
   restoreOrder: restoreOrder.machine,
   inject: {
@@ -78,8 +97,14 @@ export const slowCpu = nodeFault({
 /** A program may exit because of its full disk. This is expected from the injection until the program runs after the repair. */
 export const diskFull = nodeFault({
   name: 'disk-full',
-  about: 'fills the disks of some nodes to the last byte, then frees them and starts what ended meanwhile',
+  about: 'fills the disks of some nodes, then frees them and restarts the processes that exited',
   needs: ['disk-full'],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'other',
+  storeOwes: 'safety',
+  onRunningCluster: { refused: 'the disks of a running cluster are left alone' },
   colour: '#99F2E2',
   restoreOrder: restoreOrder.machine,
   inject: {
@@ -101,8 +126,14 @@ export const diskFull = nodeFault({
 /** A damaged disk that the machine mounts read-only when it boots. */
 export const diskReadOnly = nodeFault({
   name: 'disk-read-only',
-  about: 'kills the programs of some nodes and starts them on read-only disks; then makes these writable',
+  about: 'restarts some nodes on read-only disks, then makes the disks writable',
   needs: ['disk-read-only'],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'kills',
+  storeOwes: 'safety',
+  onRunningCluster: { refused: 'the disks of a running cluster are left alone' },
   colour: '#A0E9B4',
   restoreOrder: restoreOrder.machine,
   inject: {

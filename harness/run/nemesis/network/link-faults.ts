@@ -2,10 +2,13 @@
 
 import type { LinkRule } from '../../../core/environment.ts';
 import type { FaultType } from '../fault-context.ts';
+import { anySystem, firewallRules } from '../fault-traits.ts';
 import type { FaultDescription } from '../nemesis.ts';
 import { linkFault } from './link-fault.ts';
 
 const share = 0.2;
+/** Longer than most election timeouts. */
+const isolatingDelayMs = 1_000;
 /** 1 Mbit, 256 kbit and 64 kbit a second: the last is barely enough for heartbeats and elections. */
 const limits = [125_000, 32_000, 8_000].map((bytesPerSecond) => ({ kind: 'limit', bytesPerSecond }) as const);
 
@@ -41,6 +44,18 @@ export const linkFaults: readonly FaultType[] = kinds.map(([name, colour, about,
     name,
     about,
     needs: rules.slice(0, 1).map(({ kind }) => kind),
+    whyUnsupported: anySystem,
+    minNodes: 2,
+    targets: 'nodes',
+    effect: rules.some((rule) => 'delayMs' in rule && rule.delayMs >= isolatingDelayMs)
+      ? 'isolates'
+      : 'other',
+    storeOwes: 'recovery',
+    onRunningCluster: {
+      changes: rules.some(({ kind }) => kind === 'loss' || kind === 'reset')
+        ? firewallRules
+        : 'packet queues (tc)',
+    },
     band,
   };
   return { description, make: (context) => linkFault(description, context, rules) };

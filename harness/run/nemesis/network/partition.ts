@@ -13,6 +13,7 @@ import {
   skipped,
 } from '../fault-context.ts';
 import { type Injection, injectionsOn, scheduled } from '../fault-schedule.ts';
+import { anySystem, firewallRules } from '../fault-traits.ts';
 import { hostInjections } from '../hosts.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { changeNet } from './change-net.ts';
@@ -24,6 +25,13 @@ const description: FaultDescription = {
   name: 'partition',
   about:
     'cuts links between nodes: the leader alone, halves, rings, bridges, one direction only; then heals them',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 2,
+  targets: 'partitions',
+  effect: 'isolates',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: firewallRules, alsoNeeds: ['drop'] },
   band: { name: 'partition', from: ['start-partition'], to: ['stop-partition'], colour: '#E9DCA0' },
 };
 

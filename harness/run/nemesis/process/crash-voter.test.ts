@@ -42,6 +42,17 @@ describe('the fault crash-voter', () => {
     expect(await nemesis.invoke(hit, never)).toMatchObject({ status: 'skipped', reason: 'it is in force' });
   });
 
+  it('heals its cut if it is skipped because no node is running', async () => {
+    const cluster = new FakeCluster(3);
+    const context = cluster.context();
+    await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: 'all' }, never);
+    expect(await makeFault('crash-voter', context).nemesis.invoke(hit, never)).toMatchObject({
+      status: 'skipped',
+      evidence: { cut: expect.any(Object) },
+    });
+    expect([cluster.net.fares('n1', 'n3'), cluster.net.fares('n3', 'n1')]).toEqual(['passes', 'passes']);
+  });
+
   it('fails if a node does not come back', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault('crash-voter', cluster.context());

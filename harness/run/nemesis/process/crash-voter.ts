@@ -15,6 +15,7 @@ import {
   skipped,
 } from '../fault-context.ts';
 import { injectionsOn, scheduled } from '../fault-schedule.ts';
+import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { changeNet } from '../network/change-net.ts';
 import { cutLinks } from '../network/cut-links.ts';
@@ -32,7 +33,14 @@ const mostLives = 3;
 
 const description: FaultDescription = {
   name: inject,
-  about: 'restarts all nodes, and again the one that two others, cut off from each other, ask for its vote',
+  about: 'crashes a voter between two competing vote requests, to expose votes that were not persisted',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 3,
+  targets: 'nodes',
+  effect: 'kills',
+  storeOwes: 'recovery',
+  onRunningCluster: startsTooSlowly,
   band: { name: inject, from: [inject], to: [repair], colour: '#D7A0E9' },
 };
 

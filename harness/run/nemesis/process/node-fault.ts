@@ -1,6 +1,6 @@
 // A fault that puts chosen nodes into a bad state and back: kill and start, pause and resume, fill a disk and free it.
 
-import type { Capability, Node, NodeName } from '../../../core/environment.ts';
+import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
@@ -19,10 +19,7 @@ import { actOnNodes } from './act-on-nodes.ts';
 import type { NodeAction } from './node-states.ts';
 import { joinRepairs, type ProgramActions, parseProgramTarget, programFault } from './program-fault.ts';
 
-export interface NodeFault {
-  readonly name: string;
-  readonly about: string;
-  readonly needs?: readonly Capability[];
+export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly colour: string;
   readonly restoreOrder: number;
   /** Whether nodes lose data that others have. Each call chooses from the same minority then, unless it names other targets. */
@@ -57,9 +54,16 @@ const breakingQuorum: readonly unknown[] = ['majority', 'all'];
 const minorityWeights = { one: 2, minority: 1 };
 
 export function nodeFault(fault: NodeFault): FaultType {
-  const { name, about, needs, colour, inject, repair } = fault;
-  const band = { name, from: [inject.f ?? inject.action], to: [repair.f ?? repair.action], colour };
-  const description = { name, about, ...(needs && { needs }), band };
+  const { colour, inject, repair, restoreOrder: _order, losesData: _loses, ofPrograms, ...traits } = fault;
+  if ((traits.targets === 'processes') !== (ofPrograms !== undefined))
+    throw new TypeError(`the fault ${fault.name} must have ofPrograms exactly if its targets are processes`);
+  const band = {
+    name: fault.name,
+    from: [inject.f ?? inject.action],
+    to: [repair.f ?? repair.action],
+    colour,
+  };
+  const description = { ...traits, band };
   return { description, make: (context) => makeNodeFault(fault, description, context) };
 }
 

@@ -4,6 +4,7 @@ import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
+import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { nodeFault } from './node-fault.ts';
 import { startProgram } from './start-program.ts';
@@ -12,7 +13,14 @@ import { terminateNode } from './terminate-node.ts';
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */
 export const kill = nodeFault({
   name: 'kill',
-  about: 'ends the programs of some nodes with SIGKILL and starts them again on their data',
+  about: 'kills the processes of some nodes with SIGKILL, then restarts them on their data',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'processes',
+  effect: 'kills',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'SIGKILL to the process, and its restart' },
   colour: '#E9A4A0',
   restoreOrder: restoreOrder.dead,
   inject: { action: 'kill', act: (node) => node.signal('SIGKILL') },
@@ -23,7 +31,14 @@ export const kill = nodeFault({
 /** SIGTERM tests the code that a program runs when it shuts down. */
 export const terminate = nodeFault({
   name: 'terminate',
-  about: 'asks the programs of some nodes to end with SIGTERM and starts them again on their data',
+  about: 'stops the processes of some nodes with SIGTERM, then restarts them on their data',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'kills',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'the stop signal to the process, and its restart' },
   colour: '#E9C0A0',
   restoreOrder: restoreOrder.dead,
   inject: { action: 'terminate', act: terminateNode },
@@ -33,7 +48,14 @@ export const terminate = nodeFault({
 /** A paused node continues as if no time had passed. */
 export const pause = nodeFault({
   name: 'pause',
-  about: 'stops the programs of some nodes with SIGSTOP and lets them go on with SIGCONT',
+  about: 'pauses the processes of some nodes with SIGSTOP, then resumes them with SIGCONT',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'processes',
+  effect: 'pauses',
+  storeOwes: 'recovery',
+  onRunningCluster: { changes: 'SIGSTOP and SIGCONT to the processes' },
   colour: '#A0B1E9',
   restoreOrder: restoreOrder.paused,
   inject: { action: 'pause', act: (node) => node.signal('SIGSTOP') },
@@ -47,7 +69,14 @@ const LONGEST_LIFE_MS = 400;
 /** Interrupts the recovery from a crash, again and again. */
 export const crashLoop = nodeFault({
   name: 'crash-loop',
-  about: 'kills the programs of some nodes and each of the next 3 to 5 that are started in their place',
+  about: 'kills the processes of some nodes, and again 3 to 5 times while they start',
+  needs: [],
+  whyUnsupported: anySystem,
+  minNodes: 1,
+  targets: 'nodes',
+  effect: 'kills',
+  storeOwes: 'recovery',
+  onRunningCluster: startsTooSlowly,
   colour: '#E9A0C6',
   restoreOrder: restoreOrder.dead,
   inject: {

@@ -92,7 +92,7 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
 export function joinRepairs(ofNodes: FaultOutcome, ofPrograms: FaultOutcome | undefined): FaultOutcome {
   if (ofPrograms === undefined) return ofNodes;
   const { nothingLeft: _left, ...evidence } = ofNodes.evidence;
-  const nodes = { ...Object(ofNodes.evidence['nodes']), ...Object(ofPrograms.evidence['nodes']) } as Json;
+  const nodes = { ...ofNodes.evidence.nodes, ...ofPrograms.evidence.nodes };
   const [worst] = [ofNodes, ofPrograms].filter(({ status }) => status === 'failed');
   const { evidence: _, ...outcome } = worst ?? (ofNodes.status === 'applied' ? ofNodes : ofPrograms);
   return { ...outcome, evidence: { ...evidence, nodes } };

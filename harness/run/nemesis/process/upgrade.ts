@@ -1,7 +1,6 @@
 // Moves the cluster to another version, node by node, and back. Other faults hit it while its versions are mixed.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
-import type { Json } from '../../../../checkers/json.ts';
 import type { Node } from '../../../core/environment.ts';
 import type { Releases } from '../../../core/system.ts';
 import { pipe } from '../../generator/generator.ts';
@@ -30,7 +29,19 @@ const wayInIntervals = 3;
 export const upgrade: FaultType = {
   description: {
     name: 'upgrade',
-    about: 'moves the cluster to another version of its program, node by node, and back',
+    about: 'moves the cluster to another version, node by node, and back',
+    needs: [],
+    whyUnsupported: ({ name, releases }) => {
+      const count = releases?.versions.length ?? 0;
+      return count >= 2
+        ? undefined
+        : `needs two versions, and ${name} has ${count}; an adapter lists them: versions: ['1.4', '1.5']`;
+    },
+    minNodes: 1,
+    targets: 'versions',
+    effect: 'kills',
+    storeOwes: 'recovery',
+    onRunningCluster: { refused: 'other tooling has chosen the version of a running cluster' },
     band: { name: 'upgrade', from: ['upgrade', 'downgrade'], to: ['settle-upgrade'], colour: '#A0D8E9' },
   },
   make(context) {
@@ -91,7 +102,10 @@ function mover(context: FaultContext, releases: Releases) {
     const seen: [string, NodeOutcome][] = [];
     // One after the other, since a majority has to go on.
     for (const node of nodes) seen.push([node.name, await move(node, version, signal)]);
-    return { ...joinOutcomes(seen), evidence: { targets, version, nodes: Object.fromEntries(seen) as Json } };
+    return {
+      ...joinOutcomes(seen),
+      evidence: { targets, version, nodes: Object.fromEntries(seen) },
+    };
   }
 
   /** A program that ends on the data of the other version is a finding of the run, like every program that ends by itself. */

@@ -1,0 +1,56 @@
+// The facts about a fault on which planning, consent, fuzzing and reports depend. All are required, so that a new fault cannot be
+// forgotten anywhere.
+
+import type { Capability } from '../../core/environment.ts';
+import type { System } from '../../core/system.ts';
+
+export interface FaultTraits {
+  /** Capabilities of the environment, besides those that every one has: cutting links, sending signals and starting processes. */
+  readonly needs: readonly Capability[];
+  /** Why the system cannot have this fault, as a clause that follows the fault's name; undefined if it can. */
+  readonly whyUnsupported: (system: System) => string | undefined;
+  /** The smallest cluster in which it takes effect. */
+  readonly minNodes: 1 | 2 | 3;
+  /** What may follow the colon in `--nemesis NAME:…`. `processes`: nodes, or one of the processes on them. */
+  readonly targets: 'nodes' | 'processes' | 'partitions' | 'versions' | 'none';
+  /** What it does to the nodes that it hits. `isolates`: they keep running, but their peers stop hearing from them in time. */
+  readonly effect: 'kills' | 'pauses' | 'isolates' | 'other';
+  /**
+   * What a correct store owes. `recovery`: it stays safe, and serves again after the heal. `safety`: it stays safe, but may need an
+   * operator. `nothing`: the fault is outside the model of most stores, so `fuzz` draws it only on request.
+   */
+  readonly storeOwes: 'recovery' | 'safety' | 'nothing';
+  /** What it changes in a cluster that other tooling has started, as `--dry-run` prints it, or why it is refused there. */
+  readonly onRunningCluster:
+    | { readonly changes: string; readonly alsoNeeds?: readonly Capability[] }
+    | { readonly refused: string };
+}
+
+/** For faults that need nothing from the system. */
+export const anySystem: FaultTraits['whyUnsupported'] = () => undefined;
+
+export const firewallRules = 'firewall rules (iptables, chain FAULTLINE)';
+
+/** For faults that kill a process again while it recovers. */
+export const startsTooSlowly = {
+  refused: 'a process there starts too slowly to be killed while it recovers; kill and power work',
+} as const;
+
+/** The traits of an administrative command. `needed`: what a system must have, as a noun phrase. */
+export function commandTraits(
+  isSupported: (system: System) => boolean,
+  needed: string,
+): Omit<FaultTraits, 'minNodes' | 'effect'> {
+  return {
+    needs: [],
+    whyUnsupported: (system) =>
+      isSupported(system)
+        ? undefined
+        : `is a command that ${system.name} does not support; it needs ${needed}`,
+    targets: 'none',
+    storeOwes: 'recovery',
+    onRunningCluster: {
+      refused: 'Faultline sends no administrative commands to a cluster that it has not started',
+    },
+  };
+}
