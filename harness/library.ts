@@ -9,14 +9,14 @@ export { storeSystem } from '../cluster/systems/custom-store/custom-store-system
 import { type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
 import { writeReports } from './check/write-reports.ts';
 import type { Environment } from './core/environment.ts';
-import { idleSettings, refuseEndlessWarmUp } from './plan/config-effects.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config-shape.ts';
-import { planTest, type TestConfig } from './plan/plan-test.ts';
-import { withRunningNodes } from './plan/running-cluster.ts';
+import { planConfig } from './plan/plan-config.ts';
+import type { TestConfig } from './plan/test-config.ts';
 import type { TestRun } from './run/finished-run.ts';
 import type { RunOptions } from './run/run-state.ts';
 import { runTest } from './run/run-test.ts';
 import { survivingErrors } from './run/uncaught-errors.ts';
+import { progress } from './terminal/progress.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
 export { OnlineChecker, type OnlineOptions, type OnlineVerdict } from '../checkers/online/online-checker.ts';
@@ -28,7 +28,7 @@ export { EnvironmentError, UsageError } from './core/errors.ts';
 export { Stream } from './core/random.ts';
 export type { Client, LeaderClaim, System } from './core/system.ts';
 export { localEnvironment } from './environments/local/provider.ts';
-export type { TestConfig } from './plan/plan-test.ts';
+export type { TestConfig } from './plan/test-config.ts';
 export type { TestRun, Verdict } from './run/finished-run.ts';
 export * from './run/generator/parts.ts';
 export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generator/simulate.ts';
@@ -57,17 +57,19 @@ export async function run(
 ): Promise<{ readonly run: TestRun; readonly folder: string }> {
   refuseUnknownSettings(config);
   refuseUnknownOptions(options);
-  refuseEndlessWarmUp(config);
-  const plan = planTest(await withRunningNodes(config), []);
-  for (const note of idleSettings(config)) options.observer?.note?.(note);
+  const { plan, warnings } = await planConfig(config, []);
+  const display = config.verbose === true ? progress(plan.summary, process.stderr, true) : undefined;
+  const observer = display === undefined ? options.observer : { ...display, ...options.observer };
+  for (const warning of warnings) observer?.note?.(warning);
   let environment: Environment | undefined;
   const onEnvironment = (up: Environment) => {
     environment = up;
     options.onEnvironment?.(up);
   };
   return survivingErrors({ hasUserCode: true, abandon: () => environment?.abandon() }, async (uncaught) => {
-    const { run, folder } = await runTest(plan, { ...options, onEnvironment, uncaught });
-    await writeReports(run, folder, (text) => options.observer?.note?.(text));
+    const runOptions = { ...options, ...(observer && { observer }), onEnvironment, uncaught };
+    const { run, folder } = await runTest(plan, runOptions).finally(() => display?.end());
+    await writeReports(run, folder, (text) => observer?.note?.(text));
     return { run, folder: folder.path };
   });
 }

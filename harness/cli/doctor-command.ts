@@ -4,8 +4,9 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { examine } from '../doctor/doctor.ts';
 import { environments } from '../plan/environments.ts';
-import type { TestConfig } from '../plan/plan-test.ts';
-import { defaults, testOptions } from '../plan/test-options.ts';
+import { settings } from '../plan/settings/settings.ts';
+import type { TestConfig } from '../plan/test-config.ts';
+import { defaults } from '../plan/test-options.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, parseFaultNames } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -39,7 +40,7 @@ export async function doctorCommand({
         .map((maker) => maker.make({ workload: 'register' }, 0))
         .filter(({ attached }) => attached === undefined),
       faults: faultDescriptions,
-      defaults: { environment: testOptions.env.default, faults: parseFaultNames(defaults.nemesis) },
+      defaults: { environment: settings.environment.default, faults: parseFaultNames(defaults.nemesis) },
       directory,
       signal: interruption.signal,
       note: (text) => status.show(text),

@@ -5,9 +5,11 @@ import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { environmentOf } from '../plan/environments.ts';
 import { separated } from '../plan/flag-values.ts';
-import type { TestConfig } from '../plan/plan-test.ts';
-import { isOfRunningNodes, runningEnvironments, withRunningNodes } from '../plan/running-cluster.ts';
-import { type RunningFlags, runningOf } from '../plan/test-config.ts';
+import { isOfRunningNodes, withRunningNodes } from '../plan/running-cluster.ts';
+import { runningFromFlags } from '../plan/settings/config-flags.ts';
+import { runningEnvironments } from '../plan/settings/scopes.ts';
+import type { TestConfig } from '../plan/test-config.ts';
+import type { RunningFlags } from '../plan/test-options.ts';
 
 export interface ClusterFlags extends RunningFlags {
   readonly env: string;
@@ -33,6 +35,6 @@ export function configOf({ env, nodes, 'base-image': baseImage, ...flags }: Clus
     workload: 'register',
     environment: env,
     ...defined({ nodes: nodes === undefined ? undefined : separated(nodes), baseImage }),
-    ...runningOf(flags),
+    ...runningFromFlags(flags),
   };
 }

@@ -8,7 +8,7 @@ import { choosePods, podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { separated } from '../plan/flag-values.ts';
 import type { ArgumentsOf } from '../plan/read-words.ts';
 import { podSettings, withRunningNodes } from '../plan/running-cluster.ts';
-import { runningOf } from '../plan/test-config.ts';
+import { runningFromFlags } from '../plan/settings/config-flags.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { healSyntax } from './commands.ts';
 import { configOf } from './find-cluster.ts';
@@ -17,7 +17,7 @@ import { healContainers } from './heal-containers.ts';
 export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise<number> {
   const { out, env, nodes, 'dry-run': isTrial } = args;
   if (env === 'ssh' || env === 'kubernetes') return healNodes(env, args);
-  const { running: place = {} } = runningOf(args);
+  const { running: place = {} } = runningFromFlags(args);
   const [flag] = Object.keys(place);
   if (env === undefined && (nodes !== undefined || flag !== undefined))
     throw new UsageError('--nodes and the other flags that find a cluster need --env, such as --env compose');

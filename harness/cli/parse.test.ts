@@ -53,7 +53,10 @@ describe('a flag without effect is rejected', () => {
       'test register --env ssh --nodes a --system etcd --nemesis crash-loop',
       'is not possible with --env ssh',
     ],
-    ['explain some/run --out elsewhere', '--out: some/run is not in elsewhere; leave --out away'],
+    [
+      'explain some/run --out elsewhere',
+      '--out: some/run is not in elsewhere; omit --out to name a run by its path',
+    ],
     ['convert a.jsonl - --to edn --force', '--force: only with a file'],
     // A value of the wrong type.
     [

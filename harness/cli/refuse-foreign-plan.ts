@@ -6,12 +6,17 @@ import { UsageError } from '../core/errors.ts';
 import { wasStartedHere } from '../core/started-here.ts';
 import type { Flag } from '../plan/flag.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
+import { runningSettings, settings } from '../plan/settings/settings.ts';
 import { isSystemFile } from '../plan/system-file.ts';
-import { placeFlags, testOptions } from '../plan/test-options.ts';
+import { testOptions } from '../plan/test-options.ts';
 import { realPathIn } from '../run/run-folder/file-in-folder.ts';
 
-/** Flags that name files, images or machines, or that answer a question for the user. */
-const reaching: readonly string[] = [...placeFlags, 'client-port', 'yes', 'engines', 'base-image', 'faults'];
+/** Flags that name files, commands, images or machines, or that answer a question for the user. */
+const reaching: readonly string[] = [
+  'yes',
+  ...Object.values(runningSettings).map(({ flag }) => flag),
+  ...Object.values(settings).flatMap(({ flag, type }) => (type.isExternal ? [flag] : [])),
+];
 
 const harmless: ReadonlySet<string> = new Set(
   Object.entries<Flag>(testOptions)

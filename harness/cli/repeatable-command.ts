@@ -24,7 +24,7 @@ export async function repeatableCommand(
     );
   const repeated = withoutFlags(words, ['seed']);
   // Not the environment of its plan: in a folder from elsewhere the command may differ, and name machines.
-  const { env, system: own } = await parseTestArguments(words);
+  const { env = 'local', system: own } = await parseTestArguments(words);
   if (traitsOf(env).isDeterministic && own !== undefined && system === undefined) {
     await refuseForeignStore(path, own);
     return words;

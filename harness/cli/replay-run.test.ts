@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { commandOf, parseTestArguments, trialOfRun, wordsOf } from '../campaigns/fuzz/read-command.ts';
 import { planTest } from '../plan/plan-test.ts';
-import { testConfig } from '../plan/test-config.ts';
+import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { runTest } from '../run/run-test.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 
@@ -26,7 +26,7 @@ const words = [
 
 async function made(out: string, more: readonly string[]): Promise<string> {
   const all = [...words, ...more];
-  const config = { ...testConfig(await parseTestArguments(all)), out };
+  const config = { ...configFromFlags(await parseTestArguments(all)), out };
   return (await runTest(planTest(config, all))).folder.path;
 }
 
@@ -36,7 +36,7 @@ describe('a run folder', () => {
     const first = await made(out, ['--seed=3', '--ops-per-key=20']);
     const command = await commandOf(first);
     expect(command).toEqual([...words, '--seed=3', '--ops-per-key=20']);
-    const config = testConfig(await parseTestArguments(command));
+    const config = configFromFlags(await parseTestArguments(command));
     const again = (await runTest(planTest({ ...config, out }, command))).folder.path;
     const same = await differencesOf(first, again, false);
     expect(same.filter(({ isSame }) => !isSame)).toEqual([]);

@@ -23,8 +23,10 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   const words = await commandOf(folder);
   const args = await parseTestArguments(words);
   // Its plan is simulated. In a folder from elsewhere the command may differ, and name code or machines.
-  if (!traitsOf(args.env).isDeterministic)
-    throw new UsageError(`${folder}: its command has --env ${args.env}; only --env sim can be repeated`);
+  if (!traitsOf(args.env ?? 'local').isDeterministic)
+    throw new UsageError(
+      `${folder}: its command has --env ${args.env ?? 'local'}; only --env sim can be repeated`,
+    );
   if (args.system !== undefined) await refuseForeignStore(folder, args.system);
   const saved = await readSavedRun(folder);
   const made = saved.versions['faultline'] ?? 'unknown';

@@ -16,8 +16,8 @@ import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { rememberStart } from '../core/started-here.ts';
+import { parseNodes, parseSeed } from '../plan/settings/value-types.ts';
 import { isSystemFile } from '../plan/system-file.ts';
-import { nodesOf, seedOf } from '../plan/test-config.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import { createSeriesFolder, latestSeries } from '../run/run-folder/series-folder.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -101,8 +101,8 @@ function settingOf(args: ScorecardArguments): Setting {
   return {
     system,
     environment: env ?? usual,
-    seed: seedOf(seed),
-    ...(nodes === undefined ? {} : { nodes: nodesOf(nodes, env ?? usual) }),
+    seed: parseSeed(seed),
+    ...(nodes === undefined ? {} : { nodes: parseNodes(nodes, env ?? usual) }),
     ...defined({ mutant, baseImage: args['base-image'] }),
   };
 }

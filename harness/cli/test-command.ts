@@ -11,7 +11,6 @@ import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { insidePlace } from '../environments/machines/orders.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
-import { idleSettings } from '../plan/config-effects.ts';
 import { planArguments } from '../plan/plan-arguments.ts';
 import { withoutFlags } from '../plan/repeated-words.ts';
 import { isSystemFile } from '../plan/system-file.ts';
@@ -36,9 +35,9 @@ export async function testCommand(args: TestArguments, words: readonly string[])
   if (inside !== undefined)
     globalThis.fetch = (await import('../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
   const planned = await planArguments(args, words, place);
-  const { config, plan } = planned;
+  const { plan, warnings } = planned;
   refuseRepeating(args);
-  if (inside === undefined) for (const note of idleSettings(config)) process.stderr.write(`${note}\n`);
+  if (inside === undefined) for (const warning of warnings) process.stderr.write(`${warning}\n`);
   const { environment: provider, faults, summary } = plan;
   const { nodes } = summary;
   if (args['dry-run'])

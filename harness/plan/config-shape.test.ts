@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defineConfig, run } from '../library.ts';
-import type { TestConfig } from './plan-test.ts';
+import type { TestConfig } from './test-config.ts';
 
 const configured = (more: object): TestConfig => ({ workload: 'register', ...more });
 

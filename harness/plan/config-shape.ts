@@ -1,52 +1,24 @@
-// The settings of a program's own test: a name that does not exist, or a value of another type, is refused.
+// The schema of a config: unknown members and values of the wrong type are rejected.
 
 import { UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import type { RunOptions } from '../run/run-state.ts';
-import type { TestConfig } from './plan-test.ts';
+import type { SettingTable } from './settings/setting.ts';
+import { runningSettings, settings } from './settings/settings.ts';
+import type { Kind } from './settings/value-types.ts';
+import type { TestConfig } from './test-config.ts';
 
-export type Kind = 'text' | 'a number' | 'true or false' | 'an array' | 'an object' | 'a function';
+function shapeOf<Table extends SettingTable>(table: Table): Readonly<Record<keyof Table, readonly Kind[]>> {
+  const entries = Object.entries(table).map(([name, { type }]) => [name, type.kinds]);
+  return Object.fromEntries(entries) as Record<keyof Table, readonly Kind[]>;
+}
 
-export const settings = {
+export const testConfigShape = {
   name: ['text'],
-  workload: ['text', 'an object'],
-  system: ['text', 'an object'],
-  environment: ['text', 'an object'],
-  nodes: ['a number', 'an array'],
-  running: ['an object'],
-  nemesis: ['an array'],
-  nemesisIntervalMs: ['a number'],
+  workload: ['text', 'an object', 'a function'],
+  ...shapeOf(settings),
   shortestWaitMs: ['a number'],
-  timeLimitMs: ['a number'],
-  bin: ['text'],
-  latencyMs: ['a number'],
-  topology: ['text'],
-  atMost: ['text'],
-  warmUpMs: ['a number'],
-  rate: ['a number'],
-  concurrency: ['a number', 'text'],
-  values: ['text'],
-  opsPerKey: ['a number'],
-  rereadKeys: ['true or false'],
-  allow: ['an array'],
-  consistency: ['text'],
-  seed: ['a number'],
-  keep: ['true or false'],
-  cutClients: ['true or false'],
-  waitForResume: ['true or false'],
-  failFast: ['true or false'],
-  engines: ['an array'],
-  baseImage: ['text'],
-  nodeMemoryMiB: ['a number'],
-  mutant: ['text'],
-  groups: ['a number'],
-  opTimeoutMs: ['a number'],
-  startTimeoutMs: ['a number'],
-  recoveryTimeoutMs: ['a number'],
-  finalTimeoutMs: ['a number'],
-  checkTimeoutMs: ['a number'],
-  checkMemoryMiB: ['a number'],
-  out: ['text'],
+  running: ['an object'],
 } as const satisfies Record<keyof TestConfig, readonly Kind[]>;
 
 const options = {
@@ -58,7 +30,13 @@ const options = {
 
 /** Throws UsageError. */
 export function refuseUnknownSettings(config: TestConfig): void {
-  refuseMisshapen('the configuration', config, settings);
+  refuseMisshapen('the configuration', config, testConfigShape);
+  refuseUnknownRunning('running', config);
+}
+
+/** Throws UsageError. */
+export function refuseUnknownRunning(what: string, { running = {} }: Pick<TestConfig, 'running'>): void {
+  refuseMisshapen(what, running, shapeOf(runningSettings));
 }
 
 /** Throws UsageError. */

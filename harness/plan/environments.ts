@@ -11,8 +11,8 @@ import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
-import type { TestConfig } from './plan-test.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
+import type { TestConfig } from './test-config.ts';
 
 interface NamedEnvironment {
   readonly name: EnvironmentName;

@@ -7,7 +7,7 @@ import { invocations, simulate } from '../run/generator/simulate.ts';
 import { dockerOptions } from './environments.ts';
 import { planArguments } from './plan-arguments.ts';
 import { readWords } from './read-words.ts';
-import { testConfig } from './test-config.ts';
+import { configFromFlags } from './settings/config-flags.ts';
 import { type TestArguments, type testOptions, testSyntax } from './test-options.ts';
 
 function parsed(line: string): TestArguments {
@@ -54,7 +54,7 @@ const elsewhere = 'not a part of the plan';
 /** The setting has the name of the flag. */
 const place = 'where a running cluster is';
 const withProgram = 'in maelstrom-program.test.ts';
-const ofStores = 'in plan-arguments.test.ts';
+const ofStores = 'in plan-config.test.ts';
 
 const flags: Readonly<
   Record<
@@ -127,6 +127,7 @@ const flags: Readonly<
   groups: ['--groups 4', { flagsOfNodes: expect.arrayContaining(['--groups=4']) }],
   'op-timeout': ['--op-timeout 700ms', { summary: { opTimeoutMs: 700 } }],
   'start-timeout': ['--start-timeout 3m', { setUpMs: 180_000 }],
+  'recovery-timeout': ['--recovery-timeout 2m', { recovery: { timeoutMs: 120_000 } }],
   'final-timeout': ['--final-timeout 2m', { finalMs: 120_000 }],
   out: ['--out x', { directory: 'x' }],
   verbose: elsewhere,
@@ -152,7 +153,7 @@ it('the flags of running clusters say where they are', async () => {
   const line = names.map((flag, i) => `--${flag} ${i}`).join(' ');
   const setting = (flag: string) => flag.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
   const values = names.map((flag, i) => [setting(flag), flag === 'client-port' ? i : String(i)]);
-  expect(testConfig(parsed(line)).running).toEqual(Object.fromEntries(values));
+  expect(configFromFlags(parsed(line)).running).toEqual(Object.fromEntries(values));
 });
 
 it('the interval of faults can be a range', async () => {

@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { topologyOf } from '../../cluster/systems/maelstrom/topologies.ts';
-import { planTest, type TestConfig } from './plan-test.ts';
+import { planTest } from './plan-test.ts';
+import type { TestConfig } from './test-config.ts';
 
 const plan = (config: Partial<TestConfig>) =>
   planTest({ workload: 'broadcast', bin: `${process.execPath} -e 1`, nemesis: ['partition'], ...config }, []);

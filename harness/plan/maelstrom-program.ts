@@ -14,16 +14,18 @@ import { insidePlace } from '../environments/machines/orders.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { MessageNetwork } from '../environments/messages/message-network.ts';
 import { withMessages } from '../environments/messages/provider.ts';
-import type { TestConfig } from './plan-test.ts';
+import type { ResolvedConfig } from './test-config.ts';
 
 /** Of Faultline's own workloads: they use many sets and counters, and a program of Maelstrom is one. */
 const severalObjects: Readonly<Record<string, string>> = { set: 'g-set or broadcast', counter: 'pn-counter' };
 
-type Program = Pick<TestConfig, 'workload' | 'system' | 'latencyMs' | 'topology'> & { readonly bin: string };
+type Program = Pick<ResolvedConfig, 'workload' | 'system' | 'latencyMs' | 'topology'> & {
+  readonly bin: string;
+};
 
 /** Throws UsageError. */
 export function maelstromProgram(
-  { bin, workload, system: other, latencyMs = 0, topology = 'grid' }: Program,
+  { bin, workload, system: other, latencyMs, topology }: Program,
   base: EnvironmentProvider,
   stream: Stream,
 ): { readonly environment: EnvironmentProvider; readonly system: System } {
@@ -33,7 +35,6 @@ export function maelstromProgram(
     throw new UsageError(`--bin: this workload uses several objects, and a program has one; use ${better}`);
   if (!traitsOf(base.name).runsLocally)
     throw new UsageError(`--bin: programs run on this machine, with --env local or sim, not ${base.name}`);
-  if (!(latencyMs >= 0)) throw new UsageError(`--latency: ${latencyMs}; allowed: 0 or more`);
   if (!isTopology(topology)) throw unknownName('--topology', topology, topologyNames);
   const argv = commandOf(bin);
   const network = new MessageNetwork({ latencyMs, stream: stream.fork('messages') });

@@ -5,7 +5,7 @@ import type { System } from '../core/system.ts';
 import { faultTraits, killsProcess } from '../run/nemesis/registry.ts';
 import type { RecoveryPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
-import type { TestConfig } from './plan-test.ts';
+import type { TestConfig } from './test-config.ts';
 
 interface Test {
   readonly config: Pick<TestConfig, 'bin' | 'allow'>;

@@ -6,35 +6,16 @@ import { attachedContainers } from '../../docker/attach/provider.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
-import type { HostProgram } from '../environments/attach/hosts/host-script.ts';
 import { sshHosts } from '../environments/attach/hosts/ssh-hosts.ts';
 import type { HelperSettings } from '../environments/attach/kubernetes/helper-pod.ts';
 import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts';
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { leastNodes, whyExcluded } from '../run/nemesis/registry.ts';
-import type { TestConfig } from './plan-test.ts';
-
-/** Where the cluster is, besides the names of its nodes. */
-export interface RunningCluster extends Omit<HostProgram, 'pod'> {
-  /** The port for clients on the nodes; default that of the system. */
-  readonly clientPort?: number;
-  /** With `containers` and `kubernetes`, in place of names: the label of the nodes, `KEY` or `KEY=VALUE`. */
-  readonly label?: string;
-  /** With `compose`: its file and its project; default those of the current folder. */
-  readonly composeFile?: string;
-  readonly project?: string;
-  /** With `kubernetes`; default those of kubectl. */
-  readonly namespace?: string;
-  readonly context?: string;
-  /** With `ssh`: a configuration file in place of the user's own. */
-  readonly sshConfig?: string;
-}
-
-/** The environments whose nodes run already. */
-export const runningEnvironments: readonly unknown[] = ['compose', 'containers', 'ssh', 'kubernetes'];
+import { runningEnvironments } from './settings/scopes.ts';
+import type { RunningCluster, TestConfig } from './test-config.ts';
 
 export function isOfRunningNodes(environment: unknown): boolean {
-  return runningEnvironments.includes(environment);
+  return typeof environment === 'string' && runningEnvironments.includes(environment);
 }
 
 export function runningHosts({ running = {} }: TestConfig): EnvironmentProvider {

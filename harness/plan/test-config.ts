@@ -1,105 +1,84 @@
-// The configuration of a run from the arguments of the command line.
+// The description of a test, with its defaults and its validation. The members come from the settings table.
 
-import { parseEngineHost } from '../../docker/engine/engine-host.ts';
-import { UsageError } from '../core/errors.ts';
-import { settings } from './config-shape.ts';
-import { durationMs } from './duration.ts';
-import { separated } from './flag-values.ts';
-import type { TestConfig } from './plan-test.ts';
-import { isOfRunningNodes } from './running-cluster.ts';
-import { placeFlags, type TestArguments } from './test-options.ts';
+import type { WorkloadSize } from '../../workloads/registry.ts';
+import type { Workload } from '../run/workload.ts';
+import type { ConfigOf, Setting, SettingTable, ValueOf } from './settings/setting.ts';
+import { runningSettings, settings } from './settings/settings.ts';
+import { duration } from './settings/value-types.ts';
 
-/** Settings whose flag has another name. */
-const otherFlags: Readonly<Record<string, string>> = {
-  environment: 'env',
-  checkTimeoutMs: 'time-budget',
-  checkMemoryMiB: 'memory-budget',
+type Settings = typeof settings;
+
+/** Locates a cluster that other tooling has started. */
+export type RunningCluster = ConfigOf<typeof runningSettings>;
+
+/** A test. `faultline test --help` and docs/command-line.md describe each setting and its default. */
+export interface TestConfig extends ConfigOf<Settings> {
+  /** A workload's name or file, a workload, or a function that makes one for the size of the run. */
+  readonly workload: string | Workload | ((size: WorkloadSize) => Workload);
+  /** The name of the run's directory. */
+  readonly name?: string;
+  readonly running?: RunningCluster;
+  /** The minimum wait between two faults of a kind; `nemesisIntervalMs` is then the maximum instead of the mean. */
+  readonly shortestWaitMs?: number;
+}
+
+type NamesWith<Members> = {
+  [Name in keyof Settings]: Settings[Name] extends Members ? Name : never;
+}[keyof Settings];
+
+type Defaults = {
+  readonly [Name in NamesWith<{ default: unknown } | { type: { flagKind: 'switch' } }>]: ValueOf<
+    Settings[Name]
+  >;
 };
 
-/** The flag of a setting: that of `timeLimitMs` is `time-limit`. */
-export function flagOf(setting: string): string {
-  const words = setting
-    .replace(/(?:Ms|MiB)$/, '')
-    .replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
-  return otherFlags[setting] ?? words;
+export type ResolvedConfig = TestConfig & Defaults;
+
+const rows = Object.entries<Setting>(settings);
+
+const defaults = Object.fromEntries(
+  rows.flatMap(([name, setting]) => {
+    const value = setting.type.flagKind === 'switch' ? false : setting.default;
+    return value === undefined ? [] : [[name, value]];
+  }),
+) as Defaults;
+
+export function withDefaults(config: TestConfig): ResolvedConfig {
+  const given = Object.entries(config).filter(([, value]) => value !== undefined);
+  return { ...defaults, ...Object.fromEntries(given) } as ResolvedConfig;
 }
 
-/** Settings that are no text, number or time. */
-const readers: Readonly<Record<string, (text: string, args: TestArguments) => unknown>> = {
-  nodes: (text, { env }) => nodesOf(text, env),
-  nemesis: separated,
-  allow: separated,
-  engines: enginesOf,
-  seed: seedOf,
-};
-
-/** Throws UsageError. */
-export function testConfig(args: TestArguments): TestConfig {
-  const { 'nemesis-interval': interval, ...others } = args;
-  const given: Readonly<Record<string, string | number | boolean | undefined>> = others;
-  const entries = Object.keys(settings).flatMap((setting) => {
-    const flag = flagOf(setting);
-    const value = given[flag];
-    if (value === undefined) return [];
-    if (setting.endsWith('Ms')) return [[setting, durationMs(flag, String(value))]];
-    return [[setting, readers[setting]?.(String(value), args) ?? value]];
-  });
-  return {
-    ...(Object.fromEntries(entries) as TestConfig),
-    ...(interval === undefined ? {} : intervalOf(interval)),
-    ...runningOf(args),
-  };
+/** The configured interval, or its default for the time limit. */
+export function nemesisIntervalMsOf(config: TestConfig): number {
+  return config.nemesisIntervalMs ?? Math.min(10_000, withDefaults(config).timeLimitMs / 10);
 }
 
-/** A mean such as `2s`, or a range such as `20ms..2s`. Throws UsageError. */
-function intervalOf(text: string): Pick<TestConfig, 'nemesisIntervalMs' | 'shortestWaitMs'> {
-  const flag = 'nemesis-interval';
-  const [, least, most] = /^(.+)\.\.(.+)$/.exec(text) ?? [];
-  if (least === undefined || most === undefined) return { nemesisIntervalMs: durationMs(flag, text) };
-  const [shortestWaitMs, nemesisIntervalMs] = [durationMs(flag, least), durationMs(flag, most)];
-  if (shortestWaitMs < nemesisIntervalMs) return { shortestWaitMs, nemesisIntervalMs };
-  throw new UsageError(`--${flag}: "${text}" has the longer time first; write ${most}..${least}`);
+type PlanSettings = Pick<ResolvedConfig, NamesWith<{ copyToPlan: true }>>;
+
+/** The settings that are marked `copyToPlan`. */
+export function planSettings(config: ResolvedConfig): PlanSettings {
+  const copied = givenSettings(config).filter(({ setting }) => setting.copyToPlan);
+  return Object.fromEntries(copied.map(({ name, value }) => [name, value])) as PlanSettings;
 }
 
-/** Throws UsageError. */
-function enginesOf(text: string): readonly string[] {
-  const engines = separated(text);
-  if (engines.includes(''))
-    throw new UsageError(`--engines: an address is missing in "${text}"; write ssh://a,ssh://b`);
-  try {
-    for (const address of engines) parseEngineHost(address, '--engines');
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
-  return engines;
+export interface GivenSetting {
+  readonly name: string;
+  readonly setting: Setting;
+  readonly value: unknown;
 }
 
-const runningFlags = [...placeFlags, 'client-port'] as const;
-
-/** The flags that say where a running cluster is. */
-export type RunningFlags = Partial<Pick<TestArguments, (typeof runningFlags)[number]>>;
-
-/** Each setting has the name of its flag, in camel case. */
-export function runningOf(args: RunningFlags): Pick<TestConfig, 'running'> {
-  const given = runningFlags.flatMap((flag) => {
-    const setting = flag.replace(/-[a-z]/g, ([, letter = '']) => letter.toUpperCase());
-    return args[flag] === undefined ? [] : [[setting, args[flag]]];
-  });
-  return given.length === 0 ? {} : { running: Object.fromEntries(given) };
+/** The settings that have a value, including those in `running`, in the order of the table. */
+export function givenSettings(config: Partial<TestConfig>): readonly GivenSetting[] {
+  const given = (table: SettingTable, values: object): readonly GivenSetting[] =>
+    Object.entries(table)
+      .map(([name, setting]) => ({ name, setting, value: Reflect.get(values, name) as unknown }))
+      .filter(({ value }) => value !== undefined);
+  return [...given(settings, config), ...given(runningSettings, config.running ?? {})];
 }
 
-export function nodesOf(text: string, environment: string): number | readonly string[] {
-  if (isOfRunningNodes(environment)) return separated(text);
-  if (/^\d+$/.test(text)) return Number(text);
-  // A single word without a trailing number is a mistyped number rather than the name of the only node.
-  if (!text.includes(',') && !/^[A-Za-z].*\d$/.test(text))
-    throw new UsageError(`--nodes: "${text}" is no number; allowed: 1 to 15, or names such as n1,n2,n3`);
-  return separated(text);
-}
-
-export function seedOf(text: string): number {
-  const seed = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (!Number.isSafeInteger(seed))
-    throw new UsageError(`--seed: "${text}"; allowed: an integer from 0 to ${Number.MAX_SAFE_INTEGER}`);
-  return seed;
+/** Throws UsageError for a value that is out of range. */
+export function validateValues(config: TestConfig): void {
+  for (const { setting, value } of givenSettings(config)) setting.type.validate?.(value, setting.flag);
+  if (config.shortestWaitMs !== undefined)
+    duration.validate?.(config.shortestWaitMs, settings.nemesisIntervalMs.flag);
 }

@@ -1,6 +1,7 @@
 // The faults of a run that names none.
 
-import type { TestConfig } from './plan-test.ts';
+import { defaultNemesis } from './settings/settings.ts';
+import type { TestConfig } from './test-config.ts';
 
 /** Programs of Maelstrom keep their state in memory, so they are only cut off from each other. */
 export function usualNemesis({
@@ -9,6 +10,6 @@ export function usualNemesis({
   system,
 }: Pick<TestConfig, 'bin' | 'nodes' | 'system'>): readonly string[] {
   if (typeof system === 'object' && system.usualFaults !== undefined) return system.usualFaults;
-  if (bin === undefined) return ['partition', 'kill', 'pause'];
+  if (bin === undefined) return defaultNemesis;
   return nodes === 1 || (typeof nodes === 'object' && nodes.length === 1) ? ['none'] : ['partition'];
 }

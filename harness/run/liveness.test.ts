@@ -8,7 +8,8 @@ import { registerSystem } from '../../cluster/systems/register/register-system.t
 import { kindsOfRun } from '../campaigns/why/finding-of-run.ts';
 import { judgeRunFolder } from '../check/judge-run-folder.ts';
 import type { System } from '../core/system.ts';
-import { planTest, type TestConfig } from '../plan/plan-test.ts';
+import { planTest } from '../plan/plan-test.ts';
+import type { TestConfig } from '../plan/test-config.ts';
 import { runTest } from './run-test.ts';
 
 /** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */

@@ -5,12 +5,40 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { readWords } from '../../plan/read-words.ts';
-import { testConfig } from '../../plan/test-config.ts';
+import { configFromFlags } from '../../plan/settings/config-flags.ts';
+import { givenSettings } from '../../plan/test-config.ts';
 import { type TestArguments, testSyntax } from '../../plan/test-options.ts';
 import { readSavedPlan, readSavedRun } from '../../run/run-folder/read-run.ts';
 import type { SavedTrial } from './corpus.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';
+
+/** The settings that a trial can express, and those that do not change the operations and faults before a violation. */
+const trialSettings: readonly string[] = [
+  'environment',
+  'system',
+  'mutant',
+  'nodes',
+  'seed',
+  'nemesis',
+  'nemesisIntervalMs',
+  'timeLimitMs',
+  'rate',
+  'concurrency',
+  'values',
+  'opsPerKey',
+  'opTimeoutMs',
+  'startTimeoutMs',
+  'recoveryTimeoutMs',
+  'finalTimeoutMs',
+  'checkTimeoutMs',
+  'checkMemoryMiB',
+  'failFast',
+  'atMost',
+  'allow',
+  'out',
+  'verbose',
+];
 
 /** Arguments after the program's name. Throws UsageError for a run that cannot be repeated. */
 export async function commandOf(folder: string): Promise<readonly string[]> {
@@ -61,18 +89,18 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
   const words = await commandOf(folder);
   const { versions } = await readSavedRun(folder);
   const args = await parseTestArguments(words);
-  const config = testConfig(args);
+  const config = configFromFlags(args);
   const { summary, nemesisIntervalMs, faults } = planTest(config, words);
   if (summary.workload !== 'register') throw bad('only runs of the workload register can be shrunk');
   const { system } = config;
   const readsByLease = args.system === 'register-lease';
   if (system !== undefined && system !== 'register' && !readsByLease)
     throw bad(`of system ${args.system}, which no trial has`);
-  const given = (['warm-up', 'faults', 'cut-clients', 'wait-for-resume', 'reread-keys'] as const).find(
-    (flag) => args[flag],
-  );
-  if (given !== undefined)
-    throw bad(`made with --${given}, which no trial has: it can be replayed and not shrunk`);
+  const unsupported = givenSettings(config).find(({ name }) => !trialSettings.includes(name));
+  if (unsupported !== undefined)
+    throw bad(
+      `made with --${unsupported.setting.flag}, which no trial has: it can be replayed and not shrunk`,
+    );
   const trial: Trial = {
     seed: summary.seed,
     nodes: summary.nodes.length,
@@ -81,8 +109,8 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
     timeLimitMs: summary.timeLimitMs,
     nemesis: faults,
     nemesisIntervalMs,
-    values: args.values ?? 'unique',
-    opsPerKey: args['ops-per-key'] ?? defaultOpsPerKey,
+    values: config.values ?? 'unique',
+    opsPerKey: config.opsPerKey ?? defaultOpsPerKey,
     opTimeoutMs: summary.opTimeoutMs,
     world: 'calm',
     ...(readsByLease ? { leases: 'all' as const } : {}),

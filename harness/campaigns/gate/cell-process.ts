@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { programPath } from '../../core/process/program-path.ts';
-import type { TestConfig } from '../../plan/plan-test.ts';
+import type { TestConfig } from '../../plan/test-config.ts';
 import { attemptOf, failedAttempt } from './attempt.ts';
 import type { Attempt, Cell } from './gate.ts';
 

@@ -4,13 +4,14 @@
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { type Kind, refuseMisshapen, settings } from '../../plan/config-shape.ts';
-import type { TestConfig } from '../../plan/plan-test.ts';
-import { flagOf } from '../../plan/test-config.ts';
-import { testOptions } from '../../plan/test-options.ts';
+import { refuseMisshapen, refuseUnknownRunning, testConfigShape } from '../../plan/config-shape.ts';
+import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
+import { settings } from '../../plan/settings/settings.ts';
+import type { Kind } from '../../plan/settings/value-types.ts';
+import type { TestConfig } from '../../plan/test-config.ts';
 import { faultNames } from '../../run/nemesis/registry.ts';
 import type { ExpectedViolation, Policy } from './gate.ts';
-import { type Flags, type Matrix, parseSeeds } from './matrix.ts';
+import { type Matrix, parseSeeds } from './matrix.ts';
 
 type OneOrMore<T> = T | readonly T[];
 
@@ -33,7 +34,7 @@ export interface GateConfig extends Policy {
   readonly tests: Readonly<Record<string, GateTest>>;
 }
 
-const { name: _name, seed: _seed, out: _out, ...plain } = settings;
+const { name: _name, seed: _seed, out: _out, ...plain } = testConfigShape;
 
 const testShape = {
   ...plain,
@@ -74,7 +75,10 @@ export function refuseMisshapenGate(config: GateConfig): void {
     throw new UsageError(
       "the configuration: tests is missing; write tests: { NAME: { workload: 'register' } }",
     );
-  for (const [name, test] of Object.entries(tests)) refuseMisshapen(`tests.${name}`, test, testShape);
+  for (const [name, test] of Object.entries(tests)) {
+    refuseMisshapen(`tests.${name}`, test, testShape);
+    refuseUnknownRunning(`tests.${name}.running`, test);
+  }
   const workloadNames = allWorkloads.map(({ name }) => name);
   refuseUnknownNames('requiredWorkloads', config.requiredWorkloads, workloadNames);
   refuseUnknownNames('requiredFaults', config.requiredFaults, faultNames);
@@ -131,12 +135,12 @@ export function matrixOf(name: string, test: GateTest, systemPath: (system: stri
     test: name,
     workloads: workload === undefined ? undefined : listOf(workload),
     axes: {
-      env: environment === undefined ? [testOptions.env.default] : listOf(environment),
+      env: environment === undefined ? [settings.environment.default] : listOf(environment),
       ...(system === undefined ? {} : { system: listOf(system).map(systemPath) }),
       ...(nemesis === undefined ? {} : { nemesis: faultSets(name, nemesis) }),
     },
     ...parseSeeds(typeof seeds === 'string' ? seeds : (seeds ?? [1]).join(',')),
-    flags: flagsOf(others),
+    flags: flagsFromConfig(others),
   };
 }
 
@@ -152,20 +156,4 @@ function faultSets(name: string, nemesis: NonNullable<GateTest['nemesis']>): rea
   throw new UsageError(
     `tests.${name}: nemesis has names and lists; allowed: ['partition', 'kill'], or [['partition'], ['kill']]`,
   );
-}
-
-/** `timeLimitMs: 5000` is `--time-limit 5000ms`. */
-function flagsOf(test: Readonly<Record<string, unknown>>): Flags {
-  return Object.fromEntries(
-    Object.entries(test).flatMap(([name, value]) => {
-      if (value === undefined) return [];
-      const flag = flagOf(name);
-      if (name.endsWith('Ms')) return [[flag, flagDuration(Number(value))]];
-      return [[flag, Array.isArray(value) ? value.join(',') : (value as string | number | boolean)]];
-    }),
-  );
-}
-
-function flagDuration(ms: number): string {
-  return ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`;
 }

@@ -5,8 +5,8 @@ import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planArguments } from '../../plan/plan-arguments.ts';
 import { readWords } from '../../plan/read-words.ts';
+import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
-import { testConfig } from '../../plan/test-config.ts';
 import { type TestArguments, testSyntax } from '../../plan/test-options.ts';
 import { usualNemesis } from '../../plan/usual-nemesis.ts';
 import { versionPairs } from '../../plan/version-pair.ts';
@@ -56,7 +56,7 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   const { nemesis, env, system, ...flags } = combination.flags;
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
-  const config = testConfig(argumentsOf(combination));
+  const config = configFromFlags(argumentsOf(combination));
   const usual = usualNemesis(
     isSystemFile(file) ? { ...config, system: await systemFromFile(file, String(env)) } : config,
   );

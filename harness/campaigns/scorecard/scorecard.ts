@@ -1,6 +1,6 @@
 // The data of a scorecard: promises of replicated systems, the experiments that test them, and their results.
 
-import type { TestConfig } from '../../plan/plan-test.ts';
+import type { TestConfig } from '../../plan/test-config.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { FaultRound } from './fault-rounds.ts';
 import type { Load, LoadResult } from './load.ts';

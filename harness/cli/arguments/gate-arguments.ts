@@ -6,6 +6,7 @@ import { durationMs } from '../../plan/duration.ts';
 import { list, number, type Flags as Options, text, toggle } from '../../plan/flag.ts';
 import { separated, wholeNumber } from '../../plan/flag-values.ts';
 import type { ArgumentsOf } from '../../plan/read-words.ts';
+import { settings } from '../../plan/settings/settings.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/test-options.ts';
 import { faultSetSeparator } from '../prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
@@ -124,7 +125,7 @@ export function gateSettings(args: GateArguments): GateSettings {
 export function usualMatrix({ names }: GateArguments): Matrix {
   return {
     workloads: names.length === 0 ? undefined : names,
-    axes: { env: [testOptions.env.default] },
+    axes: { env: [settings.environment.default] },
     seeds: [1],
     flags: {},
   };

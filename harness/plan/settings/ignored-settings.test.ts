@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { idleSettings, refuseEndlessWarmUp } from './config-effects.ts';
-import type { TestConfig } from './plan-test.ts';
+import type { TestConfig } from '../test-config.ts';
+import { ignoredSettingWarnings, refuseEndlessWarmUp } from './ignored-settings.ts';
 
 describe('settings about faults', () => {
   const withBoth = { workload: 'register', nemesisIntervalMs: 1_000, warmUpMs: 9_000, timeLimitMs: 5_000 };
@@ -8,14 +8,14 @@ describe('settings about faults', () => {
   it('cause a note in a run without faults, not an error', () => {
     const config = { ...withBoth, nemesis: ['none'] };
     expect(() => refuseEndlessWarmUp(config)).not.toThrow();
-    expect(idleSettings(config)).toEqual([
+    expect(ignoredSettingWarnings(config)).toEqual([
       '--nemesis-interval has no effect: there are no faults (--nemesis none)',
       '--warm-up has no effect: there are no faults (--nemesis none)',
     ]);
   });
 
   it('have an effect in other runs', () => {
-    expect(idleSettings(withBoth)).toEqual([]);
+    expect(ignoredSettingWarnings(withBoth)).toEqual([]);
     expect(() => refuseEndlessWarmUp(withBoth)).toThrow('--warm-up: 9s leaves no time for faults');
   });
 });
@@ -24,7 +24,7 @@ describe('switches for one workload or fault', () => {
   const config = { workload: 'register', rereadKeys: true, waitForResume: true };
 
   it('cause a note without it', () => {
-    expect(idleSettings({ ...config, workload: 'set', nemesis: ['kill:all'] })).toEqual([
+    expect(ignoredSettingWarnings({ ...config, workload: 'set', nemesis: ['kill:all'] })).toEqual([
       '--reread-keys has no effect: it is for the workload register',
       '--wait-for-resume has no effect: no fault pauses a node',
     ]);
@@ -32,10 +32,10 @@ describe('switches for one workload or fault', () => {
 
   it('cause none with it, or when they are off', () => {
     for (const nemesis of [['kill', 'pause:leader'], ['all']])
-      expect(idleSettings({ ...config, nemesis })).toEqual([]);
-    expect(idleSettings(config)).toEqual([]);
+      expect(ignoredSettingWarnings({ ...config, nemesis })).toEqual([]);
+    expect(ignoredSettingWarnings(config)).toEqual([]);
     const off = { workload: 'set', nemesis: ['kill'], rereadKeys: false, waitForResume: false };
-    expect(idleSettings(off)).toEqual([]);
+    expect(ignoredSettingWarnings(off)).toEqual([]);
   });
 });
 
@@ -43,14 +43,14 @@ describe('settings of containers', () => {
   const config = { workload: 'register', baseImage: 'x', nodeMemoryMiB: 100 };
 
   it('cause a note in other environments, because one script may use them all', () => {
-    expect(idleSettings({ ...config, environment: 'sim' })).toEqual([
+    expect(ignoredSettingWarnings({ ...config, environment: 'sim' })).toEqual([
       '--base-image has no effect: it is for --env docker',
       '--node-memory has no effect: it is for --env docker',
     ]);
   });
 
   it('have an effect in Docker', () => {
-    expect(idleSettings({ ...config, environment: 'docker' })).toEqual([]);
+    expect(ignoredSettingWarnings({ ...config, environment: 'docker' })).toEqual([]);
   });
 });
 
@@ -76,7 +76,7 @@ describe('settings that only some workloads, systems or environments use', () =>
       '--compose-file has no effect: it is for --env compose',
     ],
   ])('cause a note elsewhere: %j', (config, note) => {
-    expect(idleSettings(config)).toEqual([note]);
+    expect(ignoredSettingWarnings(config)).toEqual([note]);
   });
 
   it.each<TestConfig>([
@@ -86,6 +86,6 @@ describe('settings that only some workloads, systems or environments use', () =>
     { workload: 'broadcast', bin: 'x', topology: 'line', latencyMs: 5 },
     { workload: 'set', environment: 'ssh', running: { service: 'x', clientPort: 1 } },
   ])('cause none where they are used: %j', (config) => {
-    expect(idleSettings(config)).toEqual([]);
+    expect(ignoredSettingWarnings(config)).toEqual([]);
   });
 });

@@ -1,0 +1,73 @@
+// Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
+
+import { UsageError } from '../core/errors.ts';
+import type { TestPlan } from '../run/test-plan.ts';
+import { type FaultRecording, recordedSchedule, recordedScript } from './fault-recording.ts';
+import { planTest } from './plan-test.ts';
+import { recordedFaults } from './recorded-faults.ts';
+import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
+import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from './system-file.ts';
+import { type TestConfig, withDefaults } from './test-config.ts';
+import { workloadFromFile } from './workload-file.ts';
+
+export interface PlannedTest {
+  readonly config: TestConfig;
+  readonly plan: TestPlan;
+  /** One line for each setting that has no effect. */
+  readonly warnings: readonly string[];
+  /** With --faults. */
+  readonly recording?: FaultRecording;
+}
+
+/** Throws UsageError. */
+export async function planConfig(given: TestConfig, argv: readonly string[]): Promise<PlannedTest> {
+  const recording = given.faults === undefined ? undefined : await recordedFaults(given.faults);
+  const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
+  refuseEndlessWarmUp(config);
+  const plan = planTest({ ...config, ...(await loadSystem(given)), ...(await loadWorkload(given)) }, argv);
+  const warnings = ignoredSettingWarnings(config);
+  if (recording === undefined) return { config, plan, warnings };
+  const { nodes } = plan.summary;
+  if (!recording.nodes.every((node) => nodes.includes(node)))
+    throw new UsageError(
+      `--faults ${given.faults}: its nodes were ${recording.nodes.join(', ')}, and here they are ${nodes.join(', ')}`,
+    );
+  const script = recordedScript(recording);
+  const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
+  const repeated = { ...plan, summary, schedule: recordedSchedule(recording), ...(script && { script }) };
+  return { config, plan: repeated, warnings, recording };
+}
+
+/** Throws UsageError. */
+async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'>> {
+  const { system, environment, followLeader } = withDefaults(config);
+  const path = typeof system === 'string' ? system : undefined;
+  if (followLeader && !(await isStoreFile(path)))
+    throw new UsageError('--follow-leader: only for the file of a store, such as --system ./my-store.mjs');
+  if (!isSystemFile(path)) return {};
+  const environmentName = typeof environment === 'string' ? environment : environment.name;
+  const changes = followLeader ? { clientsFollowLeader: true } : {};
+  return { system: await systemFromFile(path, environmentName, changes) };
+}
+
+/** Throws UsageError. */
+async function loadWorkload({ workload }: TestConfig): Promise<Pick<TestConfig, 'workload'>> {
+  const isFile = typeof workload === 'string' && isSystemFile(workload);
+  return { workload: isFile ? await workloadFromFile(workload) : workload };
+}
+
+/** The recording sets the faults and the time limit, and the defaults for nodes and seed. Throws UsageError. */
+function withRecording(config: TestConfig, { faults, nodes, seed, lengthMs }: FaultRecording): TestConfig {
+  if (config.nemesis !== undefined || config.timeLimitMs !== undefined)
+    throw new UsageError(
+      '--faults: the run says which faults come when; leave out --nemesis and --time-limit',
+    );
+  return {
+    ...config,
+    nemesis: faults.length === 0 ? ['none'] : faults,
+    timeLimitMs: Math.max(1, lengthMs + (config.warmUpMs ?? lengthMs / 5)),
+    ...(config.nodes === undefined && !isOfRunningNodes(config.environment) && { nodes }),
+    seed: config.seed ?? seed,
+  };
+}

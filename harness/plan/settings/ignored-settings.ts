@@ -1,0 +1,47 @@
+// Settings that have no effect in a test. Scripts pass the same settings to different tests, so this is a warning; only a combination
+// that can never lead to a verdict is rejected.
+
+import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
+import { UsageError } from '../../core/errors.ts';
+import { durationText } from '../duration.ts';
+import { givenSettings, type TestConfig, withDefaults } from '../test-config.ts';
+import { usualNemesis } from '../usual-nemesis.ts';
+import type { TestTraits } from './scopes.ts';
+
+/** One line for each setting that the test does not use. */
+export function ignoredSettingWarnings(config: TestConfig): readonly string[] {
+  const traits = traitsOf(config);
+  return givenSettings(config).flatMap(({ setting, value }) => {
+    const reason = setting.usedBy.map((scope) => scope.whyIgnored(traits)).find((why) => why !== false);
+    return value === false || reason === undefined ? [] : [`--${setting.flag} has no effect: ${reason}`];
+  });
+}
+
+/** Throws UsageError for a warm-up that leaves no time for the faults. */
+export function refuseEndlessWarmUp(config: TestConfig): void {
+  const { warmUpMs, timeLimitMs, nemesis = usualNemesis(config) } = withDefaults(config);
+  if (warmUpMs === undefined || warmUpMs < timeLimitMs || nemesis.every((name) => name === 'none')) return;
+  throw new UsageError(
+    `--warm-up: ${durationText(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${durationText(timeLimitMs)}`,
+  );
+}
+
+function traitsOf(config: TestConfig): TestTraits {
+  const { environment, workload, bin, nemesis = usualNemesis(config) } = withDefaults(config);
+  const entry = allWorkloads.find(({ name }) => name === workload);
+  const built = typeof workload === 'object' ? workload : entry?.make(smallestSize);
+  return {
+    environment: typeof environment === 'string' ? environment : environment.name,
+    isCustomEnvironment: typeof environment === 'object',
+    isMaelstrom: bin !== undefined,
+    nemesis,
+    workload: {
+      name: entry?.name ?? built?.name,
+      isPrebuilt: typeof workload === 'object',
+      usesRegisters: entry && entry.object === 'register',
+      replacesKeys: entry && entry.defaultOpsPerKey !== undefined,
+      checksLiveness: built && built.progressCalls !== undefined,
+      hasFinalReads: built && built.finalGenerator !== undefined,
+    },
+  };
+}

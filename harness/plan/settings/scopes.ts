@@ -1,0 +1,108 @@
+// Which workloads, systems, environments and faults use a setting.
+
+/** What scopes know about a test. A workload trait is undefined if only running the workload's file could tell. */
+export interface TestTraits {
+  readonly environment: string;
+  readonly isCustomEnvironment: boolean;
+  readonly isMaelstrom: boolean;
+  /** The values of `--nemesis`. */
+  readonly nemesis: readonly string[];
+  readonly workload: {
+    readonly name: string | undefined;
+    /** A `Workload` object, to which no setting is passed. */
+    readonly isPrebuilt: boolean;
+    readonly usesRegisters: boolean | undefined;
+    readonly replacesKeys: boolean | undefined;
+    readonly checksLiveness: boolean | undefined;
+    readonly hasFinalReads: boolean | undefined;
+  };
+}
+
+export interface Scope {
+  /** For the manual. */
+  readonly text: string;
+  /** Why a setting has no effect in this test; false if it has one. */
+  readonly whyIgnored: (test: TestTraits) => string | false;
+}
+
+/** The environments whose nodes other tooling has started. */
+export const runningEnvironments: readonly string[] = ['compose', 'containers', 'ssh', 'kubernetes'];
+
+export const allTests: Scope = { text: 'all tests', whyIgnored: () => false };
+
+/** For a setting that `planTest` rejects outside its scope, so that no warning is needed. */
+export function rejectedOutside(text: string): Scope {
+  return { text, whyIgnored: () => false };
+}
+
+export function environments(...names: readonly string[]): Scope {
+  return {
+    text: `\`--env ${names.join(', ')}\``,
+    whyIgnored: ({ environment }) => !names.includes(environment) && `it is for --env ${names.join(', ')}`,
+  };
+}
+
+export function workloads(...names: readonly string[]): Scope {
+  return {
+    text: `workload ${names.map((name) => `\`${name}\``).join(', ')}`,
+    whyIgnored: ({ workload: { name = '' } }) =>
+      !names.includes(name) && `it is for the workload ${names.join(', ')}`,
+  };
+}
+
+export const dockerImages: Scope = {
+  text: '`--env docker`, running clusters',
+  whyIgnored: ({ environment, isCustomEnvironment }) =>
+    !isCustomEnvironment &&
+    !['docker', ...runningEnvironments].includes(environment) &&
+    'it is for --env docker',
+};
+
+export const maelstromNodes: Scope = {
+  text: '`--bin`',
+  whyIgnored: ({ isMaelstrom }) => !isMaelstrom && 'it is for Maelstrom nodes (--bin)',
+};
+
+/** `planTest` rejects these settings for other systems. */
+export const builtInRegister: Scope = {
+  text: 'the built-in register',
+  whyIgnored: ({ isMaelstrom }) => isMaelstrom && 'it is for the built-in register',
+};
+
+export const testsWithFaults: Scope = {
+  text: 'tests with faults',
+  whyIgnored: ({ nemesis }) =>
+    nemesis.every((name) => name === 'none') && 'there are no faults (--nemesis none)',
+};
+
+export const testsWithPauses: Scope = {
+  text: 'tests with `pause`',
+  whyIgnored: ({ nemesis }) =>
+    !nemesis.some((names) => /(?:^|,)\s*(?:pause|all)\b/.test(names)) && 'no fault pauses a node',
+};
+
+const prebuilt = 'the workload is an object, which makes its own calls';
+
+export const registerWorkloads: Scope = {
+  text: 'register workloads',
+  whyIgnored: ({ workload }) =>
+    workload.isPrebuilt ? prebuilt : workload.usesRegisters === false && 'it is for the workload register',
+};
+
+export const keyedWorkloads: Scope = {
+  text: 'workloads that replace their keys',
+  whyIgnored: ({ workload: { name, isPrebuilt, replacesKeys } }) =>
+    isPrebuilt ? prebuilt : replacesKeys === false && `the workload ${name} does not replace its keys`,
+};
+
+export const livenessWorkloads: Scope = {
+  text: 'workloads that check liveness',
+  whyIgnored: ({ workload: { name, checksLiveness } }) =>
+    checksLiveness === false && `the workload ${name} does not check liveness`,
+};
+
+export const finalReadWorkloads: Scope = {
+  text: 'workloads with final reads',
+  whyIgnored: ({ workload: { name, hasFinalReads } }) =>
+    hasFinalReads === false && `the workload ${name} has no final reads`,
+};

@@ -1,0 +1,38 @@
+// What a row of the settings table contains.
+
+import type { Scope } from './scopes.ts';
+import type { ValueType } from './value-types.ts';
+
+/** The sections of `faultline test --help`. */
+export type SettingGroup =
+  | 'Cluster'
+  | 'Running cluster'
+  | 'Clients'
+  | 'Faults'
+  | 'Run again'
+  | 'Check and output';
+
+export interface Setting {
+  /** The flag, without dashes. */
+  readonly flag: string;
+  readonly alias?: string;
+  readonly type: ValueType<unknown>;
+  /** A boolean setting defaults to false. */
+  readonly default?: unknown;
+  /** Describes a default that depends on other settings or on the system. */
+  readonly defaultText?: string;
+  readonly help: string;
+  /** The page of the manual that explains the setting. */
+  readonly link?: string;
+  /** The tests that use the setting: those in all of these scopes. Others get a warning. */
+  readonly usedBy: readonly [Scope, ...Scope[]];
+  /** The value is copied to the member of `TestPlan` that has the setting's name. */
+  readonly copyToPlan?: true;
+}
+
+export type SettingTable = Readonly<Record<string, Setting>>;
+
+export type ValueOf<S extends Setting> = ReturnType<S['type']['parse']>;
+
+/** The optional config members that a table declares. */
+export type ConfigOf<Table extends SettingTable> = { readonly [Name in keyof Table]?: ValueOf<Table[Name]> };
