@@ -70,7 +70,14 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
       'pause:one/sidecar',
       'kill:one/db',
     ];
-    const some = ['upgrade,pause:one/sidecar', 'terminate,pause:one/sidecar', 'kill,upgrade', 'kill,clock'];
+    const some = [
+      'upgrade,pause:one/sidecar',
+      'terminate,pause:one/sidecar',
+      'kill,upgrade',
+      'kill,clock',
+      'pause,monotonic',
+      'freeze,touch',
+    ];
     let place: Workplace;
     beforeAll(async () => {
       place = await leaseStore();

@@ -81,11 +81,26 @@ function partsOf(
     }
   }
 
-  async function onNodes(names: readonly NodeName[], begins: boolean, signal: AbortSignal) {
+  /** A node that another fault holds keeps this one until a later repair. */
+  async function stopIfPossible(node: Node, signal: AbortSignal): Promise<NodeOutcome> {
+    const state = context.nodeStates.state(node.name);
+    const obstacle = state === 'paused' ? 'it is paused' : context.nodeStates.outOfReach(node.name);
+    if (obstacle !== undefined) return { status: 'skipped', reason: obstacle };
+    const outcome = await act(node, false, signal);
+    return outcome.status === 'failed' && state === 'dead'
+      ? { status: 'skipped', reason: 'it is dead' }
+      : outcome;
+  }
+
+  /** A postponed repair comes first, so that `start` and `stop` always alternate. */
+  async function start(node: Node, signal: AbortSignal): Promise<NodeOutcome> {
+    const stopped = inForce.has(node.name) ? await act(node, false, signal) : undefined;
+    return stopped?.status === 'failed' ? stopped : act(node, true, signal);
+  }
+
+  async function onNodes(names: readonly NodeName[], action: (node: Node) => Promise<NodeOutcome>) {
     const nodes = environment.nodes.filter((node) => names.includes(node.name));
-    const seen = await Promise.all(
-      nodes.map(async (node) => [node.name, await act(node, begins, signal)] as const),
-    );
+    const seen = await Promise.all(nodes.map(async (node) => [node.name, await action(node)] as const));
     return { ...joinOutcomes(seen), evidence: { targets: names, nodes: Object.fromEntries(seen) } };
   }
 
@@ -94,10 +109,15 @@ function partsOf(
     const { nodes } = await chooseNodes(context, spec, random, signal);
     const targets = nodes.filter((node) => context.nodeStates.state(node) === 'running');
     const refused = await recordIntent(context, { f: `start-${name}`, targets });
-    return refused ?? (await onNodes(targets, true, signal));
+    return refused ?? (await onNodes(targets, (node) => start(node, signal)));
   }
 
-  const repair = (signal: AbortSignal) => onNodes([...inForce], false, signal);
+  async function repair(signal: AbortSignal): Promise<FaultOutcome> {
+    const outcome = await onNodes([...inForce], (node) => stopIfPossible(node, signal));
+    if (outcome.status !== 'applied' || inForce.size === 0) return outcome;
+    return { ...outcome, status: 'skipped', reason: `still in force on ${[...inForce].join(', ')}` };
+  }
+
   return {
     nemesis: {
       fs: [`start-${name}`, `stop-${name}`],
@@ -108,7 +128,7 @@ function partsOf(
         const spec = parseTargets(value);
         return spec === undefined ? failed(`unknown targets ${JSON.stringify(value)}`) : inject(spec, signal);
       },
-      restore: () => repair(new AbortController().signal),
+      restore: () => onNodes([...inForce], (node) => act(node, false, new AbortController().signal)),
     },
     ...scheduled(context, stream, injectionsOn(`start-${name}`, weights), { f: `stop-${name}` }),
   };

@@ -228,7 +228,8 @@ describe('the fault monotonic', () => {
       status: 'applied',
       evidence: { nodes: { n1: { rate: 0.5, 'read by': 'program' } } },
     });
-    expect(cluster.journal).toEqual(['clock rate 0.5 n1']);
+    // Once for the monotonic clock, and once for the wall clock.
+    expect(cluster.journal).toEqual(['clock rate 0.5 n1', 'clock rate 0.5 n1']);
     expect(await nemesis.invoke({ f: 'reset-monotonic' }, never)).toMatchObject({ status: 'applied' });
     expect(cluster.activeFaults()).toEqual([]);
     const [first] = invocations(simulate(generator, { maxOps: 2 }));

@@ -161,15 +161,18 @@ class NodeClocks {
   }
 
   /**
-   * A wrong rate moves the clock gradually, so this waits until the difference is measurable. The wall clock also shows the rate of
-   * the monotonic clock, since both change together.
+   * A wrong rate moves the clock gradually, so this waits until the difference is measurable. The wall clock always gets the rate
+   * too, and is the one that is read back.
    */
   async #setRate(node: Node, f: string, rate: number, signal: AbortSignal): Promise<NodeOutcome> {
     const clock = requireCapability(node, 'clock');
     this.#markChanged(node.name);
-    if (f === 'rate-clock') await clock.setRate(rate);
-    else if (clock.setMonotonicRate !== undefined) await clock.setMonotonicRate(rate);
-    else return { status: 'failed', reason: 'the environment offers no rate of the monotonic clock' };
+    if (f === 'rate-monotonic') {
+      if (clock.setMonotonicRate === undefined)
+        return { status: 'failed', reason: 'the environment offers no rate of the monotonic clock' };
+      await clock.setMonotonicRate(rate);
+    }
+    await clock.setRate(rate);
     this.#markChanged(node.name, rate);
     const first = await readClock(this.#context, node, signal);
     const measurableMs = 4 * (TOLERANCE_MS + first.roundTripMs);
