@@ -46,6 +46,8 @@ const killMoments: readonly Moment[] = [
 const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
 /** Idle programs have no such moments. */
 const momentLimitMs = 300;
+/** Small records seldom cross a sector boundary. */
+const multiSectorWriteLimitMs = 1000;
 /** Programs that started less than this ago often end as their first message leaves, which may be a vote. */
 const youthMs = 300;
 
@@ -233,7 +235,8 @@ export class SimulatedMachine implements Node {
   async #endAt(moment: string | undefined, ending: string): Promise<void> {
     if (moment !== undefined) {
       order(`at ${moment}: ${ending}`);
-      if (await eventually(() => this.#program === undefined, momentLimitMs)) return;
+      const limitMs = moment.includes('multi-sector-writes') ? multiSectorWriteLimitMs : momentLimitMs;
+      if (await eventually(() => this.#program === undefined, limitMs)) return;
     }
     order(ending);
   }

@@ -46,8 +46,8 @@ static Outcome drawOutcome(const File *file) {
   for (int i = 0; i < file->changeCount; i++)
     outcome.shrinks |= file->changes[i].sizeAfter < file->changes[i].sizeBefore;
   outcome.stableSize = file->changes[0].sizeBefore / SECTOR * SECTOR;
-  outcome.isReordered = !outcome.shrinks && draw(&randomState) % 2 == 0;
-  if (draw(&randomState) % 2 == 0) drawTornAppend(file, &outcome);
+  outcome.isReordered = !outcome.shrinks && draw(&randomState) % 4 != 0;
+  if (draw(&randomState) % 3 != 0) drawTornAppend(file, &outcome);
   return outcome;
 }
 
@@ -56,7 +56,9 @@ static int survivorsInSector(const File *file, const Outcome *outcome, off_t sec
   const int inOrder = outcome->survivors + (sectorStart < outcome->tornAt);
   if (!outcome->isReordered) return inOrder;
   u64 state = outcome->salt + (u64)sectorStart;
-  const int drawn = (int)(draw(&state) % (u64)(file->changeCount + 1));
+  // Most sectors get none of the changes or all of them, which exposes missing syncs between writes soonest.
+  const u64 kind = draw(&state) % 5;
+  const int drawn = kind < 2 ? 0 : kind < 4 ? file->changeCount : (int)(draw(&state) % (u64)(file->changeCount + 1));
   return sectorStart < outcome->stableSize || drawn > inOrder ? drawn : inOrder;
 }
 

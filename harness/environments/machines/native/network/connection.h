@@ -43,7 +43,7 @@ typedef struct End {
   bool isGone;       // its machine has forgotten the connection, and answers with a reset
   bool hasLostPower; // and has not rebooted yet
 
-  u64 lastHeardAt;
+  u64 lastHeardAt, lastAckedAt;
   u64 ackLostSince; // its bytes arrive, but the link back is cut; 0: no
   u64 stalledSince; // the peer's window is closed; 0: no
   int unansweredProbes;

@@ -33,11 +33,11 @@ static void checkBy(End *end, u64 at) {
   scheduleEvent(at, timerIsDue, end, at);
 }
 
-/** When the oldest thing was sent that is not acknowledged; FOREVER: there is none. */
+/** Since when the end has waited for an acknowledgment without getting any; FOREVER: it does not wait. */
 static u64 unacknowledgedSince(const End *end) {
   if (end->ackLostSince != 0) return end->ackLostSince;
   for (const Message *message = end->peer->first; message != NULL; message = message->later)
-    if (!message->hasArrived) return message->sentAt;
+    if (!message->hasArrived) return message->sentAt > end->lastAckedAt ? message->sentAt : end->lastAckedAt;
   return FOREVER;
 }
 

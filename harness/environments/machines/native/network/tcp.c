@@ -264,7 +264,7 @@ static void recordArrival(const Message *message) {
   receiver->unansweredProbes = 0;
   receiver->hasResetArrived |= message->kind == RESET;
   if (!isCut(receiver->machine, sender->machine)) {
-    sender->lastHeardAt = now();
+    sender->lastHeardAt = sender->lastAckedAt = now();
     sender->unansweredProbes = 0;
   } else if (sender->ackLostSince == 0) {
     sender->ackLostSince = message->sentAt;

@@ -130,6 +130,10 @@ static void watchConnection(void) {
     sleepMs(2000);
     result = send(connection, "?", 1, 0);
   }
+  for (int i = 0; i < 20 && result >= 0 && strstr(argument, "bursts") != NULL; i++) {
+    result = send(connection, bytes, 1000, 0);
+    sleepMs(100);
+  }
   while (result >= 0 && strstr(argument, "floods") != NULL) result = send(connection, bytes, sizeof bytes, 0);
   if (result >= 0) result = recv(connection, bytes, 1, 0);
   printf("%s after %ld s\n", result < 0 ? strerror(errno) : "End of file", seconds(CLOCK_MONOTONIC) - start);
