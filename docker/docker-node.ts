@@ -17,6 +17,7 @@ import type {
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
+import { crashExcerpt, crashReportBytes } from '../harness/core/process/program-log.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import { quoted, type Shell } from '../harness/core/process/shell.ts';
 import type { Attached } from './engine/attach-stream.ts';
@@ -58,7 +59,6 @@ interface Program {
   readonly end: () => void;
 }
 
-const tailCharacters = 2_000;
 /** The log and the exit status arrive through different pipes, so the last lines of the log may come later. */
 const lastWordsMs = 100;
 const lossMs = 2_000;
@@ -261,7 +261,7 @@ export class DockerNode implements Node {
     const attached = await this.#parts.machine.on();
     attached.stderr.on('data', (chunk: Buffer) => {
       this.#log.write(chunk);
-      this.#lastWords = (this.#lastWords + chunk.toString('utf8')).slice(-tailCharacters);
+      this.#lastWords = (this.#lastWords + chunk.toString('utf8')).slice(-crashReportBytes);
     });
     const shell = new MachineShell(this.name, attached, (end) => void this.#programEnded(end));
     this.#shell = shell;
@@ -308,7 +308,7 @@ export class DockerNode implements Node {
       node: this.name,
       code: null,
       signal: null,
-      lastWords: `${this.#lastWords}\nits container ended: ${JSON.stringify(how)}`.trim(),
+      lastWords: `${crashExcerpt(this.#lastWords)}\nits container ended: ${JSON.stringify(how)}`.trim(),
     });
   }
 
@@ -324,7 +324,7 @@ export class DockerNode implements Node {
       node: this.name,
       code,
       signal,
-      lastWords: `${this.#lastWords.trimEnd()}${memory}`.trim(),
+      lastWords: `${crashExcerpt(this.#lastWords)}${memory}`.trim(),
     });
   }
 

@@ -3,7 +3,12 @@
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';
 
-export type { Store, StoreEndpoint, StoreNode } from '../cluster/systems/custom-store/custom-store.ts';
+export type {
+  Store,
+  StoreEndpoint,
+  StoreNode,
+  StoreStatus,
+} from '../cluster/systems/custom-store/custom-store.ts';
 export { storeSystem } from '../cluster/systems/custom-store/custom-store-system.ts';
 
 import { type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';

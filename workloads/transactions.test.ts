@@ -16,7 +16,7 @@ describe.each(['append', 'wr', 'txn-list-append'])('the workload %s', (name) => 
     [{ opsPerKey: 6 }, 6],
     [{}, 256],
   ])('with %j replaces a key after %i writes', (config, expected) => {
-    const ops = simulate(pipe(workloadOf(config).generator, limit(600), onClients), { threads: 2 });
+    const ops = simulate(pipe(workloadOf(config).generator, limit(1500), onClients), { threads: 2 });
     const writes = new Map<Json, number>();
     for (const { type, value } of ops) {
       if (type !== 'invoke') continue;
@@ -24,6 +24,8 @@ describe.each(['append', 'wr', 'txn-list-append'])('the workload %s', (name) => 
         if (f !== 'r') writes.set(key, (writes.get(key) ?? 0) + 1);
     }
     expect(Math.max(...writes.values())).toBe(expected);
+    // Most keys are short-lived.
+    expect([...writes.values()].filter((count) => count <= 8).length).toBeGreaterThan(writes.size / 2);
   });
 
   const call = {

@@ -1,12 +1,12 @@
 // Random transactions as in Elle: 1 to 4 operations, half of them reads, on ten active keys. Each key is twice as likely as the
-// one before it, and is replaced after `opsPerKey` writes. Each value is written once to a key.
+// one before it, and is replaced after `opsPerKey` writes, or after a few if it is short-lived. Each value is written once to a key.
 
 import type { Call } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';
 import { findReplyMismatch } from '../checkers/transactions/micro-operation.ts';
 import type { Stream } from '../harness/core/random.ts';
 import { until } from '../harness/run/generator/feedback.ts';
-import { pipe } from '../harness/run/generator/generator.ts';
+import { type OpGenerator, pipe } from '../harness/run/generator/generator.ts';
 import { limit } from '../harness/run/generator/order.ts';
 import { fromFunction, fromState } from '../harness/run/generator/sources.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
@@ -15,8 +15,10 @@ const activeKeys = 10;
 /** As in Elle. */
 export const defaultWritesPerKey = 256;
 const mostOperations = 4;
-/** Far more than a run writes. */
-const mostKeys = 10_000;
+/** Every second active key is short-lived, because stores handle the first write to a key differently, such as by an insert. */
+const shortLivedWrites = 8;
+/** The final reads give up after this many transactions beyond the last key. */
+const maxExtraReads = 1_000;
 
 interface State {
   /** The number of transactions so far. */
@@ -44,7 +46,8 @@ export function transactions(write: 'append' | 'w') {
       progressCalls: ['txn'],
       checker: { checker: 'transactions' },
       generator: fromState(first, { next: (state) => nextTransaction(state, write, opsPerKey, stream) }),
-      finalGenerator: readsOfAllKeys,
+      finalGenerator: finalReads(0),
+      finalSeesAll: true,
     };
   };
 }
@@ -62,21 +65,43 @@ function nextTransaction(
     const place = Math.floor(Math.log2(1 + random.next() * (2 ** activeKeys - 1)));
     const { key, writes } = active[place]!;
     if (random.next() < 0.5) return ['r', key, null];
-    active[place] = writes + 1 < writesPerKey ? { key, writes: writes + 1 } : { key: nextKey++, writes: 0 };
+    const maxWrites = place % 2 === 1 ? Math.min(shortLivedWrites, writesPerKey) : writesPerKey;
+    active[place] = writes + 1 < maxWrites ? { key, writes: writes + 1 } : { key: nextKey++, writes: 0 };
     return [write, key, writes + 1];
   });
   return { call: { f: 'txn', value }, after: { count: state.count + 1, active, nextKey } };
 }
 
-/** Ends at ten keys without a value: a key is only replaced when it is full, so these are the active ones. */
-const readsOfAllKeys = pipe(
-  fromFunction((n) => ({
-    f: 'txn',
-    value: Array.from({ length: activeKeys }, (_, i): Json => ['r', n * activeKeys + i + 1, null]),
-  })),
-  limit(mostKeys / activeKeys),
-  until(({ type, value }) => type === 'ok' && (value as readonly Json[]).every(isEmptyRead)),
-);
+/** Follows the earlier phases to learn the highest key. */
+function finalReads(highestKey: number): OpGenerator {
+  const self: OpGenerator = {
+    next: (context) => readsUpTo(highestKey).next(context),
+    update(_, { type, f, value }) {
+      if (type !== 'invoke' || f !== 'txn') return self;
+      const highest = Math.max(...(value as readonly Json[]).map(keyOf));
+      return highest > highestKey ? finalReads(highest) : self;
+    },
+  };
+  return self;
+}
+
+/** Ends at ten keys without a value. Below the highest key these may be keys whose writes all failed. */
+function readsUpTo(highestKey: number): OpGenerator {
+  const isUnused = (operation: Json): boolean =>
+    keyOf(operation) > highestKey - activeKeys && isEmptyRead(operation);
+  return pipe(
+    fromFunction((n) => ({
+      f: 'txn',
+      value: Array.from({ length: activeKeys }, (_, i): Json => ['r', n * activeKeys + i + 1, null]),
+    })),
+    limit(Math.ceil(highestKey / activeKeys) + maxExtraReads),
+    until(({ type, value }) => type === 'ok' && (value as readonly Json[]).every(isUnused)),
+  );
+}
+
+function keyOf(operation: Json): number {
+  return Number((operation as readonly Json[])[1]);
+}
 
 function isEmptyRead(operation: Json): boolean {
   const [, , found = null] = operation as readonly Json[];

@@ -24,6 +24,7 @@ import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.t
 import { judge } from '../run/judge-run.ts';
 import { readSavedRun, type SavedRun } from '../run/run-folder/read-run.ts';
 import { countInvocations } from '../run/run-state.ts';
+import { readStatusLines } from '../run/status/status-file.ts';
 import { checkerFlags } from './judge-loaded-history.ts';
 import { budgetOf, type JudgeListener, type JudgeOptions, repetitionOf } from './judge-options.ts';
 import { modelOf, requestedModel } from './requested-model.ts';
@@ -51,6 +52,8 @@ export async function judgeRunFolder(
       faults: plan.faults,
       exits: saved.unexpectedExits,
       ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
+      statusLines: await readStatusLines(path),
+      assertions: saved.assertions,
       nodes: plan.nodes.length,
     },
     budgetOf(options, listener),

@@ -8,6 +8,7 @@ import { historyBegan, LogParts, logWindows } from '../../reports/model/node-log
 import type { TestRun } from '../run/finished-run.ts';
 import { fileInFolder } from '../run/run-folder/file-in-folder.ts';
 import { readLeaders } from '../run/run-folder/read-leaders.ts';
+import { isSample, readStatusLines } from '../run/status/status-file.ts';
 import type { LeaderLine } from '../run/watch-leaders.ts';
 import type { NodeLog, WatchedNodes } from '../run/watched-nodes.ts';
 import { readLogLines } from './read-log-lines.ts';
@@ -23,7 +24,8 @@ export async function readWatchedNodes(
     const began = historyBegan(run, leaders);
     const messages = began === undefined ? [] : await readMessages(run, folder, began.ms);
     const logs = await readLogs(run, leaders, folder);
-    return { leaders, logs, ...(messages.length > 0 && { messages }) };
+    const statuses = (await readStatusLines(folder))?.filter(isSample);
+    return { leaders, logs, ...(statuses && { statuses }), ...(messages.length > 0 && { messages }) };
   } catch (error) {
     say(`the logs of the nodes cannot be read: ${(error as Error).message}`);
     return { leaders, logs: [] };

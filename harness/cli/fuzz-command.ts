@@ -20,7 +20,7 @@ import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
 import { type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
 
 const progressMs = 2_000;
-const storeFlags = ['workload', 'nemesis', 'nodes', 'consistency', 'allow'] as const;
+const storeFlags = ['workload', 'nemesis', 'nodes', 'settings', 'consistency', 'allow', 'trial-cpu'] as const;
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   const { system } = args;

@@ -41,6 +41,12 @@ export interface System {
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
   /** Which nodes claim to lead, with the term of the claim; several or none is an answer, not an error. */
   leaders?(nodes: readonly Node[], signal: AbortSignal): Promise<readonly LeaderClaim[]>;
+  /** The node's internal state, for the check of invariants. Throws UsageError if the adapter returns something else. */
+  readonly status?: (node: Node, signal: AbortSignal) => Promise<NodeStatus>;
+  /** The assertions that the node's programs have written so far, as JSON lines in the format of the Antithesis SDKs. */
+  readonly assertionOutput?: (node: Node) => Promise<string>;
+  /** The programs and absolute paths in the commands that have started its nodes. */
+  readonly commandWords?: () => readonly string[];
   /** Its nodes may be a part of a cluster, whose leader is another node. */
   readonly mayLeadElsewhere?: true;
   /** The wall-clock time that the node's program sees, in milliseconds since 1970. */
@@ -69,6 +75,8 @@ export interface System {
   readonly usualFaults?: readonly string[];
   /** Faults besides those that every system can have, by name. */
   readonly faults?: Readonly<Record<string, SystemFault>>;
+  /** Configuration values that tests may vary. Absent: none. */
+  readonly settings?: Settings;
   /** Absent: its program has one version. */
   readonly releases?: Releases;
   /** Absent: each node has one program. */
@@ -77,6 +85,16 @@ export interface System {
   readonly administration?: Administration;
   /** Absent: all data are in one Raft group. */
   readonly shards?: Shards;
+}
+
+export type SettingValue = string | number | boolean;
+export type SettingValues = Readonly<Record<string, SettingValue>>;
+
+export interface Settings {
+  /** The values worth testing, by setting; the first is the default. */
+  readonly choices: Readonly<Record<string, readonly SettingValue[]>>;
+  /** For the next run. */
+  choose(values: SettingValues): void;
 }
 
 /** The versions with which a node can be started. */
@@ -138,11 +156,17 @@ export interface Membership {
   voters(nodes: readonly Node[], signal: AbortSignal): Promise<readonly NodeName[]>;
   /**
    * Removes the node from the cluster; its program goes on. When this throws, the node may still be removed later, but only
-   * as the present member, never as the one that a later `join` adds.
+   * as the present member, never as the one that a later `join` adds. `declined`: the system cannot remove this node now, and has
+   * changed nothing.
    */
-  remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
+  remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void | 'declined'>;
   /** Starts the program on an empty node as a new member and makes it a voter. */
   join(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
+  /**
+   * How long a join may keep other faults from being healed. It starts over after that, with twice the time. Absent: until its
+   * timeout.
+   */
+  readonly joinPatienceMs?: number;
 }
 
 /** Each call concerns one node. */
@@ -156,6 +180,20 @@ export interface Snapshots {
    * little behind; absent: the system's default.
    */
   take(node: Node, signal: AbortSignal, options?: { readonly keepEntries: number }): Promise<void>;
+}
+
+export interface NodeStatus {
+  /** Increases when the node's durable state may be gone, as after a wipe. */
+  readonly generation: number;
+  /** Increases with each start of its program. */
+  readonly incarnation: number;
+  readonly term?: number;
+  readonly role?: string;
+  readonly commitIndex?: number;
+  readonly appliedIndex?: number;
+  /** Of the state machine. Two hashes must be equal if `hashAt` is. */
+  readonly hash?: string;
+  readonly hashAt?: string;
 }
 
 export interface LeaderClaim {

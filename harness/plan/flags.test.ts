@@ -39,6 +39,7 @@ async function startedWith(system: System) {
   const node = {
     name: 'n1',
     dataDirectory: '/d',
+    logFiles: [],
     listen: at,
     endpoint: at,
     peer: at,
@@ -114,6 +115,8 @@ const flags: Readonly<
   'cut-clients': ['--env docker --cut-clients', { cutClients: true }],
   'base-image': ['--env docker --base-image x', { docker: { baseImage: 'x' } }],
   'node-memory': ['--env docker --node-memory 100', { docker: { memoryMiB: 100 } }],
+  settings: ['--env sim --system etcd --settings snapshotEntries=7', { settings: { snapshotEntries: 7 } }],
+  'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],
   'fail-fast': ['--fail-fast', { failFast: expect.anything() }],
   consistency: [
     '--consistency sequential',

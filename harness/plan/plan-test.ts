@@ -25,6 +25,7 @@ import { mutantAdvice } from './mutant-advice.ts';
 import { recoveryPlan } from './recovery-plan.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { requireLevel } from './require-level.ts';
+import { resolveSettings } from './system-settings.ts';
 import {
   nemesisIntervalMsOf,
   planSettings,
@@ -85,6 +86,7 @@ export function planTest(given: TestConfig, argv: readonly string[]): TestPlan {
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
+  const settings = resolveSettings(system, config.settings);
   return {
     ...planSettings(config),
     summary: {
@@ -94,7 +96,7 @@ export function planTest(given: TestConfig, argv: readonly string[]): TestPlan {
       ...(spec && { checker: spec }),
       required: workload.required,
       environment: environment.name,
-      system: { ...system.description, name: system.name },
+      system: { ...system.description, ...settings, name: system.name },
       nodes,
       concurrency,
       rate,
@@ -112,6 +114,7 @@ export function planTest(given: TestConfig, argv: readonly string[]): TestPlan {
     },
     environment,
     system,
+    ...(settings && { settings }),
     workload,
     checker: checkerOf(workload, spec),
     faults,

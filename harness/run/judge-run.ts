@@ -8,9 +8,12 @@ import type { History } from '../../checkers/history/history.ts';
 import { stats } from '../../checkers/stats.ts';
 import type { MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { errorLine } from '../core/process/program-log.ts';
+import { type Assertion, assertionChecker, assertionsPart } from './assertions/assertions.ts';
 import { type CostLimits, withCosts } from './costs.ts';
 import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 import type { FaultBand } from './nemesis/nemesis.ts';
+import { invariantChecker, invariants } from './status/invariants.ts';
+import type { StatusLine } from './status/status-file.ts';
 
 export interface Judgement {
   readonly checker: Checker;
@@ -29,6 +32,10 @@ export interface Judgement {
   readonly exits: readonly UnexpectedExit[];
   /** Absent if the system names no lines that must never be logged. */
   readonly forbiddenLines?: readonly ForbiddenLine[];
+  /** Absent if the system has no `status`. */
+  readonly statusLines?: readonly StatusLine[] | undefined;
+  /** Absent if the store wrote none. */
+  readonly assertions?: readonly Assertion[] | undefined;
   /** Absent if the environment saw no messages. */
   readonly messageCounts?: readonly MessageCount[];
   readonly costLimits?: CostLimits;
@@ -37,20 +44,22 @@ export interface Judgement {
 }
 
 /** The checks of every run. A user's checker with one of these names must not be replaced by them. */
-const standardParts = ['crashes', liveness, 'logs', 'stats', 'coverage', 'costs'];
+const standardParts = ['crashes', liveness, 'logs', invariants, assertionsPart, 'stats', 'coverage', 'costs'];
 
 function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
 }
 
 export async function judge(history: History, judgement: Judgement, budget: Budget): Promise<CheckResult> {
-  const { checker, besides = [], exits, forbiddenLines } = judgement;
+  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = judgement;
   const stall = livenessResult(history, judgement.allow?.includes(liveness) === true);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashes(exits),
     ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
     ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines) }),
+    ...(statusLines && { [invariants]: invariantChecker(statusLines) }),
+    ...(assertions && { [assertionsPart]: assertionChecker(assertions) }),
     stats: stats(),
     coverage: coverage(judgement),
   }).check(history, budget);

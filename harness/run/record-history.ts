@@ -6,7 +6,9 @@ import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
+import type { Clock } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
+import { collectAssertions } from './assertions/assertions.ts';
 import { awaitRecovery } from './await-recovery.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { formationFailure } from './formation-failure.ts';
@@ -23,6 +25,8 @@ import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
 import { runPhases } from './phases.ts';
 import type { RunState } from './run-state.ts';
 import { neverServed, seeLog, startError } from './start-errors.ts';
+import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
+import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
 import { leaderLines, watchLeaders } from './watch-leaders.ts';
@@ -99,8 +103,11 @@ export async function recordHistory(plan: TestPlan, log: RunState): Promise<Harn
     watch?.[Symbol.dispose]();
     const messageCounts = environment.messageCounts?.();
     if (messageCounts !== undefined) log.seen.messageCounts = messageCounts;
+    const commandWords = plan.environment.simulatesController && plan.system.commandWords?.();
+    if (commandWords) log.seen.commandWords = commandWords;
     const note = (text: string): void => log.observer.note?.(text);
     if (log.folder.path !== undefined && !log.isAborted) {
+      await readAssertions(running);
       await keepLogs(plan.system, environment.nodes, log.folder.path, note);
       const crashed = environment.nodes.filter(({ name }) => log.findings.some(({ node }) => node === name));
       await keepCrashedData(crashed, log.folder.path, note);
@@ -143,6 +150,7 @@ async function setUp({ plan, environment, time, log }: Running, starting: Set<st
   const { system } = plan;
   const { nodes } = environment;
   const limit = AbortSignal.any([log.ending, time.timeout(plan.setUpMs)]);
+  if (plan.settings !== undefined) system.settings?.choose(plan.settings);
   await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
   const { upgrade } = plan.summary;
   if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
@@ -204,6 +212,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
           write: leaderLines(path, (reason) => log.observer.note?.(reason)),
           ...(watchClaims && { watchClaims }),
         });
+  const sampler = startSampler(running, clock);
   try {
     return await interpret({
       generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
@@ -225,6 +234,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
       record(op) {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
         recovery?.observe(op);
+        sampler?.observe(op);
         log.record(op);
       },
       signal: log.ending,
@@ -234,7 +244,37 @@ async function operate(running: Running): Promise<InterpreterReport> {
     const unwatched = watch?.stop();
     await restore(nemesis, log);
     await unwatched;
+    await sampler?.stop();
   }
+}
+
+function startSampler({ plan, environment, time, log }: Running, clock: Clock): StatusSampler | undefined {
+  const { status } = plan.system;
+  if (status === undefined || log.folder.path === undefined) return undefined;
+  const report = (error: Error): void => log.problem('status', error);
+  const write = statusWriter(log.folder.path, report);
+  return sampleStatus({
+    status,
+    nodes: environment.nodes,
+    clock,
+    timer: time,
+    write,
+    onAdapterError: report,
+  });
+}
+
+async function readAssertions({ plan, environment, log }: Running): Promise<void> {
+  const read = async (node: Node): Promise<readonly [string, string]> => {
+    const output = await plan.system.assertionOutput?.(node).catch((error: Error) => {
+      log.warn(`${node.name}: its assertions cannot be read: ${error.message}`);
+    });
+    return [node.name, output ?? ''];
+  };
+  const { assertions, malformed } = collectAssertions(
+    new Map(await Promise.all(environment.nodes.map(read))),
+  );
+  if (assertions.length > 0) log.seen.assertions = assertions;
+  for (const message of malformed) log.problem('assertions', message);
 }
 
 /** By the traffic between the nodes, if the system cannot say who leads. */

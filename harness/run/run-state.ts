@@ -10,6 +10,7 @@ import { errorLine } from '../core/process/program-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
+import type { Assertion } from './assertions/assertions.ts';
 import { ClientMistakes } from './client-mistakes.ts';
 import { conclude } from './conclude.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
@@ -44,12 +45,17 @@ export type KeeperMaker<Keeper extends RunKeeper = RunKeeper> = (
 export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly folder: Keeper;
   readonly problems: HarnessProblem[] = [];
-  /** Absent if the system names no lines that must never be logged, or if the environment sees no messages. */
-  readonly seen: { forbiddenLines?: readonly ForbiddenLine[]; messageCounts?: readonly MessageCount[] } = {};
+  /** Observations besides the history, for run.json. Each is absent where the system or the environment does not provide it. */
+  readonly seen: {
+    forbiddenLines?: readonly ForbiddenLine[];
+    messageCounts?: readonly MessageCount[];
+    assertions?: readonly Assertion[];
+    commandWords?: readonly string[];
+  } = {};
   readonly observer: RunObserver;
   /** Aborted by the user. */
   readonly signal: AbortSignal;
-  /** Aborted by the user, the loss of the environment, or a violation with --fail-fast: operations end. */
+  /** Aborted by the user, the loss of the environment, a violation with --fail-fast, or a crash with --stop-on-crash: operations end. */
   readonly ending: AbortSignal;
   readonly onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
@@ -61,6 +67,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly #plan: TestPlan;
   readonly #history = new HistoryBuilder();
   readonly #loss = new AbortController();
+  readonly #crash = new AbortController();
   readonly #failFast: FailFast | undefined;
   readonly #uncaught: UncaughtErrors | undefined;
   readonly #mistakes = new ClientMistakes();
@@ -81,7 +88,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#failFast = plan.failFast && failFast(plan.failFast, note);
     this.#uncaught = uncaught;
     if (uncaught !== undefined) uncaught.onNote = note;
-    const ends = [signal, this.#loss.signal, this.#failFast?.signal, uncaught?.bug];
+    const ends = [signal, this.#loss.signal, this.#crash.signal, this.#failFast?.signal, uncaught?.bug];
     this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
     this.folder = makeKeeper(this.#madeAt, (error) => this.abort(error));
   }
@@ -189,6 +196,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   unexpectedExit(exit: UnexpectedExit): void {
     this.#exits.push(exit);
     this.observer.note?.(`${exit.node} ended by itself (${exit.signal ?? `exit code ${exit.code}`})`);
+    if (this.#plan.stopOnCrash === true && this.currentStage === 'operations') this.#crash.abort();
   }
 
   finish(

@@ -13,6 +13,7 @@ import { recordHistory } from './record-history.ts';
 import { readLeaders } from './run-folder/read-leaders.ts';
 import { makeRunFolder, RunFolder, type RunKeeper } from './run-folder/run-folder.ts';
 import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
+import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { withoutTimings } from './without-timings.ts';
 
@@ -69,6 +70,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   const judgement = {
     ...summary,
     ...log.seen,
+    statusLines: log.folder.path === undefined ? undefined : await readStatusLines(log.folder.path),
     checker: plan.checker,
     isPartial: measures === undefined || log.ending.aborted,
     // Runs in memory are the trials of a fuzzer, which repeats those with a violation many times.

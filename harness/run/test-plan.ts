@@ -4,7 +4,7 @@ import type { Checker } from '../../checkers/checker.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { LiveChecker } from '../../checkers/online/live-checker.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
-import type { System } from '../core/system.ts';
+import type { SettingValues, System } from '../core/system.ts';
 import type { PlanSummary } from './finished-run.ts';
 import type { OpGenerator } from './generator/generator.ts';
 import type { FaultTargets } from './nemesis/fault-targets.ts';
@@ -14,6 +14,8 @@ export interface TestPlan {
   readonly summary: PlanSummary;
   readonly environment: EnvironmentProvider;
   readonly system: System;
+  /** Absent if the system lists none. */
+  readonly settings?: SettingValues;
   readonly workload: Workload;
   readonly checker: Checker;
   /** The operations of clients and faults, in place of the usual phases. */
@@ -48,6 +50,8 @@ export interface TestPlan {
   readonly waitForResume?: boolean;
   /** With --fail-fast: judges operations during the run. */
   readonly failFast?: LiveChecker;
+  /** A crash of a node ends the run. */
+  readonly stopOnCrash?: boolean;
   readonly checkTimeoutMs: number;
   readonly checkMemoryBytes: number;
   /** Root of the run folders. */

@@ -1,11 +1,14 @@
 // Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
 
+import type { StatusSample } from './status/status-file.ts';
 import type { LeaderLine } from './watch-leaders.ts';
 
 export interface WatchedNodes {
   /** In order of time; empty where the nodes were not asked. */
   readonly leaders: readonly LeaderLine[];
   readonly logs: readonly NodeLog[];
+  /** In order of time; absent if the system has no `status`. */
+  readonly statuses?: readonly StatusSample[];
   /** Those that the first violation is about, in order of their arrival or loss; absent: none. */
   readonly messages?: readonly SeenMessage[];
 }

@@ -11,6 +11,7 @@ import { wholePage } from './page.ts';
 import { pageScript } from './page-script.ts';
 import { RunView } from './run-view.ts';
 import { guarded, renderSection, type Section } from './section.ts';
+import { assertionsSection } from './sections/assertions-section.ts';
 import { availability } from './sections/availability-section.ts';
 import { banner, shownSentence } from './sections/banner.ts';
 import { consistencySection } from './sections/consistency-section.ts';
@@ -22,6 +23,7 @@ import { messages } from './sections/messages-section.ts';
 import { nodes } from './sections/nodes-section.ts';
 import { operationTables } from './sections/operation-tables.ts';
 import { performance, performanceByCall } from './sections/performance-charts.ts';
+import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
 import { checkTable, keyTable } from './sections/verdict-tables.ts';
 import { violation } from './sections/violation.ts';
@@ -42,9 +44,15 @@ function sectionsOf(view: RunView): readonly Section[] {
   const { run } = view;
   const harness = { id: 'harness', title: 'Harness', body: () => harnessSection(view) };
   const isHarnessFirst = run.verdict.conclusion === 'harness-failure';
+  const internals: readonly Section[] = [
+    { id: 'invariants', title: 'Node status', body: () => statusSection(view) },
+    { id: 'assertions', title: 'Assertions', body: () => assertionsSection(view) },
+  ];
+  const isViolated = ({ id }: Section): boolean => run.result.parts?.[id]?.validity === 'invalid';
   const details: readonly Section[] = [
     { id: 'consistency', title: 'What still holds', body: () => consistencySection(run.result, run.history) },
     { id: 'nodes', title: 'Nodes', body: () => nodes(view) },
+    ...internals.filter((section) => !isViolated(section)),
     { id: 'messages', title: 'Messages', body: () => messages(view) },
     { id: 'performance', title: 'Latency and rate', body: () => latencyAndRate(view) },
     { id: 'keys', title: 'Keys', body: () => keyTable(view) },
@@ -58,6 +66,7 @@ function sectionsOf(view: RunView): readonly Section[] {
   const sections: readonly Section[] = [
     ...(isHarnessFirst ? [harness] : []),
     { id: 'violation', title: 'What went wrong', body: () => violation(view) },
+    ...internals.filter(isViolated),
     { id: 'timeline', title: 'Timeline', body: () => timeline(view) },
     {
       id: 'faults',

@@ -24,6 +24,7 @@ function cluster(names: readonly string[]) {
       ({
         name,
         dataDirectory: `/data/${name}`,
+        logFiles: [],
         listen: at,
         endpoint: at,
         peer: at,

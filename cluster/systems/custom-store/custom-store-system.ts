@@ -5,6 +5,7 @@ import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import type { System } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
+import { readAssertionOutput } from '../../../harness/run/assertions/assertion-files.ts';
 import { withNodeNames } from './answering-node.ts';
 import { describeResult } from './call-results.ts';
 import { withClientProgram } from './client-program.ts';
@@ -18,6 +19,7 @@ import { callsOf } from './store-calls.ts';
 import { StoreCluster } from './store-cluster.ts';
 import { systemFaults } from './store-faults.ts';
 import { actOnProgram } from './store-programs.ts';
+import { parseStatus } from './store-status.ts';
 import { validateStore } from './validate-store.ts';
 
 /** `folder`: contains the store's program and everything that it needs; see `System`. */
@@ -51,7 +53,23 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
         choose: (node, version) => void cluster.versions.set(node, version),
       },
     }),
-    programs: { names: () => cluster.programs, act: actOnProgram },
+    ...(store.settings && {
+      settings: {
+        choices: store.settings,
+        choose(values) {
+          cluster.settings = values;
+        },
+      },
+    }),
+    programs: {
+      names: () => cluster.programs,
+      act(node, program, action) {
+        if (action === 'start') cluster.countStart(node);
+        return actOnProgram(node, program, action);
+      },
+    },
+    assertionOutput: readAssertionOutput,
+    commandWords: () => [...cluster.commandWords],
     ...storeAdministration(store, cluster, seen.leaders),
     ...(store.usualPorts && { usualPorts: store.usualPorts }),
     ...(store.usualFaults && { usualFaults: store.usualFaults }),
@@ -91,7 +109,7 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
 function observations<Connection>(
   store: Store<Connection>,
   cluster: StoreCluster<Connection>,
-): Pick<System, 'versions' | 'logs' | 'faults' | 'leaders' | 'logEnds'> {
+): Pick<System, 'versions' | 'logs' | 'faults' | 'leaders' | 'status' | 'logEnds'> {
   const viewOf = (node: Node) => cluster.viewOf(node);
   return {
     versions: async ([first]) => {
@@ -124,6 +142,15 @@ function observations<Connection>(
           const claim = claimed[i];
           return claim?.status === 'fulfilled' && claim.value ? [{ node: name, term: 0 }] : [];
         });
+      },
+    }),
+
+    ...(store.status && {
+      status: async (node, signal) => {
+        const epoch = cluster.epochOf(node);
+        const result = await untilAborted(signal, (fresh) => store.status?.(viewOf(node), fresh));
+        if (cluster.epochOf(node) !== epoch) throw new Error(`${node.name} restarted during the call`);
+        return { ...epoch, ...parseStatus(result) };
       },
     }),
 

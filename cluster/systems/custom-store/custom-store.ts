@@ -1,5 +1,7 @@
 // What a user's file exports to have a system tested: how to start a node, and what clients call.
 
+import type { SettingValue } from '../../../harness/core/system.ts';
+
 /** Addresses are `host:port`. */
 export interface StorePorts {
   readonly client: string;
@@ -36,9 +38,11 @@ export interface StoreNode extends StoreEndpoint {
   readonly data: string;
   /** The one of `versions` that runs on the node, or starts now; empty if the file names none. */
   readonly version: string;
+  /** This test's value for each of the adapter's `settings`. */
+  readonly settings: Readonly<Record<string, SettingValue>>;
   /** Whether this is the first start, on an empty folder. */
   readonly isNew: boolean;
-  /** Whether this is the first start after the node has left the cluster, which has gone on without it. */
+  /** Whether the node has left the cluster, which has gone on without it, and is not back yet. */
   readonly rejoins: boolean;
   /** Where clients reach an address that nodes know, for stores that redirect clients to their leader. Throws for other addresses. */
   readonly reach: (address: string) => { readonly host: string; readonly port: number; readonly url: string };
@@ -73,6 +77,8 @@ export interface Store<Connection = StoreNode> {
   readonly versions?: readonly string[];
   /** False if a node cannot go back to an older version on the data of a newer one. */
   readonly canDowngrade?: boolean;
+  /** Values worth testing, such as `{ snapshotEntries: [1000, 10] }`. `fuzz` draws from them; the first is the default. */
+  readonly settings?: Readonly<Record<string, readonly SettingValue[]>>;
   /** A command that prints the version. */
   readonly version?: readonly string[];
 
@@ -108,10 +114,17 @@ export interface Store<Connection = StoreNode> {
   readonly faults?: Readonly<Record<string, StoreFault>>;
   /** Whether this node is the leader by its own view. Faults that aim at leaders use it. */
   leads?(node: StoreNode, signal: AbortSignal): boolean | Promise<boolean>;
-  /** Takes the node out of the cluster, by a request to the others. The fault `membership` needs it. */
+  /** Whatever the node can tell of its internal state. Faultline samples it and checks invariants. */
+  status?(node: StoreNode, signal: AbortSignal): StoreStatus | Promise<StoreStatus>;
+  /**
+   * Takes the node out of the cluster, by a request to the others. The fault `membership` needs it. Returns `'declined'`, without
+   * sending a request, for a node that the store cannot remove now, such as its leader.
+   */
   leave?(node: StoreNode, signal: AbortSignal): unknown;
   /** Lets the node join again, before its program starts on an empty folder. Without this function `join` is called, or `setUp`. */
   rejoin?(node: StoreNode, signal: AbortSignal): unknown;
+  /** Completes a rejoin once the node's new program listens, for stores whose nodes are told to join after they start. */
+  finishRejoin?(node: StoreNode, signal: AbortSignal): unknown;
   /** The names of the nodes in the cluster, as this node sees them. With it, `membership` counts only once they have changed. */
   members?(node: StoreNode, signal: AbortSignal): readonly string[] | Promise<readonly string[]>;
   /** Has the leader hand over to another node. The fault `transfer` needs it, and `leads`. */
@@ -164,6 +177,19 @@ export interface Store<Connection = StoreNode> {
   readonly objects?: {
     readonly [object: string]: Readonly<Record<string, StoreFunction<Connection>>> | readonly string[];
   };
+}
+
+/** `term` and `role` must be of one moment, and so must `hash` and its index. */
+export interface StoreStatus {
+  readonly term?: number | string | undefined;
+  /** `leader`, or any other word. */
+  readonly role?: string | undefined;
+  readonly commitIndex?: number | string | undefined;
+  readonly appliedIndex?: number | string | undefined;
+  /** A hash of the state machine. */
+  readonly hash?: number | string | undefined;
+  /** What the hash covers, if that is not `appliedIndex`: a revision, for example. */
+  readonly hashAt?: number | string | undefined;
 }
 
 export interface StoreFault {

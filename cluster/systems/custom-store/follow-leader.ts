@@ -23,6 +23,13 @@ const ofNode: readonly string[] = ['refused', 'store-error', 'not-acknowledged',
 export function followingClient(nodes: readonly StoreNode[], open: Open): Client {
   const clients = new Map<StoreNode, Client>();
   let lastLeader: StoreNode | undefined;
+  /** Finding a node rebuilds the addresses of all nodes. */
+  const byAddress = new Map<string, StoreNode | undefined>();
+
+  function nodeAt(address: string): StoreNode | undefined {
+    if (byAddress.get(address) === undefined) byAddress.set(address, findNode(address, nodes));
+    return byAddress.get(address);
+  }
 
   async function callAt(at: StoreNode, call: Call, signal: AbortSignal): Promise<StoreOutcome> {
     let client = clients.get(at);
@@ -52,7 +59,7 @@ export function followingClient(nodes: readonly StoreNode[], open: Open): Client
         const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
         if (outcome.type === 'ok') lastLeader = at;
         if (!isElsewhere || left.size === 0 || signal.aborted) return { node: at.name, ...outcome };
-        const named = leader === undefined ? undefined : findNode(leader, nodes);
+        const named = leader === undefined ? undefined : nodeAt(leader);
         at = [named, lastLeader, ...left].find((node) => node !== undefined && left.has(node));
       }
     },

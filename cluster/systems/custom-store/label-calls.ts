@@ -13,6 +13,7 @@ const functions = [
   'write',
   'cas',
   'leads',
+  'status',
   'logEnd',
   'prepare',
   'isComplete',

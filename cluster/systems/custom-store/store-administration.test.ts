@@ -62,6 +62,21 @@ describe('the administration of a store', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
+  it('removes another node if leave declines the leader, and none if it declines all', async () => {
+    const some = administered({ leave: ({ name }) => (name === 'n3' ? undefined : 'declined') });
+    const { nemesis } = makeFault('membership', some.own);
+    expect(await nemesis.invoke({ f: 'shrink', value: 'primaries' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { targets: ['n3'] },
+    });
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ evidence: { targets: ['n3'] } });
+    expect(some.cluster.node('n1').excused).toBe(false);
+
+    const all = administered({ leave: () => 'declined' });
+    expect(await all.invoke('membership', 'shrink')).toMatchObject({ status: 'skipped' });
+    expect(all.cluster.activeFaults()).toEqual([]);
+  });
+
   it('counts a removal only once the members have changed', async () => {
     let members = ['n1', 'n2', 'n3'];
     let polls = 0;

@@ -12,6 +12,7 @@ import { CallError, untilDone } from './until-done.ts';
 
 /** Longer than any order may take. */
 const stepMs = 60_000;
+const joinPatienceMs = 5_000;
 
 type Cluster = Pick<StoreCluster<unknown>, 'absences' | 'nodes' | 'startAgain' | 'viewOf'>;
 
@@ -55,6 +56,8 @@ export function storeAdministration<Connection>(
 
 function membership<Connection>(store: Store<Connection>, cluster: Cluster): Membership {
   const { absences } = cluster;
+  /** Nodes whose removal was requested but not confirmed. */
+  const requested = new Set<Node>();
   const voters: Membership['voters'] = async (running, signal) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined) return present.map(({ name }) => name);
@@ -75,25 +78,39 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     (await voters(nodes, signal)).includes(node.name);
   return {
     voters,
+    joinPatienceMs,
     async remove(node, nodes, signal) {
-      if (absences.get(node) === 'left') return;
+      if (absences.get(node) === 'left') return undefined;
       // Some stores end the program of a member that was removed.
       node.excuseExits(true);
       const others = nodes.filter((other) => other !== node);
+      let isDeclined = false;
       await until(store, node, signal, async () => {
+        const wasRequested = requested.has(node);
+        requested.add(node);
         const refusal = await called('leave', signal, (fresh) =>
           store.leave?.(cluster.viewOf(node), fresh),
         ).then(
-          () => undefined,
+          (result) =>
+            result === 'declined' ? new EnvironmentError(`leave declines ${node.name}`) : undefined,
           (error: Error) => error,
         );
+        // After a request with an unknown outcome, the node may still be removed.
+        isDeclined = refusal instanceof EnvironmentError && !wasRequested;
+        if (isDeclined) return true;
         // An earlier call may have done it, although it threw.
         if (store.members !== undefined && !(await isMember(node, others, signal))) return true;
         if (refusal !== undefined) throw refusal;
         if (store.members === undefined) return true;
         throw new EnvironmentError(`leave returned, but members still names ${node.name}`);
       });
+      requested.delete(node);
+      if (isDeclined) {
+        node.excuseExits(absences.has(node));
+        return 'declined';
+      }
       absences.set(node, 'left');
+      return undefined;
     },
     async join(node, nodes, signal) {
       absences.set(node, 'rejoining');

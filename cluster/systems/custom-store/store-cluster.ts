@@ -5,7 +5,9 @@ import type { Node } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
+import type { NodeStatus, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
+import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 import { describeResult } from './call-results.ts';
 import type { Store, StoreNode } from './custom-store.ts';
 import { prepareNode } from './first-start.ts';
@@ -18,6 +20,8 @@ import { CallError, untilDone } from './until-done.ts';
 const readyPollMs = 50;
 const preparationMs = 60_000;
 
+type Epoch = Pick<NodeStatus, 'generation' | 'incarnation'>;
+
 export class StoreCluster<Connection> {
   nodes: readonly Node[] = [];
   /** The nodes that are no members now, or may be none. */
@@ -26,6 +30,10 @@ export class StoreCluster<Connection> {
   readonly versions = new Map<Node, string>();
   /** The names of a node's programs, if it has several. */
   programs: readonly string[] = [];
+  settings: SettingValues;
+  /** The programs and absolute paths in the commands so far. */
+  readonly commandWords = new Set<string>();
+  readonly #epochs = new WeakMap<Node, Epoch>();
   readonly #store: Store<Connection>;
   readonly #ports: readonly string[];
   /** Nodes that were ready once: after a kill, listening is enough. */
@@ -40,10 +48,27 @@ export class StoreCluster<Connection> {
   constructor(store: Store<Connection>, ports: readonly string[]) {
     this.#store = store;
     this.#ports = ports;
+    this.settings = Object.fromEntries(
+      Object.entries(store.settings ?? {}).map(([name, [first = '']]) => [name, first]),
+    );
   }
 
   versionOf(node: Node): string {
     return this.versions.get(node) ?? this.#store.versions?.at(-1) ?? '';
+  }
+
+  epochOf(node: Node): Epoch {
+    return this.#epochs.get(node) ?? { generation: 0, incarnation: 0 };
+  }
+
+  /** To be called before a program of the node starts. */
+  countStart(node: Node, isWiped = false): void {
+    const { generation, incarnation } = this.epochOf(node);
+    const mayHaveLostData = isWiped || this.#store.syncsLater === true;
+    this.#epochs.set(node, {
+      generation: generation + Number(mayHaveLostData),
+      incarnation: incarnation + 1,
+    });
   }
 
   viewOf(node: Node, start: Partial<StartFacts> = {}): StoreNode {
@@ -51,6 +76,7 @@ export class StoreCluster<Connection> {
       isNew: false,
       rejoins: false,
       version: this.versionOf(node),
+      settings: this.settings,
       isAbsent: (other) => this.absences.has(other),
       ...start,
     });
@@ -71,7 +97,9 @@ export class StoreCluster<Connection> {
   }
 
   async start(node: Node, signal: AbortSignal = timeoutSignal(preparationMs)): Promise<void> {
-    const view = this.viewOf(node, { isNew: !this.#haveStarted.has(node) });
+    // A node whose rejoin was interrupted is empty, and must not start a cluster of its own.
+    const rejoins = this.absences.get(node) === 'rejoining';
+    const view = this.viewOf(node, { isNew: !this.#haveStarted.has(node), rejoins });
     if (view.isNew) {
       const joins = this.#store.join !== undefined && view.number > 1;
       if (joins) await (this.#isPrepared ??= this.#prepare(node, signal));
@@ -91,8 +119,19 @@ export class StoreCluster<Connection> {
       await node.wipe();
       await prepareNode(this.#store, view, step, fresh);
     };
-    await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, preparationMs);
+    const time = node.time ?? realTime;
+    await untilDone(this.#store, time, signal, prepareAgain, preparationMs);
     await this.#startPrograms(node, view);
+    if (this.#store.finishRejoin !== undefined) {
+      await awaitListening(node, time, signal);
+      await untilDone(this.#store, time, signal, async (fresh) => {
+        try {
+          await this.#store.finishRejoin?.(view, fresh);
+        } catch (error) {
+          throw new CallError('finishRejoin', error);
+        }
+      });
+    }
     await this.awaitReady(node, signal);
   }
 
@@ -119,9 +158,19 @@ export class StoreCluster<Connection> {
 
   async #startPrograms(node: Node, view: StoreNode): Promise<void> {
     const started = commandsOf(this.#store, view);
-    if (isCommand(started)) return startProgram(this.#store, node, started);
-    this.programs = Object.keys(started);
-    await startProgram(this.#store, node, commandOfAll(started));
+    for (const argv of isCommand(started) ? [started] : Object.values(started)) {
+      const program = argv.find((word) => !isVariable(word));
+      const isInput = (word: string) =>
+        word === program || (word.startsWith('/') && !word.startsWith(view.data));
+      for (const word of argv.filter(isInput)) this.commandWords.add(word);
+    }
+    if (!isCommand(started)) this.programs = Object.keys(started);
+    this.countStart(node, view.isNew || view.rejoins);
+    const output = `${assertionVariable}=${assertionFile(node, this.epochOf(node).incarnation)}`;
+    await startProgram(this.#store, node, [
+      output,
+      ...(isCommand(started) ? started : commandOfAll(started)),
+    ]);
   }
 
   /** Resolves when the first node listens and `prepare` has returned. */
@@ -187,7 +236,7 @@ async function startProgram(
     0,
     Math.max(
       0,
-      words.findIndex((word) => !/^\w+=/.test(word)),
+      words.findIndex((word) => !isVariable(word)),
     ),
   );
   const env = Object.fromEntries(variables.map((word) => word.split(/=(.*)/s, 2)));
@@ -220,6 +269,10 @@ function commandsOf<Connection>(
   throw new UsageError(
     `${store.name}: start must return the program and its arguments as an array of strings, or several such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
   );
+}
+
+function isVariable(word: string): boolean {
+  return /^\w+=/.test(word);
 }
 
 function isCommand(argv: unknown): argv is readonly string[] {

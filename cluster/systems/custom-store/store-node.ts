@@ -4,7 +4,7 @@ import type { Address, Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
 import type { StoreNode, StorePorts } from './custom-store.ts';
 
-export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version'> {
+export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version' | 'settings'> {
   /** Whether a node has left the cluster. */
   readonly isAbsent: (node: Node) => boolean;
 }

@@ -4,6 +4,7 @@ import type { Node } from '../../../harness/core/environment.ts';
 import { quoted } from '../../../harness/core/process/shell.ts';
 import { stateLetterFunction } from '../../../harness/core/process/state-letter.ts';
 import type { ProgramAction } from '../../../harness/core/system.ts';
+import { assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 
 /** By name: each program and its arguments. */
 export type StorePrograms = Readonly<Record<string, readonly string[]>>;
@@ -23,8 +24,11 @@ end_all() {
   exit "$status"
 }
 keep() {
+  starts=0
   while :; do
-    setsid sh -c 'echo "$$" >"$0.pid"; eval "exec $1"' "$1" "$2" >>"$1.log" 2>&1 </dev/null
+    starts=$((starts + 1))
+    ${assertionVariable}="\${${assertionVariable}%.jsonl}-$1-$starts.jsonl" \\
+      setsid sh -c 'echo "$$" >"$0.pid"; eval "exec $1"' "$1" "$2" >>"$1.log" 2>&1 </dev/null
     status=$?
     [ -e "$1.down" ] || break
     while [ -e "$1.down" ]; do sleep 0.1; done

@@ -4,11 +4,12 @@ import { findFaultError } from './store-faults.ts';
 
 const expected = 'a store has a name and the functions start, read and write';
 const functions =
-  `read write cas connect disconnect answeredBy client files logFiles setUp join prepare isComplete leads logEnd
-  leave rejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
+  `read write cas connect disconnect answeredBy client files logFiles setUp join prepare isComplete leads status logEnd
+  leave rejoin finishRejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
 /** Functions that have no use without another one. */
 const companions: Readonly<Record<string, string>> = {
   rejoin: 'leave',
+  finishRejoin: 'leave',
   members: 'leave',
   transferLeadership: 'leads',
   prepareLeader: 'leads',
@@ -40,6 +41,7 @@ export function validateStore(exported: unknown): string | undefined {
     findListError(store) ??
     findPortError(store['ports']) ??
     findVersionError(store['versions']) ??
+    findSettingError(store['settings']) ??
     findObjectError(store) ??
     findFaultError(store['faults'])
   );
@@ -100,6 +102,24 @@ function findVersionError(versions: unknown): string | undefined {
   return wrong === undefined
     ? undefined
     : `has a version ${JSON.stringify(wrong)}; allowed: names such as "1.4", each once, the oldest first`;
+}
+
+/** Settings are written as `--settings a=1,b=2`. */
+function findSettingError(settings: unknown): string | undefined {
+  if (settings === undefined) return undefined;
+  const example = 'such as { snapshotEntries: [1000, 10] }';
+  if (typeof settings !== 'object' || settings === null || Array.isArray(settings))
+    return `has settings that are not an object, ${example}`;
+  const isValue = (value: unknown): boolean =>
+    typeof value === 'boolean' ||
+    Number.isFinite(value) ||
+    (typeof value === 'string' && !value.includes(',') && value === value.trim());
+  for (const [name, values] of Object.entries(settings)) {
+    if (!/^[A-Za-z][\w.-]*$/.test(name)) return `has a setting '${name}'; allowed: names ${example}`;
+    if (!Array.isArray(values) || values.length === 0 || !values.every(isValue))
+      return `has a setting ${name} that is not a list of numbers, booleans or strings without commas, ${example}`;
+  }
+  return undefined;
 }
 
 function findPortError(ports: unknown): string | undefined {

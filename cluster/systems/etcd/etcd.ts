@@ -1,6 +1,7 @@
 // Registers, sets, locks, transactions and the key-value API of etcd. Its JSON gateway has keys and values in base64, and leaves out what is empty or false.
 
-import type { Store, StoreCall, StoreNode } from '../custom-store/custom-store.ts';
+import { createHash } from 'node:crypto';
+import type { Store, StoreCall, StoreNode, StoreStatus } from '../custom-store/custom-store.ts';
 
 export interface EtcdOptions {
   readonly name?: string;
@@ -15,7 +16,7 @@ export interface EtcdOptions {
    * skew).
    */
   readonly comparesReads?: boolean;
-  /** Log entries between two snapshots. */
+  /** Log entries between two snapshots, unless `--settings` or `fuzz` chooses another number. */
   readonly snapshotCount?: number;
 }
 
@@ -47,13 +48,14 @@ export function etcd({
     dataFiles: ['etcd/member/wal/*.wal', 'etcd/member/snap/*'],
     // On a full disk, etcd ends itself with a panic, which is safe.
     neverLogged: [/^panic: (?!failed to save snapshot)|"level":"panic"(?!.*no space left on device)/],
+    settings: { snapshotEntries: [snapshotCount, 10, 10_000] },
     async setUp({ name, run }) {
       // A missing binary is reported by the start.
       versions.set(name, await run(['etcd', '--version']).catch(() => ''));
     },
-    start: ({ name, data, listen, advertise, nodes }) => [
+    start: ({ name, data, listen, advertise, nodes, settings }) => [
       // Makes a member that was away catch up from a snapshot.
-      `${catchUpVariable(versions.get(name))}=${snapshotCount}`,
+      `${catchUpVariable(versions.get(name))}=${settings['snapshotEntries']}`,
       'etcd',
       `--name=${name}`,
       `--data-dir=${data}/etcd`,
@@ -62,7 +64,7 @@ export function etcd({
       `--listen-peer-urls=http://${listen.peer}`,
       `--initial-advertise-peer-urls=http://${advertise.peer}`,
       `--initial-cluster=${nodes.map((node) => `${node.name}=http://${node.peer}`).join(',')}`,
-      `--snapshot-count=${snapshotCount}`,
+      `--snapshot-count=${settings['snapshotEntries']}`,
       '--logger=zap',
       '--log-outputs=stderr',
     ],
@@ -71,6 +73,7 @@ export function etcd({
       const { leader, header } = await ask(url, 'maintenance/status', {}, signal);
       return leader === header.member_id;
     },
+    status,
     objects: Object.fromEntries(Object.entries(objects).filter(([object]) => used?.includes(object) ?? true)),
     // With these words etcd refuses a request before it proposes it.
     definite: ['ECONNREFUSED', 'is too large', 'too many', 'duplicate key', 'not supported for learner'],
@@ -84,6 +87,36 @@ export function etcd({
 function catchUpVariable(version = ''): string {
   const isBefore36 = /etcd Version: v?3\.[0-5]\./.test(version);
   return isBefore36 ? 'ETCD_EXPERIMENTAL_SNAPSHOT_CATCHUP_ENTRIES' : 'ETCD_SNAPSHOT_CATCHUP_ENTRIES';
+}
+
+/**
+ * The maintenance API has the term of the last applied entry, not the current one, so Raft's state comes from the debug variables. The hash
+ * covers the number of keys and the latest ones, because the gateway of 3.4 cannot hash a revision.
+ */
+async function status({ url }: StoreNode, signal: AbortSignal): Promise<StoreStatus> {
+  const latest = {
+    key: base64('\0'),
+    range_end: base64('\0'),
+    sort_target: 'MOD',
+    sort_order: 'DESCEND',
+    limit: 20,
+  };
+  const [variables, { header, count, kvs }] = await Promise.all([
+    fetch(`${url}/debug/vars`, { signal }).then((reply) => reply.text()),
+    ask(url, 'kv/range', { ...latest, serializable: true }, signal),
+  ]);
+  const raft = JSON.parse(/^"raft\.status": (\{.*\}),?$/m.exec(variables)?.[1] ?? '{}') as RaftStatus;
+  return {
+    term: raft.term,
+    role: raft.raftState?.replace('State', ''),
+    commitIndex: raft.commit,
+    appliedIndex: raft.applied,
+    hash: createHash('sha256')
+      .update(JSON.stringify([count, kvs]))
+      .digest('hex')
+      .slice(0, 12),
+    hashAt: header.revision,
+  };
 }
 
 const registerCalls = (serializable: boolean) => ({
@@ -272,6 +305,13 @@ interface WatchReply {
   readonly events?: readonly { readonly type?: 'DELETE'; readonly kv: Entry }[];
 }
 
+interface RaftStatus {
+  readonly term?: number;
+  readonly raftState?: string;
+  readonly commit?: number;
+  readonly applied?: number;
+}
+
 interface Entry {
   readonly key: string;
   readonly value: string;
@@ -281,6 +321,7 @@ interface Entry {
 interface Reply {
   readonly header: { readonly revision: string; readonly member_id: string };
   readonly leader?: string;
+  readonly count?: string;
   readonly ID?: string;
   readonly kvs?: readonly Entry[];
   readonly succeeded?: boolean;

@@ -17,6 +17,12 @@ export interface TrialLine {
   readonly kept?: string;
   /** Names of the faults that the trial had. */
   readonly faults?: readonly string[];
+  /** Only for trials of a store. */
+  readonly workload?: string;
+  /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */
+  readonly coverage?: Readonly<Record<string, boolean>>;
+  /** Why the trial was stopped early. */
+  readonly note?: string;
 }
 
 /** Longest list of missing faults by name. */

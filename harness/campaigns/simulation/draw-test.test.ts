@@ -4,7 +4,7 @@ import { drawTest } from './draw-test.ts';
 
 const search = {
   system: './my-store.mjs',
-  workload: 'queue',
+  workloads: [{ name: 'queue' }],
   faults: ['partition', 'kill', 'pause'],
   frequent: [],
 };
@@ -30,7 +30,11 @@ describe('the test of a seed', () => {
   });
 
   it('ends at the first violation if the workload can be judged meanwhile', async () => {
-    expect((await parseTestArguments(drawTest({ ...search, endsEarly: true }, 1)))['fail-fast']).toBe(true);
+    expect(
+      (await parseTestArguments(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1)))[
+        'fail-fast'
+      ],
+    ).toBe(true);
     expect((await parseTestArguments(drawTest(search, 1)))['fail-fast']).toBe(false);
   });
 
@@ -44,7 +48,7 @@ describe('the test of a seed', () => {
       const words = drawTest(search, seed);
       return [words[words.indexOf('--nodes') + 1], words[words.indexOf('--concurrency') + 1]].join();
     });
-    expect([...new Set(clients)].toSorted()).toEqual(['3,2n', '3,4', '5,2n', '5,6']);
+    expect([...new Set(clients)].toSorted()).toEqual(['3,12', '3,2n', '3,4', '5,12', '5,2n', '5,6']);
   });
 
   it('lets clients wait for paused nodes in some tests with pauses, and in no others', () => {
@@ -61,7 +65,7 @@ describe('the test of a seed', () => {
       const commands = seeds.map((seed) => drawTest({ ...search, ...more }, seed).join(' '));
       return [...new Set(commands.map((text) => parts.filter((part) => text.includes(part)).join(' ')))];
     };
-    const register = { workload: 'register' };
+    const register = { workloads: [{ name: 'register' }] };
     expect(kinds({ canFollowLeader: true }).toSorted()).toEqual(['', 'pause']);
     expect(kinds(register).toSorted()).toEqual(['', '--reread-keys --ops-per-key 4', 'pause']);
     expect(kinds({ ...register, canFollowLeader: true }).toSorted()).toEqual([
@@ -71,6 +75,19 @@ describe('the test of a seed', () => {
     ]);
   });
 
+  it('has every workload and every value of a setting, and kills all nodes in some tests', () => {
+    const more = {
+      workloads: [{ name: 'set' }, { name: 'kv', calls: 9 }],
+      settings: { a: ['1', '2'], b: ['x'] },
+    };
+    const tests = seeds.map((seed) => drawTest({ ...search, ...more }, seed));
+    const after = (word: string) => tests.map((words) => words[words.indexOf(word) + 1]);
+    expect(new Set(after('test'))).toEqual(new Set(['set', 'kv']));
+    expect(after('test').filter((name) => name === 'kv').length).toBeGreaterThan(seeds.length / 2);
+    expect(new Set(after('--settings'))).toEqual(new Set(['a=1,b=x', 'a=2,b=x']));
+    expect(after('--nemesis')).toContain('kill:all');
+  });
+
   it('begins with each frequent fault alone', () => {
     const faults = ['delay', 'partition', 'reset', 'slow', 'kill'];
     const nemesis = seeds.slice(0, 6).map((seed) => {
@@ -78,7 +95,7 @@ describe('the test of a seed', () => {
       return words[words.indexOf('--nemesis') + 1];
     });
     expect(nemesis[0]).toMatch(/^partition(:(each-)?leader)?$/);
-    expect(nemesis[1]).toMatch(/^kill(:leader)?$/);
+    expect(nemesis[1]).toMatch(/^kill(:leader|:all)?$/);
     expect(nemesis[2]).toMatch(/^[a-z:-]+$/);
     expect(nemesis[3]).toMatch(/^partition(:(each-)?leader)?,[a-z:-]+$/);
   });

@@ -1,10 +1,24 @@
 // The test of a store that a seed of `faultline fuzz` stands for. Pure.
 
 import { Stream } from '../../core/random.ts';
+import { wordsFor } from '../../plan/flag-values.ts';
+import { pickWeighted } from '../../run/generator/parallel.ts';
+
+export interface SearchedWorkload {
+  readonly name: string;
+  /** The directory of its runs in a corpus. */
+  readonly series?: string;
+  /** The number of different calls that it makes on this store. */
+  readonly calls?: number;
+  /** It can be checked during the run. */
+  readonly endsEarly?: boolean;
+}
 
 export interface StoreSearch {
   readonly system: string;
-  readonly workload: string;
+  readonly workloads: readonly SearchedWorkload[];
+  /** Workloads that the store serves but that cannot run, each with its reason. */
+  readonly leftOut?: readonly string[];
   /** From which the faults of a test are drawn. */
   readonly faults: readonly string[];
   /** Those of them that find most. */
@@ -15,18 +29,31 @@ export interface StoreSearch {
   readonly promise?: readonly string[];
   /** Its nodes may not lose their power all together. */
   readonly syncsLater?: boolean;
-  /** The workload can be judged during the run. */
-  readonly endsEarly?: boolean;
+  /** The values to draw from, by setting. */
+  readonly settings?: Readonly<Record<string, readonly string[]>>;
   /** Its clients can go on to other nodes, and no promise depends on where they are. */
   readonly canFollowLeader?: boolean;
 }
+
+export interface DrawnTest {
+  readonly workload: SearchedWorkload;
+  readonly seed: number;
+  /** `true` for a flag without a value. */
+  readonly flags: Readonly<Record<string, string | true>>;
+}
+
+const valueFlags =
+  'nodes nemesis nemesis-interval time-limit warm-up rate concurrency op-timeout values ops-per-key settings'.split(
+    ' ',
+  );
+const switchFlags = ['wait-for-resume', 'reread-keys', 'follow-leader'];
 
 /** What these faults hit in most of the tests: there they find most. */
 const bestTargets: Readonly<Record<string, readonly string[]>> = {
   partition: ['leader', 'each-leader'],
   power: ['all'],
   pause: ['leader', 'leader', 'leader'],
-  kill: ['leader'],
+  kill: ['leader', 'all'],
 };
 
 /**
@@ -35,12 +62,17 @@ const bestTargets: Readonly<Record<string, readonly string[]>> = {
  */
 const forOldData = { 'time-limit': '40s', rate: '25', 'ops-per-key': '4' };
 
+/** For races between clients, which need many operations in flight at once. It has as many operations as other tests, in less time. */
+const forContention = { 'nemesis-interval': '10ms..1s', 'time-limit': '3s', rate: '600', concurrency: '12' };
+const transactional = ['append', 'wr', 'bank'];
+
 /** The arguments of `faultline`. Each choice has a stream, so that a new choice does not change the others. */
 export function drawTest(search: StoreSearch, seed: number): readonly string[] {
-  const { system, workload, nodes } = search;
+  const { nodes } = search;
   const stream = Stream.of(seed).fork('store test');
   const oneOf = (what: string, choices: readonly string[]): string =>
     choices[Math.floor(stream.fork(what).draw(0) * choices.length)] ?? '';
+  const workload = drawWorkload(search.workloads, stream);
   const drawn = drawFaults(search, seed, stream).map((fault) => {
     const isExcused = nodes === '1' || (fault === 'power' && search.syncsLater === true);
     const targets = isExcused ? [] : (bestTargets[fault] ?? []);
@@ -50,10 +82,14 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
   const size = nodes ?? (drawn.length < 2 ? '3' : oneOf('nodes', ['3', '3', '5']));
   const hasPause = drawn.some(isPause);
   // An old leader is seen only if calls wait for it as it resumes: many calls, of clients that stay at their node.
-  const checksOldData = workload === 'register' && !hasPause && stream.fork('old data').draw(0) < 1 / 2;
-  const flags = {
-    env: 'sim',
-    system,
+  const checksOldData = workload.name === 'register' && !hasPause && stream.fork('old data').draw(0) < 1 / 2;
+  const contendedShare = transactional.includes(workload.name) ? 1 / 2 : 1 / 4;
+  const isContended = workload.name !== 'register' && stream.fork('contention').draw(0) < contendedShare;
+  const waits = hasPause && stream.fork('wait for resume').draw(0) < 3 / 4;
+  const settings = Object.entries(search.settings ?? {}).map(
+    ([name, values]) => `${name}=${oneOf(`setting ${name}`, values)}`,
+  );
+  const flags: DrawnTest['flags'] = {
     nodes: size,
     nemesis: drawn.length === 0 ? 'none' : drawn.join(','),
     'nemesis-interval': oneOf('interval', intervalsFor(drawn)),
@@ -68,19 +104,41 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     'op-timeout': oneOf('timeout', drawn.length < 2 ? ['300ms', '500ms', '1s'] : ['300ms', '1s', '3s']),
     values: oneOf('values', ['unique', 'unique', 'unique', 'small']),
     ...(checksOldData && forOldData),
-    seed: String(seed),
+    ...(isContended && forContention),
+    ...(settings.length > 0 && { settings: settings.join(',') }),
+    ...(waits && { 'wait-for-resume': true }),
+    ...(checksOldData && { 'reread-keys': true }),
+    ...(checksOldData && search.canFollowLeader === true && { 'follow-leader': true }),
   };
-  const waits = hasPause && stream.fork('wait for resume').draw(0) < 3 / 4;
+  return testWords(search, { workload, seed, flags });
+}
+
+export function testWords(search: StoreSearch, { workload, seed, flags }: DrawnTest): readonly string[] {
   return [
     'test',
-    workload,
-    ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
-    ...(waits ? ['--wait-for-resume'] : []),
-    ...(checksOldData ? ['--reread-keys'] : []),
-    ...(checksOldData && search.canFollowLeader === true ? ['--follow-leader'] : []),
+    workload.name,
+    ...wordsFor({ env: 'sim', system: search.system, ...flags, seed: String(seed) }),
     ...(search.promise ?? []),
-    ...(search.endsEarly === true ? ['--fail-fast'] : []),
+    '--stop-on-crash',
+    ...(workload.endsEarly === true ? ['--fail-fast'] : []),
   ];
+}
+
+/** The flags of a saved command that `drawTest` chooses. None of them names code or files. */
+export function drawnFlagsOf(words: readonly string[]): DrawnTest['flags'] {
+  return Object.fromEntries(
+    words.flatMap((word, i): [string, string | true][] => {
+      const flag = word.startsWith('--') ? word.slice(2) : '';
+      if (switchFlags.includes(flag)) return [[flag, true]];
+      return valueFlags.includes(flag) ? [[flag, words[i + 1] ?? '']] : [];
+    }),
+  );
+}
+
+/** A workload with many different calls has more to exercise, and gets more trials. */
+function drawWorkload(workloads: readonly SearchedWorkload[], stream: Stream): SearchedWorkload {
+  const weights = workloads.map(({ calls = 0 }) => Math.max(3, calls));
+  return workloads[pickWeighted(weights, stream.fork('workload').draw(0))] as SearchedWorkload;
 }
 
 function isPause(fault: string): boolean {

@@ -1,28 +1,68 @@
-// The seeds of the findings that a corpus has for a store: `fuzz` tries them first, so that a mistake is seen to stay mended.
+// The findings that a corpus has for a store. `fuzz` runs their tests first, as regression tests.
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readMany } from '../../core/read-many.ts';
 import { readSavedPlan } from '../../run/run-folder/read-run.ts';
+import { wordsOf } from '../fuzz/read-command.ts';
+import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testWords } from './draw-test.ts';
 
-/** `series`: the folder with the runs of one workload and store. Each seed once, the latest finding first. */
-export async function keptSeeds(series: string): Promise<readonly number[]> {
-  const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
-  // A search that was killed leaves a folder without a plan.
-  const plans = await readMany(runs, (run) => readSavedPlan(join(series, run)).catch(() => undefined));
-  return [...new Set(plans.flatMap((plan) => plan?.seed ?? []))];
+export interface SeededTest {
+  readonly seed: number;
+  readonly words: readonly string[];
 }
 
-/** Those that were kept, then the others from `firstSeed` to `lastSeed`; of both only the share of this shard. */
-export function* seedsToTry(
-  kept: readonly number[],
+/** One test for each workload and seed, the latest finding of a workload first. */
+export async function keptTests(corpus: string, search: StoreSearch): Promise<readonly SeededTest[]> {
+  const tests = new Map<string, SeededTest>();
+  for (const workload of search.workloads) {
+    const series = join(corpus, workload.series ?? workload.name);
+    const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
+    // A campaign that was killed leaves a directory without a plan.
+    const plans = await readMany(runs, (run) => readSavedPlan(join(series, run)).catch(() => undefined));
+    for (const { seed, command } of plans.filter((plan) => plan !== undefined)) {
+      const saved = { workload, seed, flags: drawnFlagsOf(wordsOf(command)) };
+      // The saved flags come first, because a seed draws another test once the adapter has more faults or settings.
+      const words = isWithin(search, saved)
+        ? testWords(search, saved)
+        : drawTest({ ...search, workloads: [workload] }, seed);
+      const key = `${workload.name} ${seed}`;
+      if (!tests.has(key)) tests.set(key, { seed, words });
+    }
+  }
+  return [...tests.values()];
+}
+
+/** Whether this campaign could have drawn the test. */
+function isWithin({ faults, nodes, settings = {}, ...search }: StoreSearch, { flags }: DrawnTest): boolean {
+  const entries = (flag: string): string[] =>
+    flags[flag] === undefined ? [] : String(flags[flag]).split(',');
+  const hasValue = ([name = '', value = '']: string[]) => settings[name]?.includes(value) === true;
+  return (
+    flags['nemesis'] !== undefined &&
+    entries('nemesis').every((fault) => fault === 'none' || faults.includes(fault.split(':')[0] ?? '')) &&
+    !(search.syncsLater === true && entries('nemesis').includes('power:all')) &&
+    (nodes === undefined || flags['nodes'] === nodes) &&
+    (flags['follow-leader'] === undefined || search.canFollowLeader === true) &&
+    entries('settings').every((entry) => hasValue(entry.split(/=(.*)/s)))
+  );
+}
+
+/** The kept tests, then those of the seeds from `firstSeed` to `lastSeed`; of both only the share of this shard. */
+export function* testsToTry(
+  kept: readonly SeededTest[],
+  search: StoreSearch,
   {
     firstSeed,
     lastSeed,
     shard,
     shards,
   }: Readonly<Record<'firstSeed' | 'lastSeed' | 'shard' | 'shards', number>>,
-): Generator<number, undefined> {
+): Generator<SeededTest, undefined> {
   yield* kept.filter((_, i) => i % shards === shard);
-  for (let seed = firstSeed + shard; seed <= lastSeed; seed += shards) if (!kept.includes(seed)) yield seed;
+  const known = new Set(kept.map(({ words }) => words.join(' ')));
+  for (let seed = firstSeed + shard; seed <= lastSeed; seed += shards) {
+    const words = drawTest(search, seed);
+    if (!known.has(words.join(' '))) yield { seed, words };
+  }
 }

@@ -1,6 +1,6 @@
 // `faultline replay` of a simulated store: the same run again, compared call by call.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
@@ -12,17 +12,20 @@ import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { containerAdvice } from './container-advice.ts';
+import { changedInputs } from './input-files.ts';
 import { firstDifference } from './saved-calls.ts';
 import { judgeSimulation, simulateStore } from './simulate-store.ts';
 
 export async function replayStore(
-  before: string,
+  recorded: string,
   {
     args,
     words,
     plan,
   }: { readonly args: TestArguments; readonly words: readonly string[]; readonly plan: TestPlan },
 ): Promise<number> {
+  // The new run takes over the link `latest`.
+  const before = await realpath(recorded);
   const facts = await readSimulationFacts(before);
   const status = new StatusLine();
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
@@ -56,11 +59,14 @@ export async function replayStore(
         ? `The same run: ${facts.calls} calls of all programs are equal.`
         : 'Another run than the one that was recorded.',
     );
+    const changed = isSame ? [] : await changedInputs(before, folder);
+    if (changed.length > 0) say(`Changed since it was recorded: ${changed.join(', ')}`);
     if (!isSame)
       say(
         `First difference: ${(await firstDifference(before, trace)) ?? secondOfDifference(facts, again.facts)}`,
       );
-    const advice = isSame || again.facts === undefined ? undefined : containerAdvice(again.facts);
+    const advice =
+      isSame || changed.length > 0 || again.facts === undefined ? undefined : containerAdvice(again.facts);
     if (advice !== undefined) say(`${advice}.`);
     say(`Report: ${folder}/report.html`);
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());

@@ -1,7 +1,7 @@
 // One run of a store in the simulation of machines: recorded inside, judged outside.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { judgeRecording } from '../../check/judge-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import {
@@ -17,11 +17,12 @@ import { provenance } from '../../run/provenance.ts';
 import { makeRunFolder } from '../../run/run-folder/run-folder.ts';
 import { replaceJson } from '../../run/run-folder/series-folder.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
+import { recordInputs } from './input-files.ts';
 import { rememberStore } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
-  extends Pick<Simulation, 'words' | 'directory' | 'trace' | 'signal' | 'onLine'> {
+  extends Pick<Simulation, 'words' | 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
   readonly args: Pick<TestArguments, 'system' | 'seed' | 'faults'> & { readonly workload?: string };
   readonly plan: Pick<PlanSummary, 'name' | 'seed'>;
   /** Root of the run folders. */
@@ -35,9 +36,12 @@ export interface RecordedSimulation extends EndedSimulation {
 
 /** Throws EnvironmentError where machines cannot be simulated, and if the run has recorded nothing because of the simulator. */
 export async function simulateStore(simulation: StoreSimulation): Promise<RecordedSimulation> {
-  const { words, directory, args, plan, out, trace, signal, onLine } = simulation;
+  const { words, directory, args, plan, out, trace, signal, onLine, onSpawn } = simulation;
   if (isSystemFile(args.system)) rememberStore(args.system);
   const folder = makeRunFolder(out, plan.name, new Date());
+  const files = [args.system, args.faults, isSystemFile(args.workload) ? args.workload : undefined].filter(
+    (file) => file !== undefined,
+  );
   let reason: string | undefined;
   const ended = await launch({
     words: args.seed === undefined ? [...words, '--seed', String(plan.seed)] : words,
@@ -45,10 +49,9 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     seed: plan.seed,
     folder,
     variables: isSystemFile(args.system) ? variablesNamedIn(args.system) : {},
-    files: [args.system, args.faults, isSystemFile(args.workload) ? args.workload : undefined].filter(
-      (file) => file !== undefined,
-    ),
+    files,
     ...(trace !== undefined && { trace }),
+    ...(onSpawn && { onSpawn }),
     signal,
     onLine(text) {
       const [, own] = /^faultline-machines: (.*)$/.exec(text) ?? [];
@@ -77,6 +80,10 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     ...(added.length > 0 && { notes: [...notes, ...added] }),
     problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));
+  const { commandWords = [] } = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')) as {
+    readonly commandWords?: readonly string[];
+  };
+  await recordInputs(folder, { named: files.map((file) => resolve(directory, file)), words: commandWords });
   return { ...ended, folder };
 }
 

@@ -4,7 +4,7 @@
 import type { Attempt } from '../gate/gate.ts';
 
 /** Kinds that are no answers to clients. */
-const apart: readonly string[] = ['crashes', 'logs', 'liveness'];
+const apart: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
 
 export function isSameKind({ conclusion, violations }: Attempt, kinds: readonly string[]): boolean {
   if (conclusion !== 'violation') return false;

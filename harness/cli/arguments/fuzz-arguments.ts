@@ -15,11 +15,15 @@ export const fuzzSyntax = {
       ...text('a store to search, such as ./my-store.mjs or redis [the built-in register]'),
       conflicts: ['mutant'],
     },
-    workload: text('with --system: what clients do (see "faultline list") [register]'),
+    workload: text('with --system: what clients do (see "faultline list") [all that the store serves]'),
     nemesis: text(
-      'with --system: draw faults from these only, such as partition,pause [all that a store should survive]',
+      'with --system: draw faults from these only, such as partition,pause [all that the store supports]',
     ),
     nodes: number('with --system: number of nodes [3, and 5 in some tests]'),
+    settings: text('with --system: settings that keep one value, such as snapshotEntries=10 [all are drawn]'),
+    'trial-cpu': text(
+      'with --system: CPU time limit of a trial [2m, then five times the median, at least 30s]',
+    ),
     consistency: {
       ...testOptions.consistency,
       describe: 'with --system: what the store promises, as for "test"',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { errorExcerpt, errorLine, saysPortIsTaken } from './program-log.ts';
+import { crashExcerpt, errorExcerpt, errorLine, saysPortIsTaken } from './program-log.ts';
 
 it.each([
   ['', ''],
@@ -60,6 +60,22 @@ it.each([
   ],
 ])('of %j it is %j', (text, line) => {
   expect(errorLine(text)).toBe(line);
+});
+
+it.each([
+  [
+    'Server 7.0 crashed by signal: 11, si_code: 1\nAccessing address: 0x0\nserver(applyEntry+0x1f)[0x55d0]\nserver(tick+0x2)[0x55e0]',
+    'Server 7.0 crashed by signal: 11, si_code: 1; in applyEntry < tick',
+  ],
+  ['!!!!!!!!\nRAFT PANIC\n!!!!!!!!\n\nthe log has a gap at 17', 'RAFT PANIC the log has a gap at 17'],
+  [
+    "=== ASSERTION FAILED ===\n==> db.c:9 'n > 0' is not true\nServer crashed by signal: 6",
+    "=== ASSERTION FAILED === ==> db.c:9 'n > 0' is not true",
+  ],
+  ['panic: index out of range\n\ngoroutine 1 [running]:', 'panic: index out of range'],
+])('finds the reason at the top of the long crash report %j', (report, line) => {
+  const log = `${'serving\n'.repeat(500)}${report}\n${'a register dump\n'.repeat(500)}If the error persists, test your RAM.`;
+  expect(errorLine(crashExcerpt(log))).toBe(line);
 });
 
 it('shows the lines around an error', () => {

@@ -15,6 +15,31 @@ export function logTail(file: string, start: number, maxBytes = tailBytes): stri
   return read(file, (size) => [Math.max(start, size - maxBytes), size]).trimEnd();
 }
 
+/** How far back from the end of a log a crash report may begin. */
+export const crashReportBytes = 256 * 1024;
+const crashReportLines = 30;
+
+/** The first line of the crash reports of Go, Rust, Java, glibc, Redis and others. */
+const crashStart =
+  /^(?:panic: |fatal error: |Exception in thread "main")|panicked at |crashed by signal|Assertion .* failed|A fatal error has been detected|ERROR: \w+Sanitizer|\b(?:PANIC|ASSERTION FAILED|Guru Meditation)\b/;
+
+/** The end of the log of a program that has exited, without its first `start` bytes. */
+export function crashLog(file: string, start: number): string {
+  return crashExcerpt(logTail(file, start, crashReportBytes));
+}
+
+/** The end of a log. A long crash report has its reason at the top, so that is kept too. */
+export function crashExcerpt(log: string): string {
+  const lines = log.trimEnd().split('\n');
+  const tail = log.trimEnd().slice(-tailBytes);
+  const starts = lines.flatMap((line, i) => (crashStart.test(line) ? [i] : []));
+  // A report may have several such lines, as when a failed assertion raises a signal.
+  const first = starts.findLast((at, i) => at - (starts[i - 1] ?? -Infinity) > crashReportLines);
+  if (first === undefined || lines.slice(first).join('\n').length <= tail.length) return tail;
+  const head = lines.slice(first, first + crashReportLines).map((line) => line.slice(0, 300));
+  return [...head, '…', tail].join('\n');
+}
+
 function read(file: string, range: (size: number) => readonly [from: number, to: number]): string {
   try {
     const descriptor = openSync(file, 'r');
@@ -51,6 +76,7 @@ const noise = new RegExp(
 
 /** Patterns of an error, from the clearest to the vaguest. */
 const errorPatterns = [
+  /crashed by signal|\b(?:ASSERTION FAILED|Guru Meditation)\b/,
   /\b(?:fatal|panic|panicked|critical|emerg|uncaught|segmentation fault)\b|^exception in thread/i,
   /\bERROR\b|\berror:|\b[\w.]*(?:Error|Exception)\b(?!['"(])/,
   /\b(?:error|cannot|can't|can not|could not|couldn't|unable to|failed|failure|denied|refused|no such|not found|not permitted|not allowed|invalid|unknown|unrecogni[sz]ed|unexpected|illegal|missing|required|usage)\b/i,
@@ -60,10 +86,21 @@ const errorPatterns = [
 export function errorLine(log: string): string {
   const { lines, first } = findError(log);
   const line = (lines[first] ?? '').trim();
-  // A panic of Rust has its message on the next line.
-  if (line.endsWith(':') && lines[first + 1] !== undefined) return `${line} ${lines[first + 1]?.trim()}`;
+  const next = lines.slice(first + 1).find((other) => /[a-z]/i.test(other));
+  if (introducesReason.test(line) && next !== undefined) return `${line} ${next.trim()}`;
+  const frames = line.includes('crashed by signal') ? nativeFrames(lines.slice(first + 1)) : [];
+  if (frames.length > 0) return `${line}; in ${frames.join(' < ')}`;
   const cause = lines.slice(first + 1).findLast((other) => /^\s*Caused by: /.test(other));
   return cause === undefined ? line : `${line}; ${cause.trim()}`;
+}
+
+/** A panic of Rust, and a banner such as `=== PANIC ===`, have their reason on the next line. */
+const introducesReason = /:$|\b(?:PANIC|FATAL(?: ERROR)?|ASSERTION FAILED)\W*$/;
+
+/** The first functions of a glibc backtrace, whose lines look like `program(function+0x1f)[0x55d0]`. */
+function nativeFrames(lines: readonly string[]): readonly string[] {
+  const names = lines.flatMap((line) => /\((\w+)\+0x[\da-f]+\) ?\[0x/.exec(line)?.[1] ?? []);
+  return [...new Set(names)].slice(0, 3);
 }
 
 /** That line with up to five around it. */

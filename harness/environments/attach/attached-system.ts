@@ -6,7 +6,15 @@ import type { System } from '../../core/system.ts';
 import { ownKeys, withOwnKeys } from './own-keys.ts';
 
 export function attachedSystem(system: System): System {
-  const { administration: _, programs: _programs, warnings: _warnings, ...clients } = system;
+  const {
+    administration: _,
+    programs: _programs,
+    warnings: _warnings,
+    settings: _settings,
+    ...others
+  } = system;
+  // Other tooling starts the programs, so restarts are not seen and no variable can be set.
+  const { status: _status, assertionOutput: _assertionOutput, ...clients } = others;
   const keys = ownKeys();
   const kv = system.objects?.['kv'];
   return {

@@ -26,6 +26,8 @@ export interface Simulation {
   readonly trace?: string;
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
+  /** Receives the simulator's process, and a function that kills it. */
+  readonly onSpawn?: (pid: number, kill: () => void) => void;
 }
 
 /** What the simulator says of a run. */
@@ -118,6 +120,7 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
       forceKillAfterDelay: false,
     },
   );
+  if (child.pid !== undefined) simulation.onSpawn?.(child.pid, () => child.kill('SIGKILL'));
   for await (const line of createInterface({ input: child.stderr })) onLine(line);
   const { exitCode = 1 } = await child;
   await takeRunFolder(copied, folder);

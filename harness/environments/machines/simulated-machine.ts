@@ -18,7 +18,7 @@ import type {
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { logTail } from '../../core/process/program-log.ts';
+import { crashLog } from '../../core/process/program-log.ts';
 import { programPath } from '../../core/process/program-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
@@ -148,7 +148,7 @@ export class SimulatedMachine implements Node {
     const { code, signal } = await ended;
     this.#program = undefined;
     if (this.#isExitExpected || this.#exitsAreExcused) return;
-    this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: logTail(logFile, logStart) });
+    this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
   async run({ argv, env = {} }: Command, limitMs = 10_000): Promise<string> {

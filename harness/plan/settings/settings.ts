@@ -28,6 +28,14 @@ const cluster = {
     link: 'faults-and-environments.md#systems',
     usedBy: [scope.allTests],
   },
+  settings: {
+    flag: 'settings',
+    type: type.keyword('NAME=VALUE'),
+    defaultText: 'the first value of each',
+    help: 'values for the settings that the adapter lists, such as snapshotEntries=10,sync=false',
+    link: 'your-own-store.md#settings',
+    usedBy: [scope.rejectedOutside('adapters that list settings')],
+  },
   bin: {
     flag: 'bin',
     type: type.external('COMMAND'),
@@ -318,6 +326,13 @@ const checkAndOutput = {
     type: type.boolean,
     help: 'stop the run at the first violation',
     usedBy: [scope.rejectedOutside('checkers that can run during a test')],
+  },
+  stopOnCrash: {
+    flag: 'stop-on-crash',
+    type: type.boolean,
+    help: 'stop the run when a node crashes',
+    usedBy: [scope.allTests],
+    copyToPlan: true,
   },
   consistency: {
     flag: 'consistency',

@@ -10,6 +10,7 @@ import { objectCheckers } from '../../../checkers/registry.ts';
 import { levels } from '../../../checkers/transactions/levels.ts';
 import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
+import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
 import type { ForbiddenLine } from '../forbidden-lines.ts';
 import { fileInFolder } from './file-in-folder.ts';
@@ -77,6 +78,7 @@ const runSchema = v.object({
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
   /** Absent if the system names no lines that must never be logged. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
+  assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),
   stages: v.optional(listOf<StageTiming>(), []),
   problems: v.optional(listOf<HarnessProblem>(), []),
@@ -87,6 +89,11 @@ const runSchema = v.object({
 /** Reads only the plan. Throws UsageError if this is not a run folder. */
 export async function readSavedPlan(path: string): Promise<PlanSummary> {
   return (await readRunJson(path)).plan as unknown as PlanSummary;
+}
+
+/** Reads only the assertions. Throws UsageError if this is not a run folder. */
+export async function readSavedAssertions(path: string): Promise<readonly Assertion[]> {
+  return (await readRunJson(path)).assertions ?? [];
 }
 
 export type SavedRun = Awaited<ReturnType<typeof readSavedRun>>;

@@ -4,6 +4,7 @@
 //	PUT  /keys/NAME         writes the body; with ?if=OLD only if the value is OLD
 //	GET  /raft/leads        any node answers whether it is the leader
 //	GET  /raft/members
+//	GET  /raft/status       any node answers with its term, role, indexes and a hash of its state
 //	POST /raft/join?id=ID, /raft/leave?id=ID, /raft/transfer?id=ID
 //	POST /raft/snapshot     any node takes one
 package main
@@ -12,6 +13,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"log"
 	"net"
@@ -40,7 +42,14 @@ type write struct {
 // values is the state of a node, which Raft changes: the finite state machine.
 type values struct {
 	sync.RWMutex
-	byKey map[string]string
+	contents
+}
+
+// contents is what a snapshot holds.
+type contents struct {
+	ByKey map[string]string
+	// The log index of the last write.
+	Index uint64
 }
 
 // Apply returns whether the value was written.
@@ -51,29 +60,30 @@ func (v *values) Apply(entry *raft.Log) interface{} {
 	}
 	v.Lock()
 	defer v.Unlock()
-	if now, exists := v.byKey[w.Key]; w.If != nil && (!exists || now != *w.If) {
+	v.Index = entry.Index
+	if now, exists := v.ByKey[w.Key]; w.If != nil && (!exists || now != *w.If) {
 		return false
 	}
-	v.byKey[w.Key] = w.Value
+	v.ByKey[w.Key] = w.Value
 	return true
 }
 
 func (v *values) Snapshot() (raft.FSMSnapshot, error) {
 	v.RLock()
 	defer v.RUnlock()
-	text, err := json.Marshal(v.byKey)
+	text, err := json.Marshal(v.contents)
 	return snapshot(text), err
 }
 
 func (v *values) Restore(from io.ReadCloser) error {
 	defer from.Close()
-	byKey := map[string]string{}
-	if err := json.NewDecoder(from).Decode(&byKey); err != nil {
+	var restored contents
+	if err := json.NewDecoder(from).Decode(&restored); err != nil {
 		return err
 	}
 	v.Lock()
 	defer v.Unlock()
-	v.byKey = byKey
+	v.contents = restored
 	return nil
 }
 
@@ -111,7 +121,7 @@ func (a addresses) Set(text string) error {
 }
 
 // startRaft begins a new cluster of these nodes if the folder is empty, unless the node joins one.
-func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins bool, state raft.FSM) (*raft.Raft, error) {
+func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins bool, trailingLogs uint64, state raft.FSM) (*raft.Raft, error) {
 	advertised, err := net.ResolveTCPAddr("tcp", string(nodes[id]))
 	if err != nil {
 		return nil, err
@@ -137,8 +147,7 @@ func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins b
 	config := raft.DefaultConfig()
 	config.LocalID = id
 	config.LogLevel = "INFO"
-	// A node that misses more entries than these gets a snapshot.
-	config.TrailingLogs = 100
+	config.TrailingLogs = trailingLogs
 	node, err := raft.NewRaft(config, state, disk, disk, snapshots, transport)
 	if err != nil || hasState || joins {
 		return node, err
@@ -162,7 +171,7 @@ func (s server) read(w http.ResponseWriter, key string) {
 		return
 	}
 	s.state.RLock()
-	value, exists := s.state.byKey[key]
+	value, exists := s.state.ByKey[key]
 	s.state.RUnlock()
 	if !exists {
 		http.Error(w, "no such key", http.StatusNotFound)
@@ -202,12 +211,33 @@ func (s server) refuse(w http.ResponseWriter, err error) {
 	http.Error(w, err.Error(), status)
 }
 
+// status is what Faultline needs to check invariants.
+func (s server) status() map[string]interface{} {
+	before, role, after := s.Stats(), s.State(), s.Stats()
+	status := map[string]interface{}{
+		"term": after["term"], "commitIndex": after["commit_index"], "appliedIndex": after["applied_index"],
+	}
+	// Otherwise the role may be that of another term.
+	if before["term"] == after["term"] {
+		status["role"] = role.String()
+	}
+	s.state.RLock()
+	defer s.state.RUnlock()
+	// Maps are marshaled in the order of their keys.
+	text, _ := json.Marshal(s.state.ByKey)
+	status["hash"], status["hashAt"] = crc32.ChecksumIEEE(text), s.state.Index
+	return status
+}
+
 func (s server) administrate(w http.ResponseWriter, r *http.Request) {
 	id := raft.ServerID(r.URL.Query().Get("id"))
 	var done raft.Future
 	switch strings.TrimPrefix(r.URL.Path, "/raft/") {
 	case "leads":
 		json.NewEncoder(w).Encode(s.State() == raft.Leader)
+		return
+	case "status":
+		json.NewEncoder(w).Encode(s.status())
 		return
 	case "members":
 		names := []raft.ServerID{}
@@ -254,10 +284,11 @@ func main() {
 	listenRaft := flag.String("raft", "", "HOST:PORT for the other nodes")
 	folder := flag.String("data", "", "the folder for data")
 	joins := flag.Bool("join", false, "the node joins a cluster that already runs")
+	trailingLogs := flag.Uint64("trailing-logs", 100, "a node that misses more entries than these gets a snapshot")
 	flag.Var(nodes, "node", "ID=HOST:PORT of each node, this one too, as the others reach it")
 	flag.Parse()
-	state := &values{byKey: map[string]string{}}
-	node, err := startRaft(raft.ServerID(*id), *listenRaft, *folder, nodes, *joins, state)
+	state := &values{contents: contents{ByKey: map[string]string{}}}
+	node, err := startRaft(raft.ServerID(*id), *listenRaft, *folder, nodes, *joins, *trailingLogs, state)
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -27,10 +27,13 @@ async function order({ nodes, reach }, what, signal) {
 
 export default {
   name: 'hashicorp-raft',
-  start({ name, listen, data, nodes, rejoins }) {
+  // `faultline fuzz` draws from these values; the first is the default.
+  settings: { trailingLogs: [100, 5] },
+  start({ name, listen, data, nodes, rejoins, settings }) {
     const own = ['-id', name, '-data', data, '-listen', listen.client, '-raft', listen.peer];
     const all = nodes.flatMap((node) => ['-node', `${node.name}=${node.peer}`]);
-    return [`${folder}/server`, ...own, ...all, ...(rejoins ? ['-join'] : [])];
+    const tuning = ['-trailing-logs', String(settings.trailingLogs)];
+    return [`${folder}/server`, ...own, ...all, ...tuning, ...(rejoins ? ['-join'] : [])];
   },
   clientsFollowLeader: true,
   neverLogged: ['http: panic serving', 'DATA RACE'],
@@ -45,6 +48,9 @@ export default {
     const reply = await send(`${url}/keys/${key}?if=${from}`, { method: 'PUT', body: String(to), signal });
     return reply.ok;
   },
+
+  // For the invariants: one leader per term, no regression, equal hashes.
+  status: async ({ url }, signal) => (await send(`${url}/raft/status`, { signal })).json(),
 
   // For faults that aim at the leader, and --nemesis membership,transfer,snapshot.
   leads: async ({ url }, signal) => (await send(`${url}/raft/leads`, { signal })).json(),

@@ -15,7 +15,7 @@ import {
   send,
   stateOf,
 } from '../../../core/process/os-process.ts';
-import { logTail } from '../../../core/process/program-log.ts';
+import { crashLog } from '../../../core/process/program-log.ts';
 import { stateAfter } from '../../../core/process/running-node.ts';
 import { type GroupLeader, spawnGroup } from '../../../core/process/spawn-group.ts';
 import type { AskOf, ExitEvent, ReplyTo } from '../agent-protocol.ts';
@@ -170,7 +170,7 @@ export class Programs {
     const { code, signal } = await leader.ended;
     program.over = true;
     const { node, identity, exitExpected: expected } = program;
-    const lastWords = expected ? '' : logTail(logFile, logStart);
+    const lastWords = expected ? '' : crashLog(logFile, logStart);
     this.#onExit({ event: 'exit', node, pid: identity.pid, code, signal, expected, lastWords });
     if (processesOf(program).length === 0) await this.#ledger.settle(await recorded);
   }

@@ -79,7 +79,11 @@ class MembershipOrders implements Orders {
   /** Those whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
 
+  /** The time limit of a grow while other faults may be waiting for their heal. */
+  #growMs: number;
+
   constructor(context: FaultContext, administration: Membership) {
+    this.#growMs = administration.joinPatienceMs ?? GROW_MS;
     this.#context = context;
     this.#administration = administration;
   }
@@ -89,8 +93,13 @@ class MembershipOrders implements Orders {
   }
 
   async settle(signal: AbortSignal, { value }: Call): Promise<FaultOutcome> {
-    const patienceMs = value === 'patient' ? ELECTION_MS : 0;
-    return tolerant(await this.#limited(GROW_MS, (late) => this.#grow(patienceMs, late), signal));
+    if (value === 'patient')
+      return tolerant(await this.#limited(GROW_MS, (late) => this.#grow(ELECTION_MS, late), signal));
+    const begun = this.#context.timer.now();
+    const outcome = await this.#limited(this.#growMs, (late) => this.#grow(0, late), signal);
+    if (elapsedMs(this.#context.timer, begun) >= this.#growMs)
+      this.#growMs = Math.min(GROW_MS, 2 * this.#growMs);
+    return tolerant(outcome);
   }
 
   restore(): Promise<FaultOutcome> {
@@ -113,10 +122,18 @@ class MembershipOrders implements Orders {
     return `${this.#runningVoters(voters)} of ${voters.length} voters run on whole data: no voter can be removed`;
   }
 
-  async #remove(node: Node, signal: AbortSignal): Promise<void> {
+  /** False if the system declines. */
+  async #tryRemove(node: Node, signal: AbortSignal): Promise<boolean> {
+    const wasUnconfirmed = this.#unconfirmed.has(node.name);
     this.#unconfirmed.add(node.name);
-    await this.#administration.remove(node, runningNodes(this.#context), signal);
-    this.#unconfirmed.delete(node.name);
+    const isDeclined =
+      (await this.#administration.remove(node, runningNodes(this.#context), signal)) === 'declined';
+    if (!isDeclined || !wasUnconfirmed) this.#unconfirmed.delete(node.name);
+    return !isDeclined;
+  }
+
+  async #remove(node: Node, signal: AbortSignal): Promise<void> {
+    if (!(await this.#tryRemove(node, signal))) throw new Error(`the system declines to remove ${node.name}`);
   }
 
   async #shrink(spec: Json | undefined, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
@@ -138,9 +155,16 @@ class MembershipOrders implements Orders {
         return skipped(this.#whyNone(voters), { voters });
       const refused = await recordIntent(this.#context, { f: 'shrink', targets: [node.name] });
       if (refused !== undefined) return refused;
+      const wasRemoved = this.#removed.has(node.name);
       this.#removed.add(node.name);
       this.#context.nodeStates.set(node.name, 'removed', true);
-      await this.#remove(node, signal);
+      if (!(await this.#tryRemove(node, signal))) {
+        if (!wasRemoved) this.#removed.delete(node.name);
+        this.#context.nodeStates.set(node.name, 'removed', wasRemoved);
+        const others = candidates.filter((other) => other !== node).map(({ name }) => name);
+        if (others.length > 0) return await this.#shrink(others, random, signal);
+        return skipped(`the system declines to remove ${node.name}`, { voters });
+      }
       // A removed leader steps down, and the others elect the next one first.
       const now = await this.#votersWithin(ELECTION_MS, signal);
       const evidence = { targets: [node.name], voters: now, ms: elapsedMs(this.#context.timer, begun) };
@@ -181,7 +205,7 @@ class MembershipOrders implements Orders {
         const votes = voters.includes(node.name);
         if (!votes || this.#unconfirmed.has(node.name)) {
           // It keeps running meanwhile, since the others may need it to decide its removal.
-          if (votes) await this.#remove(node, signal);
+          if (votes) await this.#tryRemove(node, signal);
           await this.#rejoin(node, signal);
         }
         this.#context.nodeStates.set(node.name, 'removed', false);
@@ -215,7 +239,15 @@ class MembershipOrders implements Orders {
       throw error;
     }
     await node.wipe();
-    await this.#administration.join(node, this.#context.environment.nodes, signal);
+    try {
+      await this.#administration.join(node, this.#context.environment.nodes, signal);
+    } catch (error) {
+      if (this.#administration.joinPatienceMs === undefined) throw error;
+      // It may be a voter whose program never started, so the next grow starts over.
+      this.#unconfirmed.add(node.name);
+      this.#context.nodeStates.observe(node.name, await node.state());
+      throw error;
+    }
     this.#context.nodeStates.observe(node.name, await node.state());
   }
 

@@ -37,6 +37,8 @@ dev_t diskDevice(void) {
 }
 
 bool isDiskPath(const char *path) {
+  // Assertions are output, like a log, and survive a power loss.
+  if (strstr(path, "/faultline-assertions-") != NULL) return false;
   return strncmp(path, root, strlen(root)) == 0 && path[strlen(root)] == '/';
 }
 

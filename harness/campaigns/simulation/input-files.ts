@@ -1,0 +1,87 @@
+// Hashes of the files that a simulated run depends on, so that a replay that differs can name the file that changed.
+
+import { createHash } from 'node:crypto';
+import { createReadStream, statSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
+import { replaceJson } from '../../run/run-folder/series-folder.ts';
+
+const fileName = 'inputs.json';
+/** What an adapter or its programs may load from the adapter's directory. */
+const sourcePattern = /\.(?:[cm]?[jt]s|py|rb|lua|sh|jar|class|beam|so|conf|cfg|ini|toml|ya?ml|properties)$/;
+const skippedDirectories = /^(?:\.|node_modules$|faultline-)/;
+const maxDepth = 2;
+const maxSources = 300;
+
+/** A campaign hashes a large program once. */
+const cache = new Map<string, Promise<string>>();
+
+/** `named`: the files in the command line. `words`: the words of the nodes' commands. */
+export async function recordInputs(
+  folder: string,
+  { named, words }: { readonly named: readonly string[]; readonly words: readonly string[] },
+): Promise<void> {
+  const directories = new Set(named.filter((file) => sourcePattern.test(file)).map((file) => dirname(file)));
+  const sources = await Promise.all([...directories].map((directory) => sourcesIn(directory, maxDepth)));
+  const files = new Set([...named, ...words.flatMap(fileOf), ...sources.flat().slice(0, maxSources)]);
+  const entries = await Promise.all([...files].map(async (file) => [file, await hashOf(file)]));
+  replaceJson(join(folder, fileName), Object.fromEntries(entries.filter(([, hash]) => hash !== undefined)));
+}
+
+/** The files that had another hash in the earlier run. Runs of earlier versions have no hashes. */
+export async function changedInputs(before: string, after: string): Promise<readonly string[]> {
+  const [old, now] = await Promise.all([readInputs(before), readInputs(after)]);
+  if (now === undefined) return [];
+  return Object.entries(old ?? {})
+    .filter(([file, hash]) => now[file] !== hash)
+    .map(([file]) => (relative('.', file).startsWith('..') ? file : relative('.', file)));
+}
+
+async function readInputs(folder: string): Promise<Readonly<Record<string, string>> | undefined> {
+  try {
+    return Object(JSON.parse(await readFile(join(folder, fileName), 'utf8')));
+  } catch {
+    return undefined;
+  }
+}
+
+/** An absolute path, or a program on the PATH. */
+function fileOf(word: string): readonly string[] {
+  if (isAbsolute(word)) return [word];
+  const found = (process.env['PATH'] ?? '').split(':').map((directory) => resolve(directory, word));
+  return found.filter((file) => versionOf(file) !== undefined).slice(0, 1);
+}
+
+async function sourcesIn(directory: string, depth: number): Promise<readonly string[]> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch(() => []);
+  const files = entries.filter((entry) => entry.isFile() && sourcePattern.test(entry.name));
+  const inner = entries.filter(
+    (entry) => depth > 0 && entry.isDirectory() && !skippedDirectories.test(entry.name),
+  );
+  const below = await Promise.all(inner.map(({ name }) => sourcesIn(join(directory, name), depth - 1)));
+  return [...files.map(({ name }) => join(directory, name)), ...below.flat()];
+}
+
+/** Undefined unless it is a readable regular file. */
+async function hashOf(file: string): Promise<string | undefined> {
+  const version = versionOf(file);
+  if (version === undefined) return undefined;
+  const hashing = cache.get(version) ?? sha256(file);
+  cache.set(version, hashing);
+  return hashing.catch(() => undefined);
+}
+
+function versionOf(file: string): string | undefined {
+  try {
+    const stats = statSync(file);
+    return stats.isFile() ? `${file} ${stats.size} ${stats.ctimeMs}` : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+async function sha256(file: string): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const chunk of createReadStream(file)) hash.update(chunk as Buffer);
+  return hash.digest('hex');
+}

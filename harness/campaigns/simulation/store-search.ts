@@ -1,0 +1,128 @@
+// What `faultline fuzz` can draw from for a store: its workloads, faults and settings.
+
+import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
+import { systems } from '../../../cluster/systems/registry.ts';
+import { workloads } from '../../../workloads/registry.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { System } from '../../core/system.ts';
+import { entryNamed } from '../../core/unknown-name.ts';
+import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { wordsFor } from '../../plan/flag-values.ts';
+import { planArguments } from '../../plan/plan-arguments.ts';
+import { servedObjects } from '../../plan/refuse-impossible.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/system-file.ts';
+import { resolveSettings } from '../../plan/system-settings.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
+import {
+  faultNames,
+  faultNeeds,
+  faultTraits,
+  leastNodes,
+  parseFaultNames,
+} from '../../run/nemesis/registry.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
+import { parseTestArguments } from '../fuzz/read-command.ts';
+import { drawTest, type SearchedWorkload, type StoreSearch } from './draw-test.ts';
+
+/** A correct store need not survive these, so they are drawn only if `--nemesis` names them. */
+const notSurvivable = ['corrupt', 'monotonic'];
+
+/** The most productive faults. Those that the adapter implements follow them. */
+const productive = ['partition', 'power', 'pause', 'kill', 'reset', 'clock', 'crash-voter'];
+const byAdapter = ['membership', 'snapshot', 'transfer', 'upgrade'];
+
+/** The flags of `faultline fuzz` that limit the search. */
+export interface SearchArguments {
+  readonly system: string;
+  readonly workload?: string | undefined;
+  readonly nemesis?: string | undefined;
+  readonly nodes?: number | undefined;
+  readonly settings?: string | undefined;
+  readonly consistency?: string | undefined;
+  readonly allow?: string | undefined;
+}
+
+/** Throws UsageError if no test of the store can be planned. */
+export async function storeSearch(args: SearchArguments): Promise<StoreSearch> {
+  const entry = isSystemFile(args.system) ? undefined : entryNamed('--system', args.system, systems);
+  const system = entry?.make({}) ?? (await systemFromFile(args.system, 'sim'));
+  const nodes = args.nodes ?? (entry?.nodes.most === 1 ? 1 : undefined);
+  const own = Object.keys(system.faults ?? {});
+  const faults =
+    args.nemesis === undefined
+      ? [...supportedFaults(system, nodes), ...own]
+      : parseFaultNames(args.nemesis, { own });
+  const search: StoreSearch = {
+    system: args.system,
+    workloads: [],
+    ...(nodes !== undefined && { nodes: String(nodes) }),
+    promise: wordsFor({ consistency: args.consistency, allow: args.allow }),
+    ...(system.syncsLater === true && { syncsLater: true }),
+    canFollowLeader: args.consistency === undefined && (await isStoreFile(args.system)),
+    faults,
+    frequent: [...productive, ...byAdapter, ...own].filter((fault) => faults.includes(fault)),
+    settings: settingChoices(system, args.settings),
+  };
+  const served = servedObjects(system);
+  const names =
+    args.workload === undefined
+      ? workloads.filter(({ object }) => Object.hasOwn(served, object)).map(({ name }) => name)
+      : [args.workload];
+  return { ...search, ...(await plannableWorkloads(search, names.length === 0 ? ['register'] : names)) };
+}
+
+function supportedFaults(system: System, nodes = 3): readonly string[] {
+  return faultNames.filter(
+    (fault) =>
+      !notSurvivable.includes(fault) &&
+      leastNodes(fault) <= nodes &&
+      faultTraits(fault).whyUnsupported(system) === undefined &&
+      (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
+      faultNeeds(fault).every((need) => simulatedMachines.never?.(need) === undefined),
+  );
+}
+
+/** A setting that `--settings` names keeps that value. */
+function settingChoices(system: System, text: string | undefined): NonNullable<StoreSearch['settings']> {
+  const resolved = resolveSettings(system, text) ?? {};
+  const fixed = (text ?? '').split(',').map((entry) => entry.split('=')[0]?.trim());
+  return Object.fromEntries(
+    Object.entries(system.settings?.choices ?? {}).map(([name, values]) => [
+      name,
+      (fixed.includes(name) ? [resolved[name]] : values).map(String),
+    ]),
+  );
+}
+
+/** Leaves out workloads that the store serves only in part, or to which `--allow` or `--consistency` does not apply. */
+async function plannableWorkloads(
+  search: StoreSearch,
+  names: readonly string[],
+): Promise<Pick<StoreSearch, 'workloads' | 'leftOut'>> {
+  const planned: SearchedWorkload[] = [];
+  const refusals = new Map<string, UsageError>();
+  for (const name of names) {
+    try {
+      const { plan } = await planOf(drawTest({ ...search, workloads: [{ name }] }, 1));
+      const { checker } = plan.summary;
+      planned.push({
+        name,
+        series: plan.summary.name,
+        calls: plan.workload.calls?.length ?? 0,
+        endsEarly: checker !== undefined && makeLiveChecker(checker) !== undefined,
+      });
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      refusals.set(name, error);
+    }
+  }
+  const [refusal] = refusals.values();
+  if (planned.length === 0 && refusal !== undefined) throw refusal;
+  return { workloads: planned, leftOut: [...refusals].map(([name, { message }]) => `${name} (${message})`) };
+}
+
+/** Throws UsageError. */
+export async function planOf(words: readonly string[]): Promise<{ args: TestArguments; plan: TestPlan }> {
+  const args = await parseTestArguments(words);
+  return { args, plan: (await planArguments(args, words)).plan };
+}

@@ -1,0 +1,109 @@
+// Status samples, assertions inside a store, and `faultline fuzz --system`, from the command line.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+const canSimulate = process.platform === 'linux' && process.arch === 'x64';
+if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux with x86-64 only\n');
+
+/** Only listens. Like the Go SDK, it truncates its assertion file at each start. */
+const server = `
+  const [mode, isNew, port] = process.argv.slice(2);
+  const line = (assert_type, message, condition) =>
+    JSON.stringify({ antithesis_assert: { assert_type, message, condition, hit: true } }) + '\\n';
+  require('fs').writeFileSync(
+    process.env.ANTITHESIS_SDK_LOCAL_OUTPUT,
+    line('always', 'the log is whole', mode !== 'broken' || isNew !== 'true') +
+      line('sometimes', 'restarted', isNew !== 'true') +
+      line('sometimes', 'elected', false),
+  );
+  require('net').createServer((socket) => socket.destroy()).listen(port);
+  if (mode === 'crash') setTimeout(() => { console.log('panic: no snapshot\\n' + 'frame\\n'.repeat(900)); process.exit(2); }, 1500);`;
+
+const adapter = `
+  const data = new Map();
+  let samples = 0;
+  export default {
+    name: 'inner',
+    settings: { mode: ['correct', 'broken', 'crash'] },
+    start: ({ settings, isNew, port }) =>
+      [process.execPath, import.meta.dirname + '/server.cjs', settings.mode, String(isNew), String(port)],
+    read: (_, key) => data.get(key),
+    write: (_, key, value) => void data.set(key, value),
+    status: ({ settings }) => ({ commitIndex: settings.mode === 'broken' ? -++samples : ++samples }),
+  };`;
+
+describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, () => {
+  let place: Workplace;
+  beforeAll(async () => {
+    place = await workplace();
+    await writeFile(join(place.path, 'server.cjs'), server);
+    await writeFile(join(place.path, 'store.mjs'), adapter);
+  });
+  afterAll(() => place[Symbol.asyncDispose]());
+
+  const store = ['--system', './store.mjs', '--nodes', '1'];
+
+  it('are checked across power losses, checked again from the run directory, and shown in the report', async () => {
+    const faults = '--nemesis power:all --nemesis-interval 500ms --time-limit 2s --rate 20 --seed 1'.split(
+      ' ',
+    );
+    const run = await place.start(
+      'test',
+      'register',
+      '--env',
+      'sim',
+      ...store,
+      ...faults,
+      '--settings',
+      'mode=broken',
+    );
+    const again = await place.start('check', 'faultline-runs/latest');
+    for (const { stdout, exitCode } of [run, again]) {
+      expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+        /the commit index of n1 decreased without a restart.*n1 failed the assertion "the log is whole"/,
+      );
+      expect(exitCode).toBe(exitCodes.violation);
+    }
+    const report = await readFile(join(place.path, 'faultline-runs/latest/report.html'), 'utf8');
+    expect(report).toContain('Commit index of each node over time');
+    expect(report).toContain('never true');
+
+    await writeFile(join(place.path, 'server.cjs'), `console.log('starting');${server}`);
+    const replayed = await place.start('replay', 'faultline-runs/latest');
+    expect(replayed.stdout).toContain('Changed since it was recorded: server.cjs\n');
+  });
+
+  it('end a fuzz trial at a crash, which is reported by its reason, and count as coverage', async () => {
+    const words = [
+      'fuzz',
+      ...store,
+      '--nemesis',
+      'none',
+      '--settings',
+      'mode=crash',
+      '--seeds',
+      '1',
+      '--json',
+    ];
+    const { stdout, stderr, exitCode } = await place.start(...words);
+    const trial = JSON.parse(stdout);
+    expect(trial.finding.summary).toMatch(/exit code 2: panic: no snapshot .*\[repeats\]/);
+    expect(trial.simulatedMs).toBeLessThan(10_000);
+    expect(stderr).toContain('assertion coverage: 0 of 2');
+    expect(exitCode).toBe(exitCodes.violation);
+  });
+
+  it('leave a fuzz trial without a verdict at its CPU limit', async () => {
+    const busy = adapter.replace('read: (_, key) =>', "read: (_, key) => void 'x'.repeat(2e6).split('') ??");
+    await writeFile(join(place.path, 'busy.mjs'), busy);
+    const flags =
+      '--nodes 1 --nemesis none --settings mode=correct --seeds 1 --trial-cpu 2s --corpus other'.split(' ');
+    const { stderr, exitCode } = await place.start('fuzz', '--system', './busy.mjs', ...flags);
+    expect(stderr).toContain('seed 1: stopped at the CPU limit of 2');
+    expect(exitCode).toBe(exitCodes.unknown);
+  });
+});
