@@ -81,7 +81,9 @@ export const systems: readonly SystemEntry[] = [
     'dqlite, SQLite replicated with Raft; not linearizable, since a deposed leader answers reads',
     dqlite,
   ),
-  etcdWith('etcd', 'etcd; linearizable', { objects: ['register', 'set', 'kv'] }),
+  etcdWith('etcd', 'etcd; linearizable, but watches of 3.4.23 lose events', {
+    objects: ['register', 'set', 'kv'],
+  }),
   etcdWith(
     'etcd-serializable',
     'etcd with reads that any member answers from its own state; not linearizable under a partition',

@@ -1,0 +1,35 @@
+// Installs the version of a system that a campaign tests.
+
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import type { Package } from './known-bugs.ts';
+
+/** Resolves to the variables with which programs find it. Throws if that version cannot be installed. */
+export async function installPackage(
+  { from, name, version }: Package,
+  cache: string,
+): Promise<Readonly<Record<string, string>>> {
+  const prefix = join(cache, `${name}-${version}`);
+  if (from === 'pypi') {
+    if (!existsSync(prefix))
+      await execa('python3', ['-m', 'pip', 'install', '--target', prefix, `${name}==${version}`]);
+    return { PYTHONPATH: prefix };
+  }
+  if (from === 'conda-forge') {
+    const bin = join(prefix, 'bin');
+    if (!existsSync(bin))
+      await execa('micromamba', ['create', '-y', '-p', prefix, '-c', 'conda-forge', `${name}=${version}`]);
+    return { PATH: `${bin}:${process.env['PATH'] ?? ''}` };
+  }
+  if ((await debianVersion(name)) === '') await execa('apt-get', ['install', '-y', name]);
+  const installed = await debianVersion(name);
+  if (!installed.startsWith(version))
+    throw new Error(`${name} is at version ${installed}, not ${version}; Debian 12 has that version`);
+  return {};
+}
+
+async function debianVersion(name: string): Promise<string> {
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: the format of dpkg-query
+  return (await execa('dpkg-query', ['-W', '-f', '${Version}', name], { reject: false })).stdout ?? '';
+}

@@ -1,0 +1,173 @@
+// Published bugs in versions that can be installed, and how to tell their findings from others. `faultline fuzz` knows nothing of this list.
+
+/** A violation that a campaign saved. */
+export interface Finding {
+  /** The summaries of the checks that failed, by check. */
+  readonly failed: Readonly<Record<string, string>>;
+  /** The counts of the kv checker, by kind of violation. */
+  readonly counts: Readonly<Record<string, number>>;
+  readonly faults: readonly string[];
+}
+
+export interface KnownBug {
+  readonly number: number;
+  readonly about: string;
+  /** Whether the finding has the published symptom, under the faults that the bug needs. */
+  readonly matches: (finding: Finding) => boolean;
+}
+
+export type Package =
+  | { readonly from: 'debian'; readonly name: string; readonly version: string }
+  | { readonly from: 'conda-forge'; readonly name: string; readonly version: string }
+  | { readonly from: 'pypi'; readonly name: string; readonly version: string };
+
+export interface Campaign {
+  readonly name: string;
+  readonly package: Package;
+  /** The arguments of `faultline fuzz` that say which system is tested. */
+  readonly system: readonly string[];
+  readonly bugs: readonly KnownBug[];
+  /** The system refuses to run as root. */
+  readonly needsUser?: true;
+  /** The version has these bugs fixed, so none may be found. */
+  readonly isFixed?: true;
+}
+
+const says = ({ failed }: Finding, pattern: RegExp): boolean =>
+  pattern.test(Object.values(failed).join('; '));
+const has = ({ counts }: Finding, kind: string): boolean => (counts[kind] ?? 0) > 0;
+const had = ({ faults }: Finding, ...names: string[]): boolean => names.some((name) => faults.includes(name));
+const crashes = ['kill', 'power', 'crash-loop', 'crash-voter'];
+const wrongAnswers = ({ failed }: Finding): boolean => failed['linearizable'] !== undefined;
+
+const etcdBugs: readonly KnownBug[] = [
+  {
+    number: 1,
+    about: '#18089: a watch misses a delete at the compacted revision',
+    matches: (found) => says(found, /from revision (\d+) at \S+ skipped the delete of \S+ at revision \1\b/),
+  },
+  {
+    number: 2,
+    about: '#15271: a watch goes back in time after a snapshot',
+    matches: (found) =>
+      has(found, 'duplicated') || (has(found, 'unordered') && !says(found, /reported progress/)),
+  },
+  {
+    number: 3,
+    about: '#15220: a progress notification overtakes events',
+    matches: (found) => has(found, 'overtaken'),
+  },
+  {
+    number: 4,
+    about: '#17529: a slow watcher loses events after a compaction',
+    matches: (found) => says(found, /skipped the put/),
+  },
+  {
+    number: 5,
+    about: '#17780: the revision decreases after a crash during a compaction',
+    matches: (found) => had(found, ...crashes) && (has(found, 'decreased') || has(found, 'conflicting')),
+  },
+  {
+    number: 6,
+    about: '#20221: a watch on a future revision returns old events',
+    matches: (found) => has(found, 'early'),
+  },
+  {
+    number: 7,
+    about: '#20418: a stale read after a pause',
+    matches: (found) =>
+      had(found, 'pause', 'freeze') &&
+      !had(found, ...crashes) &&
+      (has(found, 'stale') || has(found, 'decreased') || says(found, /stale read/)),
+  },
+];
+
+const lostWrite: KnownBug = {
+  number: 8,
+  about: '#14370: a single node loses an acknowledged write in a crash',
+  matches: (found) =>
+    had(found, ...crashes) &&
+    (wrongAnswers(found) ||
+      found.failed['set'] !== undefined ||
+      has(found, 'decreased') ||
+      has(found, 'conflicting')),
+};
+
+const serializability: KnownBug = {
+  number: 9,
+  about: 'G2-item at the level serializable',
+  matches: (found) => says(found, /G2-item/),
+};
+
+const durabilityBugs: readonly KnownBug[] = [
+  {
+    number: 10,
+    about: '#84, #201: term and vote are not persisted',
+    matches: (found) =>
+      had(found, ...crashes) && says(found, /lost its term in a restart|two leaders in term/),
+  },
+  {
+    number: 11,
+    about: '#84: the memory-mapped journal is never synced',
+    matches: (found) => had(found, 'power') && says(found, /struct\.error|cannot mmap an empty file/),
+  },
+];
+
+const indexBugs: readonly KnownBug[] = [
+  {
+    number: 12,
+    about: '#166: the commit index decreases',
+    matches: (found) => says(found, /commit index of \S+ decreased|the commit index never decreases/),
+  },
+  {
+    number: 13,
+    about: '#169: the leader commits entries of an older term',
+    matches: (found) => says(found, /a leader commits only entries of its term/),
+  },
+  {
+    number: 14,
+    about: '#167: the match index decreases',
+    matches: (found) => says(found, /a match index never decreases/),
+  },
+];
+
+/** `adapter`: the path of the adapter for PySyncObj. */
+export function campaigns(adapter: string): readonly Campaign[] {
+  const etcd = { from: 'debian', name: 'etcd-server', version: '3.4.23' } as const;
+  const singleEtcd = { system: ['--system', 'etcd', '--nodes', '1'], bugs: [lostWrite] };
+  // Standbys answer reads late by design, so one server is tested.
+  const postgres = {
+    system: ['--system', 'postgres-serializable', '--nodes', '1'],
+    bugs: [serializability],
+    needsUser: true as const,
+  };
+  const conda = (name: string, version: string) => ({
+    name: `${name}-${version}`,
+    package: { from: 'conda-forge', name, version } as const,
+  });
+  return [
+    { name: 'etcd-3.4.23', package: etcd, system: ['--system', 'etcd'], bugs: etcdBugs },
+    { ...conda('etcd', '3.4.16'), ...singleEtcd },
+    { name: 'etcd-3.4.23-single', package: etcd, ...singleEtcd, isFixed: true },
+    { ...conda('postgresql', '12.3'), ...postgres },
+    {
+      name: 'postgresql-15',
+      package: { from: 'debian', name: 'postgresql-15', version: '15.' },
+      ...postgres,
+      isFixed: true,
+    },
+    {
+      name: 'pysyncobj-0.3.11',
+      package: { from: 'debian', name: 'python3-pysyncobj', version: '0.3.11' },
+      system: ['--system', adapter],
+      bugs: [...durabilityBugs, ...indexBugs],
+    },
+    {
+      name: 'pysyncobj-0.3.14',
+      package: { from: 'pypi', name: 'pysyncobj', version: '0.3.14' },
+      system: ['--system', adapter],
+      bugs: indexBugs,
+      isFixed: true,
+    },
+  ];
+}
