@@ -72,7 +72,9 @@ const group = (name, ...modules) => ({
 const { output } = await build({
   input: {
     'command-line': join(dist, 'harness/cli/command-line.js'),
-    'judge-process': join(dist, 'harness/check/judge-process-main.js'),
+    'check-worker': join(dist, 'harness/check/check-worker.js'),
+    'test-worker': join(dist, 'harness/cli/test-worker.js'),
+    'trial-worker': join(dist, 'harness/campaigns/fuzz/trial/trial-worker.js'),
     library: join(dist, 'harness/library.js'),
     checker: join(dist, 'harness/checker.js'),
     'vitest-matcher': join(dist, 'harness/campaigns/gate/vitest-matcher.js'),

@@ -33,8 +33,8 @@ async function onDeadly(name: string, deed: string): Promise<Readonly<Record<str
   const file = join(place.path, `${name}.cjs`);
   await writeFile(
     file,
-    `if (process.argv[1]?.endsWith('judge-process.js')) {
-      process.on('message', ({ path }) => { if (path === 'deadly.jsonl') { ${deed} } });
+    `if (process.argv[1]?.endsWith('check-worker.js')) {
+      process.on('message', ({ task: { path } }) => { if (path === 'deadly.jsonl') { ${deed} } });
     }`,
   );
   return { NODE_OPTIONS: `--max-old-space-size=100 --require=${file}` };

@@ -1,14 +1,17 @@
 // Judges many histories in a few processes.
 
 import { stat } from 'node:fs/promises';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { heapLimitBytes } from '../../checkers/budget/heap-limit.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
+import { programPath } from '../core/process/program-path.ts';
+import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.ts';
+import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
 import { inputName, standardStream } from '../plan/input-name.ts';
 import { exitCodes, worstExitCode } from '../run/exit-codes.ts';
+import type { CheckTask } from './check-worker.ts';
 import { type FileVerdict, judgeFile } from './judge-file.ts';
 import type { JudgeOptions } from './judge-options.ts';
-import { type JudgeProcess, judgeProcess } from './judge-process.ts';
 
 /** Below this total size, starting processes takes longer than judging. */
 const WORTH_PROCESSES_BYTES = 2 ** 20;
@@ -66,33 +69,34 @@ async function* inOrder(
   options: JudgeOptions,
   json: boolean,
 ): AsyncGenerator<[path: string, verdict: FileVerdict]> {
-  const count = (await totalBytes(paths)) < WORTH_PROCESSES_BYTES ? 0 : availableParallelism();
+  const count = (await totalBytes(paths)) < WORTH_PROCESSES_BYTES ? 0 : jobsForAllCores();
   if (count === 0) {
     for (const path of paths) yield [path, await judgeFile(path, options, json)];
     return;
   }
   // The memory budget is shared.
   const share = { ...options, memoryBytes: options.memoryBytes / count };
-  const judges = Array.from({ length: Math.min(count, paths.length) }, () => judgeProcess(share, json));
-  const settle: ((verdict: Promise<FileVerdict>) => void)[] = [];
-  const verdicts = paths.map((_, at) => new Promise<FileVerdict>((resolve) => void (settle[at] = resolve)));
-  // One may reject while an earlier one is awaited, which must not count as an uncaught rejection.
-  for (const verdict of verdicts) verdict.catch(() => {});
-  const waiting = paths.entries();
-  const work = async (judge: JudgeProcess) => {
-    for (const [at, path] of waiting) {
-      // The other processes have no standard input.
-      const judged = path === standardStream ? judgeFile(path, share, json) : judge.judge(path);
-      settle[at]?.(judged);
-      await judged.catch(() => {});
-    }
-  };
-  try {
-    for (const judge of judges) void work(judge);
-    for (const [at, path] of paths.entries()) yield [path, (await verdicts[at]) as FileVerdict];
-  } finally {
-    for (const judge of judges) judge.end();
+  await using pool = new WorkerPool<CheckTask, FileVerdict>(programPath('bundle/check-worker.js'));
+  yield* mapConcurrently(paths, count, async (path): Promise<[string, FileVerdict]> => {
+    // Workers have no standard input.
+    if (path === standardStream) return [path, await judgeFile(path, share, json)];
+    const outcome = await pool.run({ path, options: share, json });
+    return [
+      path,
+      'result' in outcome ? outcome.result : { undecided: crashReason(outcome.crash), notes: [] },
+    ];
+  });
+}
+
+/** A clause that follows "but" in the verdict. */
+function crashReason({ isOutOfMemory, signal, exit }: WorkerCrash): string {
+  if (isOutOfMemory) {
+    const allowed = Math.round(heapLimitBytes() / 2 ** 20).toLocaleString('en-US');
+    return `its process ran out of memory (${allowed} MB of heap allowed by Node.js)`;
   }
+  if (signal === 'SIGKILL')
+    return 'its process was killed (SIGKILL), as a system does that is short of memory';
+  return `its process ended unexpectedly (${signal ?? exit})`;
 }
 
 /** For a run folder, the size of its history counts. */

@@ -5,7 +5,6 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { plural } from '../../reports/text/safe-text.ts';
 import { parseTestArguments, wordsOf } from '../campaigns/fuzz/read-command.ts';
-import { runCell } from '../campaigns/gate/cell-process.ts';
 import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
 import {
   findingPath,
@@ -13,6 +12,7 @@ import {
   type NamedFinding,
 } from '../campaigns/gate/findings/findings-folder.ts';
 import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
+import { TestRunner } from '../campaigns/runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
 import { isSameKind } from '../campaigns/why/same-kind.ts';
@@ -94,9 +94,10 @@ async function firstFailure(kept: NamedFinding, out: string): Promise<number | u
     () => rmSync(kept.path, { force: true }),
     'ending the current run; nothing is kept',
   );
+  await using runner = new TestRunner();
   try {
     for (const [i, cell] of cells.entries()) {
-      const attempt = await runCell(cell, folder, signal);
+      const attempt = await runner.run(cell, folder, signal);
       if (signal.aborted) return undefined;
       if (isSameKind(attempt, kept.finding.kinds)) return i + 1;
       status.show(`try ${i + 1} of ${cells.length}: ${attempt.sentence}`);

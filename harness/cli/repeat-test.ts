@@ -45,7 +45,6 @@ export async function repeatTest(
   status.print(`${runs} runs in ${folder}`);
   using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
   const verdict = await runGate(gate, folder, {
-    jobs: 1,
     budgetMs: Number.POSITIVE_INFINITY,
     retries: 0,
     untilFailure: false,

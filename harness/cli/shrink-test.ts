@@ -7,7 +7,7 @@ import { shadedSpans, spanText } from '../../reports/model/fault-history.ts';
 import { sentenceParts } from '../../reports/model/sentence-parts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
 import { ddmin } from '../campaigns/fuzz/shrink/ddmin.ts';
-import { attemptOf } from '../campaigns/gate/attempt.ts';
+import { attemptOf } from '../campaigns/runner/attempt.ts';
 import { type Shown, TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { shellWords } from '../core/process/shell-words.ts';
@@ -39,7 +39,7 @@ export async function shrinkTest(
   status.print(`${count}, up to ${plural(tries, 'run')} for each schedule, in ${folder}`);
   using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
   const { signal } = interruption;
-  const trials = new TrialRuns({
+  await using trials = new TrialRuns({
     folder,
     words: withoutFlags(repeatedWords(words, plan), ['faults', 'fail-fast']),
     plan: plan.summary,

@@ -3,7 +3,6 @@
 import { url } from 'node:inspector';
 import { basename } from 'node:path';
 import { resultsJson } from '../../reports/files/results-json.ts';
-import { placeOfCell } from '../campaigns/gate/cell-process.ts';
 import { writeReports } from '../check/write-reports.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
@@ -12,6 +11,7 @@ import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { insidePlace } from '../environments/machines/orders.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { planArguments } from '../plan/plan-arguments.ts';
+import { type TestConfig } from '../plan/plan-test.ts';
 import { withoutFlags } from '../plan/repeated-words.ts';
 import { isSystemFile } from '../plan/system-file.ts';
 import { defaults, type TestArguments } from '../plan/test-options.ts';
@@ -28,10 +28,14 @@ import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 import { watchStuckCode } from './watch-stuck-code.ts';
 
-/** `words` repeat the run, without its seed. */
-export async function testCommand(args: TestArguments, words: readonly string[]): Promise<number> {
+/** `words` repeat the run, without its seed. The test runner chooses `assignedPlace`. */
+export async function testCommand(
+  args: TestArguments,
+  words: readonly string[],
+  assignedPlace: Pick<TestConfig, 'name' | 'out'> = {},
+): Promise<number> {
   const inside = insidePlace();
-  const place = inside === undefined ? placeOfCell() : { out: inside };
+  const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
     globalThis.fetch = (await import('../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
   const planned = await planArguments(args, words, place);

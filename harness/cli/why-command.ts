@@ -56,7 +56,7 @@ export async function whyCommand(
   const signal = AbortSignal.any([interruption.signal, timeoutSignal(limitMs)]);
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
-  const trials = new TrialRuns({
+  await using trials = new TrialRuns({
     folder,
     words: withoutFlags(repeatedWords(command, plan), replacedFlags),
     plan: run.plan,

@@ -9,9 +9,17 @@ import { errorText } from '../core/error-text.ts';
 import { UsageError } from '../core/errors.ts';
 import { prepareTypeScript } from './load-typescript.ts';
 
+let hasLoaded = false;
+
+/** Whether this process has run code from a user's file. */
+export function hasLoadedUserCode(): boolean {
+  return hasLoaded;
+}
+
 /** `flag` names the file's purpose in messages. Throws UsageError with the line of the mistake where there is one. */
 export async function defaultExportOf(path: string, flag: string): Promise<unknown> {
   if (!existsSync(path)) throw new UsageError(`${flag} ${path}: does not exist`);
+  hasLoaded = true;
   if (isTypeScript(path)) prepareTypeScript(resolve(path), flag);
   try {
     return ((await import(pathToFileURL(resolve(path)).href)) as { default?: unknown }).default;

@@ -3,9 +3,10 @@
 
 import { plural } from '../../../reports/text/safe-text.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { type Attempt } from '../runner/attempt.ts';
 import { acceptanceOf } from './expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
-import type { Attempt, Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
+import type { Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
 
 /** `missed-limit`: valid, but below a limit of the policy. `expected`: a violation that the policy accepts. */
 export type CellState = Conclusion | 'missed-limit' | 'expected' | 'not-run';

@@ -1,6 +1,7 @@
 // Whether the policy of a gate accepts the violations of a cell. Every kind that was found needs an entry.
 
-import type { Attempt, ExpectedViolation } from './gate.ts';
+import { type Attempt } from '../runner/attempt.ts';
+import type { ExpectedViolation } from './gate.ts';
 
 export interface Acceptance {
   readonly isAccepted: boolean;

@@ -1,7 +1,8 @@
 // Cells and gates for tests.
 
 import type { Conclusion } from '../../run/finished-run.ts';
-import type { Attempt, Cell, Gate } from './gate.ts';
+import { type Attempt } from '../runner/attempt.ts';
+import type { Cell, Gate } from './gate.ts';
 
 export function cell(name: string, changes: Partial<Cell> = {}): Cell {
   return {

@@ -2,6 +2,7 @@
 
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
+import { type Attempt } from '../runner/attempt.ts';
 
 export const gateFormat = 1;
 
@@ -47,30 +48,6 @@ export interface Cell {
 export interface CellResult {
   /** More than one after failures of the harness, or of a cell that was continued. The worst counts, except for those. */
   readonly attempts: readonly Attempt[];
-}
-
-export interface Attempt {
-  readonly conclusion: Conclusion;
-  readonly sentence: string;
-  readonly ms: number;
-  /** Relative to the folder of the gate; absent if the run did not begin. */
-  readonly folder?: string;
-  readonly violations: readonly Violation[];
-  /** What to change for a definite verdict. */
-  readonly advice?: string;
-  /** The share of operations that were answered, from 0 to 1. */
-  readonly availability?: number;
-  /** The longest time from a heal until the system answered as before the fault. */
-  readonly recoveryMs?: number;
-  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
-  readonly image?: string;
-}
-
-export interface Violation {
-  readonly key?: string;
-  /** Its kind: that of `results.json`, such as `stale-read`; for transactions the name of the anomaly; else the name of the check. */
-  readonly shape?: string;
-  readonly sentence: string;
 }
 
 /** What a passing gate needs besides valid runs. */

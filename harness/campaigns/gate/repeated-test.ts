@@ -3,8 +3,9 @@
 import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
+import { type Attempt } from '../runner/attempt.ts';
 import { type JudgedCell, troubledCells } from './conclude-gate.ts';
-import type { Attempt, Cell } from './gate.ts';
+import type { Cell } from './gate.ts';
 
 /** `words` are its command without `faultline` and without a seed. */
 export function testCell(name: string, words: readonly string[], plan: PlanSummary, seed: number): Cell {

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { type Attempt } from '../runner/attempt.ts';
 import { attempt, cell } from './gate.fixture.ts';
-import type { Attempt, Cell } from './gate.ts';
+import type { Cell } from './gate.ts';
 import { runCells, type Schedule } from './run-cells.ts';
 
 /** Runs cells that take one second each on a clock of the test. */
@@ -16,7 +17,7 @@ async function ran(
   const ended = await runCells(
     cells,
     {
-      jobs: 1,
+      jobsIn: () => 1,
       budgetMs: Number.POSITIVE_INFINITY,
       retries: 1,
       signal: new AbortController().signal,
@@ -72,6 +73,29 @@ describe('runCells', () => {
       ended: 'failure',
       conclusions: ['a: valid', 'b: valid'],
     });
+  });
+
+  it('runs simulated cells together, and a cell in real time alone', async () => {
+    const running = new Set<string>();
+    const started: string[] = [];
+    const local = cell('local', { environment: 'local' });
+    const schedule: Schedule = {
+      jobsIn: (environment) => (environment === 'local' ? 1 : 2),
+      budgetMs: Number.POSITIVE_INFINITY,
+      retries: 0,
+      signal: new AbortController().signal,
+      now: () => 0,
+    };
+    await runCells([a, b, local, c, cell('d')], schedule, {
+      async run({ name }) {
+        started.push([...running.add(name)].join('+'));
+        await new Promise((resolve) => setImmediate(resolve));
+        running.delete(name);
+        return attempt('valid');
+      },
+      onResult: () => false,
+    });
+    expect(started).toEqual(['a', 'a+b', 'local', 'c', 'c+d']);
   });
 
   it('keeps no result of an interrupted cell', async () => {

@@ -1,10 +1,13 @@
 // Runs the cells of a gate, several at the same time, within a budget. Only failures of the harness are tried again.
 
 import { traitsOf } from '../../core/environment-traits.ts';
-import type { Attempt, Cell, CellResult, Gate } from './gate.ts';
+import { forEachConcurrently } from '../../core/workers/concurrently.ts';
+import { type Attempt } from '../runner/attempt.ts';
+import type { Cell, CellResult, Gate } from './gate.ts';
 
 export interface Schedule {
-  readonly jobs: number;
+  /** How many cells run at the same time, given their environment. */
+  readonly jobsIn: (environment: string) => number;
   readonly budgetMs: number;
   /** How often a cell whose harness failed is run again. */
   readonly retries: number;
@@ -35,27 +38,35 @@ export async function runCells(
     if (schedule.signal.aborted) ended = 'interrupted';
     if (ended === 'interrupted' || ended === 'failure') return undefined;
     while (waiting[0] !== undefined && isNeedless(waiting[0])) waiting.shift();
-    const left = schedule.budgetMs - schedule.now();
-    const at = waiting.findIndex((cell) => expectedMs(cell, finished) <= left);
-    if (at === -1 && waiting.length > 0) ended = 'budget';
-    return at === -1 ? undefined : waiting.splice(at, 1)[0];
+    const leftMs = schedule.budgetMs - schedule.now();
+    const cell = waiting.find((each) => expectedMs(each, finished) <= leftMs);
+    ended = cell === undefined && waiting.length > 0 ? 'budget' : undefined;
+    return cell;
   };
-  const work = async (): Promise<void> => {
-    for (let cell = next(); cell !== undefined; cell = next()) {
-      const attempts: Attempt[] = [];
-      do attempts.push(await run(cell));
-      while (
-        attempts.at(-1)?.conclusion === 'harness-failure' &&
-        attempts.length <= schedule.retries &&
-        !schedule.signal.aborted
-      );
-      finished.push({ cell, ms: attempts.reduce((sum, { ms }) => sum + ms, 0) });
-      // An interrupted cell runs again when the gate is continued.
-      if (attempts.at(-1)?.conclusion === 'interrupted') ended = 'interrupted';
-      else if (onResult(cell, { attempts })) ended ??= 'failure';
+  /** The next cells, up to the first one that needs another number of jobs. */
+  function* batch(jobs: number): Generator<Cell> {
+    for (let cell = next(); cell !== undefined && schedule.jobsIn(cell.environment) === jobs; cell = next()) {
+      waiting.splice(waiting.indexOf(cell), 1);
+      yield cell;
     }
+  }
+  const runWithRetries = async (cell: Cell): Promise<void> => {
+    const attempts: Attempt[] = [];
+    do attempts.push(await run(cell));
+    while (
+      attempts.at(-1)?.conclusion === 'harness-failure' &&
+      attempts.length <= schedule.retries &&
+      !schedule.signal.aborted
+    );
+    finished.push({ cell, ms: attempts.reduce((sum, { ms }) => sum + ms, 0) });
+    // An interrupted cell runs again when the gate is continued.
+    if (attempts.at(-1)?.conclusion === 'interrupted') ended = 'interrupted';
+    else if (onResult(cell, { attempts })) ended = ended === 'interrupted' ? ended : 'failure';
   };
-  await Promise.all(Array.from({ length: schedule.jobs }, work));
+  for (let first = next(); first !== undefined; first = next()) {
+    const jobs = schedule.jobsIn(first.environment);
+    await forEachConcurrently(batch(jobs), jobs, runWithRetries);
+  }
   return ended;
 }
 

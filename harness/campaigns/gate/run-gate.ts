@@ -1,13 +1,16 @@
 // Runs a planned gate, or the rest of it, and keeps its folder up to date.
 
-import { runCell } from './cell-process.ts';
+import { type Attempt } from '../runner/attempt.ts';
+import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, type JudgedCell, judgeCell, shardOf } from './conclude-gate.ts';
-import type { Attempt, CellResult, Gate } from './gate.ts';
+import type { CellResult, Gate } from './gate.ts';
 import { writeGate } from './gate-folder.ts';
 import { runCells, type Schedule } from './run-cells.ts';
 import { writeGateReports } from './write-gate-reports.ts';
 
-export interface GateRun extends Omit<Schedule, 'now'> {
+export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
+  /** Undefined: the default of each cell's environment. */
+  readonly jobs?: number | undefined;
   /** End at the first cell that does not pass. */
   readonly untilFailure: boolean;
   /** After each cell: how many of how many have a result. */
@@ -26,15 +29,20 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
   const gate = (): Gate => ({ ...started, results });
   writeGate(folder, gate());
   const cells = shardOf(planned);
+  await using runner = new TestRunner();
   const begun = performance.now();
   const ended = await runCells(
     cells.filter(({ name }) => {
       const last = earlier(name).at(-1);
       return last === undefined || last.conclusion === 'harness-failure';
     }),
-    { ...run, now: () => performance.now() - begun },
     {
-      run: (cell) => runCell(cell, folder, run.signal),
+      ...run,
+      jobsIn: (environment) => run.jobs ?? defaultJobs(environment),
+      now: () => performance.now() - begun,
+    },
+    {
+      run: (cell) => runner.run(cell, folder, run.signal),
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&

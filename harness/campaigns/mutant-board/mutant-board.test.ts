@@ -22,12 +22,9 @@ async function run(argv: readonly string[], finds: (trial: Trial) => readonly Fi
   const exitCode = await mutantBoard(argv, {
     say: (text) => lines.push(text),
     keptSeeds,
-    runs: [
-      (trial) =>
-        Promise.resolve(
-          trial.isControl === true ? [] : finds(trial).map((kind) => ({ kind, summary: kind })),
-        ),
-    ],
+    jobs: 1,
+    run: (trial) =>
+      Promise.resolve(trial.isControl === true ? [] : finds(trial).map((kind) => ({ kind, summary: kind }))),
   });
   return { exitCode, output: lines.join('\n') };
 }

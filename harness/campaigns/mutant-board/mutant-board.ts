@@ -7,6 +7,7 @@ import type { Mutant } from '../../../cluster/mutants/mutant.ts';
 import { UsageError } from '../../core/errors.ts';
 import { programFlags, wholeFlag } from '../../core/process/program-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';
+import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { findingsOfMutant, type RunTrial } from '../fuzz/trial/findings-of-mutant.ts';
 import { drawTrial } from '../fuzz/trial/trial.ts';
@@ -15,8 +16,9 @@ export interface BoardTools {
   readonly say: (text: string) => void;
   /** Path of a file with one seed for each mutant that the fuzzer has caught. */
   readonly keptSeeds: string;
-  /** Trials run at the same time, one in each of these. */
-  readonly runs: readonly RunTrial[];
+  /** The number of trials that run at the same time. */
+  readonly jobs: number;
+  readonly run: RunTrial;
 }
 
 /** The correct cluster, as a name for --only. */
@@ -35,23 +37,23 @@ const flags = {
 /** Resolves with the exit code. Throws UsageError. */
 export async function mutantBoard(
   argv: readonly string[],
-  { say, keptSeeds: path, runs }: BoardTools,
+  { say, keptSeeds: path, jobs, run }: BoardTools,
 ): Promise<number> {
   const { quick, record, seeds, only } = programFlags(argv, flags);
   const allowed = [control, ...mutants.map(({ name }) => name)];
   const names = only?.split(',') ?? allowed;
   const unknown = names.find((name) => !allowed.includes(name));
   if (unknown !== undefined) throw unknownName('--only', unknown, allowed);
-  const most = wholeFlag('seeds', seeds);
+  const maxSeed = wholeFlag('seeds', seeds);
   const kept = new Map(Object.entries(quick || record ? await readKeptSeeds(path) : {}));
   const wanted = mutants.filter(({ name }) => names.includes(name) && (!quick || kept.has(name)));
   let caught = 0;
   let isSound = true;
-  const tryMutant = async (mutant: Mutant, run: RunTrial): Promise<void> => {
+  const tryMutant = async (mutant: Mutant): Promise<void> => {
     const { name } = mutant;
     const known = quick ? kept.get(name) : undefined;
     const first = known ?? 1;
-    const last = known === undefined ? most : known + spareSeeds;
+    const last = known === undefined ? maxSeed : known + spareSeeds;
     for (let seed = first; seed <= last; seed++) {
       const [finding] = await findingsOfMutant(drawTrial(seed, mutant), run);
       if (finding === undefined) continue;
@@ -62,23 +64,19 @@ export async function mutantBoard(
     }
     say(`${name}: NOT CAUGHT by seeds ${first} to ${last}`);
   };
-  const tryControl = async (seed: number, run: RunTrial): Promise<void> => {
+  const tryControl = async (seed: number): Promise<void> => {
     const [finding] = await run(drawTrial(seed));
     if (finding === undefined) return;
     isSound = false;
     say(`correct cluster: seed ${seed} FINDS ${finding.kind}: ${finding.summary}`);
   };
   const tasks = [
-    ...wanted.map((mutant) => (run: RunTrial) => tryMutant(mutant, run)),
+    ...wanted.map((mutant) => () => tryMutant(mutant)),
     ...(names.includes(control)
-      ? Array.from({ length: controlSeeds }, (_, i) => (run: RunTrial) => tryControl(i + 1, run))
+      ? Array.from({ length: controlSeeds }, (_, i) => () => tryControl(i + 1))
       : []),
   ];
-  await Promise.all(
-    runs.map(async (run) => {
-      for (let task = tasks.shift(); task !== undefined; task = tasks.shift()) await task(run);
-    }),
-  );
+  await forEachConcurrently(tasks, jobs, (task) => task());
   say(`${caught} of ${wanted.length} mutants are caught`);
   if (names.includes(control) && isSound) say(`correct cluster: no finding in ${controlSeeds} seeds`);
   if (record) {

@@ -11,8 +11,8 @@ import { aimedAtRoles } from '../../plan/fault-roles.ts';
 import { findingFormat, type KeptFinding } from '../../plan/kept-finding.ts';
 import { recordedUntil } from '../../plan/shorter-recording.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { attemptOf } from '../gate/attempt.ts';
 import { today } from '../gate/run-gate.ts';
+import { attemptOf } from '../runner/attempt.ts';
 import type { Span } from './shrink-faults.ts';
 
 /** Enough for the violation to come back while its cause is there. */

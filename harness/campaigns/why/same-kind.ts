@@ -1,7 +1,7 @@
 // Whether another run shows the violation that is looked into. The same mistake can make reads stale in one run and lose a write in
 // the next, so that only the findings of different checks differ.
 
-import type { Attempt } from '../gate/gate.ts';
+import { type Attempt } from '../runner/attempt.ts';
 
 /** Kinds that are no answers to clients. */
 const apart: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];

@@ -1,7 +1,6 @@
-// Repeats a test with other faults and fewer clients, each time as a `faultline test` in a separate process.
+// Repeats a test with other faults and fewer clients.
 
 import { mkdir, writeFile } from 'node:fs/promises';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
@@ -9,8 +8,8 @@ import type { FaultRecording } from '../../plan/fault-recording.ts';
 import { faultFileText } from '../../plan/recorded-faults.ts';
 import { withoutFlags } from '../../plan/repeated-words.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
-import { runCell } from '../gate/cell-process.ts';
 import { seedOfRound, testCell } from '../gate/repeated-test.ts';
+import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { isSameKind } from './same-kind.ts';
 
 /** What is repeated: the faults at their moments, and the flags that differ from those of the run. */
@@ -63,11 +62,12 @@ const faultFile = 'faults.json';
 /** How many runs go on at the same time. Those of processes on this machine mostly wait, and others may share a cluster. */
 function jobsIn(environment: string): number {
   const { hasVirtualTime, runsLocally } = traitsOf(environment);
-  if (hasVirtualTime) return Math.min(4, availableParallelism());
+  if (hasVirtualTime) return defaultJobs(environment);
   return runsLocally ? 3 : 1;
 }
 
-export class TrialRuns {
+export class TrialRuns implements AsyncDisposable {
+  readonly #runner = new TestRunner();
   readonly #options: TrialRunsOptions;
   /** The same variant gets the same command, without which a seed would mean another simulated run. */
   readonly #names = new Map<Variant, string>();
@@ -99,7 +99,7 @@ export class TrialRuns {
         const own = seed ?? seedOfRound(plan, next, true);
         next++;
         const cell = testCell(place, words, plan, own);
-        const attempt = await runCell(cell, folder, end);
+        const attempt = await this.#runner.run(cell, folder, end);
         // A run that was ended from outside says nothing without a violation.
         if (end.aborted && attempt.conclusion !== 'violation') return;
         runs++;
@@ -113,6 +113,10 @@ export class TrialRuns {
     await Promise.all(Array.from({ length: jobs }, (_, job) => work(`${name}-${job + 1}`)));
     this.runs += runs;
     return { shown, runs, ...(failure !== undefined && { failure }) };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#runner[Symbol.asyncDispose]();
   }
 
   /** Without faults and seed. */

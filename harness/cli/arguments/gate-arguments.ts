@@ -2,6 +2,7 @@
 
 import { type Flags, type Matrix, parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
+import { MAX_JOBS } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/duration.ts';
 import { list, number, type Flags as Options, text, toggle } from '../../plan/flag.ts';
 import { separated, wholeNumber } from '../../plan/flag-values.ts';
@@ -29,7 +30,10 @@ const gate = {
     ...text('configuration file [faultline.config.ts, .js, .mjs or .json, here or in a folder above]'),
     alias: 'c',
   },
-  jobs: { ...number('number of cells that run at the same time', 1), alias: 'j' },
+  jobs: {
+    ...number('number of tests that run at the same time [one per core for simulated tests, otherwise 1]'),
+    alias: 'j',
+  },
   budget: text(
     'start only cells that fit into this time, such as 10m; the first seed of everything comes first',
   ),
@@ -101,7 +105,8 @@ export function refuseReplanning(args: GateArguments): void {
 }
 
 export interface GateSettings {
-  readonly jobs: number;
+  /** Undefined: the default of each test's environment. */
+  readonly jobs: number | undefined;
   readonly budgetMs: number;
   readonly shard: { readonly index: number; readonly count: number } | undefined;
   readonly rounds: number;
@@ -112,7 +117,7 @@ export interface GateSettings {
 /** Throws UsageError. */
 export function gateSettings(args: GateArguments): GateSettings {
   return {
-    jobs: wholeNumber('jobs', args.jobs, 1, 64),
+    jobs: args.jobs === undefined ? undefined : wholeNumber('jobs', args.jobs, 1, MAX_JOBS),
     budgetMs: args.budget === undefined ? Number.POSITIVE_INFINITY : durationMs('budget', args.budget),
     shard: args.shard === undefined ? undefined : partOf(args.shard),
     rounds: wholeNumber('repeat', args.repeat, 1, 10_000),

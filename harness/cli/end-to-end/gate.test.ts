@@ -62,8 +62,8 @@ describe('a gate', { timeout: 300_000 }, () => {
         },
       }),
     );
-    const flags = ['--config', 'shards.json', '--time-limit', '1s'];
-    const running = place.start('gate', ...flags, '--shard', '1/2', '--out', 'one');
+    const flags = ['--config', 'shards.json', '--time-limit', '4s'];
+    const running = place.start('gate', ...flags, '--shard', '1/2', '--jobs', '1', '--out', 'one');
     await eventually(120_000, async () => {
       const gate = JSON.parse(await latest('one', 'gate.json').catch(() => '{"results":{}}')) as Gate;
       return Object.keys(gate.results).length > 0 ? gate : undefined;

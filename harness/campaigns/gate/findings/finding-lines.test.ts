@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { type Attempt } from '../../runner/attempt.ts';
 import { concludeGate } from '../conclude-gate.ts';
 import { attempt, cell, gateOf } from '../gate.fixture.ts';
-import type { Attempt } from '../gate.ts';
 
 const failedOn = '2027-03-12';
 const lostWrite = (n: number) => cell(`lost-write-${n}`, { finding: { name: 'lost-write', failedOn } });

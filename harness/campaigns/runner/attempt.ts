@@ -1,9 +1,33 @@
-// What a gate keeps of a run: its verdict and figures, from results.json.
+// What a campaign keeps of a run: its verdict and figures, from results.json.
 
 import type { Validity } from '../../../checkers/checker.ts';
 import { defined } from '../../core/defined.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
-import type { Attempt, Violation } from './gate.ts';
+
+/** One run of a test. A gate makes another attempt after a harness failure. */
+export interface Attempt {
+  readonly conclusion: Conclusion;
+  readonly sentence: string;
+  readonly ms: number;
+  /** Relative to the campaign's directory; absent if the run did not begin. */
+  readonly folder?: string;
+  readonly violations: readonly Violation[];
+  /** What to change for a definite verdict. */
+  readonly advice?: string;
+  /** The share of operations that were answered, from 0 to 1. */
+  readonly availability?: number;
+  /** The longest time from a heal until the system answered as before the fault. */
+  readonly recoveryMs?: number;
+  /** Name and ID of the Docker image that the nodes ran, and of the one on which it was built. */
+  readonly image?: string;
+}
+
+export interface Violation {
+  readonly key?: string;
+  /** Its kind: that of `results.json`, such as `stale-read`; for transactions the name of the anomaly; else the name of the check. */
+  readonly shape?: string;
+  readonly sentence: string;
+}
 
 interface CheckedPart {
   readonly validity?: Validity;
@@ -21,9 +45,9 @@ interface Results {
   readonly availability?: { readonly answered?: number; readonly longestRecoveryMs?: number };
 }
 
-const mostViolations = 200;
+const MAX_VIOLATIONS = 200;
 
-/** `folder` is the run folder, relative to that of the gate. */
+/** `folder` is the run folder, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
   const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
   const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
@@ -32,7 +56,7 @@ export function attemptOf(resultsJson: string, folder: string, ms: number): Atte
     sentence,
     ms,
     folder,
-    violations: violationsOf(result).slice(0, mostViolations),
+    violations: violationsOf(result).slice(0, MAX_VIOLATIONS),
     ...defined({
       advice: advice?.[0],
       availability: availability?.answered,

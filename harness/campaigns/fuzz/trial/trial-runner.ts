@@ -1,0 +1,42 @@
+// Runs trials of the built-in register in warm worker processes. Unlike a test, a trial writes no run directory and no
+// reports, which would take longer than the trial itself.
+
+import { programPath } from '../../../core/process/program-path.ts';
+import { WorkerPool } from '../../../core/workers/worker-pool.ts';
+import type { FindingKind, TrialResult } from './run-trial.ts';
+import type { Scenario } from './scenario.ts';
+import type { Trial } from './trial.ts';
+
+export interface TrialTask {
+  readonly trial: Trial;
+  readonly scenario?: Scenario | undefined;
+  /** The run may end at its first finding of this kind. */
+  readonly endsAt?: FindingKind;
+}
+
+export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
+  readonly isValid: boolean;
+}
+
+export class TrialRunner implements AsyncDisposable {
+  readonly #pool = new WorkerPool<TrialTask, TrialSummary>(programPath('bundle/trial-worker.js'));
+
+  /** A trial whose worker crashes, or is stopped by `signal`, is a harness failure. */
+  async run(task: TrialTask, signal?: AbortSignal): Promise<TrialSummary> {
+    const outcome = await this.#pool.run(task, signal && { signal });
+    if ('result' in outcome) return outcome.result;
+    const { isOutOfMemory, exit } = outcome.crash;
+    const summary = `the trial's process ${isOutOfMemory ? 'ran out of memory' : `ended with ${exit}`}`;
+    return {
+      digest: '',
+      simulatedMs: 0,
+      events: 0,
+      findings: [{ kind: 'harness', summary }],
+      isValid: false,
+    };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#pool[Symbol.asyncDispose]();
+  }
+}

@@ -1,0 +1,34 @@
+// The worker process of the test runner: `faultline test`, once for each task.
+
+import { basename, dirname } from 'node:path';
+import type { TestTask } from '../campaigns/runner/test-runner.ts';
+import { flushOutput, serveTasks } from '../core/workers/serve-tasks.ts';
+import { readWords } from '../plan/read-words.ts';
+import { testSyntax } from '../plan/test-options.ts';
+import { hasLoadedUserCode } from '../plan/user-file.ts';
+import { exitCodes } from '../run/exit-codes.ts';
+import { reportError } from '../terminal/report-error.ts';
+import { withCommonSpellings } from './prepare-arguments.ts';
+import { testCommand } from './test-command.ts';
+
+/** After any other exit code, parts of the test may still be running. */
+const verdictCodes: readonly number[] = [exitCodes.valid, exitCodes.violation, exitCodes.unknown];
+
+async function runTask(task: TestTask): Promise<number> {
+  const argv = withCommonSpellings(task.argv, [testSyntax.name]);
+  const args = readWords(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
+  return testCommand(args, argv, { name: basename(task.directory), out: dirname(task.directory) });
+}
+
+async function exit(code: number): Promise<void> {
+  await flushOutput();
+  process.exit(code);
+}
+
+process.on('uncaughtException', (error) => void exit(reportError(error)));
+process.on('unhandledRejection', (error) => void exit(reportError(error)));
+serveTasks(
+  (task: TestTask) => runTask(task).catch(reportError),
+  // Modules cannot be unloaded, so user code would reach the next test.
+  (exitCode) => verdictCodes.includes(exitCode) && !hasLoadedUserCode(),
+);

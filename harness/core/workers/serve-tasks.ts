@@ -1,0 +1,56 @@
+// The worker's side of a worker pool.
+
+import { getHeapStatistics } from 'node:v8';
+import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
+
+/** A worker that has filled more of its heap is replaced, so that its garbage does not count against the next task's memory. */
+const MAX_HEAP_SHARE = 0.125;
+
+/**
+ * Runs the pool's tasks one at a time. `isReusable` is asked after each of them. When the pool's process ends, a running
+ * task gets SIGTERM, and the worker exits.
+ */
+export function serveTasks<Result>(
+  run: (task: never) => Promise<Result>,
+  isReusable: (result: Result) => boolean = () => true,
+): void {
+  let isBusy = false;
+  const serve = async ({ task, isLast }: ToWorker<never>): Promise<void> => {
+    isBusy = true;
+    const reply = await run(task).then(
+      (result): Reply<Result> => ({
+        worker: 'done',
+        result,
+        isLast: isLast || !isReusable(result) || isHeapLarge(),
+      }),
+      (error: unknown): Reply<Result> => ({
+        worker: 'threw',
+        stack: error instanceof Error ? (error.stack ?? error.message) : String(error),
+      }),
+    );
+    await flushOutput();
+    isBusy = false;
+    await send(reply);
+    if (reply.worker !== 'done' || reply.isLast || !process.connected) process.exit();
+  };
+  // Without the pool's process nobody reads the output, but the task still has to clean up.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
+  process.on('message', (message: ToWorker<never>) => void serve(message));
+  process.on('disconnect', () => (isBusy ? process.kill(process.pid, 'SIGTERM') : process.exit()));
+  void send({ worker: 'ready' });
+}
+
+/** Resolves when all earlier output has left this process. */
+export async function flushOutput(): Promise<void> {
+  for (const stream of [process.stdout, process.stderr])
+    await new Promise((resolve) => void stream.write('', resolve));
+}
+
+function send(message: FromWorker<unknown>): Promise<unknown> {
+  return new Promise((resolve) => void process.send?.(message, resolve));
+}
+
+function isHeapLarge(): boolean {
+  const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+  return used > limit * MAX_HEAP_SHARE;
+}

@@ -1,0 +1,14 @@
+// The messages between a worker pool and its worker processes.
+
+export interface ToWorker<Task> {
+  readonly task: Task;
+  /** The worker exits after this task. */
+  readonly isLast: boolean;
+}
+
+/** The member `worker` tells these from messages that user code may send. */
+export type FromWorker<Result> = { readonly worker: 'ready' } | Reply<Result>;
+
+export type Reply<Result> =
+  | { readonly worker: 'done'; readonly result: Result; readonly isLast: boolean }
+  | { readonly worker: 'threw'; readonly stack: string };
