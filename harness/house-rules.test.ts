@@ -21,6 +21,7 @@ const floors = [
   ['harness/plan/'],
   ['harness/check/', 'harness/doctor/', 'harness/templates/', 'harness/terminal/'],
   ['harness/campaigns/'],
+  ['harness/serve/'],
   ['harness/cli/', 'harness/bench/'],
   ['harness/'],
 ];
@@ -65,6 +66,15 @@ function functionsAbove(lines: number, file: string, text: string): string[] {
   return visit(source);
 }
 
+/** The folders that reach themselves through `edges`. */
+function onCycles(edges: readonly (readonly [from: string, to: string])[]): string[] {
+  return [...new Set(edges.map(([from]) => from))].filter((start) => {
+    const reached = new Set(edges.filter(([from]) => from === start).map(([, to]) => to));
+    for (const folder of reached) for (const [from, to] of edges) if (from === folder) reached.add(to);
+    return reached.has(start);
+  });
+}
+
 describe('house rules', () => {
   it('imports go down', () => {
     expect(production.length).toBeGreaterThan(700);
@@ -85,6 +95,19 @@ describe('house rules', () => {
     ['reports/x.ts', 'harness/plan/plan-test.ts'],
   ])('%s may not import %s', (file, target) => {
     expect(goesDown(file, target)).toBe(false);
+  });
+
+  it('the folders of harness/campaigns do not import each other in cycles', () => {
+    const campaignOf = (file: string) => /^harness\/campaigns\/([^/]+)\//.exec(file)?.[1];
+    const edges = production.flatMap((file) => {
+      const from = campaignOf(file);
+      if (from === undefined) return [];
+      const targets = importsOf(file).map(campaignOf);
+      return targets.flatMap((to) => (to === undefined || to === from ? [] : [[from, to] as const]));
+    });
+    expect(edges).toContainEqual(['gate', 'runner']);
+    expect(onCycles(edges)).toEqual([]);
+    expect(onCycles([...edges, ['runner', 'why']])).toEqual(expect.arrayContaining(['runner', 'why']));
   });
 
   it('files are named in kebab-case for what they hold, never as a bag', () => {

@@ -1,17 +1,17 @@
-// `faultline test … --faults RUN --shrink`: the few faults that a violation needs, by delta debugging. Real clusters answer differently each
-// time, so that each schedule has several tries.
+// `faultline test … --faults RUN --shrink`: only the first step of `faultline why`, with the flags of this command rather than those
+// of the run. Real clusters answer differently each time, so each schedule gets several tries.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { shadedSpans, spanText } from '../../reports/model/fault-history.ts';
 import { sentenceParts } from '../../reports/model/sentence-parts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
-import { ddmin } from '../campaigns/fuzz/shrink/ddmin.ts';
+import { neededFaults } from '../campaigns/why/shrink-faults.ts';
 import { attemptOf } from '../campaigns/runner/attempt.ts';
 import { type Shown, TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { shellWords } from '../core/process/shell-words.ts';
-import { type FaultRecording, recordedInjections, withInjections } from '../plan/fault-recording.ts';
+import { type FaultRecording, recordedInjections } from '../plan/fault-recording.ts';
 import { wholeNumber } from '../plan/flag-values.ts';
 import type { PlannedArguments } from '../plan/plan-arguments.ts';
 import { repeatedWords, withoutFlags } from '../plan/repeated-words.ts';
@@ -23,19 +23,18 @@ import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 
-const usualTries = 3;
+const DEFAULT_TRIES = 3;
 
 export async function shrinkTest(
   args: TestArguments,
   words: readonly string[],
   { plan, recording }: PlannedArguments,
 ): Promise<number> {
-  const tries = wholeNumber('repeat', args.repeat ?? usualTries, 1, 1000);
+  const tries = wholeNumber('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
   const all = recording as FaultRecording;
   const folder = await createSeriesFolder(args.out, 'thin', new Date());
   const status = new StatusLine();
-  const injections = recordedInjections(all);
-  const count = plural(injections.length, 'fault');
+  const count = plural(recordedInjections(all).length, 'fault');
   status.print(`${count}, up to ${plural(tries, 'run')} for each schedule, in ${folder}`);
   using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
   const { signal } = interruption;
@@ -48,18 +47,18 @@ export async function shrinkTest(
   });
   let best: { readonly recording: FaultRecording; readonly shown: Shown } | undefined;
   let lastFailure: string | undefined;
-  const fails = async (some: typeof injections): Promise<boolean> => {
+  const shows = async (some: FaultRecording, what: string): Promise<boolean> => {
     if (signal.aborted) return false;
-    const variant = { recording: withInjections(all, some), flags: {} };
+    const variant = { recording: some, flags: {} };
     const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, isBrief: true });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
     const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'no violation');
-    status.print(`${plural(some.length, 'fault')}: ${word}${claim} (${plural(runs, 'run')})`);
-    if (first !== undefined) best = { recording: variant.recording, shown: first };
+    status.print(`${what}: ${word}${claim} (${plural(runs, 'run')})`);
+    if (first !== undefined) best = { recording: some, shown: first };
     return first !== undefined;
   };
-  if (await fails(injections)) await ddmin(injections, fails);
+  await neededFaults(all, shows);
   if (best === undefined) {
     print(`The violation did not come back in ${plural(trials.runs, 'run')}; --repeat gives it more`);
     if (signal.aborted) return exitCodeOf('interrupted', interruption.by());

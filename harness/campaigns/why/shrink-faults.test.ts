@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { FaultRecording } from '../../plan/fault-recording.ts';
-import { shrinkFaults } from './shrink-faults.ts';
+import { neededFaults, shrinkFaults } from './shrink-faults.ts';
 
 const recording: FaultRecording = {
   nodes: ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'],
@@ -42,6 +42,17 @@ it('finds the fault that was in force in a few tries, and shortens it', async ()
     killed: ['n3'],
     tries: 3,
   });
+});
+
+it('keeps the times of the needed faults in its first step, and tries no schedule twice', async () => {
+  const tried: string[] = [];
+  const needed = await neededFaults(recording, async ({ calls }) => {
+    tried.push(JSON.stringify(calls));
+    return JSON.stringify(calls).includes('n4');
+  });
+  expect(needed?.calls).toEqual(recording.calls.slice(6, 8));
+  expect(tried[0]).toBe(JSON.stringify(recording.calls));
+  expect(new Set(tried).size).toBe(tried.length);
 });
 
 it('finds earlier faults that are needed together, or none', async () => {

@@ -22,27 +22,42 @@ export async function shrinkFaults(
   violation: Span,
   shows: Shows,
 ): Promise<FaultRecording | undefined> {
-  const overlapMs = ([first, ...repairs]: Injection): number =>
-    Math.min(repairs.at(-1)?.atMs ?? Infinity, violation.toMs) - Math.max(first?.atMs ?? 0, violation.fromMs);
-  const all: readonly Injection[] = recordedInjections(recording).toSorted(
-    (a, b) => overlapMs(b) - overlapMs(a),
-  );
-  const few = (injections: readonly Injection[]): FaultRecording =>
-    withoutIdleTime(withInjections(recording, injections));
+  const needed = await neededFaults(recording, (some, what) => shows(withoutIdleTime(some), what), violation);
+  return needed && shorterFaults(withoutIdleTime(needed), shows);
+}
+
+/**
+ * The first step of `why`, and all of `test --shrink`: removes faults by delta debugging, and leaves the times of the others
+ * unchanged. With the span of the violation, the faults that overlap it most are tried first; without it, all of them.
+ * Undefined if the violation does not come back.
+ */
+export async function neededFaults(
+  recording: FaultRecording,
+  shows: Shows,
+  violation?: Span,
+): Promise<FaultRecording | undefined> {
+  const injections = recordedInjections(recording);
+  const all: readonly Injection[] =
+    violation === undefined
+      ? injections
+      : injections.toSorted((a, b) => overlapMs(b, violation) - overlapMs(a, violation));
   const tried = new Map<string, Promise<boolean>>();
-  const fails = (injections: readonly Injection[]): Promise<boolean> => {
-    const name = injections.map((injection) => all.indexOf(injection)).join();
-    const result = tried.get(name) ?? shows(few(injections), countText(injections.length));
+  const fails = (some: readonly Injection[]): Promise<boolean> => {
+    const name = some.map((injection) => all.indexOf(injection)).join();
+    const result = tried.get(name) ?? shows(withInjections(recording, some), countText(some.length));
     tried.set(name, result);
     return result;
   };
-  let likely = all.slice(0, 1);
+  let likely = violation === undefined ? all : all.slice(0, 1);
   while (!(await fails(likely))) {
     if (likely.length === all.length) return undefined;
     likely = all.slice(0, 2 * likely.length);
   }
-  const found = await ddmin(likely, fails);
-  return shorterFaults(few(found), shows);
+  return withInjections(recording, await ddmin(likely, fails));
+}
+
+function overlapMs([first, ...heals]: Injection, { fromMs, toMs }: Span): number {
+  return Math.min(heals.at(-1)?.atMs ?? Infinity, toMs) - Math.max(first?.atMs ?? 0, fromMs);
 }
 
 type Injection = ReturnType<typeof recordedInjections>[number];
