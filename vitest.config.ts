@@ -33,7 +33,7 @@ class SlowFirst extends BaseSequencer {
 
 /** Tests that start clusters, containers or browsers: their time limits are real ones, so nothing else competes with them. */
 const clusters = [
-  'harness/{cli,environments/local}/**/*.test.ts',
+  'harness/{cli,serve,environments/local}/**/*.test.ts',
   'harness/package.test.ts',
   'docker/**/*.test.ts',
   'cluster/systems/**/*.test.ts',

@@ -173,7 +173,7 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
     command(doctorSyntax, async ({ env, ...args }) =>
       env === undefined
         ? (await import('./doctor-command.ts')).doctorCommand(args)
-        : (await import('./doctor-running.ts')).doctorOfRunning({ ...args, env }),
+        : (await import('./doctor-cluster-command.ts')).doctorOfRunning({ ...args, env }),
     ),
     command(cleanSyntax, async (args) => (await import('./clean-command.ts')).cleanCommand(args)),
     command(listSyntax, async ({ what }) => (await import('./list-command.ts')).listCommand(what)),

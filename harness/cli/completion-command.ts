@@ -53,6 +53,6 @@ export async function completions(
   if (list === undefined) return [];
   // Faults are separated by commas, and the shell replaces the whole word.
   const typed = current.slice(0, current.lastIndexOf(',') + 1);
-  const { nameLists } = await import('./listed-names.ts');
+  const { nameLists } = await import('./help/listed-names.ts');
   return nameLists[list].entries.map((entry) => typed + entry.name);
 }

@@ -3,6 +3,7 @@
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { examine } from '../doctor/doctor.ts';
+import { doctorLines } from '../doctor/doctor-lines.ts';
 import { environments } from '../plan/environments.ts';
 import { settings } from '../plan/settings/settings.ts';
 import type { TestConfig } from '../plan/test-config.ts';
@@ -13,7 +14,6 @@ import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
-import { doctorLines } from './doctor-lines.ts';
 
 /** The defaults of a run. */
 const makers: readonly { make(config: TestConfig, seed: number): EnvironmentProvider }[] = environments;

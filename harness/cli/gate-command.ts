@@ -9,6 +9,7 @@ import { findingsFolder, readFindings } from '../campaigns/gate/findings/finding
 import { type Gate, gateFormat, type Policy } from '../campaigns/gate/gate.ts';
 import { matrixOf, policyOf, refuseWrongImage } from '../campaigns/gate/gate-config.ts';
 import { gateFile, readGate } from '../campaigns/gate/gate-folder.ts';
+import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { findConfig, loadConfig } from '../campaigns/gate/load-config.ts';
 import type { Matrix } from '../campaigns/gate/matrix.ts';
 import { planCells } from '../campaigns/gate/plan-cells.ts';
@@ -35,7 +36,6 @@ import {
   usualMatrix,
   withFlags,
 } from './arguments/gate-arguments.ts';
-import { gateProgress } from './gate-progress.ts';
 import { refuseForeignPlan } from './refuse-foreign-plan.ts';
 
 export async function gateCommand(args: GateArguments): Promise<number> {

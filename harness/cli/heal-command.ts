@@ -12,7 +12,7 @@ import { runningFromFlags } from '../plan/settings/config-flags.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { healSyntax } from './commands.ts';
 import { configOf } from './find-cluster.ts';
-import { healContainers } from './heal-containers.ts';
+import { healContainers } from './heal-containers-command.ts';
 
 export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise<number> {
   const { out, env, nodes, 'dry-run': isTrial } = args;

@@ -3,8 +3,8 @@
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { ListName } from './commands.ts';
-import { nameLists } from './listed-names.ts';
-import { nameSection } from './name-section.ts';
+import { nameLists } from './help/listed-names.ts';
+import { nameSection } from './help/name-section.ts';
 
 const first: readonly ListName[] = ['workloads', 'systems', 'faults', 'environments'];
 

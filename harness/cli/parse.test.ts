@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { UsageError } from '../core/errors.ts';
 import { readWords } from '../plan/read-words.ts';
 import { testSyntax } from '../plan/test-options.ts';
+import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { parse } from './parse.ts';
-import { withCommonSpellings } from './prepare-arguments.ts';
 
 const commands = ['test', 'check', 'list'];
 

@@ -6,10 +6,10 @@ import { readWords } from '../plan/read-words.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { version } from '../run/version.ts';
 import { print } from '../terminal/runnable-commands.ts';
-import { begin } from './begin.ts';
+import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { commandNames, commands } from './commands.ts';
-import { commandHelp, overview } from './help.ts';
-import { withCommonSpellings } from './prepare-arguments.ts';
+import { begin } from './help/begin.ts';
+import { commandHelp, overview } from './help/help.ts';
 
 /** Runs the command of `argv` and returns the exit code. Throws UsageError before anything has an effect. */
 export async function parse(typed: readonly string[]): Promise<number> {

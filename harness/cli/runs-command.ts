@@ -1,13 +1,13 @@
 // `faultline runs`: lists the runs and gates in this folder, newest first.
 
 import { safeLine, shortened } from '../../reports/text/safe-text.ts';
+import { textTable } from '../../reports/text/text-table.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { listResults } from '../campaigns/gate/gate-results.ts';
 import { UsageError } from '../core/errors.ts';
 import type { RunListing } from '../run/run-folder/list-runs.ts';
 import { print, runnable } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
-import { textTable } from '../terminal/text-table.ts';
 import type { RunsArguments } from './arguments/run-arguments.ts';
 
 export async function runsCommand({ out, verdict, limit, json }: RunsArguments): Promise<number> {

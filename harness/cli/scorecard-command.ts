@@ -26,8 +26,8 @@ import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
 import { cleanUp } from './clean-command.ts';
-import { compareCommand } from './compare-scorecards.ts';
 import { refuseForeignPlan } from './refuse-foreign-plan.ts';
+import { compareCommand } from './scorecard-compare-command.ts';
 
 export async function scorecardCommand(args: ScorecardArguments): Promise<number> {
   if (args.action === 'compare') return compareCommand(args);

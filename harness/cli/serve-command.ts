@@ -3,9 +3,9 @@
 import type { AddressInfo } from 'node:net';
 import { EnvironmentError } from '../core/errors.ts';
 import { wholeNumber } from '../plan/flag-values.ts';
+import { serveRuns } from '../serve/run-server.ts';
 import { eraseKeyPress } from '../terminal/terminal.ts';
 import type { ServeArguments } from './arguments/run-arguments.ts';
-import { serveRuns } from './serve/run-server.ts';
 
 export async function serveCommand({ out, port }: ServeArguments): Promise<number> {
   const server = await serveRuns(out, wholeNumber('port', port, 0, 65_535)).catch((error: unknown) => {

@@ -11,13 +11,14 @@ import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { insidePlace } from '../environments/machines/orders.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { planArguments } from '../plan/plan-arguments.ts';
-import { type TestConfig } from '../plan/plan-test.ts';
 import { withoutFlags } from '../plan/repeated-words.ts';
 import { isSystemFile } from '../plan/system-file.ts';
+import type { TestConfig } from '../plan/test-config.ts';
 import { defaults, type TestArguments } from '../plan/test-options.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import { withLeaders } from '../run/run-folder/read-leaders.ts';
 import { runTest } from '../run/run-test.ts';
+import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
 import { survivingErrors, type UncaughtErrors } from '../run/uncaught-errors.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
@@ -26,7 +27,6 @@ import { printVerdict } from '../terminal/print-verdict.ts';
 import { progress } from '../terminal/progress.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
-import { watchStuckCode } from './watch-stuck-code.ts';
 
 /** `words` repeat the run, without its seed. The test runner chooses `assignedPlace`. */
 export async function testCommand(
@@ -50,8 +50,9 @@ export async function testCommand(
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
   if (inside === undefined) rememberStart(['plan', withoutFlags(words, ['seed'])]);
-  if (args.shrink) return (await import('./shrink-test.ts')).shrinkTest(args, words, planned);
-  if (args.repeat !== undefined) return (await import('./repeat-test.ts')).repeatTest(args, words, planned);
+  if (args.shrink) return (await import('../campaigns/why/shrink-test.ts')).shrinkTest(args, words, planned);
+  if (args.repeat !== undefined)
+    return (await import('../campaigns/gate/repeat-test.ts')).repeatTest(args, words, planned);
   if (provider === simulatedMachines && inside === undefined)
     return (await import('../campaigns/simulation/simulated-test.ts')).simulatedTest(args, words, planned, {
       // A gate tries each of its tests again where that was asked for.

@@ -8,7 +8,7 @@ import { testSyntax } from '../plan/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';
-import { withCommonSpellings } from './prepare-arguments.ts';
+import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { testCommand } from './test-command.ts';
 
 /** After any other exit code, parts of the test may still be running. */

@@ -1,6 +1,6 @@
 // Scorecards side by side in the terminal.
 
-import { textTable } from '../../terminal/text-table.ts';
+import { textTable } from '../../../reports/text/text-table.ts';
 import { type ComparedFigure, type Comparison, differencesTitle } from './comparison.ts';
 import { standingWords } from './conclude-scorecard.ts';
 

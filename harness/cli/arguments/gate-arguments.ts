@@ -9,7 +9,7 @@ import { separated, wholeNumber } from '../../plan/flag-values.ts';
 import type { ArgumentsOf } from '../../plan/read-words.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/test-options.ts';
-import { faultSetSeparator } from '../prepare-arguments.ts';
+import { faultSetSeparator } from './prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 
 const cells = {

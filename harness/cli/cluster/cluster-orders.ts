@@ -1,12 +1,12 @@
 // What `faultline cluster up` does for the other `cluster` commands. Each order resolves to the text that the command prints.
 
 import { askNode } from '../../../cluster/client/ask-node.ts';
+import { textTable } from '../../../reports/text/text-table.ts';
 import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { linksOf } from '../../core/links.ts';
 import type { Administration, System } from '../../core/system.ts';
 import { oneAlone } from '../../run/nemesis/network/grudges.ts';
-import { textTable } from '../../terminal/text-table.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
 const limitMs = 30_000;

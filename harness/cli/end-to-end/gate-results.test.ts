@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { serveRuns } from '../serve/run-server.ts';
+import { serveRuns } from '../../serve/run-server.ts';
 import { workplace } from './compiled-tool.fixture.ts';
 
 const quick = ['--env', 'sim', '--nodes', '3', '--nemesis', 'partition', '--time-limit', '3s'];

@@ -2,11 +2,11 @@
 
 import { readdir, stat } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
-import type { FoundFile } from '../../../reports/html/run-browser/folder-page.ts';
+import type { FoundFile } from '../../reports/html/run-browser/folder-page.ts';
 
 const idPattern = /^[^/\\\0]{1,200}(?:\/[^/\\\0]{1,200}){1,3}$/;
 
-import { realPathIn } from '../../run/run-folder/file-in-folder.ts';
+import { realPathIn } from '../run/run-folder/file-in-folder.ts';
 
 /** The folder of a run by its id (`<name>/<time>`, in a gate `gate/<time>/<cell>/<time>`); undefined: it does not exist. */
 export async function runFolder(root: string, id: string): Promise<string | undefined> {

@@ -3,11 +3,11 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { tableLines } from '../doctor/doctor-lines.ts';
 import { assumedTrial, faultTable, needsOf } from '../doctor/faults-by-environment.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, needsOfRunning, whyExcluded } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { tableLines } from './doctor-lines.ts';
 import { type ClusterFlags, findCluster } from './find-cluster.ts';
 
 export async function doctorOfRunning(flags: ClusterFlags & { readonly json: boolean }): Promise<number> {

@@ -2,19 +2,19 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sentenceParts } from '../../reports/model/sentence-parts.ts';
-import { type Gate, gateFormat } from '../campaigns/gate/gate.ts';
-import { gateFile } from '../campaigns/gate/gate-folder.ts';
-import { repetitionSummary, seedOfRound, testCell } from '../campaigns/gate/repeated-test.ts';
-import { runGate } from '../campaigns/gate/run-gate.ts';
-import { wholeNumber } from '../plan/flag-values.ts';
-import type { PlannedArguments } from '../plan/plan-arguments.ts';
-import { repeatedWords } from '../plan/repeated-words.ts';
-import type { TestArguments } from '../plan/test-options.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
-import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
-import { onInterrupt } from '../terminal/interrupt.ts';
-import { StatusLine } from '../terminal/status-line.ts';
+import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { wholeNumber } from '../../plan/flag-values.ts';
+import type { PlannedArguments } from '../../plan/plan-arguments.ts';
+import { repeatedWords } from '../../plan/repeated-words.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
+import { exitCodeOf } from '../../run/exit-codes.ts';
+import { createSeriesFolder } from '../../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import { type Gate, gateFormat } from './gate.ts';
+import { gateFile } from './gate-folder.ts';
+import { repetitionSummary, seedOfRound, testCell } from './repeated-test.ts';
+import { runGate } from './run-gate.ts';
 
 export async function repeatTest(
   args: TestArguments,

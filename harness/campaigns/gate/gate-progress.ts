@@ -1,10 +1,10 @@
 // The progress of a gate on stderr: a line for each cell, and on a terminal a last line that counts the time.
 
-import { plural } from '../../reports/text/safe-text.ts';
-import type { JudgedCell } from '../campaigns/gate/conclude-gate.ts';
-import { cellName } from '../campaigns/gate/reports/cell-groups.ts';
-import { durationText } from '../plan/duration.ts';
-import { StatusLine } from '../terminal/status-line.ts';
+import { plural } from '../../../reports/text/safe-text.ts';
+import { durationText } from '../../plan/duration.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import type { JudgedCell } from './conclude-gate.ts';
+import { cellName } from './reports/cell-groups.ts';
 
 export function gateProgress(cells: number, folder: string) {
   const begun = performance.now();

@@ -1,10 +1,10 @@
 // What `--help` prints: all commands by what they are for, or the arguments of one.
 
-import { wrappedText } from '../../reports/text/wrap-text.ts';
-import type { Flags } from '../plan/flag.ts';
-import { exitCodeMeanings } from '../run/exit-codes.ts';
-import { helpWidth } from '../terminal/terminal.ts';
-import { type Command, commandGroups } from './commands.ts';
+import { wrappedText } from '../../../reports/text/wrap-text.ts';
+import type { Flags } from '../../plan/flag.ts';
+import { exitCodeMeanings } from '../../run/exit-codes.ts';
+import { helpWidth } from '../../terminal/terminal.ts';
+import { type Command, commandGroups } from '../commands.ts';
 import { nameSection } from './name-section.ts';
 
 export function overview(): string {

@@ -3,25 +3,25 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { shadedSpans, spanText } from '../../reports/model/fault-history.ts';
-import { sentenceParts } from '../../reports/model/sentence-parts.ts';
-import { plural } from '../../reports/text/safe-text.ts';
-import { neededFaults } from '../campaigns/why/shrink-faults.ts';
-import { attemptOf } from '../campaigns/runner/attempt.ts';
-import { type Shown, TrialRuns } from '../campaigns/why/trial-runs.ts';
-import { traitsOf } from '../core/environment-traits.ts';
-import { shellWords } from '../core/process/shell-words.ts';
-import { type FaultRecording, recordedInjections } from '../plan/fault-recording.ts';
-import { wholeNumber } from '../plan/flag-values.ts';
-import type { PlannedArguments } from '../plan/plan-arguments.ts';
-import { repeatedWords, withoutFlags } from '../plan/repeated-words.ts';
-import type { TestArguments } from '../plan/test-options.ts';
-import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { readSavedRun } from '../run/run-folder/read-run.ts';
-import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
-import { onInterrupt } from '../terminal/interrupt.ts';
-import { print } from '../terminal/runnable-commands.ts';
-import { StatusLine } from '../terminal/status-line.ts';
+import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
+import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { plural } from '../../../reports/text/safe-text.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
+import { type FaultRecording, recordedInjections } from '../../plan/fault-recording.ts';
+import { wholeNumber } from '../../plan/flag-values.ts';
+import type { PlannedArguments } from '../../plan/plan-arguments.ts';
+import { repeatedWords, withoutFlags } from '../../plan/repeated-words.ts';
+import type { TestArguments } from '../../plan/test-options.ts';
+import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
+import { readSavedRun } from '../../run/run-folder/read-run.ts';
+import { createSeriesFolder } from '../../run/run-folder/series-folder.ts';
+import { onInterrupt } from '../../terminal/interrupt.ts';
+import { print } from '../../terminal/runnable-commands.ts';
+import { StatusLine } from '../../terminal/status-line.ts';
+import { attemptOf } from '../runner/attempt.ts';
+import { neededFaults } from './shrink-faults.ts';
+import { type Shown, TrialRuns } from './trial-runs.ts';
 
 const DEFAULT_TRIES = 3;
 

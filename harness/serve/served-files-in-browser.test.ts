@@ -6,9 +6,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { htmlReport } from '../../../reports/html/html-report.ts';
-import { describeInBrowser } from '../../../reports/testdata/opened-page.ts';
-import { staleRun } from '../../../reports/testdata/synthetic-run.ts';
+import { htmlReport } from '../../reports/html/html-report.ts';
+import { describeInBrowser } from '../../reports/testdata/opened-page.ts';
+import { staleRun } from '../../reports/testdata/synthetic-run.ts';
 import { serveRuns } from './run-server.ts';
 
 const readsOtherRun = `

@@ -1,6 +1,6 @@
 // What to type first, for the command line without a command.
 
-import { runnable } from '../terminal/runnable-commands.ts';
+import { runnable } from '../../terminal/runnable-commands.ts';
 
 const text = `Faultline tests whether a replicated store stays linearizable while its network,
 processes and machines fail. To begin:

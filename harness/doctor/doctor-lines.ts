@@ -1,10 +1,10 @@
 // The findings of `faultline doctor` for a terminal.
 
+import { textTable } from '../../reports/text/text-table.ts';
 import { groupBy } from '../core/group-by.ts';
-import type { Diagnosis } from '../doctor/doctor.ts';
-import type { FaultRow } from '../doctor/faults-by-environment.ts';
-import type { Finding } from '../doctor/finding.ts';
-import { textTable } from '../terminal/text-table.ts';
+import type { Diagnosis } from './doctor.ts';
+import type { FaultRow } from './faults-by-environment.ts';
+import type { Finding } from './finding.ts';
 
 const stateWidth = 'degraded'.length;
 

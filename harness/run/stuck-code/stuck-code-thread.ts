@@ -5,10 +5,10 @@ import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import { fileURLToPath } from 'node:url';
 import { workerData } from 'node:worker_threads';
-import { exitCodes } from '../run/exit-codes.ts';
+import { exitCodes } from '../exit-codes.ts';
 
 const shared = workerData as Int32Array;
-const ownFiles = new URL('../../', import.meta.url).href;
+const ownFiles = new URL('../../../', import.meta.url).href;
 const advice = '`faultline check` with its run folder judges what was recorded';
 let seen = -1;
 let stuckSeconds = 0;

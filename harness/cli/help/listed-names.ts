@@ -1,12 +1,12 @@
 // Everything that is chosen by name on the command line, with descriptions.
 
-import { models } from '../../checkers/objects/registry.ts';
-import { mutants } from '../../cluster/mutants/catalogue.ts';
-import { systems } from '../../cluster/systems/registry.ts';
-import { allWorkloads } from '../../workloads/registry.ts';
-import { environments } from '../plan/environments.ts';
-import { faultDescriptions, faultSets } from '../run/nemesis/registry.ts';
-import type { ListName } from './commands.ts';
+import { models } from '../../../checkers/objects/registry.ts';
+import { mutants } from '../../../cluster/mutants/catalogue.ts';
+import { systems } from '../../../cluster/systems/registry.ts';
+import { allWorkloads } from '../../../workloads/registry.ts';
+import { environments } from '../../plan/environments.ts';
+import { faultDescriptions, faultSets } from '../../run/nemesis/registry.ts';
+import type { ListName } from '../commands.ts';
 
 export interface NameList {
   readonly title: string;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { LiveFigures } from '../../../reports/html/run-browser/live-page.ts';
+import type { LiveFigures } from '../../reports/html/run-browser/live-page.ts';
 import { serveRuns } from './run-server.ts';
 
 let root: string;

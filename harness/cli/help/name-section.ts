@@ -1,6 +1,6 @@
 // A title, and below it names with descriptions that continue in their own column.
 
-import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { wrappedText } from '../../../reports/text/wrap-text.ts';
 
 export function nameSection(
   title: string,
