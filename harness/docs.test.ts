@@ -131,7 +131,7 @@ async function printed(words: readonly string[]): Promise<string> {
 function isPossible(fault: string, environment: string): boolean {
   try {
     const system = /-(shard|group)$/.test(fault) ? 'register-sharded' : 'register';
-    planTest({ workload: 'register', system, environment, nemesis: [fault] }, []);
+    planTest({ workload: 'register', system, environment, nemesis: [fault] });
     return true;
   } catch {
     return false;

@@ -14,9 +14,12 @@ export { storeSystem } from '../cluster/systems/custom-store/custom-store-system
 import { type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
 import { writeReports } from './check/write-reports.ts';
 import type { Environment } from './core/environment.ts';
+import { rememberStart } from './core/started-here.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config-shape.ts';
 import { planConfig } from './plan/plan-config.ts';
+import { toSavedConfig } from './plan/saved-config.ts';
 import type { TestConfig } from './plan/test-config.ts';
+import { identityOf } from './plan/test-of-run.ts';
 import type { TestRun } from './run/finished-run.ts';
 import type { RunOptions } from './run/run-state.ts';
 import { runTest } from './run/run-test.ts';
@@ -62,7 +65,10 @@ export async function run(
 ): Promise<{ readonly run: TestRun; readonly folder: string }> {
   refuseUnknownSettings(config);
   refuseUnknownOptions(options);
-  const { plan, warnings } = await planConfig(config, []);
+  const { plan, warnings } = await planConfig(config);
+  const saved = toSavedConfig(config);
+  // Allows `faultline why` and `keep` to run it again.
+  if (saved !== undefined) rememberStart(['plan', identityOf(saved)]);
   const display = config.verbose === true ? progress(plan.summary, process.stderr, true) : undefined;
   const observer = display === undefined ? options.observer : { ...display, ...options.observer };
   for (const warning of warnings) observer?.note?.(warning);

@@ -10,7 +10,7 @@ import { completionOf } from '../harness/run/interpreter/completion.ts';
 
 describe.each(['append', 'wr', 'txn-list-append'])('the workload %s', (name) => {
   const workloadOf = (config: Partial<TestConfig>) =>
-    planTest({ workload: name, seed: 1, ...config }, []).workload;
+    planTest({ workload: name, seed: 1, ...config }).workload;
 
   it.each([
     [{ opsPerKey: 6 }, 6],

@@ -19,7 +19,7 @@ const seed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 7);
 
 function planOf(config: Partial<TestConfig>, options: Partial<SimOptions> = {}): TestPlan {
   const wanted = { nodes: 3, rate: 100, timeLimitMs: 2_000, nemesis: ['none'], seed, ...config };
-  const plan = planTest({ workload: 'register', environment: 'sim', ...wanted }, ['test', 'register']);
+  const plan = planTest({ workload: 'register', environment: 'sim', ...wanted });
   return { ...plan, environment: simEnvironment({ seed: wanted.seed, ...options }) };
 }
 
@@ -94,7 +94,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
       },
     };
     const config = { workload: 'register', environment, nodes: 3, rate: 50, timeLimitMs: 2_000, seed };
-    await runInMemory(planTest({ ...config, nemesis: ['partition'], cutClients: true, keep: true }, []));
+    await runInMemory(planTest({ ...config, nemesis: ['partition'], cutClients: true, keep: true }));
     expect(new Set(asked)).toEqual(new Set(['cut clients', 'keep']));
   });
 

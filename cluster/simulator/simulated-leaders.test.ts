@@ -17,7 +17,7 @@ it('each claim to lead is reported when it starts and ends, and observing does n
       nemesisIntervalMs: 500,
       seed: 5,
     };
-    const plan = planTest({ workload: 'register', environment: 'sim', ...config }, ['test', 'register']);
+    const plan = planTest({ workload: 'register', environment: 'sim', ...config });
     const environment = simEnvironment({
       seed: config.seed,
       onWorld(made) {

@@ -54,7 +54,7 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
     seed,
     out,
   };
-  const { run: finished } = await runTest(planTest(config, []), { observer: { stage } });
+  const { run: finished } = await runTest(planTest(config), { observer: { stage } });
   stage('end');
   const { conclusion, sentence } = finished.verdict;
   // On a busy machine, the faults may come too late.
@@ -71,8 +71,8 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
 /** The share of a core that judging takes while a run of a minute goes on. */
 async function judgingShare(workload: string, out: string): Promise<number> {
   const config = { workload, environment: 'sim', nemesis: ['partition'], timeLimitMs: 60_000, seed: 1, out };
-  const { run } = await runTest(planTest(config, []));
-  const checker = planTest({ ...config, failFast: true }, []).failFast;
+  const { run } = await runTest(planTest(config));
+  const checker = planTest({ ...config, failFast: true }).failFast;
   if (checker === undefined) throw new Error(`${workload} is not judged during a run`);
   const ops = [...run.history];
   const begun = process.cpuUsage();

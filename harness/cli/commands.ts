@@ -133,7 +133,10 @@ const completionSyntax = {
 /** By the titles of the help. */
 export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
   Test: [
-    command(testSyntax, async (args, words) => (await import('./test-command.ts')).testCommand(args, words)),
+    command(testSyntax, async (args, argv) => {
+      const { resolveNamedTest } = await import('./named-test.ts');
+      return (await import('./test-command.ts')).testCommand(await resolveNamedTest(args, argv));
+    }),
     command(gateSyntax, async (args) => (await import('./gate-command.ts')).gateCommand(args)),
     command(mergeSyntax, async ({ folders, out }) =>
       (await import('./merge-command.ts')).mergeCommand(folders, out),

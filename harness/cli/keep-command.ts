@@ -4,25 +4,26 @@ import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { plural } from '../../reports/text/safe-text.ts';
-import { parseTestArguments, wordsOf } from '../campaigns/fuzz/read-command.ts';
 import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
 import {
   findingPath,
   findingsFolder,
   type NamedFinding,
 } from '../campaigns/gate/findings/findings-folder.ts';
-import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
+import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { TestRunner } from '../campaigns/runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
 import { isSameKind } from '../campaigns/why/same-kind.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
+import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
-import { shellWords } from '../core/process/shell-words.ts';
+import { toCommand } from '../plan/config-command.ts';
 import { wholeNumber } from '../plan/flag-values.ts';
-import { findingText, type KeptFinding, parseFinding } from '../plan/kept-finding.ts';
-import { withoutFlags } from '../plan/repeated-words.ts';
+import { configOfFinding, findingText, type KeptFinding, parseFinding } from '../plan/kept-finding.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
+import { without, withoutSchedule } from '../plan/saved-config.ts';
+import { testOfRun } from '../plan/test-of-run.ts';
 import { defaults } from '../plan/test-options.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
@@ -31,7 +32,7 @@ import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
-import { repeatableCommand, replacedFlags } from './repeatable-command.ts';
+import { trustedConfig } from './trusted-config.ts';
 
 export async function keepCommand(args: KeepArguments): Promise<number> {
   const tries = wholeNumber('tries', args.tries, 1, 1000);
@@ -41,7 +42,8 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   if (existsSync(path))
     throw new UsageError(`--name: ${shownPath} is there already; choose another name, or remove the file`);
   const found = await findingIn(await chosenRun(args), args.system);
-  const finding = { ...found, tries, test: testFrom(dirname(folder), found.test) };
+  const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(folder)));
+  const finding = { ...found, tries, test };
   await mkdir(folder, { recursive: true });
   await writeFile(path, findingText(finding));
   let failedAt: number | undefined;
@@ -66,22 +68,18 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
 async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
   const judged = await readJudgedRun(run);
   if (judged.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
-  const words = await repeatableCommand(run, judged, system);
-  if (isOfRunningNodes((await parseTestArguments(words)).env))
+  const config = withoutSchedule(await trustedConfig(run, testOfRun(run, judged.plan), system));
+  if (isOfRunningNodes(config.environment))
     throw new UsageError(
       `${run}: was found in a running cluster, into which a gate must not inject faults by itself; find it with --env local, docker or sim to keep it`,
     );
   const file = join(run, causeFile);
-  if (existsSync(file)) return parseFinding(await readFile(file, 'utf8'), file);
-  return findingOfRun(judged, faultsOfViolation(judged), withoutFlags(words, [...replacedFlags, 'seed']));
-}
-
-/** The command with the file of the store as it is named from this folder. */
-function testFrom(project: string, test: string): string {
-  const words = wordsOf(test);
-  return shellWords(
-    words.map((word, i) => (words[i - 1] === '--system' ? systemFromHere(word, '.', project) : word)),
-  );
+  if (!existsSync(file)) return findingOfRun(judged, faultsOfViolation(judged), config);
+  const cause = parseFinding(await readFile(file, 'utf8'), file);
+  // Only the run's config was checked for foreign code. The cause's test differs from it in the load, which `why` may have reduced.
+  const { concurrency, rate } = configOfFinding(cause);
+  const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate }) };
+  return { ...cause, test: toCommand(test) };
 }
 
 /** The number of the first try with the violation, from 1. */

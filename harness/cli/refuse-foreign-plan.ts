@@ -65,6 +65,7 @@ async function refuseLinksOut(folder: string): Promise<void> {
 function foreignPart(words: readonly string[], named: readonly string[]): string | undefined {
   const at = words.findIndex((word, i) => {
     if (i === 0) return word !== 'test';
+    if (i === 1 && isSystemFile(word)) return true;
     const flag = words[i - 1];
     if (flag === '--system' && isSystemFile(word)) return !named.includes(word);
     if (flag === '--env' && isOfRunningNodes(word)) return true;
@@ -72,5 +73,6 @@ function foreignPart(words: readonly string[], named: readonly string[]): string
   });
   if (at === -1) return undefined;
   const word = words[at] ?? '';
+  if (at === 1) return `the workload ${word}`;
   return word.startsWith('-') || at === 0 ? word : `${words[at - 1]} ${word}`;
 }

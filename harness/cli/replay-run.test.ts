@@ -2,9 +2,10 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { commandOf, parseTestArguments, trialOfRun, wordsOf } from '../campaigns/fuzz/read-command.ts';
-import { planTest } from '../plan/plan-test.ts';
-import { configFromFlags } from '../plan/settings/config-flags.ts';
+import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
+import { configFromArgv } from '../plan/config-command.ts';
+import { planConfig } from '../plan/plan-config.ts';
+import { readSimulatedTest } from '../plan/test-of-run.ts';
 import { runTest } from '../run/run-test.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 
@@ -25,19 +26,17 @@ const words = [
 ];
 
 async function made(out: string, more: readonly string[]): Promise<string> {
-  const all = [...words, ...more];
-  const config = { ...configFromFlags(await parseTestArguments(all)), out };
-  return (await runTest(planTest(config, all))).folder.path;
+  const { plan } = await planConfig({ ...configFromArgv([...words, ...more]), out });
+  return (await runTest(plan)).folder.path;
 }
 
 describe('a run folder', () => {
-  it('contains the command that repeats its run byte for byte', { timeout: 120_000 }, async () => {
+  it('contains the config that repeats its run byte for byte', { timeout: 120_000 }, async () => {
     const out = await folder();
     const first = await made(out, ['--seed=3', '--ops-per-key=20']);
-    const command = await commandOf(first);
-    expect(command).toEqual([...words, '--seed=3', '--ops-per-key=20']);
-    const config = configFromFlags(await parseTestArguments(command));
-    const again = (await runTest(planTest({ ...config, out }, command))).folder.path;
+    const { config } = await readSimulatedTest(first);
+    expect(config).toMatchObject({ environment: 'sim', nodes: 3, seed: 3, opsPerKey: 20 });
+    const again = (await runTest((await planConfig({ ...config, out })).plan)).folder.path;
     const same = await differencesOf(first, again, false);
     expect(same.filter(({ isSame }) => !isSame)).toEqual([]);
     expect(same.map(({ file }) => file)).toContain('history.jsonl');
@@ -82,14 +81,9 @@ describe('a run folder', () => {
       await writeFile(join(path, 'run.json'), JSON.stringify(run));
     };
     await plan('local', 'faultline test register --seed 1');
-    await expect(commandOf(path)).rejects.toThrow(`${path}: a run with --env local`);
+    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: a run with --env local`);
     await plan('sim', 'faultline fuzz --seed 1');
-    await expect(commandOf(path)).rejects.toThrow(`${path}: made from a trial of the fuzzer`);
-    await plan('sim', "faultline test register --name 'it'\\''s'");
-    expect(await commandOf(path)).toEqual(['test', 'register', '--name', "it's"]);
-    await expect(parseTestArguments(['test', 'register', '--gone=1'])).rejects.toThrow(
-      'is not understood any more',
-    );
+    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: made from a trial of the fuzzer`);
   });
 });
 
@@ -101,10 +95,6 @@ it('a simulated run with the command of another environment is refused', async (
   const plan = { ...names, ...size, required: [], faults: [], environment: 'sim', command };
   await writeFile(join(path, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions: {} }));
   await expect(replayRun(path, path)).rejects.toThrow(`${path}: its command has --env local`);
-});
-
-it('a command is split as in the shell', () => {
-  expect(wordsOf("a 'b c' --d='e' 'f'\\''g'")).toEqual(['a', 'b c', '--d=e', "f'g"]);
 });
 
 describe('two folders', () => {

@@ -3,31 +3,22 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { singleLine } from '../../reports/text/safe-text.ts';
-import { commandOf, parseTestArguments } from '../campaigns/fuzz/read-command.ts';
-import { refuseForeignStore } from '../campaigns/simulation/store-of-run.ts';
 import { writeReports } from '../check/write-reports.ts';
-import { traitsOf } from '../core/environment-traits.ts';
-import { UsageError } from '../core/errors.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
-import { planArguments } from '../plan/plan-arguments.ts';
+import { planConfig } from '../plan/plan-config.ts';
+import { readSimulatedTest } from '../plan/test-of-run.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
 import { readSavedRun } from '../run/run-folder/read-run.ts';
 import { runTest } from '../run/run-test.ts';
 import { version } from '../run/version.ts';
+import { trustedConfig } from './trusted-config.ts';
 
 /**
  * Resolves with the exit code of the repeated run, or with a failure code if the recordings differ. Throws UsageError for a
  * run that cannot be repeated.
  */
 export async function replayRun(folder: string, out: string): Promise<number> {
-  const words = await commandOf(folder);
-  const args = await parseTestArguments(words);
-  // Its plan is simulated. In a folder from elsewhere the command may differ, and name code or machines.
-  if (!traitsOf(args.env ?? 'local').isDeterministic)
-    throw new UsageError(
-      `${folder}: its command has --env ${args.env ?? 'local'}; only --env sim can be repeated`,
-    );
-  if (args.system !== undefined) await refuseForeignStore(folder, args.system);
+  const config = await trustedConfig(folder, await readSimulatedTest(folder));
   const saved = await readSavedRun(folder);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
@@ -35,13 +26,9 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   if (isOlder) {
     say(`${folder} was made by version ${made}, this is ${version()}: a seed may mean another run here.`);
   }
-  const { plan } = await planArguments(args, words, { out });
+  const { plan } = await planConfig({ ...config, out });
   if (plan.environment === simulatedMachines)
-    return (await import('../campaigns/simulation/replay-store.ts')).replayStore(folder, {
-      args,
-      words,
-      plan,
-    });
+    return (await import('../campaigns/simulation/replay-store.ts')).replayStore(folder, plan);
   const { run, folder: again } = await runTest(plan);
   await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
   const differences = await differencesOf(folder, again.path, saved.partial);

@@ -6,13 +6,14 @@ import { systemNamed } from '../../cluster/systems/registry.ts';
 import { plural } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { isRunPath, readTrial, saveScenario } from '../campaigns/fuzz/corpus.ts';
-import { commandOf, parseTestArguments, trialOfRun } from '../campaigns/fuzz/read-command.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/shrink/shrink.ts';
 import { shrinkToRule } from '../campaigns/fuzz/shrink/shrink-to-rule.ts';
 import { findingText, scenarioTrace } from '../campaigns/fuzz/trace/scenario-trace.ts';
 import { type Scenario, sizeOf } from '../campaigns/fuzz/trial/scenario.ts';
+import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import { UsageError } from '../core/errors.ts';
 import { durationMs } from '../plan/duration.ts';
+import { readSimulatedTest } from '../plan/test-of-run.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
@@ -30,8 +31,7 @@ export async function shrinkCommand({
   const limitMs = durationMs('time-budget', budget ?? '60s');
   const isRun = await isRunPath(path);
   if (isRun) {
-    const words = await commandOf(path);
-    const { system } = await parseTestArguments(words);
+    const { system } = (await readSimulatedTest(path)).config;
     if (system !== undefined && systemNamed(system)?.isOurs !== true)
       return (await import('./why-command.ts')).whyCommand({
         run: path,

@@ -10,10 +10,12 @@ import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { insidePlace } from '../environments/machines/orders.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
-import { planArguments } from '../plan/plan-arguments.ts';
-import { withoutFlags } from '../plan/repeated-words.ts';
+import { planConfig } from '../plan/plan-config.ts';
+import { parseSavedConfig } from '../plan/saved-config.ts';
+import { configFromFlags } from '../plan/settings/config-flags.ts';
 import { isSystemFile } from '../plan/system-file.ts';
 import type { TestConfig } from '../plan/test-config.ts';
+import { identityOf } from '../plan/test-of-run.ts';
 import { defaults, type TestArguments } from '../plan/test-options.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import { withLeaders } from '../run/run-folder/read-leaders.ts';
@@ -28,17 +30,16 @@ import { progress } from '../terminal/progress.ts';
 import { isLive } from '../terminal/terminal.ts';
 import { cleanUp } from './clean-command.ts';
 
-/** `words` repeat the run, without its seed. The test runner chooses `assignedPlace`. */
+/** The test runner chooses `assignedPlace`. */
 export async function testCommand(
   args: TestArguments,
-  words: readonly string[],
   assignedPlace: Pick<TestConfig, 'name' | 'out'> = {},
 ): Promise<number> {
   const inside = insidePlace();
   const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
     globalThis.fetch = (await import('../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
-  const planned = await planArguments(args, words, place);
+  const planned = await planConfig({ ...configFromFlags(args), ...place });
   const { plan, warnings } = planned;
   refuseRepeating(args);
   if (inside === undefined) for (const warning of warnings) process.stderr.write(`${warning}\n`);
@@ -49,12 +50,12 @@ export async function testCommand(
   await cleanUp(plan.directory, provider);
   await confirmFaults({ environment: provider, nodes, faults, isAgreed: args.yes });
   // "faultline why" starts it again.
-  if (inside === undefined) rememberStart(['plan', withoutFlags(words, ['seed'])]);
-  if (args.shrink) return (await import('../campaigns/why/shrink-test.ts')).shrinkTest(args, words, planned);
+  if (inside === undefined) rememberStart(['plan', identityOf(parseSavedConfig(summary.config))]);
+  if (args.shrink) return (await import('../campaigns/why/shrink-test.ts')).shrinkTest(args, planned);
   if (args.repeat !== undefined)
-    return (await import('../campaigns/gate/repeat-test.ts')).repeatTest(args, words, planned);
+    return (await import('../campaigns/gate/repeat-test.ts')).repeatTest(args, planned);
   if (provider === simulatedMachines && inside === undefined)
-    return (await import('../campaigns/simulation/simulated-test.ts')).simulatedTest(args, words, planned, {
+    return (await import('../campaigns/simulation/simulated-test.ts')).simulatedTest(args, planned, {
       // A gate tries each of its tests again where that was asked for.
       repeats: place.name === undefined,
     });

@@ -17,7 +17,7 @@ const verdictCodes: readonly number[] = [exitCodes.valid, exitCodes.violation, e
 async function runTask(task: TestTask): Promise<number> {
   const argv = withCommonSpellings(task.argv, [testSyntax.name]);
   const args = readWords(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
-  return testCommand(args, argv, { name: basename(task.directory), out: dirname(task.directory) });
+  return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) });
 }
 
 async function exit(code: number): Promise<void> {

@@ -2,7 +2,6 @@
 
 import { plural, safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { parseTestArguments } from '../campaigns/fuzz/read-command.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
@@ -14,8 +13,9 @@ import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
 import { durationMs } from '../plan/duration.ts';
 import { wholeNumber } from '../plan/flag-values.ts';
-import { planArguments } from '../plan/plan-arguments.ts';
-import { repeatedWords, withoutFlags } from '../plan/repeated-words.ts';
+import { planConfig } from '../plan/plan-config.ts';
+import { withoutSchedule } from '../plan/saved-config.ts';
+import { testOfRun } from '../plan/test-of-run.ts';
 import { defaults } from '../plan/test-options.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
@@ -28,7 +28,7 @@ import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { WhyArguments } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
-import { repeatableCommand, replacedFlags } from './repeatable-command.ts';
+import { trustedConfig } from './trusted-config.ts';
 
 /** The most runs of a variant until the violation comes back. */
 const tries = 3;
@@ -42,10 +42,9 @@ export async function whyCommand(
   const run = await readJudgedRun(path);
   if (run.verdict.conclusion !== 'violation')
     throw new UsageError(`${path}: has no violation to look into: ${singleLine(run.verdict.sentence)}`);
-  const command = await repeatableCommand(path, run, args.system);
-  const testArgs = await parseTestArguments(command);
-  const { plan } = await planArguments(testArgs, command);
-  await cleanUp(plan.directory, plan.environment);
+  const config = await trustedConfig(path, testOfRun(path, run.plan), args.system);
+  const { plan } = await planConfig(config);
+  await cleanUp(args.out ?? defaults.out, plan.environment);
   const { nodes } = run.plan;
   const faults = run.plan.faults.map(({ name }) => name);
   await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
@@ -58,7 +57,7 @@ export async function whyCommand(
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   await using trials = new TrialRuns({
     folder,
-    words: withoutFlags(repeatedWords(command, plan), replacedFlags),
+    config: withoutSchedule(config),
     plan: run.plan,
     kinds: kindsOfRun(run),
     signal,
@@ -96,7 +95,7 @@ async function printCause(
   isExact: boolean,
 ): Promise<void> {
   const { shown, smallest, tries: all } = cause;
-  const { sentence, messages } = await saveCause(cause, trials.usualWords(cause.usual), signal);
+  const { sentence, messages } = await saveCause(cause, trials.configOf(cause.usual), signal);
   // In simulated time another command is another run.
   const command = isExact
     ? ['replay', shown.folder]

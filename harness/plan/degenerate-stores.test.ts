@@ -108,14 +108,12 @@ async function verdictOf(workload: string, system: System) {
     finalTimeoutMs: 2000,
     recoveryTimeoutMs: 1000,
   };
-  const plan = planTest({ workload, system, environment, nemesis: ['none'], seed: 1, out, ...size }, []);
+  const plan = planTest({ workload, system, environment, nemesis: ['none'], seed: 1, out, ...size });
   return (await runTest(plan)).run;
 }
 
 it.each(['lock', 'fencing'])('%s refuses a single client, whom every store would satisfy', (workload) => {
-  expect(() => planTest({ workload, nodes: 1, concurrency: 1, nemesis: [] }, [])).toThrow(
-    'at least 2 clients',
-  );
+  expect(() => planTest({ workload, nodes: 1, concurrency: 1, nemesis: [] })).toThrow('at least 2 clients');
 });
 
 describe.each(allWorkloads)('the workload $name', ({ name, make }) => {

@@ -33,7 +33,7 @@ it.each([
         timeLimitMs: 20_000,
         out,
       };
-      const { run, folder } = await runTest(planTest({ ...config, environment: 'sim' }, []));
+      const { run, folder } = await runTest(planTest({ ...config, environment: 'sim' }));
       const { problems, explanations } = checkExplanations(await withLeaders(run, folder.path));
       expect(problems, `seed ${seed}`).toEqual([]);
       violations += explanations.length;

@@ -10,6 +10,14 @@ export function wordsFor(values: Readonly<Record<string, string | boolean | unde
   });
 }
 
+/** A switch that is off is left out. */
+export function flagsToArgv(flags: Readonly<Record<string, string | number | boolean>>): readonly string[] {
+  return Object.entries(flags).flatMap(([flag, value]) => {
+    if (typeof value === 'boolean') return value ? [`--${flag}`] : [];
+    return String(value).startsWith('-') ? [`--${flag}=${value}`] : [`--${flag}`, String(value)];
+  });
+}
+
 /** The names in `a, b`. */
 export function separated(text: string): readonly string[] {
   return text.split(',').map((name) => name.trim());

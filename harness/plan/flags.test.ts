@@ -5,7 +5,7 @@ import type { Command, Node } from '../core/environment.ts';
 import type { System } from '../core/system.ts';
 import { invocations, simulate } from '../run/generator/simulate.ts';
 import { dockerOptions } from './environments.ts';
-import { planArguments } from './plan-arguments.ts';
+import { planConfig } from './plan-config.ts';
 import { readWords } from './read-words.ts';
 import { configFromFlags } from './settings/config-flags.ts';
 import { type TestArguments, type testOptions, testSyntax } from './test-options.ts';
@@ -16,7 +16,8 @@ function parsed(line: string): TestArguments {
 
 /** What a run with these flags would do. */
 async function planned(line: string) {
-  const { config, plan } = await planArguments(parsed(line), []);
+  const config = configFromFlags(parsed(line));
+  const { plan } = await planConfig(config);
   const { concurrency } = plan.summary;
   const calls = invocations(simulate(plan.workload.generator, { maxOps: 400, threads: concurrency }));
   // Other keys last for the whole run, with values of their own.

@@ -4,8 +4,10 @@
 import * as v from 'valibot';
 import type { Json } from '../../checkers/json.ts';
 import { UsageError } from '../core/errors.ts';
+import { configFromArgv, splitCommand } from './config-command.ts';
 import type { FaultRecording } from './fault-recording.ts';
 import { jsonOf, shaped } from './json-text.ts';
+import type { SavedConfig } from './saved-config.ts';
 
 /** Increased when a member changes its meaning or is removed. Every version reads the formats before it. */
 export const findingFormat = 1;
@@ -54,6 +56,11 @@ export function parseFinding(content: string, path: string): KeptFinding {
   if (typeof format === 'number' && format > findingFormat)
     throw new UsageError(`${path}: has format ${format}, which a newer version of Faultline reads`);
   return shaped(json, shape, path);
+}
+
+/** The test without its faults and seed. Throws UsageError. */
+export function configOfFinding({ test }: KeptFinding): SavedConfig {
+  return configFromArgv(splitCommand(test));
 }
 
 /** Each member on a line, and each call of a fault. */

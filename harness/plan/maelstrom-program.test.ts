@@ -9,7 +9,7 @@ import { planTest } from './plan-test.ts';
 import type { TestConfig } from './test-config.ts';
 
 const plan = (config: Partial<TestConfig>) =>
-  planTest({ workload: 'broadcast', bin: `${process.execPath} -e 1`, nemesis: ['partition'], ...config }, []);
+  planTest({ workload: 'broadcast', bin: `${process.execPath} -e 1`, nemesis: ['partition'], ...config });
 
 it('nodes are counted from 0, and there may be many', () => {
   expect(plan({ nodes: 25 }).summary.nodes.at(-1)).toBe('n24');
@@ -18,7 +18,7 @@ it('nodes are counted from 0, and there may be many', () => {
 });
 
 it('programs are only cut off from each other, and a single one is left alone', () => {
-  const faults = (nodes: number) => planTest({ workload: 'echo', bin: process.execPath, nodes }, []).faults;
+  const faults = (nodes: number) => planTest({ workload: 'echo', bin: process.execPath, nodes }).faults;
   expect(faults(3)).toEqual(['partition']);
   expect(faults(1)).toEqual([]);
 });

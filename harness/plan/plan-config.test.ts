@@ -3,15 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../core/environment.ts';
-import { planArguments } from './plan-arguments.ts';
-import { readWords } from './read-words.ts';
-import { testSyntax } from './test-options.ts';
+import { configFromArgv } from './config-command.ts';
+import { planConfig } from './plan-config.ts';
 
 let folder = '';
 beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'faultline-arguments-'))));
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-const planned = (...words: string[]) => planArguments(readWords(testSyntax, ['register', ...words]), []);
+const planned = (...argv: string[]) => planConfig(configFromArgv(['test', 'register', ...argv]));
 
 describe('--follow-leader', () => {
   const store = `export default {

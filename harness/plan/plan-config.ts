@@ -2,17 +2,18 @@
 
 import { UsageError } from '../core/errors.ts';
 import type { TestPlan } from '../run/test-plan.ts';
+import { toCommand } from './config-command.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './fault-recording.ts';
 import { planTest } from './plan-test.ts';
 import { recordedFaults } from './recorded-faults.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
+import { toSavedConfig } from './saved-config.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from './system-file.ts';
 import { type TestConfig, withDefaults } from './test-config.ts';
 import { workloadFromFile } from './workload-file.ts';
 
 export interface PlannedTest {
-  readonly config: TestConfig;
   readonly plan: TestPlan;
   /** One line for each setting that has no effect. */
   readonly warnings: readonly string[];
@@ -21,13 +22,14 @@ export interface PlannedTest {
 }
 
 /** Throws UsageError. */
-export async function planConfig(given: TestConfig, argv: readonly string[]): Promise<PlannedTest> {
+export async function planConfig(given: TestConfig): Promise<PlannedTest> {
   const recording = given.faults === undefined ? undefined : await recordedFaults(given.faults);
   const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
   refuseEndlessWarmUp(config);
-  const plan = planTest({ ...config, ...(await loadSystem(given)), ...(await loadWorkload(given)) }, argv);
+  const loaded = { ...config, ...(await loadSystem(given)), ...(await loadWorkload(given)) };
+  const plan = withSavedConfig(planTest(loaded), given);
   const warnings = ignoredSettingWarnings(config);
-  if (recording === undefined) return { config, plan, warnings };
+  if (recording === undefined) return { plan, warnings };
   const { nodes } = plan.summary;
   if (!recording.nodes.every((node) => nodes.includes(node)))
     throw new UsageError(
@@ -36,7 +38,13 @@ export async function planConfig(given: TestConfig, argv: readonly string[]): Pr
   const script = recordedScript(recording);
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
   const repeated = { ...plan, summary, schedule: recordedSchedule(recording), ...(script && { script }) };
-  return { config, plan: repeated, warnings, recording };
+  return { plan: repeated, warnings, recording };
+}
+
+function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {
+  const config = toSavedConfig({ ...given, seed: plan.summary.seed });
+  if (config === undefined) return plan;
+  return { ...plan, summary: { ...plan.summary, config, command: toCommand(config) } };
 }
 
 /** Throws UsageError. */

@@ -7,7 +7,6 @@ import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey } from '../../workloads/registry.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
-import { shellWords } from '../core/process/shell-words.ts';
 import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
@@ -41,11 +40,8 @@ import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './workload-c
 const SECOND = 1000;
 const CALM_MS = 5 * SECOND;
 
-/**
- * Throws UsageError for a configuration that cannot be run. `argv` repeats the run, without the seed; empty for a
- * run that was started by a program.
- */
-export function planTest(given: TestConfig, argv: readonly string[]): TestPlan {
+/** Throws UsageError for a config that cannot be run. `planConfig` also accepts paths, and saves the config in the plan. */
+export function planTest(given: TestConfig): TestPlan {
   validateValues(given);
   const config = withDefaults(given);
   const entry =
@@ -106,7 +102,7 @@ export function planTest(given: TestConfig, argv: readonly string[]): TestPlan {
       faults: faultBands(faults),
       ...(upgrade && { upgrade }),
       ...(config.atMost !== undefined && { costLimits: costLimitsOf(config.atMost) }),
-      command: repeatCommand(argv, seed),
+      command: '',
       ...(mutant && {
         mutant: mutant.name,
         mutantAdvice: mutantAdvice(mutant, { faults, environment: environment.name }),
@@ -195,10 +191,4 @@ function workloadOf(
 
 function safeName(name: string): string {
   return name.replaceAll(/[^A-Za-z0-9._-]+/g, '-').replace(/^[.-]+/, '') || 'run';
-}
-
-function repeatCommand(argv: readonly string[], seed: number): string {
-  if (argv.length === 0) return '';
-  const hasSeed = argv.some((word) => word.startsWith('--seed'));
-  return shellWords(['faultline', ...argv, ...(hasSeed ? [] : ['--seed', String(seed)])]);
 }

@@ -10,18 +10,15 @@ import { requireLevel } from './require-level.ts';
 it('judges the workload by the guarantee, also when its run folder is read again', async () => {
   const out = await mkdtemp(join(tmpdir(), 'faultline-level-'));
   try {
-    const plan = planTest(
-      {
-        workload: 'set',
-        consistency: 'causal',
-        environment: 'sim',
-        nemesis: ['none'],
-        timeLimitMs: 1000,
-        seed: 1,
-        out,
-      },
-      [],
-    );
+    const plan = planTest({
+      workload: 'set',
+      consistency: 'causal',
+      environment: 'sim',
+      nemesis: ['none'],
+      timeLimitMs: 1000,
+      seed: 1,
+      out,
+    });
     const { run, folder } = await runTest(plan);
     const { plan: saved } = await readSavedRun(folder.path ?? '');
     expect(run.verdict.sentence).toContain('causal consistency holds');

@@ -112,7 +112,7 @@ export const testSyntax = {
   about: 'run a workload with faults and check the result',
   places: {
     workload: needed(
-      'workload of the clients (see "faultline list"), or a file such as ./transfer.mjs',
+      'workload of the clients (see "faultline list"), a file such as ./transfer.mjs, or a test of the config file',
       'the workload is missing (see "faultline list")',
     ),
   },

@@ -15,7 +15,7 @@ it.each(systems.map(({ name }) => name))(
   'an adapter named %s runs its own processes in simulated time',
   (name) => {
     const system = storeSystem({ name, start: () => ['true'], read: async () => 1, write: async () => {} });
-    expect(planTest({ workload: 'register', environment: 'sim', system }, []).environment).toBe(
+    expect(planTest({ workload: 'register', environment: 'sim', system }).environment).toBe(
       simulatedMachines,
     );
   },
@@ -27,7 +27,7 @@ it.each(['crashes', 'stats', 'coverage'])('the violation of a checker named %s c
   const checker = { name, check: async () => ({ validity: 'invalid' as const, summary: 'found by mine' }) };
   const workload = { name: 'mine', generator: repeat({ f: 'read', key: 'k' }), required: [], checker };
   const config = { workload, environment: 'sim', nodes: 1, nemesis: [], timeLimitMs: 500, seed: 1, out };
-  const { run } = await runTest(planTest(config, []));
+  const { run } = await runTest(planTest(config));
   expect(run.verdict.sentence).toMatch(/^INVALID: found by mine .*no faults/);
   expect(run.result.parts?.[name]?.validity).toBe('valid');
 });

@@ -5,7 +5,7 @@ import { versionPairs } from './version-pair.ts';
 
 const small = { name: 'small', start: () => ['small'], read: () => 0, write: () => 0 };
 const system = storeSystem({ ...small, versions: ['1.4', '1.5', '2.0'] });
-const planned = (nemesis: string) => planTest({ workload: 'register', system, nemesis: [nemesis] }, []);
+const planned = (nemesis: string) => planTest({ workload: 'register', system, nemesis: [nemesis] });
 
 it('a run upgrades from the last version but one to the newest, or between those that it names', () => {
   expect(planned('upgrade').summary.upgrade).toEqual({ from: '1.5', to: '2.0' });
@@ -34,7 +34,7 @@ it.each([
 });
 
 it('a system with one version cannot be upgraded', () => {
-  expect(() => planTest({ workload: 'register', nemesis: ['upgrade'] }, [])).toThrow(
+  expect(() => planTest({ workload: 'register', nemesis: ['upgrade'] })).toThrow(
     /^--nemesis: upgrade needs two versions, and register has 0; a store's file names them: /,
   );
 });

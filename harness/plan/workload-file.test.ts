@@ -26,7 +26,7 @@ it('a file makes its workload from the parts of generators and the size of the r
     'one.mjs',
     `export default ({ mix, repeat, stream, nodes }) => ({ generator: ${generator}, checker: { checker: 'linearizable', model: 'register' } });`,
   );
-  const plan = planTest({ workload: await workloadFromFile(path), environment: 'sim', nodes: 3 }, []);
+  const plan = planTest({ workload: await workloadFromFile(path), environment: 'sim', nodes: 3 });
   expect(plan.summary).toMatchObject({ workload: 'one', model: 'register' });
   const calls = invocations(simulate(plan.workload.generator, { maxOps: 50 }));
   expect(new Set(calls.map(({ f, value }) => `${f} ${JSON.stringify(value)}`))).toEqual(
@@ -42,7 +42,7 @@ it('its checker may be a function of the same file', async () => {
       checker: async (history) => ({ validity: history.length === 2 ? 'invalid' : 'valid', summary: 'it has ' + history.length }),
     });`,
   );
-  const { checker } = planTest({ workload: await workloadFromFile(path), environment: 'sim' }, []);
+  const { checker } = planTest({ workload: await workloadFromFile(path), environment: 'sim' });
   const history = new HistoryBuilder();
   expect(await checker.check(history.build(), budget({}))).toMatchObject({ validity: 'valid' });
   history.append({ time: 0, type: 'invoke', process: 0, f: 'read' });
@@ -57,7 +57,7 @@ it('refuses files without a workload', async () => {
   const none = await fileWith('none.mjs', 'export default {};');
   await expect(workloadFromFile(none)).rejects.toThrow(/its default export must be a function that returns/);
   const empty = await workloadFromFile(await fileWith('empty.mjs', 'export default () => ({});'));
-  expect(() => planTest({ workload: empty, environment: 'sim' }, [])).toThrow(
+  expect(() => planTest({ workload: empty, environment: 'sim' })).toThrow(
     /empty\.mjs: its function must return \{ generator, checker \}$/,
   );
 });

@@ -13,7 +13,7 @@ import type { TestConfig } from './test-config.ts';
 async function verdict(config: Omit<TestConfig, 'environment' | 'out'>) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-workloads-'));
   onTestFinished(() => rm(out, { recursive: true, force: true }));
-  const { run } = await runTest(planTest({ seed: 5, ...config, environment: 'sim', out }, []));
+  const { run } = await runTest(planTest({ seed: 5, ...config, environment: 'sim', out }));
   return run.verdict;
 }
 

@@ -38,7 +38,9 @@ export interface PlanSummary {
   readonly upgrade?: VersionPair;
   /** What the run may cost at most. */
   readonly costLimits?: CostLimits;
-  /** The command to repeat this run; empty where a program of the user's made it. */
+  /** The test as data, with its seed; `parseSavedConfig` validates it. Absent in older runs and if the config contained code. */
+  readonly config?: object;
+  /** The command that repeats this run, for display; empty if there is none. */
   readonly command: string;
   /** The recording has no times: events are one millisecond apart, and only their order is meaningful. */
   readonly timeless?: true;

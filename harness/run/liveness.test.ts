@@ -48,7 +48,7 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
     seed: 1,
     out,
   };
-  return runTest(planTest({ workload: 'register', environment: 'sim', system, ...size, ...config }, []));
+  return runTest(planTest({ workload: 'register', environment: 'sim', system, ...size, ...config }));
 }
 
 it('a cluster that stops committing is a violation, although it answers reads', async () => {

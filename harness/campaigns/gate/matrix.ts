@@ -2,6 +2,7 @@
 // ends early has tried each combination.
 
 import { UsageError } from '../../core/errors.ts';
+import { flagsToArgv } from '../../plan/flag-values.ts';
 
 /** Flags of `faultline test` by name, without dashes. */
 export type Flags = Readonly<Record<string, string | number | boolean>>;
@@ -60,11 +61,7 @@ export function interleaved<T>(lists: readonly (readonly T[])[]): readonly T[] {
 
 /** The command of a combination, without `faultline`. */
 export function wordsOf({ workload, flags, seed }: Combination): readonly string[] {
-  const words = Object.entries({ ...flags, seed }).flatMap(([flag, value]) => {
-    if (typeof value === 'boolean') return value ? [`--${flag}`] : [];
-    return [`--${flag}`, String(value)];
-  });
-  return ['test', workload, ...words];
+  return ['test', workload, ...flagsToArgv({ ...flags, seed })];
 }
 
 const mostSeeds = 10_000;

@@ -3,11 +3,9 @@
 
 import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
-import { planArguments } from '../../plan/plan-arguments.ts';
-import { readWords } from '../../plan/read-words.ts';
-import { configFromFlags } from '../../plan/settings/config-flags.ts';
+import { configFromArgv } from '../../plan/config-command.ts';
+import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
-import { type TestArguments, testSyntax } from '../../plan/test-options.ts';
 import { usualNemesis } from '../../plan/usual-nemesis.ts';
 import { versionPairs } from '../../plan/version-pair.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
@@ -56,7 +54,7 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   const { nemesis, env, system, ...flags } = combination.flags;
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
-  const config = configFromFlags(argumentsOf(combination));
+  const config = configFromArgv(wordsOf(combination));
   const usual = usualNemesis(
     isSystemFile(file) ? { ...config, system: await systemFromFile(file, String(env)) } : config,
   );
@@ -82,7 +80,7 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
 async function planCell(combination: Combination): Promise<Cell> {
   const { test, workload, seed, round } = combination;
   const words = wordsOf(combination);
-  const planned = async () => planArguments(argumentsOf(combination), words);
+  const planned = async () => planConfig(configFromArgv(words));
   const { plan } = await planned().catch((error: unknown) => {
     if (!(error instanceof UsageError) || test === undefined) throw error;
     throw new UsageError(`test ${test}: ${error.message}`, { cause: error });
@@ -113,8 +111,4 @@ async function planCell(combination: Combination): Promise<Cell> {
     timeLimitMs,
     words,
   };
-}
-
-function argumentsOf(combination: Combination): TestArguments {
-  return readWords(testSyntax, wordsOf(combination).slice(1));
 }

@@ -3,9 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { toConfirmedArgv } from '../../plan/config-command.ts';
 import { wholeNumber } from '../../plan/flag-values.ts';
-import type { PlannedArguments } from '../../plan/plan-arguments.ts';
-import { repeatedWords } from '../../plan/repeated-words.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
+import { parseSavedConfig, without } from '../../plan/saved-config.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import { createSeriesFolder } from '../../run/run-folder/series-folder.ts';
@@ -16,23 +17,20 @@ import { gateFile } from './gate-folder.ts';
 import { repetitionSummary, seedOfRound, testCell } from './repeated-test.ts';
 import { runGate } from './run-gate.ts';
 
-export async function repeatTest(
-  args: TestArguments,
-  words: readonly string[],
-  { plan, recording }: PlannedArguments,
-): Promise<number> {
+export async function repeatTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
   const runs = wholeNumber('repeat', args.repeat ?? 1, 1, 10_000);
   const startedAt = new Date();
   const folder = await createSeriesFolder(args.out, 'repeat', startedAt);
   const isSeedChosen = args.seed !== undefined || recording !== undefined;
   const digits = String(runs).length;
+  const argv = toConfirmedArgv(without(parseSavedConfig(plan.summary.config), 'seed'));
   const gate: Gate = {
     format: gateFormat,
     startedAt: startedAt.toISOString(),
     cells: Array.from({ length: runs }, (_, i) =>
       testCell(
         `run-${String(i + 1).padStart(digits, '0')}`,
-        repeatedWords(words, plan),
+        argv,
         plan.summary,
         seedOfRound(plan.summary, i, isSeedChosen),
       ),

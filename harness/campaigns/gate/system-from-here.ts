@@ -1,4 +1,5 @@
 import { relative, resolve } from 'node:path';
+import type { SavedConfig } from '../../plan/saved-config.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
 
 /** The path from `here` of a system's file that is named from `folder`. */
@@ -6,4 +7,14 @@ export function systemFromHere(system: string, folder: string, here = process.cw
   if (!isSystemFile(system)) return system;
   const path = relative(here, resolve(folder, system));
   return path.startsWith('.') ? path : `./${path}`;
+}
+
+/** The config with the paths of its adapter and its workload file relative to `here` instead of `folder`. */
+export function configFromHere(config: SavedConfig, folder: string, here = process.cwd()): SavedConfig {
+  const { workload, system } = config;
+  return {
+    ...config,
+    workload: systemFromHere(workload, folder, here),
+    ...(system !== undefined && { system: systemFromHere(system, folder, here) }),
+  };
 }

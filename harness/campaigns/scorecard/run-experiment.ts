@@ -144,7 +144,7 @@ export async function planOf(
   const usual = { workload: 'register', warmUpMs: WARM_UP_MS };
   const workload = load === undefined ? {} : { workload: loadWorkload, nemesis: ['none'] };
   const plan = {
-    ...planTest({ ...usual, ...workload, ...setting, system, ...config, name, out }, []),
+    ...planTest({ ...usual, ...workload, ...setting, system, ...config, name, out }),
     leaderMs: LEADER_MS,
     finalMs: FINAL_MS,
   };

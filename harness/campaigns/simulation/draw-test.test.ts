@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseTestArguments } from '../fuzz/read-command.ts';
+import { configFromArgv } from '../../plan/config-command.ts';
 import { drawTest } from './draw-test.ts';
 
 const search = {
@@ -11,15 +11,15 @@ const search = {
 const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
 
 describe('the test of a seed', () => {
-  it('is the same each time, and understood by the command line', async () => {
+  it('is the same each time, and understood by the command line', () => {
     for (const seed of seeds.slice(0, 10)) {
       expect(drawTest(search, seed)).toEqual(drawTest(search, seed));
-      const { workload, env, system, seed: parsed } = await parseTestArguments(drawTest(search, seed));
+      const { workload, environment: env, system, seed: parsed } = configFromArgv(drawTest(search, seed));
       expect({ workload, env, system, parsed }).toEqual({
         workload: 'queue',
         env: 'sim',
         system: './my-store.mjs',
-        parsed: String(seed),
+        parsed: seed,
       });
     }
   });
@@ -29,18 +29,16 @@ describe('the test of a seed', () => {
     expect(words[words.indexOf('--nodes') + 1]).toBe('1');
   });
 
-  it('ends at the first violation if the workload can be judged meanwhile', async () => {
+  it('ends at the first violation if the workload can be judged meanwhile', () => {
     expect(
-      (await parseTestArguments(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1)))[
-        'fail-fast'
-      ],
+      configFromArgv(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1)).failFast,
     ).toBe(true);
-    expect((await parseTestArguments(drawTest(search, 1)))['fail-fast']).toBe(false);
+    expect(configFromArgv(drawTest(search, 1)).failFast).toBeUndefined();
   });
 
-  it('is judged by what the store promises', async () => {
+  it('is judged by what the store promises', () => {
     const words = drawTest({ ...search, promise: ['--allow', 'duplicated'] }, 1);
-    expect((await parseTestArguments(words)).allow).toBe('duplicated');
+    expect(configFromArgv(words).allow).toEqual(['duplicated']);
   });
 
   it('has tests in which some nodes get no writes', () => {

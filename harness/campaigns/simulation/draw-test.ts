@@ -2,6 +2,8 @@
 
 import { Stream } from '../../core/random.ts';
 import { wordsFor } from '../../plan/flag-values.ts';
+import type { SavedConfig } from '../../plan/saved-config.ts';
+import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
 import { pickWeighted } from '../../run/generator/parallel.ts';
 
 export interface SearchedWorkload {
@@ -124,14 +126,12 @@ export function testWords(search: StoreSearch, { workload, seed, flags }: DrawnT
   ];
 }
 
-/** The flags of a saved command that `drawTest` chooses. None of them names code or files. */
-export function drawnFlagsOf(words: readonly string[]): DrawnTest['flags'] {
+/** The flags of a saved test that `drawTest` chooses. None of them names code or files. */
+export function drawnFlagsOf(config: SavedConfig): DrawnTest['flags'] {
   return Object.fromEntries(
-    words.flatMap((word, i): [string, string | true][] => {
-      const flag = word.startsWith('--') ? word.slice(2) : '';
-      if (switchFlags.includes(flag)) return [[flag, true]];
-      return valueFlags.includes(flag) ? [[flag, words[i + 1] ?? '']] : [];
-    }),
+    Object.entries(flagsFromConfig(config)).flatMap(([flag, value]) =>
+      value !== false && [...switchFlags, ...valueFlags].includes(flag) ? [[flag, value]] : [],
+    ),
   );
 }
 

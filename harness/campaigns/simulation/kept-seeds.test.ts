@@ -19,7 +19,7 @@ async function corpusWith(command: string): Promise<string> {
   onTestFinished(() => rm(corpus, { recursive: true }));
   const run = join(corpus, 'register-mine', '1');
   await mkdir(run, { recursive: true });
-  const plan = { ...planTest({ workload: 'register', seed: 7 }, []).summary, command };
+  const plan = { ...planTest({ workload: 'register', seed: 7 }).summary, command };
   await writeFile(join(run, 'run.json'), JSON.stringify({ format: 1, plan, startedAt: '', versions: {} }));
   return corpus;
 }
@@ -50,7 +50,7 @@ describe('the tests of a campaign', () => {
       'faultline test register --env sim --system ./other.mjs --bin x --nodes 5 --nemesis kill:leader --seed 7 --reread-keys',
     );
     expect((await keptTests(corpus, search)).map(({ words }) => words.join(' '))).toEqual([
-      'test register --env sim --system ./store.mjs --nodes 5 --nemesis kill:leader --reread-keys --seed 7 --stop-on-crash',
+      'test register --env sim --system ./store.mjs --nodes 5 --reread-keys --nemesis kill:leader --seed 7 --stop-on-crash',
     ]);
   });
 

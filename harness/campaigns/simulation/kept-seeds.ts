@@ -3,8 +3,9 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readMany } from '../../core/read-many.ts';
+import { configFromArgv, toCommand } from '../../plan/config-command.ts';
+import { testOfRun } from '../../plan/test-of-run.ts';
 import { readSavedPlan } from '../../run/run-folder/read-run.ts';
-import { wordsOf } from '../fuzz/read-command.ts';
 import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testWords } from './draw-test.ts';
 
 export interface SeededTest {
@@ -19,9 +20,9 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
     const series = join(corpus, workload.series ?? workload.name);
     const runs = (await readdir(series).catch((): string[] => [])).toSorted().toReversed();
     // A campaign that was killed leaves a directory without a plan.
-    const plans = await readMany(runs, (run) => readSavedPlan(join(series, run)).catch(() => undefined));
-    for (const { seed, command } of plans.filter((plan) => plan !== undefined)) {
-      const saved = { workload, seed, flags: drawnFlagsOf(wordsOf(command)) };
+    const found = await readMany(runs, (run) => readDrawnTest(join(series, run)).catch(() => undefined));
+    for (const { seed, flags } of found.filter((test) => test !== undefined)) {
+      const saved = { workload, seed, flags };
       // The saved flags come first, because a seed draws another test once the adapter has more faults or settings.
       const words = isWithin(search, saved)
         ? testWords(search, saved)
@@ -31,6 +32,11 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
     }
   }
   return [...tests.values()];
+}
+
+async function readDrawnTest(folder: string): Promise<Pick<DrawnTest, 'seed' | 'flags'>> {
+  const plan = await readSavedPlan(folder);
+  return { seed: plan.seed, flags: drawnFlagsOf(testOfRun(folder, plan).config) };
 }
 
 /** Whether this campaign could have drawn the test. */
@@ -60,9 +66,9 @@ export function* testsToTry(
   }: Readonly<Record<'firstSeed' | 'lastSeed' | 'shard' | 'shards', number>>,
 ): Generator<SeededTest, undefined> {
   yield* kept.filter((_, i) => i % shards === shard);
-  const known = new Set(kept.map(({ words }) => words.join(' ')));
+  const known = new Set(kept.map(({ words }) => toCommand(configFromArgv(words))));
   for (let seed = firstSeed + shard; seed <= lastSeed; seed += shards) {
     const words = drawTest(search, seed);
-    if (!known.has(words.join(' '))) yield { seed, words };
+    if (!known.has(toCommand(configFromArgv(words)))) yield { seed, words };
   }
 }

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import { readSimulationFacts, type SimulationFacts } from '../../environments/machines/launch.ts';
-import type { TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
@@ -16,14 +15,7 @@ import { changedInputs } from './input-files.ts';
 import { firstDifference } from './saved-calls.ts';
 import { judgeSimulation, simulateStore } from './simulate-store.ts';
 
-export async function replayStore(
-  recorded: string,
-  {
-    args,
-    words,
-    plan,
-  }: { readonly args: TestArguments; readonly words: readonly string[]; readonly plan: TestPlan },
-): Promise<number> {
+export async function replayStore(recorded: string, plan: TestPlan): Promise<number> {
   // The new run takes over the link `latest`.
   const before = await realpath(recorded);
   const facts = await readSimulationFacts(before);
@@ -38,8 +30,6 @@ export async function replayStore(
   const trace = join(place, 'calls.txt');
   try {
     const again = await simulateStore({
-      args,
-      words,
       trace,
       out: plan.directory,
       plan: plan.summary,

@@ -4,14 +4,17 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { judgeRecording } from '../../check/judge-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { rememberStart } from '../../core/started-here.ts';
 import {
   type EndedSimulation,
   launch,
   type Simulation,
   simulatorFailure,
 } from '../../environments/machines/launch.ts';
+import { toArgv } from '../../plan/config-command.ts';
+import { parseSavedConfig } from '../../plan/saved-config.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
-import type { TestArguments } from '../../plan/test-options.ts';
+import { identityOf } from '../../plan/test-of-run.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
 import { provenance } from '../../run/provenance.ts';
 import { makeRunFolder } from '../../run/run-folder/run-folder.ts';
@@ -22,9 +25,8 @@ import { rememberStore } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
-  extends Pick<Simulation, 'words' | 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
-  readonly args: Pick<TestArguments, 'system' | 'seed' | 'faults'> & { readonly workload?: string };
-  readonly plan: Pick<PlanSummary, 'name' | 'seed'>;
+  extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
+  readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
   /** Root of the run folders. */
   readonly out: string;
 }
@@ -36,19 +38,24 @@ export interface RecordedSimulation extends EndedSimulation {
 
 /** Throws EnvironmentError where machines cannot be simulated, and if the run has recorded nothing because of the simulator. */
 export async function simulateStore(simulation: StoreSimulation): Promise<RecordedSimulation> {
-  const { words, directory, args, plan, out, trace, signal, onLine, onSpawn } = simulation;
-  if (isSystemFile(args.system)) rememberStore(args.system);
+  const { directory, plan, out, trace, signal, onLine, onSpawn } = simulation;
+  const config = parseSavedConfig(plan.config);
+  if (isSystemFile(config.system)) rememberStore(config.system);
+  if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
   const folder = makeRunFolder(out, plan.name, new Date());
-  const files = [args.system, args.faults, isSystemFile(args.workload) ? args.workload : undefined].filter(
-    (file) => file !== undefined,
-  );
+  const files = [
+    config.system,
+    config.faults,
+    isSystemFile(config.workload) ? config.workload : undefined,
+  ].filter((file) => file !== undefined);
   let reason: string | undefined;
   const ended = await launch({
-    words: args.seed === undefined ? [...words, '--seed', String(plan.seed)] : words,
+    // The arguments are an input of the simulation, so they must not depend on how the test was typed.
+    words: toArgv(config),
     directory,
     seed: plan.seed,
     folder,
-    variables: isSystemFile(args.system) ? variablesNamedIn(args.system) : {},
+    variables: isSystemFile(config.system) ? variablesNamedIn(config.system) : {},
     files,
     ...(trace !== undefined && { trace }),
     ...(onSpawn && { onSpawn }),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import type { SimulationFacts } from '../../environments/machines/launch.ts';
-import type { PlannedArguments } from '../../plan/plan-arguments.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
 import { defaults, type TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
@@ -24,8 +24,7 @@ const repetitions = 3;
 
 export async function simulatedTest(
   args: TestArguments,
-  words: readonly string[],
-  { plan }: PlannedArguments,
+  { plan }: PlannedTest,
   { repeats }: { readonly repeats: boolean },
 ): Promise<number> {
   const status = new StatusLine();
@@ -40,8 +39,6 @@ export async function simulatedTest(
   ): Promise<RecordedSimulation> =>
     simulateStore({
       ...(trace !== undefined && { trace }),
-      words,
-      args,
       out,
       onLine,
       plan: plan.summary,

@@ -7,12 +7,12 @@ import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { configFromArgv } from '../../plan/config-command.ts';
 import { wordsFor } from '../../plan/flag-values.ts';
-import { planArguments } from '../../plan/plan-arguments.ts';
+import { planConfig } from '../../plan/plan-config.ts';
 import { servedObjects } from '../../plan/refuse-impossible.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/system-file.ts';
 import { resolveSettings } from '../../plan/system-settings.ts';
-import type { TestArguments } from '../../plan/test-options.ts';
 import {
   faultNames,
   faultNeeds,
@@ -21,7 +21,6 @@ import {
   parseFaultNames,
 } from '../../run/nemesis/registry.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
-import { parseTestArguments } from '../fuzz/read-command.ts';
 import { drawTest, type SearchedWorkload, type StoreSearch } from './draw-test.ts';
 
 /** A correct store need not survive these, so they are drawn only if `--nemesis` names them. */
@@ -103,7 +102,7 @@ async function plannableWorkloads(
   const refusals = new Map<string, UsageError>();
   for (const name of names) {
     try {
-      const { plan } = await planOf(drawTest({ ...search, workloads: [{ name }] }, 1));
+      const plan = await planOf(drawTest({ ...search, workloads: [{ name }] }, 1));
       const { checker } = plan.summary;
       planned.push({
         name,
@@ -122,7 +121,6 @@ async function plannableWorkloads(
 }
 
 /** Throws UsageError. */
-export async function planOf(words: readonly string[]): Promise<{ args: TestArguments; plan: TestPlan }> {
-  const args = await parseTestArguments(words);
-  return { args, plan: (await planArguments(args, words)).plan };
+export async function planOf(argv: readonly string[]): Promise<TestPlan> {
+  return (await planConfig(configFromArgv(argv))).plan;
 }

@@ -50,10 +50,8 @@ export class StoreTrials {
 
   async #runIn(scratch: string, { seed, words }: SeededTest): Promise<TrialLine> {
     const { corpus, signal, cpuLimitMs = defaultCpuLimitMs(this.#finishedCpuMs) } = this.#options;
-    const { args, plan } = await planOf(words);
+    const plan = await planOf(words);
     const simulation = {
-      args,
-      words,
       signal,
       plan: plan.summary,
       directory: process.cwd(),

@@ -4,8 +4,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readSimulationFacts } from '../../environments/machines/launch.ts';
-import { planArguments } from '../../plan/plan-arguments.ts';
-import { commandOf, parseTestArguments } from '../fuzz/read-command.ts';
+import { planConfig } from '../../plan/plan-config.ts';
+import { readSimulatedTest } from '../../plan/test-of-run.ts';
 import { saveCalls } from './saved-calls.ts';
 import { simulateStore } from './simulate-store.ts';
 
@@ -13,15 +13,11 @@ import { simulateStore } from './simulate-store.ts';
 export async function traceRun(folder: string, signal: AbortSignal): Promise<boolean> {
   const before = await readSimulationFacts(folder);
   if (before === undefined || signal.aborted) return false;
-  const words = await commandOf(folder);
-  const args = await parseTestArguments(words);
-  const { plan } = await planArguments(args, words);
+  const { plan } = await planConfig((await readSimulatedTest(folder)).config);
   const place = await mkdtemp(join(tmpdir(), 'faultline-trace-'));
   const trace = join(place, 'calls.txt');
   try {
     const { facts } = await simulateStore({
-      args,
-      words,
       trace,
       signal,
       out: place,

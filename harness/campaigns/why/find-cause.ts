@@ -75,11 +75,13 @@ export async function findCause(
   };
   const all = faultsOfViolation(run);
   const shrunk = (most?: number) =>
-    shrinkFaults(all, spanOfViolation(run), (recording, what) => shows({ recording, flags: {} }, what, most));
+    shrinkFaults(all, spanOfViolation(run), (recording, what) =>
+      shows({ recording, overrides: {} }, what, most),
+    );
   let faults = await shrunk();
   if (faults === undefined) {
     // Some violations need the calls that the clients of the run had made, others luck.
-    const variant = { recording: all, flags: {} };
+    const variant = { recording: all, overrides: {} };
     const sentence = violationSentence(run, false);
     const exact = { variant, shown: { folder: options.folder, seed: run.plan.seed, sentence } };
     const single = await singleCalls(exact, trials, options);
@@ -91,8 +93,8 @@ export async function findCause(
   if (single !== undefined) return { usual: usual.variant, ...single };
   // Few clients may all meet nodes that refuse them, so that a kept finding could not pass.
   const { variant } = usual;
-  const rate = String(Math.max(10, Math.round(run.plan.rate / 4)));
-  await shows({ recording: faults, flags: { concurrency: '1n', rate } }, 'fewer clients');
+  const rate = Math.max(10, Math.round(run.plan.rate / 4));
+  await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
   return { usual: variant, ...(await countShown(usual, trials, options, { isBrief: isExact })) };
 }
 
@@ -125,7 +127,7 @@ async function singleCalls(
   // Elsewhere than in simulated time, the last call seldom comes at the same moment.
   for (const isRepeated of isExact ? [false, true] : [true]) {
     const recording = scriptOfRun(run, violation, isRepeated);
-    const variant = { recording, flags: usual.variant.flags };
+    const variant = { recording, overrides: usual.variant.overrides };
     const count = recording.operations?.length ?? 0;
     const { shown, runs } = isExact
       ? await trials.run(variant, { tries: seedsOfCalls, enough: 1 })

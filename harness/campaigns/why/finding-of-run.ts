@@ -5,10 +5,11 @@ import type { History } from '../../../checkers/history/history.ts';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { causeSentence } from '../../../reports/model/cause-sentence.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
-import { shellWords } from '../../core/process/shell-words.ts';
+import { toCommand } from '../../plan/config-command.ts';
 import { type FaultRecording, faultRecording } from '../../plan/fault-recording.ts';
 import { aimedAtRoles } from '../../plan/fault-roles.ts';
 import { findingFormat, type KeptFinding } from '../../plan/kept-finding.ts';
+import type { SavedConfig } from '../../plan/saved-config.ts';
 import { recordedUntil } from '../../plan/shorter-recording.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { today } from '../gate/run-gate.ts';
@@ -21,11 +22,11 @@ export const usualTries = 20;
 /** Of a claim to lead until it is seen, on a busy machine. */
 const mostDelayNanos = 1e9;
 
-/** `words`: the command without faults and seed. */
+/** `config`: the test without its faults and seed. */
 export function findingOfRun(
   run: TestRun,
   recording: FaultRecording,
-  words: readonly string[],
+  config: SavedConfig,
   isShrunk = false,
 ): KeptFinding {
   const { nodes, faults, lengthMs, calls } = recording;
@@ -34,7 +35,7 @@ export function findingOfRun(
     violation: violationSentence(run, isShrunk),
     kinds: kindsOfRun(run),
     failedOn: today(),
-    test: shellWords(['faultline', ...words]),
+    test: toCommand(config),
     seed: run.plan.seed,
     tries: usualTries,
     nodes: [...nodes],

@@ -4,6 +4,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import { findingText } from '../../plan/kept-finding.ts';
+import type { SavedConfig } from '../../plan/saved-config.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
@@ -20,12 +21,8 @@ export interface SavedCause {
   readonly messages: readonly string[];
 }
 
-/** `words`: the command of the workload's clients, without faults and seed. */
-export async function saveCause(
-  cause: Cause,
-  words: readonly string[],
-  signal: AbortSignal,
-): Promise<SavedCause> {
+/** `config`: the test with the workload's clients, without its faults and seed. */
+export async function saveCause(cause: Cause, config: SavedConfig, signal: AbortSignal): Promise<SavedCause> {
   const { shown, times, tries, usual } = cause;
   const run = await readJudgedRun(shown.folder);
   const [found] = run.result.counterexamples ?? [];
@@ -41,7 +38,7 @@ export async function saveCause(
   await writeReports({ ...run, notes }, openRunFolder(shown.folder), () => {});
   await writeFile(
     join(shown.folder, causeFile),
-    findingText(findingOfRun(run, usual.recording, words, true)),
+    findingText(findingOfRun(run, usual.recording, config, true)),
   );
   return { sentence, messages };
 }

@@ -10,8 +10,8 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { type FaultRecording, recordedInjections } from '../../plan/fault-recording.ts';
 import { wholeNumber } from '../../plan/flag-values.ts';
-import type { PlannedArguments } from '../../plan/plan-arguments.ts';
-import { repeatedWords, withoutFlags } from '../../plan/repeated-words.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
+import { parseSavedConfig, without } from '../../plan/saved-config.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-folder/read-run.ts';
@@ -25,11 +25,7 @@ import { type Shown, TrialRuns } from './trial-runs.ts';
 
 const DEFAULT_TRIES = 3;
 
-export async function shrinkTest(
-  args: TestArguments,
-  words: readonly string[],
-  { plan, recording }: PlannedArguments,
-): Promise<number> {
+export async function shrinkTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
   const tries = wholeNumber('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
   const all = recording as FaultRecording;
   const folder = await createSeriesFolder(args.out, 'thin', new Date());
@@ -40,7 +36,7 @@ export async function shrinkTest(
   const { signal } = interruption;
   await using trials = new TrialRuns({
     folder,
-    words: withoutFlags(repeatedWords(words, plan), ['faults', 'fail-fast']),
+    config: without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast'),
     plan: plan.summary,
     kinds: await kindsIn(args.faults ?? ''),
     signal,
@@ -49,7 +45,7 @@ export async function shrinkTest(
   let lastFailure: string | undefined;
   const shows = async (some: FaultRecording, what: string): Promise<boolean> => {
     if (signal.aborted) return false;
-    const variant = { recording: some, flags: {} };
+    const variant = { recording: some, overrides: {} };
     const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, isBrief: true });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
@@ -71,7 +67,7 @@ export async function shrinkTest(
   const command = traitsOf(plan.summary.environment).isDeterministic
     ? ['replay', shown.folder]
     : [
-        ...(await trials.commandOf({ recording: best.recording, flags: {} }, '.')),
+        ...(await trials.commandOf({ recording: best.recording, overrides: {} }, '.')),
         '--seed',
         String(shown.seed),
       ];

@@ -4,18 +4,19 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
+import { toConfirmedArgv } from '../../plan/config-command.ts';
 import type { FaultRecording } from '../../plan/fault-recording.ts';
 import { faultFileText } from '../../plan/recorded-faults.ts';
-import { withoutFlags } from '../../plan/repeated-words.ts';
+import type { SavedConfig } from '../../plan/saved-config.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { seedOfRound, testCell } from '../gate/repeated-test.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { isSameKind } from './same-kind.ts';
 
-/** What is repeated: the faults at their moments, and the flags that differ from those of the run. */
+/** What is repeated: the faults at their moments, and the settings that differ from those of the run. */
 export interface Variant {
   readonly recording: FaultRecording;
-  readonly flags: Readonly<Record<string, string>>;
+  readonly overrides: Partial<SavedConfig>;
 }
 
 export interface Shown {
@@ -37,8 +38,8 @@ export interface Outcome {
 export interface TrialRunsOptions {
   /** The folder of all trials. */
   readonly folder: string;
-  /** The command of the run without `faultline`, faults and seed. */
-  readonly words: readonly string[];
+  /** The test without its faults and seed. */
+  readonly config: SavedConfig;
   readonly plan: PlanSummary;
   /** The violations of the run. */
   readonly kinds: readonly string[];
@@ -120,11 +121,8 @@ export class TrialRuns implements AsyncDisposable {
   }
 
   /** Without faults and seed. */
-  usualWords({ flags }: Variant): readonly string[] {
-    return [
-      ...withoutFlags(this.#options.words, Object.keys(flags)),
-      ...Object.entries(flags).flatMap(([flag, value]) => [`--${flag}`, value]),
-    ];
+  configOf({ overrides }: Variant): SavedConfig {
+    return { ...this.#options.config, ...overrides };
   }
 
   /** Without a seed. */
@@ -133,6 +131,6 @@ export class TrialRuns implements AsyncDisposable {
     const file = join(folder, name, faultFile);
     await mkdir(join(folder, name), { recursive: true });
     await writeFile(file, faultFileText(variant.recording));
-    return [...this.usualWords(variant), '--faults', file];
+    return toConfirmedArgv({ ...this.configOf(variant), faults: file });
   }
 }

@@ -50,7 +50,7 @@ describe('the built-in register', { timeout }, () => {
       seed: 1,
       out: place.path,
     };
-    const { run } = await runTest(planTest(config, []));
+    const { run } = await runTest(planTest(config));
     expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
   });
 });

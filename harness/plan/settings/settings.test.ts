@@ -70,5 +70,5 @@ it.each<[object, string]>([
   [{ values: 'smal' }, "did you mean 'small'?"],
   [{ running: { clientPort: 70_000 } }, '--client-port: 70000; allowed: 1 to 65535'],
 ])('%j is rejected in a config as on the command line', (invalid, message) => {
-  expect(() => planTest({ workload: 'register', ...invalid }, [])).toThrow(message);
+  expect(() => planTest({ workload: 'register', ...invalid })).toThrow(message);
 });

@@ -120,21 +120,22 @@ export function planTrial(drawn: Trial, options: TrialOptions = {}): WatchedPlan
     },
   });
   const keys = new Set<string>();
-  const planned = planTest(
-    {
-      ...size,
-      workload: workload === undefined ? 'register' : listWorkload(trial),
-      environment,
-      system: recordKeys(systemOf(trial, profile), keys),
-      nodes: scenario?.nodes ?? trial.nodes,
-      nemesis: nemesis.length === 0 ? ['none'] : nemesis,
-      failFast: endsAt === 'violation',
-      ...(out === undefined ? {} : { out }),
-    },
-    ['fuzz'],
-  );
+  const planned = planTest({
+    ...size,
+    workload: workload === undefined ? 'register' : listWorkload(trial),
+    environment,
+    system: recordKeys(systemOf(trial, profile), keys),
+    nodes: scenario?.nodes ?? trial.nodes,
+    nemesis: nemesis.length === 0 ? ['none'] : nemesis,
+    failFast: endsAt === 'violation',
+    ...(out === undefined ? {} : { out }),
+  });
   // Trials check liveness in their last phase, with a minority that stays broken.
-  const plan = { ...planned, recovery: undefined };
+  const plan = {
+    ...planned,
+    summary: { ...planned.summary, command: `faultline fuzz --seed ${trial.seed}` },
+    recovery: undefined,
+  };
   const watched = { world: () => world, broken: () => broken, left: () => left };
   if (scenario !== undefined) return { ...watched, plan: { ...plan, script: scriptOf(scenario) } };
   const { nodes } = plan.summary;

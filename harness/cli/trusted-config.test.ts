@@ -1,0 +1,52 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { rememberStart } from '../core/started-here.ts';
+import { toCommand } from '../plan/config-command.ts';
+import type { SavedConfig } from '../plan/saved-config.ts';
+import { identityOf, testOfRun } from '../plan/test-of-run.ts';
+import { trustedConfig } from './trusted-config.ts';
+
+let folder = '';
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'faultline-trust-'));
+  vi.stubEnv('XDG_STATE_HOME', folder);
+});
+afterEach(async () => {
+  vi.unstubAllEnvs();
+  await rm(folder, { recursive: true, force: true });
+});
+
+const harmlessCommand = 'faultline test register --env sim';
+const open = (config: SavedConfig, system?: string) =>
+  trustedConfig(folder, testOfRun(folder, { config, command: harmlessCommand, seed: 1 }), system);
+
+it.each<[Partial<SavedConfig>, string]>([
+  [{ system: './sent.mjs' }, 'has --system ./sent.mjs'],
+  [{ environment: 'sim', system: './sent.mjs' }, 'no run of this machine has used its store'],
+  [{ environment: 'sim', workload: './sent.mjs' }, 'has the workload ./sent.mjs'],
+  [{ environment: 'sim', system: 'etcd', bin: './sent' }, 'has --bin'],
+  [{ environment: 'containers', nodes: ['a'] }, 'has --env containers'],
+  [{ environment: 'docker', baseImage: 'other' }, 'has --base-image'],
+  [{ running: { startCommand: 'true' } }, 'has --start-command'],
+])('a foreign run is rejected, with a saved config or only a command: %j', async (settings, message) => {
+  const config = { workload: 'register', ...settings };
+  await expect(open(config)).rejects.toThrow(message);
+  const older = testOfRun(folder, { command: toCommand(config), seed: 1 });
+  await expect(trustedConfig(folder, older)).rejects.toThrow(message);
+});
+
+it('a foreign run may use built-in code, and the adapter that the user names', async () => {
+  const builtIn = { workload: 'set', environment: 'sim', mutant: 'stale-read', faults: 'faults.json' };
+  expect(await open(builtIn)).toEqual(builtIn);
+  const adapter = { workload: 'set', system: './store.mjs' };
+  expect(await open(adapter, './store.mjs')).toEqual(adapter);
+});
+
+it('a test that ran on this machine is trusted with any seed, until its config is edited', async () => {
+  const config = { workload: 'echo', bin: './node', seed: 2 };
+  rememberStart(['plan', identityOf({ ...config, seed: 1 })]);
+  expect(await open(config)).toEqual(config);
+  await expect(open({ ...config, bin: './other' })).rejects.toThrow('has --bin');
+});

@@ -1,0 +1,27 @@
+// The config of a saved run, for commands that run it again. The run directory may come from another machine.
+
+import { refuseForeignStore } from '../campaigns/simulation/store-of-run.ts';
+import { traitsOf } from '../core/environment-traits.ts';
+import { toArgv } from '../plan/config-command.ts';
+import { type SavedConfig, without } from '../plan/saved-config.ts';
+import { settings } from '../plan/settings/settings.ts';
+import type { TestOfRun } from '../plan/test-of-run.ts';
+import { refuseForeignPlan } from './refuse-foreign-plan.ts';
+
+/** `allowedSystem`: the adapter that the user named. Throws UsageError for a foreign run that names other code or hosts. */
+export async function trustedConfig(
+  folder: string,
+  { config, identity }: TestOfRun,
+  allowedSystem?: string,
+): Promise<SavedConfig> {
+  // Not the environment in the run's summary, which can differ from the one that would run.
+  const { isDeterministic } = traitsOf(config.environment ?? settings.environment.default);
+  // Recorded faults are data, and in a simulation they reach nothing outside it.
+  let unchecked = isDeterministic ? without(config, 'faults') : config;
+  if (isDeterministic && config.system !== undefined && allowedSystem === undefined) {
+    await refuseForeignStore(folder, config.system);
+    unchecked = without(unchecked, 'system');
+  }
+  await refuseForeignPlan({ folder, plan: identity, commands: [toArgv(unchecked)], system: allowedSystem });
+  return config;
+}
