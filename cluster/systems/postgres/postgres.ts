@@ -29,6 +29,7 @@ export function postgres({
 }: {
   readonly isolation?: 'read committed' | 'repeatable read' | 'serializable';
 } = {}): Store<Socket> {
+  let majorVersion = Number.POSITIVE_INFINITY;
   const transact: Transact = async (socket, work) => {
     await query(socket, `begin isolation level ${isolation}`);
     const result = await work();
@@ -41,8 +42,10 @@ export function postgres({
     usualPorts: { client: 5432 },
     dataFiles: ['db/pg_wal/*', 'db/base/**'],
     files: () => ({ 'hba.conf': 'host all all all trust\nhost replication all all trust\n' }),
-    setUp: ({ run, data }) =>
-      run(withPrograms('initdb', '--username=test', '--no-sync', `${data}/db`), 60_000),
+    async setUp({ run, data }) {
+      await run(withPrograms('initdb', '--username=test', '--no-sync', `${data}/db`), 60_000);
+      majorVersion = Number(await run(['cat', `${data}/db/PG_VERSION`]));
+    },
     join({ run, data, nodes: [primary] }) {
       const [host = '', port = ''] = primary?.client.split(':') ?? [];
       const from = ['--username=test', `--host=${host}`, `--port=${port}`];
@@ -58,7 +61,7 @@ export function postgres({
         `hba_file=${data}/hba.conf`,
         `unix_socket_directories=${data}`,
         // Standbys join at the same time, and the checkpoint of one would remove the log that another is about to copy.
-        'wal_keep_size=1GB',
+        majorVersion < 13 ? 'wal_keep_segments=64' : 'wal_keep_size=1GB',
       ];
       return withPrograms('postgres', '-D', `${data}/db`, ...settings.flatMap((setting) => ['-c', setting]));
     },
