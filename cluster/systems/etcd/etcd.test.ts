@@ -18,6 +18,7 @@ test.each([
     listen: ports,
     advertise: ports,
     nodes: [],
+    settings: { snapshotEntries: 7 },
     run,
   } as unknown as StoreNode;
   const store = etcd({ snapshotCount: 7 });
