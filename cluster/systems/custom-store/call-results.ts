@@ -2,6 +2,7 @@
 
 import { reportsNoEffect } from '../../../checkers/formats/fields/field-roles.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { withoutStack } from '../../../harness/core/without-stack.ts';
 
 /** The store answered that the call was not done. The connection stays good. */
 export class RefusedError extends Error {
@@ -85,7 +86,7 @@ export async function valueOfReply(answer: unknown, f: string): Promise<{ readon
   if (isResponse(answer)) {
     // Read to the end, so that the connection can be reused.
     if (!answer.bodyUsed) await answer.arrayBuffer();
-    if (!answer.ok) throw new RefusedError(`${f}: HTTP ${answer.status}`, answer.status);
+    if (!answer.ok) throw withoutStack(() => new RefusedError(`${f}: HTTP ${answer.status}`, answer.status));
     return {};
   }
   if (Array.isArray(answer) || f === 'echo') return valueOf(answer, f);

@@ -5,6 +5,7 @@ import { errorText } from '../../../harness/core/error-text.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { withoutStack } from '../../../harness/core/without-stack.ts';
 import { failedOutcome, failure } from '../../client/exchange.ts';
 import {
   describeResult,
@@ -56,7 +57,7 @@ export async function openStoreClient<Connection>(
     connection = await withFreshSignal(signal, (fresh) => openConnection(store, at, fresh));
   } catch (error) {
     await time.sleep(afterFailureMs, signal).catch(() => {});
-    throw new Error(errorText(error), { cause: error });
+    throw withoutStack(() => new Error(errorText(error), { cause: error }));
   }
   const written = writtenKinds.get(store) ?? new Set();
   writtenKinds.set(store, written);
@@ -108,7 +109,7 @@ async function openConnection<Connection>(
 ): Promise<Connection> {
   if (store.connect !== undefined) return store.connect(at, signal);
   if (!(await acceptsConnections(at, signal, openForMs)))
-    throw new Error(`nothing listens at ${at.host}:${at.port}`);
+    throw withoutStack(() => new Error(`nothing listens at ${at.host}:${at.port}`));
   return at as Connection;
 }
 

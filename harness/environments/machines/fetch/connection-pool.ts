@@ -1,6 +1,7 @@
 // Connections that carry one HTTP request at a time, and are used again. Errors have the form that Node's `fetch` gives them.
 
 import { connect, type Socket } from 'node:net';
+import { withoutStack } from '../../../core/without-stack.ts';
 import { ArrivingBody, FetchError } from './buffered-response.ts';
 import type { PlainRequest } from './plain-request.ts';
 import { type ResponseHead, ResponseParser } from './response-parser.ts';
@@ -45,7 +46,7 @@ export class ConnectionPool {
       };
       const abort = (): void => fail(signal?.reason);
       const broken = (cause: unknown): void =>
-        fail(new FetchError(hasHead ? 'terminated' : 'fetch failed', { cause }));
+        fail(withoutStack(() => new FetchError(hasHead ? 'terminated' : 'fetch failed', { cause })));
       const body = new ArrivingBody(() => broken(undefined));
       const parser = new ResponseParser({
         head(head) {
