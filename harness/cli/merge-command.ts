@@ -11,7 +11,8 @@ import { print } from '../terminal/runnable-commands.ts';
 
 export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {
   const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
-  if (found.every((each) => each?.isFile())) return (await import('./merge-trials.ts')).mergeTrials(paths);
+  if (found.every((each) => each?.isFile()))
+    return (await import('../campaigns/fuzz/merge-trials.ts')).mergeTrials(paths);
   const folders = [...new Set((await Promise.all(paths.map(gateFolders))).flat())];
   const gate = mergedGate(await readGates(folders));
   const folder = await createSeriesFolder(out, 'gate', new Date());

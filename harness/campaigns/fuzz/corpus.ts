@@ -85,7 +85,7 @@ export async function corpusFiles(folder: string): Promise<readonly string[]> {
 /** Returns the path. Saving the same trial again replaces the file. */
 export async function saveTrial(
   folder: string,
-  { trial, digest }: TrialResult,
+  { trial, digest }: Pick<TrialResult, 'trial' | 'digest'>,
   finding: Finding,
 ): Promise<string> {
   const mutant = trial.mutant === undefined ? '' : `-${trial.mutant}`;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
-import { fuzzPlan } from '../../cli/fuzz-plan.ts';
+import { fuzzPlan } from '../../cli/arguments/fuzz-plan.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
 import { drawTrial } from './trial/trial.ts';
 
@@ -77,8 +77,8 @@ describe('seeds', () => {
     ['3..9', [3, 9, Infinity]],
     ['500..', [500, Infinity, 60_000]],
   ])('%s are searched to the last one, or else for a minute', (seeds, expected) => {
-    const { firstSeed, lastSeed, limitMs } = fuzzPlan({ ...args, seeds });
-    expect([firstSeed, lastSeed, limitMs]).toEqual(expected);
+    const { firstSeed, lastSeed, timeLimitMs } = fuzzPlan({ ...args, seeds });
+    expect([firstSeed, lastSeed, timeLimitMs]).toEqual(expected);
   });
 
   it.each([

@@ -1,6 +1,7 @@
 // Counts the findings of a campaign, and measures how fast its trials run.
 
 import { shellWords } from '../../core/process/shell-words.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
 import { trialFaults } from './trial/draw-faults.ts';
 import type { FindingKind } from './trial/run-trial.ts';
 
@@ -90,4 +91,18 @@ export class Tally {
         : [`what happened, in a few steps: ${shellWords(['faultline', 'shrink', this.firstKept])}`]),
     ];
   }
+}
+
+/** `description` says what the trial found. */
+export function findingLine({ seed, kept }: TrialLine, description: string): string {
+  return `seed ${seed}: ${description}${kept === undefined ? '' : `; saved as ${kept}`}`;
+}
+
+/** A violation outranks a harness failure. If no trial reached a verdict, the result is unknown. */
+export function fuzzExitCode({ found, trials, unknown, findings }: Tally, isInterrupted: boolean): number {
+  const harnessFailures = found.get('harness') ?? 0;
+  if (findings > harnessFailures) return exitCodes.violation;
+  if (harnessFailures > 0) return exitCodes.harnessFailure;
+  if (isInterrupted) return exitCodes.interrupted;
+  return unknown === trials ? exitCodes.unknown : exitCodes.valid;
 }

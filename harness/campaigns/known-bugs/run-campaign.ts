@@ -44,7 +44,7 @@ export async function runCampaign(
   await mkdir(directory, { recursive: true });
   const dropsRoot = needsUser === true && process.getuid?.() === 0;
   if (dropsRoot) await chown(directory, nobody, nobody);
-  const words = ['fuzz', ...system, '--for', '24h', '--json'];
+  const words = ['fuzz', ...system, '--for', '24h', '--jobs', '1', '--json'];
   const child = execa(process.execPath, [programPath('harness/cli/main.ts'), ...words], {
     cwd: directory,
     env: { ...env, ...(dropsRoot && { HOME: directory }) },

@@ -22,7 +22,6 @@ interface TrialOptions {
   readonly corpus: string;
   /** Absent: the default, which follows the cost of the trials so far. */
   readonly cpuLimitMs: number | undefined;
-  readonly signal: AbortSignal;
 }
 
 export class StoreTrials {
@@ -35,10 +34,10 @@ export class StoreTrials {
     this.#options = options;
   }
 
-  async run(test: SeededTest): Promise<TrialLine> {
+  async run(test: SeededTest, signal: AbortSignal): Promise<TrialLine> {
     const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
     try {
-      return await this.#runIn(scratch, test);
+      return await this.#runIn(scratch, test, signal);
     } catch (error) {
       if (!(error instanceof EnvironmentError)) throw error;
       const finding = { kind: 'harness', summary: error.message } as const;
@@ -48,8 +47,8 @@ export class StoreTrials {
     }
   }
 
-  async #runIn(scratch: string, { seed, words }: SeededTest): Promise<TrialLine> {
-    const { corpus, signal, cpuLimitMs = defaultCpuLimitMs(this.#finishedCpuMs) } = this.#options;
+  async #runIn(scratch: string, { seed, words }: SeededTest, signal: AbortSignal): Promise<TrialLine> {
+    const { corpus, cpuLimitMs = defaultCpuLimitMs(this.#finishedCpuMs) } = this.#options;
     const plan = await planOf(words);
     const simulation = {
       signal,

@@ -29,7 +29,7 @@ export const fuzzSyntax = {
       describe: 'with --system: what the store promises, as for "test"',
     },
     allow: text('with --system: findings that are no violation, such as stale,duplicated'),
-    jobs: { ...number('number of parallel processes', 1), alias: 'j' },
+    jobs: { ...number('number of trials that run at the same time [one per core]'), alias: 'j' },
     shard: text('part of the seeds for this machine, such as 1/4 to 4/4 on four machines'),
     'until-failure': toggle('stop at the first failure'),
     steer: toggle('guide the search: vary trials that reached new behaviour'),

@@ -32,7 +32,7 @@ it('a violation is explained, kept, and tried by the gate until it is gone', {
 
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: it failed at try \d of 4/);
-  const failing = await place.start(...gate);
+  const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still fails, in 1 of \d$/m);
   expect(failing.exitCode).toBe(exitCodes.violation);
 

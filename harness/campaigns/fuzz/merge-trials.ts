@@ -1,13 +1,12 @@
 // `faultline merge` for the shards of a fuzz campaign, from their lines of `faultline fuzz --json`.
 
 import { open } from 'node:fs/promises';
-import { parseJson } from '../../checkers/json.ts';
-import { plural } from '../../reports/text/safe-text.ts';
-import { Tally, type TrialLine } from '../campaigns/fuzz/tally.ts';
-import { UsageError } from '../core/errors.ts';
-import { durationText } from '../plan/duration.ts';
-import { exitCodes } from '../run/exit-codes.ts';
-import { fuzzExitCode } from './fuzz-command.ts';
+import { parseJson } from '../../../checkers/json.ts';
+import { plural } from '../../../reports/text/safe-text.ts';
+import { UsageError } from '../../core/errors.ts';
+import { durationText } from '../../plan/duration.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { findingLine, fuzzExitCode, Tally, type TrialLine } from './tally.ts';
 
 /** A shard without trials, or one that was killed, is no pass. */
 export async function mergeTrials(files: readonly string[]): Promise<number> {
@@ -21,10 +20,9 @@ export async function mergeTrials(files: readonly string[]): Promise<number> {
         continue;
       }
       tally.add(line);
-      const { seed, finding, kept } = line;
-      if (finding === undefined) continue;
-      const where = kept === undefined ? '' : `; saved as ${kept}`;
-      process.stdout.write(`seed ${seed}: ${finding.kind}: ${finding.summary}${where}\n`);
+      const { finding } = line;
+      if (finding !== undefined)
+        process.stdout.write(`${findingLine(line, `${finding.kind}: ${finding.summary}`)}\n`);
     }
     if (tally.trials === before) missing.push(`${file} has no trials`);
   }

@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { exitCodes } from '../run/exit-codes.ts';
-import { type CommandFolder, commandFolder } from './end-to-end/tool-in-process.fixture.ts';
+import { type CommandFolder, commandFolder } from '../../cli/end-to-end/tool-in-process.fixture.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
 
 let folder: CommandFolder;
 beforeAll(async () => {
