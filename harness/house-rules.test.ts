@@ -110,6 +110,11 @@ describe('house rules', () => {
     expect(onCycles([...edges, ['runner', 'why']])).toEqual(expect.arrayContaining(['runner', 'why']));
   });
 
+  it('the top level of harness/cli holds only commands and the code that starts them', () => {
+    const allowed = /^harness\/cli\/(?:.+\/.+|.+-command|main|command-line|commands|parse|test-worker)\.ts$/;
+    expect(production.filter((file) => file.startsWith('harness/cli/') && !allowed.test(file))).toEqual([]);
+  });
+
   it('files are named in kebab-case for what they hold, never as a bag', () => {
     const bags = /^(utils?|helpers?|common|types|manager|base|misc|index)\./;
     expect(

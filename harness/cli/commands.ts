@@ -134,7 +134,7 @@ const completionSyntax = {
 export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
   Test: [
     command(testSyntax, async (args, argv) => {
-      const { resolveNamedTest } = await import('./named-test.ts');
+      const { resolveNamedTest } = await import('./arguments/named-test.ts');
       return (await import('./test-command.ts')).testCommand(await resolveNamedTest(args, argv));
     }),
     command(gateSyntax, async (args) => (await import('./gate-command.ts')).gateCommand(args)),

@@ -8,7 +8,7 @@ import { assumedTrial, faultTable, needsOf } from '../doctor/faults-by-environme
 import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, needsOfRunning, whyExcluded } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
-import { type ClusterFlags, findCluster } from './find-cluster.ts';
+import { type ClusterFlags, findCluster } from './arguments/find-cluster.ts';
 
 export async function doctorOfRunning(flags: ClusterFlags & { readonly json: boolean }): Promise<number> {
   const { provider, nodes } = await findCluster(flags);

@@ -22,6 +22,7 @@ import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { unknownName } from '../core/unknown-name.ts';
+import { refuseForeignPlan } from '../plan/refuse-foreign-plan.ts';
 import { defaults } from '../plan/test-options.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesFolder, latestSeries } from '../run/run-folder/series-folder.ts';
@@ -36,7 +37,6 @@ import {
   usualMatrix,
   withFlags,
 } from './arguments/gate-arguments.ts';
-import { refuseForeignPlan } from './refuse-foreign-plan.ts';
 
 export async function gateCommand(args: GateArguments): Promise<number> {
   const settings = gateSettings(args);

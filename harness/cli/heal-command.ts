@@ -10,8 +10,8 @@ import type { ArgumentsOf } from '../plan/read-words.ts';
 import { podSettings, withRunningNodes } from '../plan/running-cluster.ts';
 import { runningFromFlags } from '../plan/settings/config-flags.ts';
 import { exitCodes } from '../run/exit-codes.ts';
+import { configOf } from './arguments/find-cluster.ts';
 import type { healSyntax } from './commands.ts';
-import { configOf } from './find-cluster.ts';
 import { healContainers } from './heal-containers-command.ts';
 
 export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise<number> {

@@ -16,9 +16,9 @@ import { faultNeeds, leastNodes, parseFaultNames } from '../run/nemesis/registry
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
+import { findCluster } from './arguments/find-cluster.ts';
 import type { InjectArguments } from './arguments/inject-arguments.ts';
 import { cleanUp } from './clean-command.ts';
-import { findCluster } from './find-cluster.ts';
 
 export async function injectCommand(args: InjectArguments): Promise<number> {
   const [fault, ...others] = parseFaultNames(args.fault, { flag: 'inject', all: [] });

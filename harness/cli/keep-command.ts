@@ -11,6 +11,7 @@ import {
   type NamedFinding,
 } from '../campaigns/gate/findings/findings-folder.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
+import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { TestRunner } from '../campaigns/runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
@@ -32,7 +33,6 @@ import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
-import { trustedConfig } from './trusted-config.ts';
 
 export async function keepCommand(args: KeepArguments): Promise<number> {
   const tries = wholeNumber('tries', args.tries, 1, 1000);

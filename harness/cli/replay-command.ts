@@ -3,11 +3,11 @@
 import { isRunPath, readTrial } from '../campaigns/fuzz/corpus.ts';
 import { judgedByRules, rulesPrefix } from '../campaigns/fuzz/trial/judged-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
+import { replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runTest } from '../run/run-test.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
-import { replayRun } from './replay-run.ts';
 
 export async function replayCommand({ trial: path, out }: ReplayArguments): Promise<number> {
   if (await isRunPath(path)) return replayRun(path, out);

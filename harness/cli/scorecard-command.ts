@@ -16,6 +16,7 @@ import { defined } from '../core/defined.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { rememberStart } from '../core/started-here.ts';
+import { refuseForeignPlan } from '../plan/refuse-foreign-plan.ts';
 import { parseNodes, parseSeed } from '../plan/settings/value-types.ts';
 import { isSystemFile } from '../plan/system-file.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
@@ -26,7 +27,6 @@ import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { ScorecardArguments } from './arguments/scorecard-arguments.ts';
 import { cleanUp } from './clean-command.ts';
-import { refuseForeignPlan } from './refuse-foreign-plan.ts';
 import { compareCommand } from './scorecard-compare-command.ts';
 
 export async function scorecardCommand(args: ScorecardArguments): Promise<number> {

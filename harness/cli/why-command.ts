@@ -2,6 +2,7 @@
 
 import { plural, safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
 import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
@@ -28,7 +29,6 @@ import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { WhyArguments } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
-import { trustedConfig } from './trusted-config.ts';
 
 /** The most runs of a variant until the violation comes back. */
 const tries = 3;

@@ -2,11 +2,11 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
-import { configFromArgv } from '../plan/config-command.ts';
-import { planConfig } from '../plan/plan-config.ts';
-import { readSimulatedTest } from '../plan/test-of-run.ts';
-import { runTest } from '../run/run-test.ts';
+import { configFromArgv } from '../../plan/config-command.ts';
+import { planConfig } from '../../plan/plan-config.ts';
+import { readSimulatedTest } from '../../plan/test-of-run.ts';
+import { runTest } from '../../run/run-test.ts';
+import { trialOfRun } from '../fuzz/trial-of-run.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 
 async function folder(): Promise<string> {

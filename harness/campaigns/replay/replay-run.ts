@@ -2,15 +2,15 @@
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { singleLine } from '../../reports/text/safe-text.ts';
-import { writeReports } from '../check/write-reports.ts';
-import { simulatedMachines } from '../environments/machines/provider.ts';
-import { planConfig } from '../plan/plan-config.ts';
-import { readSimulatedTest } from '../plan/test-of-run.ts';
-import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
-import { readSavedRun } from '../run/run-folder/read-run.ts';
-import { runTest } from '../run/run-test.ts';
-import { version } from '../run/version.ts';
+import { singleLine } from '../../../reports/text/safe-text.ts';
+import { writeReports } from '../../check/write-reports.ts';
+import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { planConfig } from '../../plan/plan-config.ts';
+import { readSimulatedTest } from '../../plan/test-of-run.ts';
+import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
+import { readSavedRun } from '../../run/run-folder/read-run.ts';
+import { runTest } from '../../run/run-test.ts';
+import { version } from '../../run/version.ts';
 import { trustedConfig } from './trusted-config.ts';
 
 /**
@@ -28,7 +28,7 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   }
   const { plan } = await planConfig({ ...config, out });
   if (plan.environment === simulatedMachines)
-    return (await import('../campaigns/simulation/replay-store.ts')).replayStore(folder, plan);
+    return (await import('../simulation/replay-store.ts')).replayStore(folder, plan);
   const { run, folder: again } = await runTest(plan);
   await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
   const differences = await differencesOf(folder, again.path, saved.partial);

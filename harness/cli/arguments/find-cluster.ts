@@ -1,15 +1,15 @@
 // The running cluster that the flags of a command name.
 
-import { defined } from '../core/defined.ts';
-import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
-import { UsageError } from '../core/errors.ts';
-import { environmentOf } from '../plan/environments.ts';
-import { separated } from '../plan/flag-values.ts';
-import { isOfRunningNodes, withRunningNodes } from '../plan/running-cluster.ts';
-import { runningFromFlags } from '../plan/settings/config-flags.ts';
-import { runningEnvironments } from '../plan/settings/scopes.ts';
-import type { TestConfig } from '../plan/test-config.ts';
-import type { RunningFlags } from '../plan/test-options.ts';
+import { defined } from '../../core/defined.ts';
+import type { EnvironmentProvider, NodeName } from '../../core/environment.ts';
+import { UsageError } from '../../core/errors.ts';
+import { environmentOf } from '../../plan/environments.ts';
+import { separated } from '../../plan/flag-values.ts';
+import { isOfRunningNodes, withRunningNodes } from '../../plan/running-cluster.ts';
+import { runningFromFlags } from '../../plan/settings/config-flags.ts';
+import { runningEnvironments } from '../../plan/settings/scopes.ts';
+import type { TestConfig } from '../../plan/test-config.ts';
+import type { RunningFlags } from '../../plan/test-options.ts';
 
 export interface ClusterFlags extends RunningFlags {
   readonly env: string;

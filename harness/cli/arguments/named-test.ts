@@ -1,17 +1,17 @@
 // `faultline test NAME`: a test of the config file instead of a workload.
 
 import { dirname } from 'node:path';
-import { allWorkloads } from '../../workloads/registry.ts';
-import { matrixOf } from '../campaigns/gate/gate-config.ts';
-import { findConfig, loadConfig } from '../campaigns/gate/load-config.ts';
-import { type Matrix } from '../campaigns/gate/matrix.ts';
-import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
-import { UsageError } from '../core/errors.ts';
-import { unknownName } from '../core/unknown-name.ts';
-import { flagsToArgv } from '../plan/flag-values.ts';
-import { readWords } from '../plan/read-words.ts';
-import { isSystemFile } from '../plan/system-file.ts';
-import { type TestArguments, testSyntax } from '../plan/test-options.ts';
+import { allWorkloads } from '../../../workloads/registry.ts';
+import { matrixOf } from '../../campaigns/gate/gate-config.ts';
+import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
+import { type Matrix } from '../../campaigns/gate/matrix.ts';
+import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
+import { UsageError } from '../../core/errors.ts';
+import { unknownName } from '../../core/unknown-name.ts';
+import { flagsToArgv } from '../../plan/flag-values.ts';
+import { readWords } from '../../plan/read-words.ts';
+import { isSystemFile } from '../../plan/system-file.ts';
+import { type TestArguments, testSyntax } from '../../plan/test-options.ts';
 
 /**
  * If the positional argument names a test of the config file, the result has that test's settings, overridden by the flags in `argv`.

@@ -4,12 +4,12 @@ import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 import { wasStartedHere } from '../core/started-here.ts';
-import type { Flag } from '../plan/flag.ts';
-import { isOfRunningNodes } from '../plan/running-cluster.ts';
-import { runningSettings, settings } from '../plan/settings/settings.ts';
-import { isSystemFile } from '../plan/system-file.ts';
-import { testOptions } from '../plan/test-options.ts';
 import { realPathIn } from '../run/run-folder/file-in-folder.ts';
+import type { Flag } from './flag.ts';
+import { isOfRunningNodes } from './running-cluster.ts';
+import { runningSettings, settings } from './settings/settings.ts';
+import { isSystemFile } from './system-file.ts';
+import { testOptions } from './test-options.ts';
 
 /** Flags that name files, commands, images or machines, or that answer a question for the user. */
 const reaching: readonly string[] = [
