@@ -40,7 +40,38 @@ const clusters = [
   'reports/**/*-in-browser.test.ts',
 ];
 
+/** Left out of `npm run test:quick`, besides the clusters: each takes more than a few seconds, or needs root. */
+const heavy = [
+  '**/*.{property,contract}.test.ts',
+  '**/{differential,threads,fact-check}/**',
+  'checkers/bench/**',
+  'checkers/budget/every-checker.*',
+  'checkers/consistency/recording-settings.*',
+  'checkers/formats/{damaged-bytes,decode-file,history-file-memory,round-trip}.*',
+  'checkers/formats/*/{line-reader,read-table,remove-versions,scan-table}.*',
+  'checkers/linearizability/{any-state,check,partition,portfolio-agreement,recorded}.*',
+  'checkers/linearizability/*/{assumptions,culprit,refuted-answer}.*',
+  'checkers/objects/**/{brute-force,models,removable-together,unknown-start}.*',
+  'checkers/online/online-checker.*',
+  'checkers/transactions/*/{explanations,transaction-line-reader}.*',
+  'cluster/{demos,scenarios}/**',
+  'cluster/server/storage/log-damage.*',
+  'cluster/simulator/**/{registry,simulated-environment,world}.*',
+  'harness/{docs-examples,prepare}.*',
+  'harness/campaigns/**/{gate-reports,scorecard,shrink}.*',
+  'harness/campaigns/runner/**',
+  'harness/check/judge-files.*',
+  'harness/core/clock-skew/**',
+  'harness/doctor/doctor.*',
+  'harness/environments/*/{hosts,native}/**',
+  'harness/plan/{degenerate-stores,explanation-facts,kv-workload,workloads}.*',
+  'harness/run/liveness.*',
+  'reports/html/html-report.*',
+];
+
 const root = import.meta.dirname;
+const script = process.env['npm_lifecycle_event'];
+const isQuick = script === 'test:quick';
 
 /**
  * `npm test` has just compiled the sources, and its tests get those modules, loaded by Node.js itself. In modules that Vitest loads,
@@ -57,7 +88,7 @@ const compiledModules: Plugin = {
   },
 };
 
-const plugins = process.env['npm_lifecycle_event'] === 'test' ? [compiledModules] : [];
+const plugins = script === 'test' || isQuick ? [compiledModules] : [];
 
 /** They replace a module, which only Vitest's loader can. */
 const mocking = ['checkers/formats/table/scan-table.test.ts'];
@@ -92,7 +123,7 @@ export default defineConfig({
         test: {
           name: 'computation',
           include: ['{harness,cluster,checkers,workloads,reports,docker}/**/*.test.ts'],
-          exclude: [...clusters, ...mocking],
+          exclude: [...clusters, ...mocking, ...(isQuick ? heavy : [])],
           maxWorkers: 3,
           sequence: { groupOrder: 1 },
         },

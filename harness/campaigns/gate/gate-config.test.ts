@@ -52,7 +52,7 @@ describe('matrixOf', () => {
       axes: { env: ['local'], system: ['./etcd'], nemesis: ['partition,kill', 'pause', 'none'] },
       seeds: [4, 5],
       hasRandomSeeds: false,
-      flags: { nodes: 'a1,a2', 'time-limit': '5s', 'memory-budget': 100 },
+      flags: { nodes: 'a1,a2', 'time-limit': '5s', 'memory-budget': '100' },
     });
   });
 
