@@ -12,6 +12,7 @@ import { localEnvironment } from '../environments/local/provider.ts';
 import { simulatedMachines } from '../environments/machines/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
+import { settings } from './settings/settings.ts';
 import type { TestConfig } from './test-config.ts';
 
 interface NamedEnvironment {
@@ -88,7 +89,7 @@ function isOurs(system: TestConfig['system'] = 'register'): boolean {
 }
 
 export function environmentOf(config: TestConfig, seed: number): EnvironmentProvider {
-  const { environment = 'local' } = config;
+  const { environment = settings.environment.default } = config;
   if (typeof environment !== 'string') return environment;
   return entryNamed('--env', environment, environments).make(config, seed);
 }

@@ -100,6 +100,8 @@ test('a file of faults is read as it was written, and a mistake in it is named',
     const recording = faultRecording(plan, History.of([...events, ...recovery]));
     await writeFile(path, faultFileText(recording));
     expect(await recordedFaults(path)).toEqual(recording);
+    await writeFile(path, faultFileText({ ...recording, isFinding: true }));
+    expect(await recordedFaults(path)).toEqual({ ...recording, isFinding: true });
     await writeFile(path, faultFileText({ ...recording, lengthMs: -1 }));
     await expect(recordedFaults(path)).rejects.toThrow(/^--faults \S+: lengthMs: /);
   } finally {

@@ -16,6 +16,7 @@ const fileShape = v.strictObject({
   seed: wholeNumber,
   lengthMs: milliseconds,
   calls: callsShape,
+  isFinding: v.exactOptional(v.literal(true)),
   operations: v.exactOptional(
     v.array(
       v.strictObject({
