@@ -11,11 +11,6 @@ export async function installPackage(
   cache: string,
 ): Promise<Readonly<Record<string, string>>> {
   const prefix = join(cache, `${name}-${version}`);
-  if (from === 'pypi') {
-    if (!existsSync(prefix))
-      await execa('python3', ['-m', 'pip', 'install', '--target', prefix, `${name}==${version}`]);
-    return { PYTHONPATH: prefix };
-  }
   if (from === 'conda-forge') {
     const bin = join(prefix, 'bin');
     if (!existsSync(bin))

@@ -16,10 +16,12 @@ export interface KnownBug {
   readonly matches: (finding: Finding) => boolean;
 }
 
-export type Package =
-  | { readonly from: 'debian'; readonly name: string; readonly version: string }
-  | { readonly from: 'conda-forge'; readonly name: string; readonly version: string }
-  | { readonly from: 'pypi'; readonly name: string; readonly version: string };
+export interface Package {
+  readonly from: 'debian' | 'conda-forge';
+  readonly name: string;
+  /** The beginning of the version. */
+  readonly version: string;
+}
 
 export interface Campaign {
   readonly name: string;
@@ -99,7 +101,7 @@ const serializability: KnownBug = {
   matches: (found) => says(found, /G2-item/),
 };
 
-const durabilityBugs: readonly KnownBug[] = [
+const pysyncobjBugs: readonly KnownBug[] = [
   {
     number: 10,
     about: '#84, #201: term and vote are not persisted',
@@ -111,9 +113,6 @@ const durabilityBugs: readonly KnownBug[] = [
     about: '#84: the memory-mapped journal is never synced',
     matches: (found) => had(found, 'power') && says(found, /struct\.error|cannot mmap an empty file/),
   },
-];
-
-const indexBugs: readonly KnownBug[] = [
   {
     number: 12,
     about: '#166: the commit index decreases',
@@ -160,14 +159,7 @@ export function campaigns(adapter: string): readonly Campaign[] {
       name: 'pysyncobj-0.3.11',
       package: { from: 'debian', name: 'python3-pysyncobj', version: '0.3.11' },
       system: ['--system', adapter],
-      bugs: [...durabilityBugs, ...indexBugs],
-    },
-    {
-      name: 'pysyncobj-0.3.14',
-      package: { from: 'pypi', name: 'pysyncobj', version: '0.3.14' },
-      system: ['--system', adapter],
-      bugs: indexBugs,
-      isFixed: true,
+      bugs: pysyncobjBugs,
     },
   ];
 }

@@ -1,4 +1,4 @@
-// The adapter for server.py. It uses Debian's python3-pysyncobj, or the copy in PYTHONPATH.
+// The adapter for server.py. It uses Debian's python3-pysyncobj.
 import { once } from 'node:events';
 import net from 'node:net';
 
