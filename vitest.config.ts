@@ -13,7 +13,7 @@ const slow = [
   'harness/cli/',
   'harness/plan/workloads',
   'scorecard/scorecard.test',
-  'native/machines',
+  'native/simulator',
   'checkers/objects/models',
   'cluster/scenarios/',
   'cluster/systems/',

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 /** Built where there is a C compiler. */
-const machines = 'dist/harness/environments/machines/faultline-machines';
+const machines = 'dist/harness/environments/simulator/faultline-simulator';
 
 interface Manifest {
   readonly license: string;
@@ -35,7 +35,7 @@ describe('the packed package', () => {
     // The C sources are there for machines on which the binaries have to be built.
     const isCSource = (path: string) => /\/native\/(?!testdata).*\.[chS]$/.test(path);
     expect(paths).toContain('harness/core/clock-skew/native/stub.S');
-    expect(paths).toContain('dist/harness/environments/machines/sources/main.c');
+    expect(paths).toContain('dist/harness/environments/simulator/sources/main.c');
     const files = paths.filter((path) => !isCSource(path));
     expect(files).toContain('dist/harness/cli/main.js');
     if (existsSync(join(root, machines))) expect(files).toContain(machines);

@@ -8,8 +8,8 @@ import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
-import { insidePlace } from '../environments/machines/orders.ts';
-import { simulatedMachines } from '../environments/machines/provider.ts';
+import { insidePlace } from '../environments/simulator/orders.ts';
+import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { planConfig } from '../plan/plan-config.ts';
 import { parseSavedConfig } from '../plan/saved-config.ts';
 import { configFromFlags } from '../plan/settings/config-flags.ts';
@@ -38,7 +38,7 @@ export async function testCommand(
   const inside = insidePlace();
   const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
-    globalThis.fetch = (await import('../environments/machines/fetch/light-fetch.ts')).lightFetch(fetch);
+    globalThis.fetch = (await import('../environments/simulator/fetch/light-fetch.ts')).lightFetch(fetch);
   const planned = await planConfig({ ...configFromFlags(args), ...place });
   const { plan, warnings } = planned;
   refuseRepeating(args);
@@ -54,7 +54,7 @@ export async function testCommand(
   if (args.shrink) return (await import('../campaigns/why/shrink-test.ts')).shrinkTest(args, planned);
   if (args.repeat !== undefined)
     return (await import('../campaigns/gate/repeat-test.ts')).repeatTest(args, planned);
-  if (provider === simulatedMachines && inside === undefined)
+  if (provider === linuxSimulator && inside === undefined)
     return (await import('../campaigns/simulation/simulated-test.ts')).simulatedTest(args, planned, {
       // A gate tries each of its tests again where that was asked for.
       repeats: place.name === undefined,

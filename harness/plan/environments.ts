@@ -9,7 +9,7 @@ import { type EnvironmentName } from '../core/environment-traits.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
-import { simulatedMachines } from '../environments/machines/provider.ts';
+import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
 import { settings } from './settings/settings.ts';
@@ -43,7 +43,7 @@ export const environments: readonly NamedEnvironment[] = [
       'simulated machines in virtual time: fast, and a seed repeats a run; stores other than our own need Linux',
     all: [...usualFaults, 'power', 'clock'],
     make: ({ system, bin }, seed) =>
-      bin === undefined && isOurs(system) ? simEnvironment({ seed }) : simulatedMachines,
+      bin === undefined && isOurs(system) ? simEnvironment({ seed }) : linuxSimulator,
   },
   {
     name: 'docker',

@@ -10,10 +10,10 @@ import { UsageError } from '../core/errors.ts';
 import type { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { unknownName } from '../core/unknown-name.ts';
-import { insidePlace } from '../environments/machines/orders.ts';
-import { simulatedMachines } from '../environments/machines/provider.ts';
 import { MessageNetwork } from '../environments/messages/message-network.ts';
 import { withMessages } from '../environments/messages/provider.ts';
+import { insidePlace } from '../environments/simulator/orders.ts';
+import { linuxSimulator } from '../environments/simulator/provider.ts';
 import type { ResolvedConfig } from './test-config.ts';
 
 /** Of Faultline's own workloads: they use many sets and counters, and a program of Maelstrom is one. */
@@ -47,7 +47,7 @@ export function maelstromProgram(
     ...(workload === 'broadcast' && { broadcasts: topology }),
   });
   // Outside of the simulation, the plan only says what will run there.
-  const isOutside = base === simulatedMachines && insidePlace() === undefined;
+  const isOutside = base === linuxSimulator && insidePlace() === undefined;
   return { environment: isOutside ? base : withMessages(base, network), system };
 }
 

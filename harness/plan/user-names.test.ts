@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { storeSystem } from '../../cluster/systems/custom-store/custom-store-system.ts';
 import { systems } from '../../cluster/systems/registry.ts';
-import { simulatedMachines } from '../environments/machines/provider.ts';
+import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { repeat } from '../run/generator/sources.ts';
 import { runTest } from '../run/run-test.ts';
 import { planTest } from './plan-test.ts';
@@ -15,9 +15,7 @@ it.each(systems.map(({ name }) => name))(
   'an adapter named %s runs its own processes in simulated time',
   (name) => {
     const system = storeSystem({ name, start: () => ['true'], read: async () => 1, write: async () => {} });
-    expect(planTest({ workload: 'register', environment: 'sim', system }).environment).toBe(
-      simulatedMachines,
-    );
+    expect(planTest({ workload: 'register', environment: 'sim', system }).environment).toBe(linuxSimulator);
   },
 );
 

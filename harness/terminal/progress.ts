@@ -4,7 +4,7 @@ import { styleText } from 'node:util';
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { isSimulated } from '../../reports/model/run-facts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
-import { insidePlace } from '../environments/machines/orders.ts';
+import { insidePlace } from '../environments/simulator/orders.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
 import { OperationCounts } from '../run/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';

@@ -4,7 +4,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { readSimulatedTest } from '../../plan/test-of-run.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
@@ -27,7 +27,7 @@ export async function replayRun(folder: string, out: string): Promise<number> {
     say(`${folder} was made by version ${made}, this is ${version()}: a seed may mean another run here.`);
   }
   const { plan } = await planConfig({ ...config, out });
-  if (plan.environment === simulatedMachines)
+  if (plan.environment === linuxSimulator)
     return (await import('../simulation/replay-store.ts')).replayStore(folder, plan);
   const { run, folder: again } = await runTest(plan);
   await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));

@@ -1,6 +1,6 @@
 // What a container lacks, so that two runs of a seed can differ in it.
 
-import type { SimulationFacts } from '../../environments/machines/launch.ts';
+import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 
 /** A sentence without its full stop; undefined if it lacks nothing. */
 export function containerAdvice({

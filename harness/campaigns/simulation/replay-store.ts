@@ -4,7 +4,7 @@ import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
-import { readSimulationFacts, type SimulationFacts } from '../../environments/machines/launch.ts';
+import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import type { TestPlan } from '../../run/test-plan.ts';

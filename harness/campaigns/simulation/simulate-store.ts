@@ -10,7 +10,7 @@ import {
   launch,
   type Simulation,
   simulatorFailure,
-} from '../../environments/machines/launch.ts';
+} from '../../environments/simulator/launch.ts';
 import { toArgv } from '../../plan/config-command.ts';
 import { parseSavedConfig } from '../../plan/saved-config.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
@@ -61,7 +61,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     ...(onSpawn && { onSpawn }),
     signal,
     onLine(text) {
-      const [, own] = /^faultline-machines: (.*)$/.exec(text) ?? [];
+      const [, own] = /^faultline-simulator: (.*)$/.exec(text) ?? [];
       if (own === undefined) onLine(text);
       // The first line has the cause.
       else reason ??= own;

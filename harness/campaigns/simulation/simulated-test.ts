@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { writeReports } from '../../check/write-reports.ts';
-import type { SimulationFacts } from '../../environments/machines/launch.ts';
+import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
 import { defaults, type TestArguments } from '../../plan/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';

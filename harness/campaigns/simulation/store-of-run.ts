@@ -3,7 +3,7 @@
 import { resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
-import { readSimulationFacts } from '../../environments/machines/launch.ts';
+import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
 
 export function rememberStore(file: string): void {

@@ -6,7 +6,7 @@ import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
-import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { configFromArgv } from '../../plan/config-command.ts';
 import { wordsFor } from '../../plan/flag-values.ts';
 import { planConfig } from '../../plan/plan-config.ts';
@@ -77,7 +77,7 @@ function supportedFaults(system: System, nodes = 3): readonly string[] {
       leastNodes(fault) <= nodes &&
       faultTraits(fault).whyUnsupported(system) === undefined &&
       (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
-      faultNeeds(fault).every((need) => simulatedMachines.never?.(need) === undefined),
+      faultNeeds(fault).every((need) => linuxSimulator.never?.(need) === undefined),
   );
 }
 

@@ -3,7 +3,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readSimulationFacts } from '../../environments/machines/launch.ts';
+import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { readSimulatedTest } from '../../plan/test-of-run.ts';
 import { saveCalls } from './saved-calls.ts';

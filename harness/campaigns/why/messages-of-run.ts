@@ -3,7 +3,7 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
 import { momentText } from '../../../reports/text/time-text.ts';
-import { simulatedEpochMs } from '../../environments/machines/simulated-clock.ts';
+import { simulatedEpochMs } from '../../environments/simulator/simulated-clock.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { messagesDuring } from '../simulation/messages.ts';
 import { savedCalls } from '../simulation/saved-calls.ts';

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
-import { simulatedMachines } from '../../environments/machines/provider.ts';
+import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import type { TestConfig } from '../../plan/test-config.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
@@ -65,7 +65,7 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
     /** These need administration commands or replicated data. */
     const unsupported = /corrupt|snapshot|transfer|membership|move-shard|leave-group|stop-group/;
     const faults = [
-      ...possibleIn(simulatedMachines).filter((name) => !unsupported.test(name)),
+      ...possibleIn(linuxSimulator).filter((name) => !unsupported.test(name)),
       'touch',
       'pause:one/sidecar',
       'kill:one/db',

@@ -196,7 +196,7 @@ async function findSeparation(simulator: string): Promise<readonly string[]> {
     const check = ['--check', '--root', root, ...flags];
     const { exitCode, stderr } = await execa(simulator, check, { reject: false });
     if (exitCode === 0) return flags;
-    firstProblem ??= stderr.split('\n')[0]?.replace(/^faultline-machines: /, '');
+    firstProblem ??= stderr.split('\n')[0]?.replace(/^faultline-simulator: /, '');
   }
   throw new EnvironmentError(firstProblem ?? 'the simulator of machines does not start');
 }

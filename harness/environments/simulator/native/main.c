@@ -37,7 +37,7 @@ static struct {
 } options = {.root = "/mnt", .hasNamespaces = true};
 
 static const char usage[] =
-    "usage: faultline-machines --seed N --out FOLDER [--root FOLDER] [--keep PATH]... [--trace FILE] [--summary FILE] "
+    "usage: faultline-simulator --seed N --out FOLDER [--root FOLDER] [--keep PATH]... [--trace FILE] [--summary FILE] "
     "[--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
 
 static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {

@@ -11,7 +11,7 @@ import type { SimulationFacts } from '../launch.ts';
 export const built = fileURLToPath(
   new URL('../../../../dist/harness/environments/machines', import.meta.url),
 );
-export const simulator = `${built}/faultline-machines`;
+export const simulator = `${built}/faultline-simulator`;
 
 /** Says why not, and throws in CI. */
 export function canSimulate(): boolean {
@@ -25,7 +25,8 @@ export function canSimulate(): boolean {
 function findProblem(): string {
   if (process.platform !== 'linux' || process.arch !== 'x64')
     return 'only Linux on x86-64 can simulate machines';
-  if (!existsSync(simulator)) return 'faultline-machines is not built: install gcc, then run `npm run build`';
+  if (!existsSync(simulator))
+    return 'faultline-simulator is not built: install gcc, then run `npm run build`';
   return execaSync(simulator, ['--check'], { reject: false }).stderr;
 }
 

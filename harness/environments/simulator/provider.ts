@@ -19,7 +19,7 @@ const time: RunTime = {
   measureLag: () => ({ stop: () => ({ p50: 0, p99: 0, max: 0 }) }),
 };
 
-export const simulatedMachines: EnvironmentProvider = {
+export const linuxSimulator: EnvironmentProvider = {
   name: 'sim',
   simulatesController: true,
   never: missingInSimulation,

@@ -1,4 +1,4 @@
-// Copies the sources of `faultline-machines` into dist/ and compiles them. Where that is not possible, the rest of Faultline works
+// Copies the sources of `faultline-simulator` into dist/ and compiles them. Where that is not possible, the rest of Faultline works
 // without it. With --sanitize: a second binary beside it, which reports invalid memory accesses and undefined behavior.
 
 import { cpSync, rmSync, statSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { isSupported, simulatorBinary, sourcesBeside } from '../simulator-binary
 const root = fileURLToPath(
   new URL(import.meta.url.includes('/dist/') ? '../../../../..' : '../../../..', import.meta.url),
 );
-const sources = join(root, 'harness/environments/machines/native');
+const sources = join(root, 'harness/environments/simulator/native');
 const files = sourceFiles(sources);
 const sanitize = process.argv.includes('--sanitize');
 
@@ -31,7 +31,7 @@ if (!sanitize) copySources();
 const problem = isSupported(process) ? await build() : undefined;
 if (problem !== undefined) {
   process.stderr.write(
-    `faultline-machines is not built, so --env sim cannot run your own store: ${problem}\n`,
+    `faultline-simulator is not built, so --env sim cannot run your own store: ${problem}\n`,
   );
   if (process.env['CI'] !== undefined) process.exitCode = 1;
 }

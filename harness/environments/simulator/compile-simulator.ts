@@ -1,4 +1,4 @@
-// Compiles the C sources of `faultline-machines`.
+// Compiles the C sources of `faultline-simulator`.
 
 import { readdirSync, renameSync } from 'node:fs';
 import { execa } from 'execa';

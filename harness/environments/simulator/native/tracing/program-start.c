@@ -60,7 +60,7 @@ _Noreturn static void becomeProgram(char *const arguments[], const char *folder)
   raise(SIGSTOP);
   installFilter();
   execvp(arguments[0], arguments);
-  fprintf(stderr, "faultline-machines: cannot start %s: %s\n", arguments[0], strerror(errno));
+  fprintf(stderr, "faultline-simulator: cannot start %s: %s\n", arguments[0], strerror(errno));
   _exit(SIMULATOR_FAILED);
 }
 

@@ -12,7 +12,7 @@ _Noreturn void fail(const char *format, ...) {
   va_start(arguments, format);
   vsnprintf(line, sizeof line, format, arguments);
   va_end(arguments);
-  fprintf(stderr, "faultline-machines: %s\n", line);
+  fprintf(stderr, "faultline-simulator: %s\n", line);
   exit(SIMULATOR_FAILED);
 }
 

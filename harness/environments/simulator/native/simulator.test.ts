@@ -22,7 +22,7 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
   let folder: string;
   beforeAll(async () => {
     await ensureBuild(build);
-    folder = await mkdtemp(join(tmpdir(), 'faultline-machines-'));
+    folder = await mkdtemp(join(tmpdir(), 'faultline-simulator-'));
     await execa('cc', [
       '-O1',
       '-D_GNU_SOURCE',
@@ -243,10 +243,10 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
   });
 
   it.each([
-    ['unsimulated', 'faultline-machines: calls calls msgrcv, which is not simulated'],
+    ['unsimulated', 'faultline-simulator: calls calls msgrcv, which is not simulated'],
     ['endlessLoop', expect.stringContaining('the code of the clients has not yielded for 3 s')],
     ['endlessCalls', expect.stringContaining('the code of the clients has not yielded for 3 s')],
-    ['deadlock', 'faultline-machines: all programs wait for each other, and nothing will ever happen'],
+    ['deadlock', 'faultline-simulator: all programs wait for each other, and nothing will ever happen'],
   ])('the run ends with a sentence: %s', async (program, errors) => {
     expect(await run(program)).toMatchObject({ errors, code: 125 });
   });

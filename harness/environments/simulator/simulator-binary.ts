@@ -11,7 +11,7 @@ export interface Platform {
   readonly arch: string;
 }
 
-export const simulatorBinary = programPath('harness/environments/machines/faultline-machines');
+export const simulatorBinary = programPath('harness/environments/simulator/faultline-simulator');
 
 /** Where the build puts the sources that go into the package. */
 export function sourcesBeside(binary: string): string {

@@ -11,7 +11,7 @@ import { environmentContract } from '../../core/environment.contract.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
 import { canSimulate, simulator } from './native/simulator.fixture.ts';
 import { insidePlace, insideVariable } from './orders.ts';
-import { simulatedMachines } from './provider.ts';
+import { linuxSimulator } from './provider.ts';
 
 const skips = {
   'frees everything when it is disposed of, which may be done twice': 'a simulation has one cluster',
@@ -53,7 +53,7 @@ if (insidePlace() === undefined)
   );
 else
   environmentContract({
-    provider: simulatedMachines,
+    provider: linuxSimulator,
     command: contractCommand,
     ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
     resetsFirstPacket: true,
