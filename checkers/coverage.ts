@@ -8,7 +8,7 @@ import {
   type FaultSpan,
   faultCalls,
   faultSpans,
-  isMembers,
+  isJsonObject,
   type Phase,
   phases,
   whyWithoutEffect,
@@ -222,8 +222,8 @@ function stopAllNodes(spans: readonly FaultSpan[], nodes?: number): boolean {
     nodes === 1 ||
     (spans.length > 0 &&
       spans.every(({ outcome: { evidence } }) => {
-        const seen = isMembers(evidence['nodes']) ? Object.values(evidence['nodes']) : [];
-        return seen.filter((node) => isMembers(node) && stopped.has(node['now'])).length === nodes;
+        const seen = isJsonObject(evidence['nodes']) ? Object.values(evidence['nodes']) : [];
+        return seen.filter((node) => isJsonObject(node) && stopped.has(node['now'])).length === nodes;
       }))
   );
 }

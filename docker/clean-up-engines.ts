@@ -18,7 +18,7 @@ interface SweepOptions {
   /** Also remove the images that were built here. */
   readonly images: boolean;
   /** Only says what would be removed. */
-  readonly isTrial?: boolean;
+  readonly dryRun?: boolean;
 }
 
 interface Swept {
@@ -26,13 +26,13 @@ interface Swept {
   readonly left: readonly { readonly what: string; readonly why: string }[];
 }
 
-const openLimitMs = 3_000;
+const openTimeoutMs = 3_000;
 
 /** Only removes what runs have created that are over. Without an engine there is nothing to remove, which is not an error. */
-export async function sweep({ kept, images, isTrial = false }: SweepOptions): Promise<Swept> {
+export async function sweep({ kept, images, dryRun = false }: SweepOptions): Promise<Swept> {
   const removed: string[] = [];
   const left: { what: string; why: string }[] = [];
-  const engine = await Engine.open(openLimitMs).catch((error: unknown) => {
+  const engine = await Engine.open(openTimeoutMs).catch((error: unknown) => {
     if (!(error instanceof EnvironmentError)) throw error;
     if (kept || images) left.push({ what: 'what is on the Docker engine', why: error.message });
     return undefined;
@@ -41,7 +41,7 @@ export async function sweep({ kept, images, isTrial = false }: SweepOptions): Pr
   const held = new Map((await heldRuns(engine)).map((one) => [one.run, one]));
   for (const { run, isKept } of await orphans(engine)) {
     if (isKept && !kept) continue;
-    if (isTrial) {
+    if (dryRun) {
       removed.push(`what the run ${run} has on the engine (Docker)`);
       continue;
     }
@@ -54,7 +54,7 @@ export async function sweep({ kept, images, isTrial = false }: SweepOptions): Pr
       left.push({ what: `the run ${run} (Docker)`, why: (error as Error).message });
     }
   }
-  if (images && !isTrial) {
+  if (images && !dryRun) {
     const gone = await removeImages(engine);
     removed.push(...gone.removed.map((name) => `the image ${name}`));
     left.push(...gone.left);

@@ -27,7 +27,7 @@ export interface UsedEngine {
 }
 
 /** How long to wait for an engine that restarts: its containers can only be removed when it is back. */
-const enginePatienceMs = 30_000;
+const engineTimeoutMs = 30_000;
 
 export class DockerEnvironment implements Environment {
   readonly name = 'docker';
@@ -101,7 +101,7 @@ export class DockerEnvironment implements Environment {
     for (const node of this.nodes) node.close();
     try {
       if (this.#isKept) for (const { entry } of places) await ledger.settle(entry);
-      else await removeFromEngines(places, run, enginePatienceMs, ({ entry }) => ledger.settle(entry));
+      else await removeFromEngines(places, run, engineTimeoutMs, ({ entry }) => ledger.settle(entry));
       await reaper.dismiss();
     } catch (error) {
       reaper.release();

@@ -146,8 +146,8 @@ export class DockerNode implements Node {
     this.#program = begunProgram(await shell.start(scriptOf(withClock.argv, withClock.env ?? {})));
   }
 
-  async run({ argv, env = {} }: Command, limitMs?: number): Promise<string> {
-    const { stdout, status } = await this.#onShell().run(scriptOf(argv, env), limitMs);
+  async run({ argv, env = {} }: Command, timeoutMs?: number): Promise<string> {
+    const { stdout, status } = await this.#onShell().run(scriptOf(argv, env), timeoutMs);
     if (status !== 0) throw commandError(this.name, argv, `exit code ${status}`, stdout);
     return stdout.replace(/\n$/, '');
   }
@@ -159,13 +159,13 @@ export class DockerNode implements Node {
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
     if (isEnd) program.endIsExpected = true;
-    const limitMs = this.#parts.limits[signal];
-    const { stdout, status } = await this.#onShell().run(signalScript(signal, limitMs), limitMs + 10_000);
+    const timeoutMs = this.#parts.limits[signal];
+    const { stdout, status } = await this.#onShell().run(signalScript(signal, timeoutMs), timeoutMs + 10_000);
     const state = parseState(stdout);
     if (status !== 0) throw this.#error(`${signal} could not be sent: ${stdout.trim()}`);
     if (state !== expected) {
       program.endIsExpected = false;
-      throw this.#error(`${signal} was sent, but after ${limitMs / 1000} s its program is ${state}`);
+      throw this.#error(`${signal} was sent, but after ${timeoutMs / 1000} s its program is ${state}`);
     }
     if (isEnd) await program.ended;
   }
@@ -269,7 +269,7 @@ export class DockerNode implements Node {
     const made = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
     if (made.status !== 0) throw this.#error(`its data folder cannot be made: ${made.stdout.trim()}`);
     if (this.#parts.clock === undefined) return;
-    const currentShell: Shell = { run: async (script, limitMs) => this.#onShell().run(script, limitMs) };
+    const currentShell: Shell = { run: async (script, timeoutMs) => this.#onShell().run(script, timeoutMs) };
     this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock);
     await this.#clock.prepare();
   }

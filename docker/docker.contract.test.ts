@@ -14,6 +14,6 @@ await describeDocker('the contract of environments, in Docker', () => {
     provider: dockerEnvironment({ limits: { SIGTERM: 1_000 } }),
     command: (node, nodes) =>
       contractCommand(node, nodes, ['node', '--input-type=module', '-e', text, '--', 'contract-program']),
-    ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
+    ask: (node, request, timeoutMs) => askOverTcp(node.endpoint('client'), request, timeoutMs),
   });
 });

@@ -52,7 +52,7 @@ export interface DockerOptions {
   readonly limits?: Partial<SignalLimits>;
 }
 
-const usualLimits: SignalLimits = {
+const defaultLimits: SignalLimits = {
   SIGKILL: 5_000,
   SIGTERM: 10_000,
   SIGINT: 10_000,
@@ -332,7 +332,7 @@ function startNodes(parts: Parts, { helpers, disks, inside, image, folder, names
         ports: publishedPorts(inside, helper),
         addressOf: (other) => helperOf.get(other)?.addresses.v4 ?? unknownNode(other, nodes),
         directory: join(directory, 'nodes', name),
-        limits: { ...usualLimits, ...options.limits },
+        limits: { ...defaultLimits, ...options.limits },
         diskIsLimited: limitsDisk(parts),
         networkIsGone: () => helper.connection.isGone,
         ...(clock && { clock }),

@@ -6,17 +6,17 @@ import { nameOf } from './engine/hosts.ts';
 import { removeRun } from './engine/leftovers.ts';
 
 /**
- * `patienceMs`: for engines that are just starting again. `onRemoved` is called for each engine on which nothing is left. Throws
+ * `timeoutMs`: for engines that are just starting again. `onRemoved` is called for each engine on which nothing is left. Throws
  * EnvironmentError if something is left.
  */
 export async function removeFromEngines(
   [first, ...others]: readonly [UsedEngine, ...UsedEngine[]],
   run: string,
-  patienceMs: number,
+  timeoutMs: number,
   onRemoved: (place: UsedEngine) => Promise<void>,
 ): Promise<void> {
   const remove = async (place: UsedEngine) => {
-    await retryFor(patienceMs, () => removeRun(place.engine, run));
+    await retryFor(timeoutMs, () => removeRun(place.engine, run));
     await onRemoved(place);
   };
   // The first one has the network, which the containers on the others use.

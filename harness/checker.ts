@@ -25,7 +25,7 @@ export { type Done, illegal, legal, type Model, type Step } from '../checkers/mo
 export {
   assertModel,
   checkModel,
-  type Finding,
+  type ModelDefect as Finding,
   type ModelTrial,
 } from '../checkers/model-test/check-model.ts';
 export type { ObjectType } from '../checkers/object-type.ts';

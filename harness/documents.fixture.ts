@@ -19,7 +19,7 @@ export interface Page {
 export interface Block {
   readonly language: string;
   readonly text: string;
-  /** Of an example that stands for a file: named in the line before the block, or in its first comment. */
+  /** The file that an example stands for, as named in the line before the block or in its first comment. */
   readonly file?: string;
 }
 

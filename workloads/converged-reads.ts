@@ -27,7 +27,7 @@ interface State {
 /** What the checker takes for a last read comes a second after the last add. */
 const firstPauseNanos = 1.1e9;
 const pauseNanos = 0.5e9;
-const mostRounds = 40;
+const maxRounds = 40;
 
 /** Thread t reads from node t. */
 export function convergedReads(nodes: number, key: string, amounts: Amounts): OpGenerator {
@@ -49,7 +49,7 @@ function readsFrom(state: State, plan: Plan): OpGenerator {
         const first = context.time + firstPauseNanos;
         return pending(readsFrom({ ...state, startsAt: first }, plan), first);
       }
-      if (results.size === plan.nodes && (isConverged(state, plan) || round >= mostRounds)) return exhausted;
+      if (results.size === plan.nodes && (isConverged(state, plan) || round >= maxRounds)) return exhausted;
       if (results.size === plan.nodes) {
         const startsAt = context.time + pauseNanos;
         const next = readsFrom({ ...state, round: round + 1, startsAt, asked: [], results: new Map() }, plan);

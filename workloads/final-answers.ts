@@ -11,14 +11,14 @@ import { delay, timeLimit } from '../harness/run/generator/timing.ts';
 /** So that a node that is still starting is not flooded with requests. */
 const pauseMs = 100;
 /** Five seconds of refusals. A slow node does not reach this number. */
-const mostTries = 50;
+const maxTries = 50;
 /** How long the other clients go on when one has its answer: some nodes refuse all reads, as followers of some stores do. */
 const othersMs = 1_000;
 
 /** Each client makes the call until it succeeds. */
 export function answerOfEachClient(call: Call): OpGenerator {
   return pipe(
-    eachThread(pipe(repeat(call), delay(pauseMs), limit(mostTries), untilOk)),
+    eachThread(pipe(repeat(call), delay(pauseMs), limit(maxTries), untilOk)),
     onUpdate((rest, _context, { type }) => (type === 'ok' ? pipe(rest, timeLimit(othersMs)) : rest)),
   );
 }

@@ -9,7 +9,7 @@ import { eachThread } from '../harness/run/generator/threads.ts';
 import type { WorkloadSize } from './registry.ts';
 
 /** Usual leases are shorter. */
-const longestPauseNs = 6e9;
+const maxPauseNs = 6e9;
 const share = 0.3;
 
 /** How long a client is paused after it got a lock at this time, in nanoseconds. */
@@ -40,6 +40,6 @@ function holderPause(stream: Stream, clients: number): HolderPause {
   return (thread, time) => {
     if (Math.floor(Number(thread) / clients) % 2 === 1) return 0;
     const random = stream.fork(time).source();
-    return random.next() < share ? random.next() * longestPauseNs : 0;
+    return random.next() < share ? random.next() * maxPauseNs : 0;
   };
 }

@@ -7,7 +7,7 @@ import { type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
 
 /** Logs differ where a leader was replaced: at writes with an unknown result, and at so many successful ones after them. */
 const writesAfterUnknown = 3;
-const mostSuspects = 100;
+const maxSuspects = 100;
 
 interface State {
   readonly reads: number;
@@ -46,7 +46,7 @@ function stateAfter(state: State, { type, f, key = '' }: Op, prefix: string): St
   if (!isSuspect || f === 'read' || !key.startsWith(prefix)) return state;
   return {
     reads: state.reads,
-    suspects: [...state.suspects.filter((other) => other !== key), key].slice(-mostSuspects),
+    suspects: [...state.suspects.filter((other) => other !== key), key].slice(-maxSuspects),
     left: type === 'info' ? writesAfterUnknown : state.left - 1,
   };
 }

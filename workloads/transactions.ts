@@ -14,7 +14,7 @@ import type { WorkloadParts, WorkloadSize } from './registry.ts';
 const activeKeys = 10;
 /** As in Elle. */
 export const defaultWritesPerKey = 256;
-const mostOperations = 4;
+const maxOperations = 4;
 /** Every second active key is short-lived, because stores handle the first write to a key differently, such as by an insert. */
 const shortLivedWrites = 8;
 /** The final reads give up after this many transactions beyond the last key. */
@@ -61,7 +61,7 @@ function nextTransaction(
   const random = stream.fork(state.count).source();
   const active = [...state.active];
   let { nextKey } = state;
-  const value = Array.from({ length: 1 + random.integer(mostOperations) }, (): Json => {
+  const value = Array.from({ length: 1 + random.integer(maxOperations) }, (): Json => {
     const place = Math.floor(Math.log2(1 + random.next() * (2 ** activeKeys - 1)));
     const { key, writes } = active[place]!;
     if (random.next() < 0.5) return ['r', key, null];

@@ -10,8 +10,8 @@ import { counted, valueText } from '../linearizability/explain/describe-operatio
 import { actor, confirmed } from '../linearizability/explain/explanation.ts';
 import { amountOf, counterCalls, countRead } from '../objects/counter/amount.ts';
 import {
-  type Finding,
-  Findings,
+  Anomalies,
+  type Anomaly,
   type ObjectAnalysis,
   type ObjectOperations,
   type Total,
@@ -90,7 +90,7 @@ function processesEndingEarly({ operations, failed }: ObjectOperations): Readonl
 }
 
 /** Nothing is known about the final state of a node that clients called, but that answered no final read. */
-function countFinalReads(object: ObjectOperations, reads: readonly Operation[], found: Findings): void {
+function countFinalReads(object: ObjectOperations, reads: readonly Operation[], found: Anomalies): void {
   const silent = new Set([...object.operations, ...object.failed].flatMap(({ node }) => node ?? []));
   for (const read of reads) silent.delete(actor(read));
   found.count('finalReads', reads.length);
@@ -108,8 +108,8 @@ function lastNemesisEvent(history: History): number {
   return -1;
 }
 
-function analyseSet(object: ObjectOperations, found: Findings): string | undefined {
-  const whole = new Findings();
+function analyseSet(object: ObjectOperations, found: Anomalies): string | undefined {
+  const whole = new Anomalies();
   const latencies = followElements(object, whole);
   if (typeof latencies === 'string') return latencies;
   found.count('elements', whole.counts.get('elements'));
@@ -146,7 +146,7 @@ function analyseSet(object: ObjectOperations, found: Findings): string | undefin
   return undefined;
 }
 
-function lostElement(object: ObjectOperations, add: Operation, value: Json, read: Operation): Finding {
+function lostElement(object: ObjectOperations, add: Operation, value: Json, read: Operation): Anomaly {
   return {
     shape: 'lost-element',
     title: 'lost element',
@@ -157,7 +157,7 @@ function lostElement(object: ObjectOperations, add: Operation, value: Json, read
   };
 }
 
-function elementApart(add: Operation, value: Json, holder: Operation, lacking: Operation): Finding {
+function elementApart(add: Operation, value: Json, holder: Operation, lacking: Operation): Anomaly {
   return {
     ...apart,
     happened: `in the end, ${actor(holder)} has ${valueText(value)} and ${actor(lacking)} does not`,
@@ -172,7 +172,7 @@ const apart = {
   because: [afterLastChange],
 };
 
-function analyseCounter(object: ObjectOperations, found: Findings): string | undefined {
+function analyseCounter(object: ObjectOperations, found: Anomalies): string | undefined {
   const reads = finalReads(object);
   if (typeof reads === 'string') return reads;
   countFinalReads(object, reads, found);

@@ -8,12 +8,12 @@ import { elementsOf } from './object-kind.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
 
 /** Larger tables take gigabytes of memory. */
-const mostOperations = 20_000_000;
+const maxOperations = 20_000_000;
 const PRESENT = 1;
 
 export interface ElementTable {
   readonly table: TransactionTable;
-  /** Of lists: rows of which the second appended an element that a read returned right behind that of the first. */
+  /** For lists, pairs of rows whose appended elements a read returned one right after the other. */
   readonly inOrder: readonly (readonly [number, number])[];
   /** For each such pair: the row of a read that shows it. */
   readonly shownBy: readonly number[];
@@ -52,7 +52,7 @@ export function elementTable(
   });
   let operations = 0;
   for (const [key, count] of reads) operations += count * (objects.get(key)?.size ?? 0);
-  if (operations > mostOperations) return undefined;
+  if (operations > maxOperations) return undefined;
 
   const addedBy = new Map<number, number>();
   /** By register, and the one right behind it: the first read that shows this. */

@@ -11,7 +11,7 @@ import type { GuaranteeVerdict } from './guarantees.ts';
 import { SessionOrder } from './session-order.ts';
 
 /** Up to this number of operations, all orders of the writes are tried. */
-const mostForEveryOrder = 600;
+const maxForEveryOrder = 600;
 
 export function decideSequential(
   { table, inOrder }: Pick<ElementTable, 'table' | 'inOrder'>,
@@ -44,7 +44,7 @@ export function isNeverSequential(
 }
 
 function tryEveryOrder(table: TransactionTable, reads: RegisterReads, isOver: () => boolean): LevelVerdict {
-  return table.size <= mostForEveryOrder
+  return table.size <= maxForEveryOrder
     ? decideLevel(table, reads, 'strong-session-serializable', isOver)
     : 'unknown';
 }

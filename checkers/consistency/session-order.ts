@@ -20,7 +20,7 @@ interface WritesOfClient {
 }
 
 /** Larger tables take more than 200 MB. */
-const mostNumbers = 50_000_000;
+const maxNumbers = 50_000_000;
 
 export class SessionOrder {
   readonly #table: TransactionTable;
@@ -46,7 +46,7 @@ export class SessionOrder {
     isOver: () => boolean,
   ): SessionOrder | undefined {
     const clients = new Set(table.process.subarray(0, table.size)).size;
-    if (clients * table.size > mostNumbers) return undefined;
+    if (clients * table.size > maxNumbers) return undefined;
     return new SessionOrder(table, reads, known, isOver, clients);
   }
 

@@ -6,7 +6,7 @@ import {
 import { registerReads } from '../transactions/registers/register-reads.ts';
 import { tableOfHistory } from '../transactions/table-of-history.ts';
 import { certainWrites } from './certain-writes.ts';
-import { mostVersions, staleReads } from './stale-reads.ts';
+import { maxVersions, staleReads } from './stale-reads.ts';
 
 type Timed = readonly [invoked: number, completed: number, ...operations: Omit<ScriptedOperation, 'key'>[]];
 
@@ -54,14 +54,14 @@ it('counts no write that its own transaction replaced', () => {
   ).toEqual([{ id: 2, nanos: 1, versions: 1 }]);
 });
 
-it(`counts up to ${mostVersions} writes`, () => {
+it(`counts up to ${maxVersions} writes`, () => {
   const writes = Array.from(
-    { length: mostVersions + 5 },
+    { length: maxVersions + 5 },
     (_, i): Timed => [2 * i, 2 * i + 1, { write: i + 1 }],
   );
   const end = 2 * writes.length;
   const last = writes.length;
   expect(
     staleIn(...writes, [end, end + 1, { result: 1 }], [end + 2, end + 3, { result: last }]),
-  ).toMatchObject([{ versions: mostVersions }]);
+  ).toMatchObject([{ versions: maxVersions }]);
 });

@@ -12,11 +12,11 @@ export interface StaleRead {
   readonly id: number;
   /** Since the first newer write had taken effect. */
   readonly nanos: number;
-  /** Newer writes, up to {@link mostVersions}. */
+  /** Newer writes, up to {@link maxVersions}. */
   readonly versions: number;
 }
 
-export const mostVersions = 1000;
+export const maxVersions = 1000;
 
 export function staleReads(
   history: History,
@@ -44,7 +44,7 @@ export function staleReads(
       const writes = writesOf[opKey[op]!]!;
       for (
         let i = firstIndex(writes.length, (at) => certainAt[writes[at]!]! >= began) - 1;
-        i >= 0 && versions < mostVersions;
+        i >= 0 && versions < maxVersions;
         i--
       ) {
         const write = writes[i]!;

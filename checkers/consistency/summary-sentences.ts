@@ -9,7 +9,7 @@ import {
   guarantees,
   sessionGuarantees,
 } from './guarantees.ts';
-import { mostVersions } from './stale-reads.ts';
+import { maxVersions } from './stale-reads.ts';
 
 export function summarySentences(report: Omit<ConsistencyReport, 'summary'>): string[] {
   return [
@@ -58,7 +58,7 @@ function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>): strin
   if (staleReads === undefined) return [];
   const { count, ms, versions, atIsolatedNodes, byNode } = staleReads;
   const number =
-    versions.max === mostVersions ? `${mostVersions.toLocaleString('en-US')} or more` : versions.max;
+    versions.max === maxVersions ? `${maxVersions.toLocaleString('en-US')} or more` : versions.max;
   const [only] = byNode.length === 1 ? byNode : [];
   const where =
     atIsolatedNodes === count

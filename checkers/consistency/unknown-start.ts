@@ -33,7 +33,7 @@ export function findInitialValues(table: TransactionTable): Set<number> {
 }
 
 /** Readings of the history that are tried before the result is open. */
-const mostReadings = 100;
+const maxReadings = 100;
 
 /** A violation for one possible reading of the history. */
 export interface Reading {
@@ -60,7 +60,7 @@ export function judgeReadings(
   return verdict === 'broken' ? readings : verdict;
 
   function judgeFrom(reading: Objects): GuaranteeVerdict['verdict'] {
-    const found = readings.length < mostReadings ? judge(reading) : 'unknown';
+    const found = readings.length < maxReadings ? judge(reading) : 'unknown';
     if (typeof found === 'string') return found;
     readings.push({ violation: found, older: [...older] });
     let verdict: GuaranteeVerdict['verdict'] = found.rows.some(isUncertain) ? 'unknown' : 'broken';

@@ -4,9 +4,9 @@ import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import type { ReportInput } from './consistency-report.ts';
 
-const mostMs = 10_000;
+const maxMs = 10_000;
 /** Longer histories take a second or more, and are left out if the time is up. */
-const mostEventsInVain = 500_000;
+const maxEventsInVain = 500_000;
 
 /** The checkers whose violations mean that the history is not linearizable. */
 const strict = ['linearizable', 'set'];
@@ -19,12 +19,12 @@ export async function withConsistency(
 ): Promise<CheckResult> {
   const isViolated = strict.some((name) => result.parts?.[name]?.validity === 'invalid');
   if (!isViolated) return result;
-  if (history.length > mostEventsInVain && budget.giveUp(0) !== undefined) return result;
+  if (history.length > maxEventsInVain && budget.giveUp(0) !== undefined) return result;
   // Loaded when used, because most histories are valid.
   const { consistencyReport } = await import('./consistency-report.ts');
   const missedWrites = new Set(
     (result.counterexamples ?? []).flatMap(({ shape, culprit }) => (shape === 'stale-read' ? [culprit] : [])),
   );
-  const consistency = consistencyReport(history, { ...input, missedWrites }, withDeadline(mostMs, budget));
+  const consistency = consistencyReport(history, { ...input, missedWrites }, withDeadline(maxMs, budget));
   return consistency === undefined ? result : { ...result, consistency };
 }

@@ -1,7 +1,7 @@
 // Determines which nodes a partition separates, from the grudge that was in force.
 
 import type { Json } from '../json.ts';
-import { isMembers } from './fault-spans.ts';
+import { isJsonObject } from './fault-spans.ts';
 
 interface CutNode {
   readonly node: string;
@@ -33,6 +33,6 @@ export function cutOf(
 }
 
 function namesOf(grudge: Json | undefined, node: string): readonly Json[] {
-  const names = isMembers(grudge) ? grudge[node] : undefined;
+  const names = isJsonObject(grudge) ? grudge[node] : undefined;
   return Array.isArray(names) ? (names as readonly Json[]) : [];
 }

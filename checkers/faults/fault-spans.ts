@@ -61,10 +61,10 @@ export function whyWithoutEffect({
 
 /** The targets of a call, without those that it skipped or failed on. Undefined if the evidence names no targets. */
 export function affectedTargets({ evidence: { targets, nodes } }: FaultOutcomeLike): Json | undefined {
-  if (!Array.isArray(targets) || !isMembers(nodes)) return targets;
+  if (!Array.isArray(targets) || !isJsonObject(nodes)) return targets;
   return (targets as readonly Json[]).filter((name) => {
     const seen = typeof name === 'string' ? nodes[name] : undefined;
-    return !isMembers(seen) || (seen.status !== 'skipped' && seen.status !== 'failed');
+    return !isJsonObject(seen) || (seen.status !== 'skipped' && seen.status !== 'failed');
   });
 }
 
@@ -123,17 +123,19 @@ function spansOf(history: History, band: FaultBandLike, calls: readonly FaultCal
 }
 
 function outcomeOf(value: Json | undefined): FaultOutcomeLike | undefined {
-  if (!isMembers(value)) return undefined;
+  if (!isJsonObject(value)) return undefined;
   const { status, reason, evidence } = value;
   if (status !== 'applied' && status !== 'skipped' && status !== 'failed') return undefined;
   return {
     status,
     ...(typeof reason === 'string' ? { reason } : {}),
-    evidence: isMembers(evidence) ? (evidence as { readonly [subject: string]: Json }) : {},
+    evidence: isJsonObject(evidence) ? (evidence as { readonly [subject: string]: Json }) : {},
   };
 }
 
-export function isMembers(value: Json | undefined): value is { readonly [member: string]: Json | undefined } {
+export function isJsonObject(
+  value: Json | undefined,
+): value is { readonly [member: string]: Json | undefined } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -7,7 +7,7 @@ import {
   type FaultBandLike,
   type FaultCall,
   faultCalls,
-  isMembers,
+  isJsonObject,
   whyWithoutEffect,
 } from './fault-spans.ts';
 
@@ -107,20 +107,20 @@ interface Hit {
 /** The nodes affected by a call. A call that failed as a whole may still have affected some. */
 function hitBy({ outcome }: FaultCall, nodes: readonly string[], band: FaultBandLike): Hit[] {
   const { evidence, status } = outcome;
-  const sights = evidence['nodes'];
-  if (isMembers(sights)) {
+  const observations = evidence['nodes'];
+  if (isJsonObject(observations)) {
     return nodes.flatMap((node) => {
-      const seen = sights[node];
+      const seen = observations[node];
       // Another version is no trouble.
-      if (!isMembers(seen) || seen.status !== 'applied' || typeof seen.version === 'string') return [];
+      if (!isJsonObject(seen) || seen.status !== 'applied' || typeof seen.version === 'string') return [];
       return [{ node, ...sightKind(seen, 'clock-offsets' in evidence, band.name) }];
     });
   }
   if (status !== 'applied') return [];
   const grudge = evidence['grudge'];
-  if (isMembers(grudge)) return cutOf(grudge, nodes, evidence['clients']);
+  if (isJsonObject(grudge)) return cutOf(grudge, nodes, evidence['clients']);
   const targets = namesIn(evidence['targets'], nodes);
-  const kind = isMembers(evidence['links']) ? 'links' : 'other';
+  const kind = isJsonObject(evidence['links']) ? 'links' : 'other';
   return targets.map((node) => ({ node, kind, what: band.name }));
 }
 
@@ -156,7 +156,7 @@ function ends(call: FaultCall, band: FaultBandLike, hit: Hit): boolean {
   }
   if (!band.to.includes(call.f)) return false;
   // A heal without evidence for single nodes applies to all.
-  return isMembers(evidence['nodes']) ? seen?.status === 'applied' : status === 'applied';
+  return isJsonObject(evidence['nodes']) ? seen?.status === 'applied' : status === 'applied';
 }
 
 function isStopped({ kind }: Hit): boolean {
@@ -168,9 +168,9 @@ function sightOf(
   { outcome }: FaultCall,
   node: string,
 ): { readonly [member: string]: Json | undefined } | undefined {
-  const sights = outcome.evidence['nodes'];
-  const seen = isMembers(sights) ? sights[node] : undefined;
-  return isMembers(seen) ? seen : undefined;
+  const observations = outcome.evidence['nodes'];
+  const seen = isJsonObject(observations) ? observations[node] : undefined;
+  return isJsonObject(seen) ? seen : undefined;
 }
 
 function namesIn(value: Json | undefined, nodes: readonly string[]): readonly string[] {

@@ -107,7 +107,7 @@ export class FileDecoder {
 interface Opened {
   /** Enough bytes to detect the encoding, or all if there are fewer. */
   readonly beginning: Uint8Array;
-  /** With the beginning. */
+  /** The whole stream, including the bytes that were already read. */
   readonly whole: AsyncIterable<Uint8Array>;
 }
 

@@ -5,7 +5,7 @@ import { type FileHandle, open } from 'node:fs/promises';
 import { checkHeapFor, checkMachineFor, isTooLarge } from '../budget/heap-limit.ts';
 import { FormatError, HistoryFileError } from '../history/history-file-error.ts';
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
-import { bare } from '../json-flaws.ts';
+import { bare } from '../json-errors.ts';
 import { FileDecoder } from './decode-file.ts';
 import { LineEnds } from './line-ends.ts';
 import { EdnLines } from './lines/edn-lines.ts';
@@ -166,7 +166,7 @@ const styles: Partial<Record<FormatName, CodeStyle>> = {
 
 /** Fewer than most ops have. Room for all of them at once saves copies. */
 const bytesPerOp = 64;
-const mostReserved = 2 ** 23;
+const maxReserved = 2 ** 23;
 
 /** Buffers chunks until the format is known, and for formats without an op on each line until the end. */
 class Source {
@@ -221,7 +221,7 @@ class Source {
 
   #openLines(format: LineFormatName): OperationLines {
     const history = this.#open(format);
-    history.builder.reserve(Math.min(Math.ceil(this.#size / bytesPerOp), mostReserved));
+    history.builder.reserve(Math.min(Math.ceil(this.#size / bytesPerOp), maxReserved));
     const lines = new OperationLines(history, new lineFormats[format](history));
     this.#lines = lines;
     lines.push(this.#takeHeld());

@@ -2,7 +2,7 @@
 
 import { importValue } from '../formats/rules/imported-value.ts';
 import type { Json } from '../json.ts';
-import { bare } from '../json-flaws.ts';
+import { bare } from '../json-errors.ts';
 import { FAIL, INVOKE, NEMESIS } from './columns.ts';
 import { HistoryError, otherCallText } from './columns-builder.ts';
 import type { History } from './history.ts';

@@ -7,7 +7,7 @@ import { type Columns, INFO, INVOKE, NEMESIS } from './columns.ts';
 const IDLE = -1;
 const RETIRED = -2;
 /** Processes below this have their states in an array, which is several times as fast as a map. */
-const MOST_IN_ARRAY = 2 ** 20;
+const MAX_IN_ARRAY = 2 ** 20;
 
 export type Breach = 'time goes back' | 'open' | 'retired' | 'without invocation' | 'other call';
 
@@ -36,13 +36,13 @@ export class Pairing {
   }
 
   #stateOf(process: number): number {
-    return (process < MOST_IN_ARRAY ? this.#states[process] : this.#highStates.get(process)) ?? IDLE;
+    return (process < MAX_IN_ARRAY ? this.#states[process] : this.#highStates.get(process)) ?? IDLE;
   }
 
   #invoke(process: number, index: number): void {
     if (process > this.#highest) this.#highest = process;
-    if (process >= this.#states.length && process < MOST_IN_ARRAY) {
-      const larger = new Int32Array(Math.min(process * 2, MOST_IN_ARRAY)).fill(IDLE);
+    if (process >= this.#states.length && process < MAX_IN_ARRAY) {
+      const larger = new Int32Array(Math.min(process * 2, MAX_IN_ARRAY)).fill(IDLE);
       larger.set(this.#states);
       this.#states = larger;
     }
@@ -50,7 +50,7 @@ export class Pairing {
   }
 
   #change(process: number, state: number): void {
-    if (process < MOST_IN_ARRAY) this.#states[process] = state;
+    if (process < MAX_IN_ARRAY) this.#states[process] = state;
     else this.#highStates.set(process, state);
   }
 

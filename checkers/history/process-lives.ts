@@ -7,7 +7,7 @@ import type { Pairing } from './pairing.ts';
 import { ABSENT } from './value-dictionary.ts';
 
 /** The maximum number of a client's open operations that are compared with a late completion. The latest ones are kept. */
-const MOST_OPEN = 16;
+const MAX_OPEN = 16;
 /** Numbers of named clients go down from here, below that of the nemesis. */
 const FIRST_NAMED = NEMESIS - 1;
 
@@ -74,7 +74,7 @@ export class ProcessRenumbering {
   #forInvocation(process: number, lives: readonly number[], index: number, pairing: Pairing): number {
     const idle = lives.find((number) => pairing.isIdle(number));
     if (idle !== undefined) return idle;
-    const open = lives.filter((number) => pairing.open(number) !== undefined).slice(-MOST_OPEN);
+    const open = lives.filter((number) => pairing.open(number) !== undefined).slice(-MAX_OPEN);
     const seen = open.length > 0 ? this.whileOpen : this.afterInfo;
     if (seen.count++ === 0) seen.first = index;
     const number = this.#give();

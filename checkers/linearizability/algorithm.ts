@@ -21,7 +21,7 @@ export interface Algorithm {
   isInvalidAt?<State>(subhistory: Subhistory<State>, end: number): boolean | undefined;
 }
 
-export interface Judgement {
+export interface KeyDecision {
   readonly decision: Decision;
   /** The algorithm that decided, or the last one that gave up. */
   readonly algorithm: string;

@@ -107,9 +107,9 @@ async function judgeKeys<State>(
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
   const subhistories = [...whole.subhistories].sort((a, b) => a.size - b.size);
   const queue = new KeyQueue(subhistories, keysBudget(budget, whole.operations), algorithm);
-  const mostThreads = threadsFor(allowed, budget.memoryBytes);
-  await judgeHere(queue, mostThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
-  const threads = Math.min(mostThreads, queue.left);
+  const maxThreads = threadsFor(allowed, budget.memoryBytes);
+  await judgeHere(queue, maxThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
+  const threads = Math.min(maxThreads, queue.left);
   if (threads > 0) await (await import('./threads/judge-in-threads.ts')).judgeInThreads(queue, threads);
   const { operations, succeeded } = whole;
   return { operations, succeeded, verdicts: queue.verdicts, threads };

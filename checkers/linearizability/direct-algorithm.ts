@@ -18,7 +18,7 @@ interface DirectAlgorithm extends Pick<Algorithm, 'name' | 'applies'> {
 
 /** Estimated memory for each operation. Less than the minimum is not checked against the budget. */
 const BYTES_PER_ROW = 80;
-const LEAST_BYTES = 1 << 16;
+const MIN_BYTES = 1 << 16;
 const STEPS_PER_POLL = 1024;
 
 class OutOfBudget extends Error {
@@ -43,7 +43,7 @@ export function directAlgorithm({ name, applies, orderAt }: DirectAlgorithm): Al
     applies,
     decide(subhistory, { budget }) {
       const bytes = subhistory.size * BYTES_PER_ROW;
-      const cause = bytes < LEAST_BYTES ? undefined : budget.giveUp(bytes);
+      const cause = bytes < MIN_BYTES ? undefined : budget.giveUp(bytes);
       if (cause !== undefined) return { validity: 'unknown', cause, bytes, configurations: 0 };
       let order: FoundOrder;
       try {

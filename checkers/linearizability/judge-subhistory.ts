@@ -4,12 +4,12 @@
 import { isTooLarge } from '../budget/heap-limit.ts';
 import type { Budget, GaveUp } from '../checker.ts';
 import type { Model } from '../model.ts';
-import type { Judgement, Limits } from './algorithm.ts';
+import type { KeyDecision, Limits } from './algorithm.ts';
 import { algorithmsFor, judge } from './portfolio.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 
-export interface SubhistoryJudgement extends Judgement {
+export interface SubhistoryJudgement extends KeyDecision {
   readonly ms: number;
   /** The maximum number of bytes that the search reported to the budget. */
   readonly bytes: number;
@@ -61,7 +61,7 @@ export function judgeSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
     },
   };
   // No object spread in code that runs for each subhistory: it takes longer than judging a few operations.
-  const judged = (judgement: Judgement, why?: string): SubhistoryJudgement => ({
+  const judged = (judgement: KeyDecision, why?: string): SubhistoryJudgement => ({
     decision: judgement.decision,
     algorithm: judgement.algorithm,
     configurations: judgement.configurations,

@@ -1,7 +1,7 @@
 // The algorithms that judge a subhistory, the cheapest first. `judge` selects one and verifies its order.
 
 import type { Model } from '../model.ts';
-import type { Algorithm, Judgement, Limits, Undecided } from './algorithm.ts';
+import type { Algorithm, KeyDecision, Limits, Undecided } from './algorithm.ts';
 import { generalSearch } from './search/general-search.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
 import { uniqueWrites } from './unique-writes.ts';
@@ -38,8 +38,8 @@ export function judge<State>(
   subhistory: Subhistory<State>,
   limits: Limits,
   algorithms: readonly Algorithm[] = algorithmsFor(subhistory.model),
-): Judgement {
-  let judgement: Judgement | undefined;
+): KeyDecision {
+  let judgement: KeyDecision | undefined;
   for (const algorithm of algorithms) {
     if (!algorithm.applies(subhistory)) continue;
     const decision = algorithm.decide(subhistory, limits);

@@ -64,14 +64,14 @@ function makeColumns(states: number, rows: number) {
 }
 
 /** Larger columns are not kept for the next key, or for a shorter part of the same one when a counterexample is searched. */
-const MOST_KEPT = 1 << 20;
+const MAX_KEPT = 1 << 20;
 let kept = makeColumns(0, 0);
 
 function columnsFor(states: number, rows: number): typeof kept {
   let columns = kept;
   if (columns.writer.length < states || columns.nextRead.length < rows) {
     columns = makeColumns(2 * states, 2 * rows);
-    if (states < MOST_KEPT && rows < MOST_KEPT) kept = columns;
+    if (states < MAX_KEPT && rows < MAX_KEPT) kept = columns;
   }
   columns.isActive.fill(0, 0, states);
   return columns;

@@ -29,7 +29,7 @@ export type FindingKind =
   | 'commutes wrongly'
   | 'any state refuses';
 
-export interface Finding {
+export interface ModelDefect {
   readonly kind: FindingKind;
   /** What was found, with the state and the calls. */
   readonly sentence: string;
@@ -40,8 +40,8 @@ const STEPS = 8;
  * The maximum number of states for tests of single calls and of pairs, and the number of calls with results that are tested on
  * each.
  */
-const MOST_STATES = 30;
-const MOST_ACTIONS = 80;
+const MAX_STATES = 30;
+const MAX_ACTIONS = 80;
 
 /** Throws an Error with all findings, if there are any. */
 export function assertModel<State>(model: Model<State>, trial: ModelTrial): void {
@@ -54,7 +54,7 @@ export function assertModel<State>(model: Model<State>, trial: ModelTrial): void
  * The flaws of the model, at most one of each kind. Different keys for states that behave the same are not reported: they make
  * searches slower, but not wrong.
  */
-export function checkModel<State>(original: Model<State>, trial: ModelTrial): Finding[] {
+export function checkModel<State>(original: Model<State>, trial: ModelTrial): ModelDefect[] {
   const { calls, results, seed = 1, cases = 200 } = trial;
   const refused = calls.find((call) => original.refuses?.(call) !== undefined);
   if (calls.length === 0) throw new RangeError('no calls to try');
@@ -65,17 +65,17 @@ export function checkModel<State>(original: Model<State>, trial: ModelTrial): Fi
     { call, result: {} },
     ...(results?.(call) ?? []).map((result) => ({ call, result })),
   ]);
-  const findings = new Map<FindingKind, Finding>();
+  const findings = new Map<FindingKind, ModelDefect>();
   const find: Find = (kind, sentence) => {
     if (!findings.has(kind)) findings.set(kind, { kind, sentence });
   };
   try {
     const model = guarded(original);
-    const states = walk(model, actions, { random, cases }, find).slice(0, MOST_STATES);
+    const states = walk(model, actions, { random, cases }, find).slice(0, MAX_STATES);
     const some = actions
       .map((action) => ({ action, rank: random() }))
       .sort((a, b) => a.rank - b.rank)
-      .slice(0, MOST_ACTIONS)
+      .slice(0, MAX_ACTIONS)
       .map(({ action }) => action);
     for (const [state, ...twins] of states as [State, ...State[]][]) {
       for (const action of some) tryAction(model, state, action, twins, find);

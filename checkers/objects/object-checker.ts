@@ -32,7 +32,7 @@ export function refusedCall({ failed }: ObjectOperations, f: string, value: Json
   return failed.find(({ call }) => call.f === f && sameValue(call.value, value));
 }
 
-export interface Finding {
+export interface Anomaly {
   readonly shape: ViolationShape;
   readonly title: string;
   /** What happened, as a clause that follows the title and the key. */
@@ -51,10 +51,10 @@ export interface Finding {
     | { readonly found: string; readonly least: number; readonly most?: number };
 }
 
-export class Findings {
+export class Anomalies {
   readonly counts = new Map<string, number>();
   /** The first finding of each kind. It explains the rest. */
-  readonly first = new Map<string, Finding>();
+  readonly first = new Map<string, Anomaly>();
   /** Nanoseconds until each element was visible to all; absent if that is not measured. */
   untilVisible: readonly number[] | undefined;
 
@@ -62,7 +62,7 @@ export class Findings {
     this.counts.set(name, (this.counts.get(name) ?? 0) + times);
   }
 
-  find(kind: string, finding: () => Finding, times = 1): void {
+  find(kind: string, finding: () => Anomaly, times = 1): void {
     this.count(kind, times);
     if (!this.first.has(kind)) this.first.set(kind, finding());
   }
@@ -88,7 +88,7 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   /** Why a call, or the form of its result, is unknown; undefined if it is not. */
   readonly refuses: Refuses;
   /** Returns why nothing could be judged, such as "no read succeeded". */
-  analyse(object: Operations, found: Findings): string | undefined;
+  analyse(object: Operations, found: Anomalies): string | undefined;
   /** Why a history without violations still does not show the guarantee; undefined if it does. */
   readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
   /** What was shown if there is no finding, such as "no element was lost". It must claim no more than `analyse` checks. */
@@ -104,7 +104,7 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
 interface Analysed {
   readonly key: string | undefined;
   readonly object: ObjectOperations;
-  readonly found: Findings;
+  readonly found: Anomalies;
   readonly undecided: string | undefined;
 }
 
@@ -129,7 +129,7 @@ export function objectChecker(
         objectsOf(history, analysis.isWhole === true)) {
         const stopped = budget.giveUp(0);
         if (stopped !== undefined) return resultOf(analysis, all, allow, { stopped, budget });
-        const found = new Findings();
+        const found = new Anomalies();
         all.push({ key, object, found, undecided: analysis.analyse(object, found) });
         await setImmediate();
       }
@@ -240,7 +240,7 @@ function countCalls(operations: readonly Operation[]): number {
 
 function counterexampleOf(
   { key, object }: Analysed,
-  finding: Finding,
+  finding: Anomaly,
   elements: number,
   describe: ObjectAnalysis['describe'],
 ): Counterexample {
@@ -275,7 +275,7 @@ const faults: Partial<Record<ViolationShape, ElementFault['fault']>> = {
   'out-of-order': 'out-of-order',
 };
 
-function evidenceOf({ shape, evidence }: Finding, seenBy: number, total: number): ViolationEvidence {
+function evidenceOf({ shape, evidence }: Anomaly, seenBy: number, total: number): ViolationEvidence {
   if ('found' in evidence) return { kind: 'range', read: seenBy, ...evidence };
   const { element, addedBy, fault = faults[shape] ?? 'unexpected' } = evidence;
   const added = addedBy === undefined ? {} : { addedBy: addedBy.id };

@@ -2,7 +2,7 @@
 
 import type { Call } from '../history/operation.ts';
 import { canonicalJson, type Json } from '../json.ts';
-import { bare } from '../json-flaws.ts';
+import { bare } from '../json-errors.ts';
 import { readableJson } from '../readable-json.ts';
 
 export class InitialValueError extends Error {

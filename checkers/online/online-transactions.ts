@@ -9,7 +9,7 @@ import { isBroken, judgeTransactions, resultOf } from '../transactions/transacti
 import type { LiveChecker, OnlineVerdict } from './live-checker.ts';
 
 /** Judging more ops would slow down the run. */
-const mostOps = 500_000;
+const maxOps = 500_000;
 const judgementMs = 200;
 const explanationMs = 5_000;
 
@@ -42,7 +42,7 @@ export class OnlineTransactions implements LiveChecker {
 
   #judge(): void {
     this.#judged = this.#size;
-    if (this.#size > mostOps) {
+    if (this.#size > maxOps) {
       const sentence = 'too many transactions to be judged while the run goes on';
       this.#verdict = { validity: 'unknown', sentence };
       return;

@@ -38,7 +38,7 @@ export interface DirectAnomaly {
 }
 
 /** More examples of one anomaly are only counted. */
-const mostExamples = 10;
+const maxExamples = 10;
 
 export class AnomalyList {
   readonly #examples = new Map<DirectAnomalyName, DirectAnomaly[]>();
@@ -49,7 +49,7 @@ export class AnomalyList {
     this.#counts.set(name, this.count(name) + 1);
     const examples = this.#examples.get(name);
     if (examples === undefined) this.#examples.set(name, [anomaly]);
-    else if (examples.length < mostExamples) examples.push(anomaly);
+    else if (examples.length < maxExamples) examples.push(anomaly);
   }
 
   has(name: DirectAnomalyName): boolean {

@@ -19,7 +19,7 @@ export interface AssumedCycle {
   readonly edges: readonly CycleEdge[];
 }
 
-export interface Judgement {
+export interface IsolationAnalysis {
   /** What was judged, with the same rows as the whole table. */
   readonly table: TransactionTable;
   readonly verdicts: LevelVerdicts;

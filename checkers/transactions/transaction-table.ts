@@ -60,7 +60,7 @@ export type DataType = 'lists' | 'registers';
 export class TransactionTable {
   readonly dataType: DataType;
   readonly codes: ValueCodes;
-  /** Of registers: the code of the value that all keys had before the history. */
+  /** For registers, the code of the value that all keys had before the history. */
   initial = NIL;
   size = 0;
   opCount = 0;

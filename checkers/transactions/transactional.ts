@@ -9,7 +9,7 @@ import { counterexamplesOf, withReaders } from './explain/counterexamples.ts';
 import { witnessesOf } from './explain/explain-edge.ts';
 import { transactionOf } from './explain/transaction-of.ts';
 import { keyName, keyText } from './explain/value-text.ts';
-import type { Judgement } from './judgement.ts';
+import type { IsolationAnalysis } from './judgement.ts';
 import { type Level, LevelVerdicts, levels } from './levels.ts';
 import { judgeLists } from './lists/judge-lists.ts';
 import { listVersions } from './lists/list-versions.ts';
@@ -56,13 +56,13 @@ export function judgeTransactions(
   table: TransactionTable,
   wanted = strongestLevel(table),
   budget = unlimited,
-): Judgement {
+): IsolationAnalysis {
   const judgement = judgeEvents(table, wanted, budget);
   return table.hasRealTime ? judgement : withoutRealTime(judgement);
 }
 
 /** Takes the order of events for that of real time. */
-function judgeEvents(table: TransactionTable, wanted: Level, budget: Budget): Judgement {
+function judgeEvents(table: TransactionTable, wanted: Level, budget: Budget): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
@@ -89,7 +89,7 @@ export function judgeWithoutClients(
   table: TransactionTable,
   wanted: Level = 'strict-serializable',
   budget = unlimited,
-): Judgement {
+): IsolationAnalysis {
   for (let t = 0; t < table.size; t++) table.process[t] = t;
   const judgement = judgeTransactions(table, wanted, budget);
   const verdicts = new LevelVerdicts();
@@ -143,7 +143,7 @@ function repeatedWriteText(table: TransactionTable, writers: Writers, write: num
 }
 
 /** The transactions that counterexamples show. */
-export function violatingTransactions(judgement: Judgement): Set<number> {
+export function violatingTransactions(judgement: IsolationAnalysis): Set<number> {
   const { table, cycles, anomalies } = judgement;
   const edges = cycles.flatMap((cycle) => cycle.edges);
   const examples = anomalies.names.flatMap((name) => anomalies.examples(name));
@@ -160,7 +160,7 @@ export function violatingTransactions(judgement: Judgement): Set<number> {
 /** `history`: for the operations of the counterexamples. */
 export function resultOf(
   history: History,
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   { consistency }: TransactionOptions,
 ): CheckResult {
   const { table, verdicts, reason } = judgement;

@@ -2,7 +2,7 @@
 
 import { marks } from '../formats/rules/imported-operation.ts';
 import type { History } from '../history/history.ts';
-import type { Judgement } from './judgement.ts';
+import type { IsolationAnalysis } from './judgement.ts';
 import { type Level, LevelVerdicts, levels } from './levels.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
@@ -21,7 +21,7 @@ export function strongestLevel({ hasRealTime }: TransactionTable): Level {
 }
 
 /** Levels with real time are then broken only if a weaker one is. */
-export function withoutRealTime(judgement: Judgement): Judgement {
+export function withoutRealTime(judgement: IsolationAnalysis): IsolationAnalysis {
   const verdicts = new LevelVerdicts();
   for (const level of levels) if (!timedLevels.has(level)) verdicts.set(level, judgement.verdicts.get(level));
   const reason = 'the history has the order of each session, but not that of real time';

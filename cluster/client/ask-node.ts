@@ -15,7 +15,7 @@ export interface Answer {
 export async function askNode(
   node: Node,
   request: HttpRequest,
-  patienceMs: number,
+  timeoutMs: number,
   signal: AbortSignal,
 ): Promise<Answer | undefined> {
   const { time = realTime, http = socketTransport } = node;
@@ -26,8 +26,8 @@ export async function askNode(
   // One listener for each pending request: not a leak.
   setMaxListeners(0, signal);
   signal.addEventListener('abort', giveUp);
-  const cancel = time.timers.after(patienceMs, () => {
-    late.abort(new DOMException(`no answer within ${patienceMs} ms`, 'TimeoutError'));
+  const cancel = time.timers.after(timeoutMs, () => {
+    late.abort(new DOMException(`no answer within ${timeoutMs} ms`, 'TimeoutError'));
   });
   const inTime = late.signal;
   try {

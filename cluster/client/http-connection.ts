@@ -4,7 +4,12 @@
 import { type Socket, connect as tcpConnect } from 'node:net';
 import type { Dispatcher, Client as HttpClient } from 'undici';
 import type { Address } from '../../harness/core/environment.ts';
-import type { Attempt, HttpChannel, HttpRequest, HttpTransport } from '../../harness/core/http-transport.ts';
+import type {
+  HttpChannel,
+  HttpRequest,
+  HttpResult,
+  HttpTransport,
+} from '../../harness/core/http-transport.ts';
 
 type Undici = Pick<typeof import('undici'), 'Client' | 'buildConnector'>;
 
@@ -45,7 +50,7 @@ export class HttpConnection implements HttpChannel {
     return new HttpConnection(await loadUndici(), endpoint, await openSocket(endpoint, signal));
   }
 
-  attempt(request: HttpRequest, signal: AbortSignal): Promise<Attempt> {
+  attempt(request: HttpRequest, signal: AbortSignal): Promise<HttpResult> {
     return new Promise((resolve) => {
       if (signal.aborted) {
         resolve({ kind: 'broken', wasSent: false, error: abortError(signal) });
@@ -68,12 +73,12 @@ export class HttpConnection implements HttpChannel {
  */
 class SingleAttempt implements Dispatcher.DispatchHandler {
   readonly #signal: AbortSignal;
-  readonly #resolve: (attempt: Attempt) => void;
+  readonly #resolve: (attempt: HttpResult) => void;
   readonly #chunks: Buffer[] = [];
   #controller: Dispatcher.DispatchController | undefined;
   #status = 0;
 
-  constructor(signal: AbortSignal, resolve: (attempt: Attempt) => void) {
+  constructor(signal: AbortSignal, resolve: (attempt: HttpResult) => void) {
     this.#signal = signal;
     this.#resolve = resolve;
     signal.addEventListener('abort', this.#abort);
@@ -108,7 +113,7 @@ class SingleAttempt implements Dispatcher.DispatchHandler {
     this.#end({ kind: 'broken', wasSent: this.#controller !== undefined, error });
   }
 
-  #end(attempt: Attempt): void {
+  #end(attempt: HttpResult): void {
     this.#signal.removeEventListener('abort', this.#abort);
     this.#resolve(attempt);
   }

@@ -45,13 +45,13 @@ export async function comparison(
   ];
 }
 
-const mostLines = 64;
+const maxLines = 64;
 const firstLines = 24;
 const lastLines = 4;
 
 /** Keeps the first and the last lines of a long trace. */
 function shortened(lines: readonly string[]): readonly string[] {
-  if (lines.length <= mostLines) return lines;
+  if (lines.length <= maxLines) return lines;
   const left = lines.length - firstLines - lastLines;
   return [...lines.slice(0, firstLines), `            … ${left} similar lines`, ...lines.slice(-lastLines)];
 }

@@ -7,7 +7,7 @@ import { raftMessageOf } from '../simulator/world/network/frames.ts';
 import { type Demo, type Scene, scene } from './demo.ts';
 import type { Stage } from './stage.ts';
 
-const usualElectionMs = 300;
+const defaultElectionMs = 300;
 /** Maximum message delay in the scenes with bounded delays. */
 const boundMs = 100;
 /** Time from which delays are bounded in the last scene. */
@@ -30,10 +30,13 @@ export const flp: Demo = {
   async scenes() {
     return [
       await unbounded(
-        `election timeouts of ${usualElectionMs} to ${2 * usualElectionMs} ms`,
-        usualElectionMs,
+        `election timeouts of ${defaultElectionMs} to ${2 * defaultElectionMs} ms`,
+        defaultElectionMs,
       ),
-      await unbounded('timeouts four times as long, and the adversary waits longer too', 4 * usualElectionMs),
+      await unbounded(
+        'timeouts four times as long, and the adversary waits longer too',
+        4 * defaultElectionMs,
+      ),
       await bounded(`the same adversary, with delays of at most ${boundMs} ms`, 0),
       await bounded(
         `delays without a bound for ${stabilizesMs / 1_000} s, and of at most ${boundMs} ms after that`,
@@ -79,12 +82,12 @@ function unbounded(title: string, electionMs: number): Promise<Scene> {
 
 /** The same adversary, but from `fromMs` on it can delay messages by at most `boundMs`. */
 function bounded(title: string, fromMs: number): Promise<Scene> {
-  return scene(title, { nodes: 3, flags: [`--election-ms=${usualElectionMs}`] }, async (stage) => {
+  return scene(title, { nodes: 3, flags: [`--election-ms=${defaultElectionMs}`] }, async (stage) => {
     const watch = watchLeaders(stage);
     stage.world.network.adversary = (_link, frame) => {
       if (raftMessageOf(frame)?.kind !== 'request-vote') return 'pass';
       const isFree = stage.world.time.nowUs < fromMs * 1_000;
-      return { delayUs: isFree ? lateBy(usualElectionMs) : boundMs * 1_000 };
+      return { delayUs: isFree ? lateBy(defaultElectionMs) : boundMs * 1_000 };
     };
     stage.start(...stage.names);
     if (fromMs > 0) {

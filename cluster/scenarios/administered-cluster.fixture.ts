@@ -11,7 +11,7 @@ export interface Answer {
 }
 
 const retryMs = 100;
-const mostRetries = 100;
+const maxRetries = 100;
 
 export class AdministeredCluster extends VirtualCluster {
   /** Starts all nodes and waits for a leader. */
@@ -35,7 +35,7 @@ export class AdministeredCluster extends VirtualCluster {
     for (let retry = 0; ; retry += 1) {
       const { status, body } = await this.ask(...request);
       if (status === 200) return body;
-      if (retry === mostRetries) throw new Error(`${request.slice(0, 3).join(' ')}: ${JSON.stringify(body)}`);
+      if (retry === maxRetries) throw new Error(`${request.slice(0, 3).join(' ')}: ${JSON.stringify(body)}`);
       await this.pass(retryMs);
     }
   }

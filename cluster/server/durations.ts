@@ -2,7 +2,7 @@
 
 const boundsMs = [0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 125, 250, 500, 1000];
 
-export class Durations {
+export class Histogram {
   count = 0;
   sumMs = 0;
   /** How many were at most this long. */

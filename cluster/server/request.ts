@@ -16,7 +16,7 @@ import { errorKinds, type ServerErrorCode } from './client-errors.ts';
 /** Absent: linearizable. `stale`: the applied state of the node that is asked, without any guarantee. */
 export type Consistency = 'lease' | 'stale';
 
-/** Of one key, or a transaction that only reads. */
+/** A read of one key, or a read-only transaction. */
 export type ReadRequest = {
   readonly op: 'read';
   readonly consistency?: Consistency;

@@ -7,7 +7,7 @@ import { type Command, encodeCommand } from '../register/command.ts';
 import { type Content, executeAll, type Found } from '../register/operation.ts';
 import type { CommandResult } from '../register/state-machine.ts';
 import type { ServerErrorCode } from './client-errors.ts';
-import { Durations } from './durations.ts';
+import { Histogram } from './durations.ts';
 import type { Host, Timer } from './host.ts';
 import type { PeerFrame } from './peers/peer-frame.ts';
 import type { Replica } from './replica.ts';
@@ -72,7 +72,7 @@ export class Requests {
   /** The leader to which the waiting requests were last routed. */
   #leader: NodeId | null = null;
   /** How long linearizable reads waited. */
-  readonly reads = new Durations();
+  readonly reads = new Histogram();
   #isStopped = false;
   #drained: () => void = () => {};
 

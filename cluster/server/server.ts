@@ -131,8 +131,8 @@ export class Server {
     this.#isStopping = true;
     if (this.#running !== undefined) {
       const { requests } = this.#running;
-      const patienceMs = this.#options.electionMs;
-      await Promise.all([requests.drain(patienceMs), this.#handOver(this.#running, patienceMs)]);
+      const timeoutMs = this.#options.electionMs;
+      await Promise.all([requests.drain(timeoutMs), this.#handOver(this.#running, timeoutMs)]);
       requests.stop();
     }
     await this.#clients?.close();
@@ -141,10 +141,10 @@ export class Server {
     await this.#transport.close();
   }
 
-  async #handOver({ replica }: Running, patienceMs: number): Promise<void> {
+  async #handOver({ replica }: Running, timeoutMs: number): Promise<void> {
     if (replica.role !== 'leader' || replica.membership.voters.length < 2) return;
     await new Promise<void>((resolve) => {
-      const timer = this.#host.clock.timer(patienceMs, resolve);
+      const timer = this.#host.clock.timer(timeoutMs, resolve);
       this.#onHandedOver = () => {
         timer.cancel();
         resolve();

@@ -39,7 +39,7 @@ export function keysOf(
   return [command.key, sessionKey(shard, session), endedKey(shard)];
 }
 
-export interface Attempt {
+export interface SessionCall {
   readonly reply: Reply;
   /** Absent: nothing has to be executed. Otherwise the reply is right if the conditions hold. */
   readonly change?: { readonly if: readonly Condition[]; readonly then: readonly Operation[] };
@@ -51,7 +51,7 @@ export function attempt(
   request: SessionRequest,
   seen: readonly Content[],
   register: Pick<RegisterMap, 'entries'>,
-): Attempt {
+): SessionCall {
   const { session, sequence } = request;
   const [content = {}, done = {}, ended = {}] = seen;
   const command = withLimit(request.command, maxListSize) as SessionRequest['command'];

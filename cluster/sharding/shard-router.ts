@@ -20,7 +20,7 @@ import {
 } from './shards.ts';
 
 /** Shorter than clients usually wait, so that they learn the reason. */
-const patienceMs = 2_000;
+const timeoutMs = 2_000;
 /** How long a node waits for a shard to arrive before it brings it itself: the node that moves it may have failed. */
 const arrivalMs = 100;
 
@@ -75,7 +75,7 @@ export class ShardRouter {
 
   async #executeOnce(request: SessionRequest, shard: number, place: ShardLocation): Promise<GuardedReply> {
     const group = this.#group(place.group);
-    const end = this.#clock.now() + patienceMs;
+    const end = this.#clock.now() + timeoutMs;
     const keys = keysOf(shard, request);
     const here = isThere(shard, place);
     let seen = keys.map((key) => group.register().content(key));
@@ -102,7 +102,7 @@ export class ShardRouter {
     shard: number,
     ask: (shard: number, place: ShardLocation) => Promise<GuardedReply>,
   ): Promise<Reply> {
-    const end = this.#clock.now() + patienceMs;
+    const end = this.#clock.now() + timeoutMs;
     for (;;) {
       const place = this.#place(shard);
       const answer = await ask(shard, place);
@@ -114,7 +114,7 @@ export class ShardRouter {
 
   /** Resolves when the group `to` serves the shard, or with the reply that prevented it. */
   async move(shard: number, to: number): Promise<Reply | undefined> {
-    const end = this.#clock.now() + patienceMs;
+    const end = this.#clock.now() + timeoutMs;
     while (this.#clock.now() <= end) {
       const place = this.#place(shard);
       const key = recordKey(shard);

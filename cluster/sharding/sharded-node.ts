@@ -53,7 +53,7 @@ export class ShardedNode {
     return node;
   }
 
-  /** Of the first group, for observers such as the simulator. */
+  /** The replica of the first group, for observers such as the simulator. */
   get replica(): Replica | undefined {
     return this.#replicas[0]?.running;
   }
@@ -90,7 +90,7 @@ export class ShardedNode {
     return isOnce ? this.#router.askOnce(request) : this.#router.ask(request);
   }
 
-  /** Of the first group, with a short one of each. */
+  /** The status of the first group, with a summary of every group. */
   #status(): Record<string, unknown> {
     const [first, ...others] = this.#replicas.map((replica) => replica.status());
     const groups = [first, ...others].map((status) => ({

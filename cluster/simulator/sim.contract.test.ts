@@ -9,10 +9,10 @@ environmentContract({
   command: (node, nodes) => ({
     argv: [...node.argvOf('contract'), JSON.stringify(contractConfig(node, nodes))],
   }),
-  async ask(node, request, limitMs) {
+  async ask(node, request, timeoutMs) {
     const { http, time } = node;
     if (http === undefined || time === undefined) throw new Error('the node is not simulated');
-    const signal = time.timeout(limitMs);
+    const signal = time.timeout(timeoutMs);
     const channel = await http.open(node.endpoint('client'), signal);
     const attempt = await channel.attempt(
       { method: 'POST', path: '/', body: JSON.stringify(request) },

@@ -40,7 +40,7 @@ const registerNode: ProgramMaker = (args, environment) => async (context) => {
   if (server !== undefined) context.reveal(server);
 };
 
-const usualPrograms = { 'cluster/server/main.ts': registerNode };
+const defaultPrograms = { 'cluster/server/main.ts': registerNode };
 
 export function simEnvironment(options: SimOptions): EnvironmentProvider {
   return {
@@ -73,7 +73,7 @@ class SimEnvironment implements Environment {
     if (nodes.includes(clientsName)) {
       throw new EnvironmentError(`"${clientsName}" cannot name a node here: it stands for the clients`);
     }
-    const { seed, profile, decisions, onWorld, maxEventsPerSecond, programs = usualPrograms } = options;
+    const { seed, profile, decisions, onWorld, maxEventsPerSecond, programs = defaultPrograms } = options;
     const world = new World({
       seed,
       nodes,

@@ -36,7 +36,7 @@ interface SimNodeParts {
 /** Used where other environments have the path of Node.js. */
 const interpreter = 'simulated';
 /** Maximum time until a program has ended after SIGTERM or SIGINT. */
-const endLimitMs = 5_000;
+const endTimeoutMs = 5_000;
 const lookMs = 10;
 
 export class SimNode implements Node {
@@ -152,10 +152,10 @@ export class SimNode implements Node {
   async #terminate(signal: Signal): Promise<void> {
     const pid = this.pid();
     this.#machine.terminate();
-    const deadline = this.time.timeout(endLimitMs);
+    const deadline = this.time.timeout(endTimeoutMs);
     while (this.pid() === pid) {
       if (deadline.aborted) {
-        throw this.#error(`after ${signal} it is still ${this.#machine.state()}, ${endLimitMs} ms later`);
+        throw this.#error(`after ${signal} it is still ${this.#machine.state()}, ${endTimeoutMs} ms later`);
       }
       await this.time.sleep(lookMs);
     }

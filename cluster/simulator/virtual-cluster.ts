@@ -1,6 +1,6 @@
 // A simulated register cluster that tests and demos control from outside. Every machine runs the whole node program.
 
-import type { Attempt, HttpRequest } from '../../harness/core/http-transport.ts';
+import type { HttpRequest, HttpResult } from '../../harness/core/http-transport.ts';
 import { mutantPermission, runMutant } from '../mutants/run-mutant.ts';
 import { addressText } from '../server/address-text.ts';
 import { World, type WorldOptions } from './world/world.ts';
@@ -12,7 +12,7 @@ export interface ClusterOptions extends Omit<WorldOptions, 'ports'> {
   readonly flags?: readonly string[];
 }
 
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 export class VirtualCluster {
   readonly world: World;
@@ -56,13 +56,13 @@ export class VirtualCluster {
   }
 
   /** Throws if the condition does not become true in time. */
-  async until(what: string, isSo: () => boolean, withinMs = patienceMs): Promise<void> {
+  async until(what: string, isSo: () => boolean, withinMs = timeoutMs): Promise<void> {
     const limitUs = this.world.time.nowUs + withinMs * 1_000;
     await this.world.time.run(isSo, { waitingFor: what, limitUs });
   }
 
   /** Uses a new connection, which breaks after `withinMs`. Must be called while the world's time is running. */
-  async call(name: string, call: HttpRequest, withinMs = 3_000): Promise<Attempt> {
+  async call(name: string, call: HttpRequest, withinMs = 3_000): Promise<HttpResult> {
     const { time, network } = this.world;
     const patience = new AbortController();
     const timeout = time.after(withinMs * 1_000, () => patience.abort(new Error('out of patience')));

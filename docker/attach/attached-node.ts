@@ -44,7 +44,7 @@ const limitsMs: Readonly<Record<Signal, number>> = {
   SIGSTOP: 5_000,
   SIGCONT: 5_000,
 };
-const startLimitMs = 60_000;
+const startTimeoutMs = 60_000;
 const endReportMs = 2_000;
 
 export class AttachedNode extends RunningNode implements Node, NetNode {
@@ -95,8 +95,8 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   /** Starts the container with its own command. */
   async start(): Promise<void> {
     await startTarget(this.#parts.engine, this.#target);
-    if (!(await eventually(() => !this.#isOff, startLimitMs)))
-      throw this.error(`its container did not start within ${startLimitMs / 1000} s`);
+    if (!(await eventually(() => !this.#isOff, startTimeoutMs)))
+      throw this.error(`its container did not start within ${startTimeoutMs / 1000} s`);
   }
 
   async signal(signal: Signal): Promise<void> {

@@ -12,7 +12,7 @@ export interface ComposeProject {
 }
 
 const programs = [['docker', 'compose'], ['docker-compose']] as const;
-const limitMs = 60_000;
+const timeoutMs = 60_000;
 
 /** Their ids by service; by service and number where a service has several. Throws EnvironmentError if none runs. */
 export async function composeContainers(wanted: ComposeProject): Promise<ReadonlyMap<NodeName, string>> {
@@ -46,7 +46,7 @@ async function compose({ file, project }: ComposeProject, words: readonly string
   ];
   for (const [program, ...first] of programs) {
     const ask = (...argv: string[]) =>
-      execa(program, [...first, ...argv], { reject: false, timeout: limitMs });
+      execa(program, [...first, ...argv], { reject: false, timeout: timeoutMs });
     if ((await ask('version', '--short')).failed) continue;
     const done = await ask(...options, ...words);
     if (!done.failed) return done.stdout;

@@ -8,7 +8,7 @@ import { describeOwner, ownerOnThisMachine } from '../engine/owner.ts';
 import { type HeldRun, heldRuns } from './engine-records.ts';
 import { undoHeldRun } from './held-runs.ts';
 
-const endLimitMs = 60_000;
+const endTimeoutMs = 60_000;
 const pollMs = 200;
 const goodbyeMs = 3_000;
 
@@ -30,7 +30,7 @@ async function endOwner(engine: Engine, run: string, owner: ProcessIdentity): Pr
     await sleep(pollMs);
     return !(await heldRuns(engine)).some((one) => one.run === run);
   };
-  if (!(await eventually(isOver, endLimitMs))) return false;
+  if (!(await eventually(isOver, endTimeoutMs))) return false;
   // A test goes on to judge what it has recorded.
   await eventually(() => stateOf(owner) === 'dead', goodbyeMs);
   return true;

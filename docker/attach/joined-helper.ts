@@ -24,7 +24,7 @@ interface JoinOptions {
   readonly patchesClock: boolean;
 }
 
-const endLimitMs = 10_000;
+const endTimeoutMs = 10_000;
 
 export const helperPrefix = 'faultline-joined-';
 
@@ -145,7 +145,7 @@ export async function refuseHeld(
 /** Ends a helper, which undoes its changes, and removes it. Returns false if it may not have undone all. */
 export async function endHelper(engine: Engine, container: string): Promise<boolean> {
   // Its controller may live on another machine.
-  const code = await endContainer(engine, container, 'SIGTERM', endLimitMs).catch(() => undefined);
+  const code = await endContainer(engine, container, 'SIGTERM', endTimeoutMs).catch(() => undefined);
   await engine.find('remove a helper', (docker) => docker.getContainer(container).remove({ force: true }));
   return code === 0;
 }

@@ -41,7 +41,7 @@ export interface AttachOptions {
   readonly baseImage?: string;
 }
 
-const reachLimitMs = 3_000;
+const reachTimeoutMs = 3_000;
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
 
@@ -200,5 +200,5 @@ const noClients: AttachedNodeParts['reach'] = () => {
 
 async function answers(address: Address): Promise<boolean> {
   if (address.port === 0) return false;
-  return acceptsConnections(address, AbortSignal.timeout(reachLimitMs)).catch(() => false);
+  return acceptsConnections(address, AbortSignal.timeout(reachTimeoutMs)).catch(() => false);
 }

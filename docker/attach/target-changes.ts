@@ -23,7 +23,7 @@ import { patchedClock } from './target-clock.ts';
  */
 export type TargetChange = 'joined' | 'ended' | 'frozen' | 'clock';
 
-const startLimitMs = 60_000;
+const startTimeoutMs = 60_000;
 
 export const changeWords: Readonly<Record<TargetChange, string>> = {
   joined: 'the rules and signals',
@@ -133,7 +133,7 @@ export async function startTarget(
   await engine.attempt(
     `start the container ${container}`,
     (docker) => docker.getContainer(id).start(),
-    startLimitMs,
+    startTimeoutMs,
   );
   return true;
 }

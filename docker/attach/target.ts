@@ -39,7 +39,7 @@ export interface Target {
   readonly quota?: NonNullable<ContainerFacts['quota']>;
 }
 
-const usualStopTimeoutS = 10;
+const defaultStopTimeoutS = 10;
 
 /** `own`: the ids of the container in which this process runs, and of the one whose network that uses. Throws EnvironmentError. */
 export function targetOf(
@@ -82,7 +82,7 @@ export function targetOf(
     whyNotPaused: whyNotPaused(facts),
     guests: surroundings.guests,
     stopSignal: String(stopping.StopSignal || 'SIGTERM'),
-    stopTimeoutMs: (stopping.StopTimeout ?? usualStopTimeoutS) * 1_000,
+    stopTimeoutMs: (stopping.StopTimeout ?? defaultStopTimeoutS) * 1_000,
     labels: Config.Labels,
     variables: Object.fromEntries(
       (Config.Env ?? []).map((line) => [line.replace(/=.*/s, ''), line.replace(/^[^=]*=/, '')]),
@@ -112,7 +112,6 @@ function quotaOf({ NanoCpus = 0, CpuQuota = 0, CpuPeriod = 0 }: Dockerode.HostCo
   return CpuQuota > 0 ? { quotaUs: CpuQuota, periodUs } : undefined;
 }
 
-/** For people. */
 export function describeTarget(target: Target): string {
   const { node, container, image, pid, program, networks, restartPolicy, guests } = target;
   const name = node === container ? '' : `container ${container}, `;
@@ -128,7 +127,7 @@ export function refuseEnds(targets: readonly Target[]): void {
   refuseFor(targets, ({ whyNotEnded: why }) => why, ['a kill', 'partition or pause']);
 }
 
-/** The same for a pause. */
+/** Throws if a container would not survive a pause. */
 export function refusePauses(targets: readonly Target[]): void {
   refuseFor(targets, ({ whyNotPaused: why }) => why, ['a pause', 'partition']);
 }

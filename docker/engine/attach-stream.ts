@@ -37,7 +37,7 @@ async function attach(engine: Engine, container: string): Promise<Attached> {
 }
 
 /** On a busy engine. */
-const startLimitMs = 60_000;
+const startTimeoutMs = 60_000;
 
 /** Creates a container whose input ends with the connection of {@link startAttached}. Throws EnvironmentError. */
 export async function createAttachable(
@@ -54,7 +54,7 @@ export async function createAttachable(
   await engine.attempt(
     `create the container ${options.name}`,
     (docker) => docker.createContainer(settings),
-    startLimitMs,
+    startTimeoutMs,
   );
 }
 
@@ -63,7 +63,7 @@ export async function startAttached(engine: Engine, container: string): Promise<
   await engine.attempt(
     `start the container ${container}`,
     (docker) => docker.getContainer(container).start(),
-    startLimitMs,
+    startTimeoutMs,
   );
   return attached;
 }
@@ -73,7 +73,7 @@ export async function endContainer(
   engine: Engine,
   container: string,
   signal = 'SIGKILL',
-  limitMs?: number,
+  timeoutMs?: number,
 ): Promise<number> {
   return engine.attempt(
     `end the container ${container}`,
@@ -85,6 +85,6 @@ export async function endContainer(
       });
       return ((await found.wait()) as { readonly StatusCode: number }).StatusCode;
     },
-    limitMs,
+    timeoutMs,
   );
 }

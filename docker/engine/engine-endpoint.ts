@@ -49,7 +49,7 @@ function byVariables(variables: Variables, config: DockerConfig, given: string):
   const verify = (variables['DOCKER_TLS_VERIFY'] ?? '') !== '';
   const certificates = variables['DOCKER_CERT_PATH'] ?? '';
   const wantsTls = verify || (variables['DOCKER_TLS'] ?? '') !== '';
-  const address = given === '' ? (wantsTls ? `tcp://localhost:${tlsPort}` : usualSocket()) : given;
+  const address = given === '' ? (wantsTls ? `tcp://localhost:${tlsPort}` : defaultSocket()) : given;
   const host = parseEngineHost(address, 'DOCKER_HOST');
   const common = {
     host,
@@ -71,7 +71,7 @@ function byVariables(variables: Variables, config: DockerConfig, given: string):
 }
 
 /** The socket of the docker client, or that of Docker Desktop where it may not write to /var/run. */
-function usualSocket(): string {
+function defaultSocket(): string {
   const own = join(homedir(), '.docker/run/docker.sock');
   return !existsSync('/var/run/docker.sock') && existsSync(own) ? `unix://${own}` : 'unix://';
 }
@@ -87,7 +87,7 @@ function byContext(name: string, chosenBy: string, { directory }: DockerConfig):
   const id = createHash('sha256').update(name).digest('hex');
   const file = join(directory, 'contexts/meta', id, 'meta.json');
   const { Host: address = '', SkipTLSVerify: skips = false } = readMeta(file, name, chosenBy);
-  const host = parseEngineHost(address === '' ? usualSocket() : address, `the Docker context "${name}"`);
+  const host = parseEngineHost(address === '' ? defaultSocket() : address, `the Docker context "${name}"`);
   const tls = readTls(join(directory, 'contexts/tls', id, 'docker'), !skips);
   const isEncrypted =
     host.kind === 'tcp' && (skips || host.tls || tls.ca !== undefined || tls.cert !== undefined);

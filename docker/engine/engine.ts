@@ -21,11 +21,11 @@ interface EngineFacts {
   readonly swarmNode?: { readonly id: string; readonly isManager: boolean };
 }
 
-/** Of version 1 of the engine's API. */
+/** The minor version of the engine's API, whose major version is 1. */
 const knownApiMinor = 44;
 
 /** For requests that are not known to take longer, such as a build. */
-const usualLimitMs = 30_000;
+const defaultTimeoutMs = 30_000;
 
 interface EngineParts {
   readonly facts: EngineFacts;
@@ -60,7 +60,7 @@ export class Engine {
 
   /** Opens the engine that the docker client would use. `chosenBy` names another setting than its variables. Throws EnvironmentError, which says what to do. */
   static async open(
-    limitMs = 10_000,
+    timeoutMs = 10_000,
     variables: Variables = process.env,
     chosenBy?: string,
   ): Promise<Engine> {
@@ -70,8 +70,8 @@ export class Engine {
     const docker = await clientOf(endpoint);
     try {
       const [version, info] = await Promise.all([
-        within(docker.version(), limitMs, 'its version'),
-        within(docker.info(), limitMs, 'its facts') as Promise<Record<string, unknown>>,
+        within(docker.version(), timeoutMs, 'its version'),
+        within(docker.info(), timeoutMs, 'its facts') as Promise<Record<string, unknown>>,
       ]);
       // Another HTTP server may listen there.
       if (typeof version.ApiVersion !== 'string') throw new Error('what answers there is no Docker engine');
@@ -88,7 +88,7 @@ export class Engine {
       };
       const isLocal = endpoint.host.kind === 'socket';
       const ownContainer = isLocal
-        ? await within(findOwnContainer(docker), limitMs, 'the container of this process')
+        ? await within(findOwnContainer(docker), timeoutMs, 'the container of this process')
         : undefined;
       const remoteHost = await remoteHostOf(endpoint);
       return new Engine(docker, { facts, endpoint, config, ownContainer, remoteHost });
@@ -134,10 +134,14 @@ export class Engine {
     });
   }
 
-  /** `what` completes "could not …". Throws EnvironmentError if it fails or takes longer than `limitMs`. */
-  async attempt<T>(what: string, act: (docker: Dockerode) => Promise<T>, limitMs = usualLimitMs): Promise<T> {
+  /** `what` completes "could not …". Throws EnvironmentError if it fails or takes longer than `timeoutMs`. */
+  async attempt<T>(
+    what: string,
+    act: (docker: Dockerode) => Promise<T>,
+    timeoutMs = defaultTimeoutMs,
+  ): Promise<T> {
     try {
-      return await within(act(this.#docker), limitMs, what);
+      return await within(act(this.#docker), timeoutMs, what);
     } catch (error) {
       if (error instanceof EnvironmentError) throw error;
       throw new EnvironmentError(`could not ${what}: ${reasonOf(error)}`, { cause: error });
@@ -161,10 +165,10 @@ export class Engine {
   async find<T>(
     what: string,
     act: (docker: Dockerode) => Promise<T>,
-    limitMs?: number,
+    timeoutMs?: number,
   ): Promise<T | undefined> {
     try {
-      return await this.attempt(what, act, limitMs);
+      return await this.attempt(what, act, timeoutMs);
     } catch (error) {
       if (statusOf(error) === 404) return undefined;
       throw error;
@@ -264,12 +268,13 @@ function reasonOf(error: unknown): string {
   return said.replaceAll(/\s+/g, ' ').trim();
 }
 
-async function within<T>(promise: Promise<T>, limitMs: number, what: string): Promise<T> {
+async function within<T>(promise: Promise<T>, timeoutMs: number, what: string): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_resolve, reject) => {
     timer = setTimeout(
-      () => reject(new EnvironmentError(`the Docker engine did not finish in ${limitMs / 1000} s: ${what}`)),
-      limitMs,
+      () =>
+        reject(new EnvironmentError(`the Docker engine did not finish in ${timeoutMs / 1000} s: ${what}`)),
+      timeoutMs,
     );
   });
   try {

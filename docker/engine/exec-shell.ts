@@ -6,7 +6,7 @@ import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { Shell } from '../../harness/core/process/shell.ts';
 import type { Engine } from './engine.ts';
 
-const usualLimitMs = 10_000;
+const defaultTimeoutMs = 10_000;
 
 /** The libraries that the container preloads are for its own program only. */
 export function execShell(
@@ -15,7 +15,7 @@ export function execShell(
   user = '0',
 ): Shell {
   return {
-    async run(script, limitMs = usualLimitMs) {
+    async run(script, timeoutMs = defaultTimeoutMs) {
       const output = await engine.attempt(
         `run a command in ${container}`,
         async (docker) => {
@@ -32,7 +32,7 @@ export function execShell(
           stream.on('error', (error) => stdout.destroy(error));
           return text(stdout);
         },
-        limitMs,
+        timeoutMs,
       );
       const [, stdout = '', status] = /^([\s\S]*)\nstatus (\d+)$/.exec(output) ?? [];
       if (status !== undefined) return { stdout, status: Number(status) };

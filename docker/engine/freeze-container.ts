@@ -2,7 +2,7 @@
 
 import type { Engine } from './engine.ts';
 
-const mostAttempts = 5;
+const maxAttempts = 5;
 
 /**
  * On a busy machine runc can give up before the kernel has frozen all processes. It thaws them then, so the next attempt begins
@@ -14,7 +14,7 @@ export async function freezeContainer(engine: Engine, id: string, name = id): Pr
       await engine.attempt(`freeze the container ${name}`, (docker) => docker.getContainer(id).pause());
       return;
     } catch (error) {
-      if (attempt === mostAttempts || !(error as Error).message.includes('unable to freeze')) throw error;
+      if (attempt === maxAttempts || !(error as Error).message.includes('unable to freeze')) throw error;
     }
   }
 }

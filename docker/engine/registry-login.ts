@@ -20,7 +20,7 @@ interface FoundLogin {
 }
 
 const hub = 'https://index.docker.io/v1/';
-const helperLimitMs = 30_000;
+const helperTimeoutMs = 30_000;
 /** Credential helpers return this instead of a user name if the secret is a token. */
 const tokenName = '<token>';
 
@@ -71,7 +71,7 @@ async function askHelper(name: string, server: string): Promise<FoundLogin> {
   const { stdout, stderr, failed, code, shortMessage } = await execa(program, ['get'], {
     input: server,
     reject: false,
-    timeout: helperLimitMs,
+    timeout: helperTimeoutMs,
   });
   const said = `${stdout ?? ''}${stderr ?? ''}`.replaceAll(/\s+/g, ' ').trim();
   if (failed) {

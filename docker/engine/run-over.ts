@@ -5,7 +5,7 @@ import { runLabel } from './labels.ts';
 import { isOwnerDead } from './owner.ts';
 
 /** A living run may restart all of its containers for a moment. */
-const restartLimitMs = 60_000;
+const restartTimeoutMs = 60_000;
 
 /** A run of another machine, or of this one before it was started again, is over when all its containers have been off for a minute. */
 export async function isRunOver(engine: Engine, run: string, owner: string | undefined): Promise<boolean> {
@@ -23,5 +23,5 @@ export async function isRunOver(engine: Engine, run: string, owner: string | und
       return Running ? Number.POSITIVE_INFINITY : Math.max(Date.parse(FinishedAt), Date.parse(facts.Created));
     }),
   );
-  return ends.length > 0 && ends.every((end) => Date.parse(now) - end > restartLimitMs);
+  return ends.length > 0 && ends.every((end) => Date.parse(now) - end > restartTimeoutMs);
 }

@@ -20,7 +20,7 @@ interface ChainRule {
 export function firewallPlan(
   { inbound, clientsCut, counted }: Omit<Rules, 'outbound'>,
   family: Family,
-  /** That of the probes. */
+  /** The port that probes use. */
   port = probePort,
 ): FirewallPlan {
   const counting = counted.flatMap(({ name, fromAddresses }) =>

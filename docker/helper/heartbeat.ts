@@ -2,7 +2,7 @@
 
 const checkMs = 5_000;
 /** Counted in checks and not in time, since this process may have stood still itself. */
-const mostSilentChecks = 6;
+const maxSilentChecks = 6;
 
 /** The controller sends empty lines this often. */
 export const heartbeatMs = 2_000;
@@ -11,7 +11,7 @@ export const heartbeatMs = 2_000;
 export function watchHeartbeat(onSilence: () => void): () => void {
   let silentChecks = 0;
   const timer = setInterval(() => {
-    if (++silentChecks < mostSilentChecks) return;
+    if (++silentChecks < maxSilentChecks) return;
     clearInterval(timer);
     onSilence();
   }, checkMs);

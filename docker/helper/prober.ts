@@ -21,7 +21,7 @@ import {
 import { monotonicMs, readToken, tokenText } from './token.ts';
 
 /** If a helper does not receive its own token within this time, silence proves nothing. */
-const controlLimitMs = 2_000;
+const controlTimeoutMs = 2_000;
 /** The wait is at least this many times as long as the helper needs for its own token. */
 const slowness = 4;
 /** There is a pause after this many packets, so that no buffer overflows. */
@@ -117,7 +117,7 @@ export class Prober {
     const own = [...this.#own.values()].map((address) => ({ address, nonce: freshNonce() }));
     await this.send({ targets: own, count: 1, bytes: 1, spacingMs: 0 });
     const expected = own.map(({ nonce }) => ({ nonce, count: 1 }));
-    await this.#arrivals.when(expected, sleep(controlLimitMs, undefined, { ref: false }));
+    await this.#arrivals.when(expected, sleep(controlTimeoutMs, undefined, { ref: false }));
     const came = own.every(({ nonce }) => this.#arrivals.of(nonce).length > 0);
     for (const { nonce } of own) this.#arrivals.forget(nonce);
     return came ? monotonicMs() - begun : undefined;
@@ -174,8 +174,8 @@ export class Prober {
 }
 
 async function waitFor(waitMs: number, control: Promise<number | undefined>, begun: number): Promise<void> {
-  const limitMs = Math.max(waitMs, slowness * ((await control) ?? 0));
-  await sleep(Math.max(0, limitMs - (monotonicMs() - begun)));
+  const timeoutMs = Math.max(waitMs, slowness * ((await control) ?? 0));
+  await sleep(Math.max(0, timeoutMs - (monotonicMs() - begun)));
 }
 async function connectOnce(host: string, nonce: string, patience: Promise<void>): Promise<Connecting> {
   const begun = monotonicMs();

@@ -96,7 +96,7 @@ export interface Connecting {
 export interface HelperProtocol {
   hello: {
     ask: {
-      /** Those of the node. A helper that does not have them is in another network and refuses to work. */
+      /** The node's addresses. A helper that does not have them is in another network and refuses to work. */
       readonly addresses: OwnAddresses;
       /** A container that the helper has joined. Its processes are visible, and an earlier helper may have left rules in its network. */
       readonly container?: ContainerFacts;

@@ -10,7 +10,7 @@ export interface CommandResult {
 }
 
 /** These programs wait only for a lock. */
-const limitMs = 8_000;
+const timeoutMs = 8_000;
 
 /** Never throws: a missing program is a failure too. */
 export function runCommand(
@@ -19,7 +19,7 @@ export function runCommand(
   { input = '' }: { readonly input?: string } = {},
 ): Promise<CommandResult> {
   return new Promise((resolve) => {
-    const options = { timeout: limitMs, killSignal: 'SIGKILL', maxBuffer: Infinity } as const;
+    const options = { timeout: timeoutMs, killSignal: 'SIGKILL', maxBuffer: Infinity } as const;
     const child = execFile(program, args, options, (error, stdout, stderr) => {
       const reason = (stderr || (error?.message ?? '')).replaceAll(/\s+/g, ' ').trim();
       resolve({ ok: error === null, stdout, reason });

@@ -12,7 +12,7 @@ const baseVariable = 'FAULTLINE_BASE_IMAGE';
 const homemadeBase = 'faultline-base:debian';
 
 /** Enough for an image of Node on a slow connection. */
-const pullLimitMs = 10 * 60_000;
+const pullTimeoutMs = 10 * 60_000;
 
 export interface BaseImage {
   readonly name: string;
@@ -87,7 +87,7 @@ async function pull(engine: Engine, name: string, signal: AbortSignal): Promise<
           });
         });
       },
-      pullLimitMs,
+      pullTimeoutMs,
     );
     return undefined;
   } catch (error) {

@@ -6,7 +6,7 @@ import { nameOf } from '../engine/hosts.ts';
 import { imageOnEngine } from './base-image.ts';
 
 /** Includes a slow connection. */
-const copyLimitMs = 15 * 60_000;
+const copyTimeoutMs = 15 * 60_000;
 
 /** Does nothing if the image is there: its name has the digest of its content. */
 export async function copyImage(
@@ -29,7 +29,7 @@ export async function copyImage(
       const answer = await docker.loadImage(image);
       for await (const _ of answer);
     },
-    copyLimitMs,
+    copyTimeoutMs,
   );
   if ((await imageOnEngine(to, name)) === undefined)
     throw new EnvironmentError(`the image ${name} did not arrive at ${nameOf(to)}`);

@@ -17,7 +17,7 @@ import {
 } from './image-inputs.ts';
 
 /** Includes downloading packages on a slow connection. */
-const buildLimitMs = 15 * 60_000;
+const buildTimeoutMs = 15 * 60_000;
 
 export interface Image {
   /** E.g. `faultline/register:0a1b2c3d4e5f`. */
@@ -127,7 +127,7 @@ async function build(engine: Engine, wishes: BuildOptions): Promise<string> {
           );
         });
       },
-      buildLimitMs,
+      buildTimeoutMs,
     );
     if (signal.aborted) throw interrupted(name, signal);
     return progress.imageId(name, baseAdvice());

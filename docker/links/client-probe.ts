@@ -28,13 +28,13 @@ export async function probeAsClient(
   return verdict;
 }
 
-const reachLimitMs = 20_000;
+const reachTimeoutMs = 20_000;
 
 /** Throws EnvironmentError if this machine cannot reach a node's helper, since clients could not reach the node either. */
 export async function awaitReachable(place: Address, advice: string): Promise<void> {
   const begun = performance.now();
   while ((await answerOf(place, answerMs)) === undefined) {
-    if (performance.now() - begun > reachLimitMs)
+    if (performance.now() - begun > reachTimeoutMs)
       throw new EnvironmentError(`no node can be reached at ${place.host}:${place.port}: ${advice}`);
   }
 }

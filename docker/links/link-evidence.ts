@@ -31,7 +31,7 @@ const slowestMs = 5_000;
 const largestTransferBytes = 128 * 1024;
 const packetBytes = 1_000;
 /** A rule that affects none of this many packets counts as not confirmed. */
-const mostTokens = 2_000;
+const maxTokens = 2_000;
 /** Pause between two batches of packets. */
 const spacingMs = 4;
 
@@ -73,7 +73,7 @@ export function linkProbePlan(expected: Expectation): ProbePlan {
 
 /** Enough packets that the rarer outcome almost certainly occurs, and that shares can be distinguished. */
 function many(one: ProbePlan, rareShare: number, waitMs: number): ProbePlan {
-  const tokens = Math.min(mostTokens, Math.max(300, Math.ceil(9 / Math.max(rareShare, 1e-6))));
+  const tokens = Math.min(maxTokens, Math.max(300, Math.ceil(9 / Math.max(rareShare, 1e-6))));
   return { ...one, tokens, spacingMs, enough: 2 * tokens, waitMs };
 }
 

@@ -2,7 +2,7 @@
 // the same device as its volume.
 
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import { diskLimitMs, losePower, makeLossyDisk } from '../../harness/core/process/lossy-disk.ts';
+import { diskTimeoutMs, losePower, makeLossyDisk } from '../../harness/core/process/lossy-disk.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { machineScript } from './machine-script.ts';
@@ -52,7 +52,7 @@ export async function startLossyDisk(
   });
   const shell = new MachineShell(container, await startAttached(engine, container), () => undefined);
   const run = async (script: string) => {
-    const { stdout, status } = await shell.run(script, diskLimitMs);
+    const { stdout, status } = await shell.run(script, diskTimeoutMs);
     if (status !== 0) throw new EnvironmentError(`${container}: ${stdout.trim()}`);
     return stdout.trim();
   };

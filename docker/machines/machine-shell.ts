@@ -13,7 +13,7 @@ export interface ProgramEnd {
   readonly signal: string | null;
 }
 
-const usualLimitMs = 10_000;
+const defaultTimeoutMs = 10_000;
 
 export class MachineShell implements Shell {
   readonly #attached: Attached;
@@ -36,14 +36,14 @@ export class MachineShell implements Shell {
     void attached.closed.then(() => this.#commands.end('its machine is gone'));
   }
 
-  async run(script: string, limitMs = usualLimitMs): Promise<ShellResult> {
-    const { stdout, status } = await this.#ask('run', script, limitMs);
+  async run(script: string, timeoutMs = defaultTimeoutMs): Promise<ShellResult> {
+    const { stdout, status } = await this.#ask('run', script, timeoutMs);
     return { stdout: Buffer.from(stdout, 'base64').toString('utf8'), status };
   }
 
   /** Starts a program as the leader of a process group, and returns its id. `script` must end in `exec`. */
   async start(script: string): Promise<number> {
-    return Number((await this.#ask('start', script, usualLimitMs)).stdout);
+    return Number((await this.#ask('start', script, defaultTimeoutMs)).stdout);
   }
 
   /** The machine keeps running after this connection has ended. */
@@ -51,9 +51,9 @@ export class MachineShell implements Shell {
     this.#attached.stdin.write('0 keep -\n');
   }
 
-  #ask(kind: 'run' | 'start', script: string, limitMs: number): Promise<ShellResult> {
+  #ask(kind: 'run' | 'start', script: string, timeoutMs: number): Promise<ShellResult> {
     const body = Buffer.from(script, 'utf8').toString('base64');
-    return this.#commands.run((id) => this.#attached.stdin.write(`${id} ${kind} ${body}\n`), limitMs);
+    return this.#commands.run((id) => this.#attached.stdin.write(`${id} ${kind} ${body}\n`), timeoutMs);
   }
 }
 

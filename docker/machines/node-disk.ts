@@ -7,7 +7,7 @@ import type { Shell } from '../../harness/core/process/shell.ts';
 import { dataMount } from './machine.ts';
 
 const filling = `${dataMount}/.filling`;
-const fillLimitMs = 60_000;
+const fillTimeoutMs = 60_000;
 
 /** Prints the free bytes, and whether a block can be written. */
 const look = `df -P -B1 ${dataMount} | { read -r head; read -r device total used free rest; echo "$free"; }
@@ -34,7 +34,7 @@ export function nodeDisk({ shell, isLimited, setReadOnly }: DiskParts): NonNulla
       const script = `dd if=/dev/zero of=${filling} bs=1M 2>/dev/null
 dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
 [ -s ${filling} ]`;
-      const { status } = await shell().run(script, fillLimitMs);
+      const { status } = await shell().run(script, fillTimeoutMs);
       const after = await seen();
       if (status !== 0 || after.writable) {
         throw new EnvironmentError(`the disk could not be filled: ${after.freeBytes} bytes are free`);

@@ -47,11 +47,11 @@ const obeyed: Readonly<Record<Signal, string>> = {
 };
 
 /**
- * A script that signals all processes of the program, and then those that have begun meanwhile, waits up to `limitMs` until the effect is
+ * A script that signals all processes of the program, and then those that have begun meanwhile, waits up to `timeoutMs` until the effect is
  * visible, and prints the state. A program that shuts down can thus run further commands.
  */
-export function signalScript(signal: Signal, limitMs: number): string {
-  const rounds = Math.ceil(limitMs / 20);
+export function signalScript(signal: Signal, timeoutMs: number): string {
+  const rounds = Math.ceil(timeoutMs / 20);
   return `${findProgram}find_program
 [ -n "$pids" ] || exit 1
 round=0 sent=' '

@@ -10,7 +10,7 @@ import { undoKind } from '../engine/leftovers.ts';
 const jobSchema = v.object({ run: v.string(), directory: v.string(), logFile: v.string() });
 const pauseMs = 1_000;
 /** Enough for a restart of the engine. Later, `faultline clean` can remove the rest. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 const job = v.parse(jobSchema, JSON.parse(process.argv[2] ?? ''));
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => undefined);
@@ -27,7 +27,7 @@ async function reap(): Promise<void> {
       return;
     } catch (error) {
       say(error instanceof Error ? error.message : String(error));
-      if (performance.now() - begun > patienceMs) process.exit(1);
+      if (performance.now() - begun > timeoutMs) process.exit(1);
       await sleep(pauseMs);
     }
   }

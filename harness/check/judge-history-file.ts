@@ -32,11 +32,11 @@ import { judgeLoadedHistory } from './judge-loaded-history.ts';
 import type { JudgeListener, JudgeOptions } from './judge-options.ts';
 import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
 import {
+  defaultModel,
   hasTransactions,
   isKeyValueHistory,
   judgesOf,
   refuseUnknownCalls,
-  usualModel,
 } from './suggest-models.ts';
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
@@ -90,7 +90,7 @@ async function judgeByItsCalls(
     listener.note('is checked as a key-value store; --model for another object');
     return judgeRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
   }
-  const model = consistency === undefined || consistency === 'eventual' ? usualModel(loaded) : undefined;
+  const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
   if (model === undefined) throw noTransactions(path, loaded, options);
   listener.note(`is judged as a ${model}; --model for another object`);
   if (consistency === undefined) return judgeRecorded(path, recorded, { ...options, model }, listener);

@@ -5,7 +5,7 @@ import { readTransactionLines } from '../../checkers/formats/read-transaction-li
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { type Json, sameValue } from '../../checkers/json.ts';
-import type { Judgement } from '../../checkers/transactions/judgement.ts';
+import type { IsolationAnalysis } from '../../checkers/transactions/judgement.ts';
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../checkers/transactions/micro-operation.ts';
 import { historyOfEvents } from '../../checkers/transactions/reader/event-columns.ts';
@@ -59,7 +59,7 @@ export function judgeLoadedTransactions(
 async function report(
   path: string,
   loaded: LoadedHistory,
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   options: JudgeOptions,
   listener: JudgeListener,
 ): Promise<TestRun> {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
 import { judgeOptionsOf } from '../cli/arguments/judge-argument.ts';
-import { readWords } from '../plan/read-words.ts';
+import { parseArgs } from '../plan/parse-args.ts';
 import { judgeRecording } from './judge-recording.ts';
 
 /** Returns the path of the file, in a directory that is removed after the test. */
@@ -21,7 +21,7 @@ export async function temporaryFile(name: string, text: string): Promise<string>
 export async function checkPath(path: string, flags = ''): Promise<string> {
   const notes: string[] = [];
   try {
-    const args = readWords(checkSyntax, [path, ...flags.split(' ').filter((word) => word !== '')]);
+    const args = parseArgs(checkSyntax, [path, ...flags.split(' ').filter((word) => word !== '')]);
     const { verdict } = await judgeRecording(path, await judgeOptionsOf(args), {
       note: (text) => void notes.push(text),
     });

@@ -28,7 +28,7 @@ export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
 }
 
 /** The simplest model of a register that knows every call, since most histories are of registers; otherwise the only judge that does. */
-export function usualModel(loaded: LoadedHistory): string | undefined {
+export function defaultModel(loaded: LoadedHistory): string | undefined {
   const register = ['register', 'cas-register'].find((model) =>
     knowsCalls(loaded, { checker: 'linearizable', model }),
   );

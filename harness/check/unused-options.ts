@@ -18,7 +18,7 @@ export function reportSearchOptions(
   }
 }
 
-/** The same for the options that say how to read a history file. Throws UsageError if the verdict would ignore an initial value. */
+/** Reports unused options for reading a history file. Throws UsageError if the verdict would ignore an initial value. */
 export function reportReadOptions(
   spec: CheckerSpec,
   { initial, nilReads }: JudgeOptions,

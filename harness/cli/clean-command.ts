@@ -18,18 +18,18 @@ interface CleanOptions {
   readonly kept: boolean;
   readonly images: boolean;
   /** Only says what would be removed. */
-  readonly isTrial?: boolean;
+  readonly dryRun?: boolean;
   /** Prints nothing if there is nothing to clean. */
   readonly isQuiet?: boolean;
 }
 
 export async function cleanCommand(options: CleanOptions): Promise<number> {
-  const { out: directory, kept, images, isTrial = false, isQuiet = false } = options;
-  const report = existsSync(directory) ? await clean(directory, allUndoers, { isTrial }) : { runs: [] };
-  const swept = await sweep({ kept, images, isTrial });
+  const { out: directory, kept, images, dryRun = false, isQuiet = false } = options;
+  const report = existsSync(directory) ? await clean(directory, allUndoers, { dryRun }) : { runs: [] };
+  const swept = await sweep({ kept, images, dryRun });
   const lines = [
-    ...cleanedLines(report, isTrial),
-    ...swept.removed.map((what) => `${isTrial ? 'would remove' : 'removed'} ${what}`),
+    ...cleanedLines(report, dryRun),
+    ...swept.removed.map((what) => `${dryRun ? 'would remove' : 'removed'} ${what}`),
     ...swept.left.map(({ what, why }) => `could not remove ${what}: ${why}`),
   ];
   const live = report.runs.filter((run) => run.state === 'live').length;
@@ -44,13 +44,13 @@ export async function cleanCommand(options: CleanOptions): Promise<number> {
 }
 
 /** A line for each thing that was or could not be removed, and one for all skipped folders. */
-export function cleanedLines({ runs }: CleanReport, isTrial = false): string[] {
+export function cleanedLines({ runs }: CleanReport, dryRun = false): string[] {
   const skipped = runs.filter(({ state }) => state === 'skipped');
   const [first] = skipped;
   const others = skipped.length > 1 ? ` and ${skipped.length - 1} more` : '';
   return [
     ...runs.flatMap((run) => [
-      ...run.removed.map((what) => `${isTrial ? 'would remove' : 'removed'} ${what} (${run.directory})`),
+      ...run.removed.map((what) => `${dryRun ? 'would remove' : 'removed'} ${what} (${run.directory})`),
       ...run.left.map(({ what, why }) => `could not remove ${what}: ${why} (${run.directory})`),
     ]),
     ...(first === undefined

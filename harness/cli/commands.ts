@@ -2,7 +2,7 @@
 
 import { ciServers } from '../campaigns/gate/ci-files.ts';
 import { choice, type Flags, list, text, toggle, type ValuesOf } from '../plan/flag.ts';
-import type { Syntax } from '../plan/read-words.ts';
+import type { Syntax } from '../plan/parse-args.ts';
 import { runningOptions, testOptions, testSyntax } from '../plan/test-options.ts';
 import { type ClientLanguage, clientPrograms } from '../templates/clients.ts';
 import { type FirstObjectName, firstObjects } from '../templates/objects.ts';

@@ -1,6 +1,6 @@
 // `faultline completion`: the script that completes commands in a shell, and the words that it offers.
 
-import { flagNames } from '../plan/read-words.ts';
+import { flagNames } from '../plan/parse-args.ts';
 import type { Command, ListName } from './commands.ts';
 
 const script = `# Completion for bash and zsh. Add this line to ~/.bashrc or ~/.zshrc:
@@ -13,7 +13,7 @@ _faultline() {
 complete -o default -F _faultline faultline
 `;
 
-/** Of flags and arguments, by name. */
+/** The list that completes each flag or argument. */
 const listOf: Readonly<Record<string, ListName>> = {
   nemesis: 'faults',
   fault: 'faults',
@@ -33,7 +33,7 @@ export async function completionCommand(
   return 0;
 }
 
-/** Without any, the shell offers files. */
+/** If there are no completions, the shell offers files. */
 export async function completions(
   commands: readonly Command[],
   words: readonly string[],

@@ -48,9 +48,9 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
 async function targetOf(args: FuzzArguments, plan: FuzzPlan): Promise<FuzzTarget<unknown>> {
   const { system, 'trial-cpu': cpuLimit } = args;
   if (system !== undefined) {
-    const cpuLimitMs = cpuLimit === undefined ? undefined : durationMs('trial-cpu', cpuLimit);
+    const maxCpuMs = cpuLimit === undefined ? undefined : durationMs('trial-cpu', cpuLimit);
     const { storeTarget } = await import('../campaigns/simulation/store-target.ts');
-    return storeTarget({ ...args, system }, plan, cpuLimitMs);
+    return storeTarget({ ...args, system }, plan, maxCpuMs);
   }
   const misplaced = storeFlags.find((flag) => args[flag] !== undefined);
   if (misplaced !== undefined) throw new UsageError(`--${misplaced}: name the store, too, with --system`);

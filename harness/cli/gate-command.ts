@@ -29,12 +29,12 @@ import { createSeriesFolder, latestSeries } from '../run/run-folder/series-folde
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import {
+  defaultMatrix,
   type GateArguments,
   type GateSettings,
   gateSettings,
   givenCellFlags,
   refuseReplanning,
-  usualMatrix,
   withFlags,
 } from './arguments/gate-arguments.ts';
 
@@ -138,7 +138,7 @@ async function matricesOf(
   if (path === undefined) {
     // A project with findings has a store of its own, about which the built-in register says nothing.
     const describesTests = args.names.length > 0 || givenCellFlags(args).length > 0;
-    return { matrices: hasFindings && !describesTests ? [] : [usualMatrix(args)], policy: {} };
+    return { matrices: hasFindings && !describesTests ? [] : [defaultMatrix(args)], policy: {} };
   }
   process.stderr.write(`Configuration: ${path}\n`);
   const config = await loadConfig(path);

@@ -6,7 +6,7 @@ import { endRunOn, repairsOn } from '../environments/attach/hosts/look-at-host.t
 import { healPod, repairsOfPod } from '../environments/attach/kubernetes/helper-pod.ts';
 import { choosePods, podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { separated } from '../plan/flag-values.ts';
-import type { ArgumentsOf } from '../plan/read-words.ts';
+import type { ArgumentsOf } from '../plan/parse-args.ts';
 import { podSettings, withRunningNodes } from '../plan/running-cluster.ts';
 import { runningFromFlags } from '../plan/settings/config-flags.ts';
 import { exitCodes } from '../run/exit-codes.ts';
@@ -15,7 +15,7 @@ import type { healSyntax } from './commands.ts';
 import { healContainers } from './heal-containers-command.ts';
 
 export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise<number> {
-  const { out, env, nodes, 'dry-run': isTrial } = args;
+  const { out, env, nodes, 'dry-run': dryRun } = args;
   if (env === 'ssh' || env === 'kubernetes') return healNodes(env, args);
   const { running: place = {} } = runningFromFlags(args);
   const [flag] = Object.keys(place);
@@ -27,16 +27,15 @@ export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise
     env === undefined
       ? {}
       : { cluster: { environment: env, place, nodes: nodes === undefined ? undefined : separated(nodes) } };
-  return healContainers({ out, isTrial, ...cluster });
+  return healContainers({ out, dryRun, ...cluster });
 }
 
 /** Each node has what it needs to undo the faults, so no folder of runs is. */
 async function healNodes(env: string, flags: ArgumentsOf<typeof healSyntax>): Promise<number> {
   const config = configOf({ ...flags, env });
   const names = ((await withRunningNodes(config)).nodes ?? []) as readonly string[];
-  const isTrial = flags['dry-run'];
-  const heal =
-    env === 'ssh' ? healHost(flags['ssh-config'], isTrial) : await podHealer(config, names, isTrial);
+  const dryRun = flags['dry-run'];
+  const heal = env === 'ssh' ? healHost(flags['ssh-config'], dryRun) : await podHealer(config, names, dryRun);
   const ends = await Promise.allSettled(names.map(heal));
   for (const [i, end] of ends.entries()) {
     if (end.status === 'rejected') process.stderr.write(`${errorText(end.reason)}\n`);
@@ -48,10 +47,10 @@ async function healNodes(env: string, flags: ArgumentsOf<typeof healSyntax>): Pr
 /** What was done, or would be, in words; undefined: there is nothing to heal. */
 type Heal = (node: string) => Promise<string | undefined>;
 
-function healHost(configFile: string | undefined, isTrial: boolean): Heal {
+function healHost(configFile: string | undefined, dryRun: boolean): Heal {
   const settings = configFile === undefined ? {} : { configFile };
   return async (host) => {
-    if (isTrial) return intended(await repairsOn(host, settings));
+    if (dryRun) return intended(await repairsOn(host, settings));
     return healedOf(await endRunOn(host, settings));
   };
 }
@@ -59,14 +58,14 @@ function healHost(configFile: string | undefined, isTrial: boolean): Heal {
 async function podHealer(
   config: Parameters<typeof podSettings>[0],
   names: readonly string[],
-  isTrial: boolean,
+  dryRun: boolean,
 ): Promise<Heal> {
   const settings = podSettings(config);
   const pods = choosePods(await podsOf(settings), names);
   return async (name) => {
     const pod = pods.find((one) => one.name === name);
     if (pod === undefined) return undefined;
-    if (isTrial) return intended(await repairsOfPod(pod, settings));
+    if (dryRun) return intended(await repairsOfPod(pod, settings));
     return healedOf(await healPod(pod, settings));
   };
 }

@@ -16,8 +16,7 @@ import { allUndoers, cleanCommand, cleanedLines } from './clean-command.ts';
 export interface HealedContainers {
   /** The folder of runs. */
   readonly out: string;
-  /** With --dry-run. */
-  readonly isTrial: boolean;
+  readonly dryRun: boolean;
   /** Absent: every cluster. */
   readonly cluster?: {
     readonly environment: string;
@@ -26,10 +25,10 @@ export interface HealedContainers {
   };
 }
 
-const openLimitMs = 3_000;
+const openTimeoutMs = 3_000;
 
-export async function healContainers({ out, isTrial, cluster }: HealedContainers): Promise<number> {
-  const engine = await Engine.open(openLimitMs).catch((error: unknown) => {
+export async function healContainers({ out, dryRun, cluster }: HealedContainers): Promise<number> {
+  const engine = await Engine.open(openTimeoutMs).catch((error: unknown) => {
     // Without an engine, there may still be ledgers of processes.
     if (cluster === undefined && error instanceof EnvironmentError) return undefined;
     throw error;
@@ -41,7 +40,7 @@ export async function healContainers({ out, isTrial, cluster }: HealedContainers
   const runs = engine === undefined ? [] : await heldRuns(engine);
   const ours = runs.filter(({ changes }) => ids === undefined || changes.some((one) => isOn(ids, one)));
   const ends =
-    engine === undefined ? [] : await Promise.allSettled(ours.map((run) => heal(engine, run, isTrial)));
+    engine === undefined ? [] : await Promise.allSettled(ours.map((run) => heal(engine, run, dryRun)));
   for (const end of ends) {
     if (end.status === 'rejected') process.stderr.write(`${errorText(end.reason)}\n`);
     else for (const line of end.value) process.stdout.write(`${line}\n`);
@@ -49,25 +48,25 @@ export async function healContainers({ out, isTrial, cluster }: HealedContainers
   const isLeft = ends.some(({ status }) => status === 'rejected');
   const code =
     ids === undefined
-      ? await cleanCommand({ out, kept: false, images: false, isTrial, isQuiet: ends.length > 0 })
-      : await cleanLedgers(out, isTrial, ids, ends.length);
+      ? await cleanCommand({ out, kept: false, images: false, dryRun, isQuiet: ends.length > 0 })
+      : await cleanLedgers(out, dryRun, ids, ends.length);
   return isLeft ? exitCodes.harnessFailure : code;
 }
 
-async function heal(engine: Engine, run: HeldRun, isTrial: boolean): Promise<readonly string[]> {
-  return isTrial ? run.changes.map((change) => `would ${repairOf(change)}`) : endHeldRun(engine, run);
+async function heal(engine: Engine, run: HeldRun, dryRun: boolean): Promise<readonly string[]> {
+  return dryRun ? run.changes.map((change) => `would ${repairOf(change)}`) : endHeldRun(engine, run);
 }
 
 /** What only the ledgers of this machine know. */
 async function cleanLedgers(
   out: string,
-  isTrial: boolean,
+  dryRun: boolean,
   ids: ReadonlySet<string>,
   healed: number,
 ): Promise<number> {
   const isOurs = (entries: readonly LedgerEntry[]) => entries.some(({ undo }) => isOn(ids, undo));
-  const report = existsSync(out) ? await clean(out, allUndoers, { isOurs, isTrial }) : { runs: [] };
-  const lines = cleanedLines(report, isTrial);
+  const report = existsSync(out) ? await clean(out, allUndoers, { isOurs, dryRun }) : { runs: [] };
+  const lines = cleanedLines(report, dryRun);
   if (lines.length === 0 && healed === 0) lines.push('Nothing to heal in this cluster.');
   for (const line of lines) process.stdout.write(`${line}\n`);
   return report.runs.some(({ state }) => state === 'dirty') ? exitCodes.harnessFailure : exitCodes.valid;

@@ -9,7 +9,7 @@ import { findConfig } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
 import { programPath } from '../core/process/program-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
-import type { ArgumentsOf } from '../plan/read-words.ts';
+import type { ArgumentsOf } from '../plan/parse-args.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { choose } from '../templates/choose.ts';
 import { type ClientLanguage, type ClientProgram, clientPrograms } from '../templates/clients.ts';

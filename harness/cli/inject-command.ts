@@ -12,7 +12,7 @@ import { injectFault } from '../environments/attach/inject-fault.ts';
 import { durationMs } from '../plan/duration.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { FaultOutcome } from '../run/nemesis/nemesis.ts';
-import { faultNeeds, leastNodes, parseFaultNames } from '../run/nemesis/registry.ts';
+import { faultNeeds, minNodesOf, parseFaultNames } from '../run/nemesis/registry.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
@@ -85,7 +85,7 @@ function targetsOf(fault: string, targets: readonly string[], nodes: readonly st
     throw new UsageError(`inject ${fault} ${unknown}: no such node; there are ${nodes.join(', ')}`);
   if (targets.length === 0)
     throw new UsageError(`inject ${fault}: name the nodes that it hits: ${nodes.join(', ')}`);
-  if (nodes.length < leastNodes(fault) || (fault === 'partition' && targets.length === nodes.length))
+  if (nodes.length < minNodesOf(fault) || (fault === 'partition' && targets.length === nodes.length))
     throw new UsageError(`inject ${fault}: no other node is left; there are ${nodes.join(', ')}`);
   return targets;
 }

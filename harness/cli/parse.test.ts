@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../core/errors.ts';
-import { readWords } from '../plan/read-words.ts';
+import { parseArgs } from '../plan/parse-args.ts';
 import { testSyntax } from '../plan/test-options.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { parse } from './parse.ts';
@@ -132,7 +132,7 @@ describe('the last value of a repeated flag counts, with a note', () => {
     ['--rate 5 --rate 5', []],
   ])('%s', (line, notes) => {
     const found: string[] = [];
-    readWords(testSyntax, ['register', ...line.split(' ')], (note) => found.push(note));
+    parseArgs(testSyntax, ['register', ...line.split(' ')], (note) => found.push(note));
     expect(found).toEqual(notes);
   });
 

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
-import { readWords } from '../plan/read-words.ts';
+import { parseArgs } from '../plan/parse-args.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { version } from '../run/version.ts';
 import { print } from '../terminal/runnable-commands.ts';
@@ -32,7 +32,7 @@ export async function parse(typed: readonly string[]): Promise<number> {
   else if (command === undefined)
     throw new UsageError(`unknown command '${name}'; ${allowedInstead(name, commandNames)}`);
   else {
-    const args = readWords(command, words, (note) => process.stderr.write(`${note}\n`));
+    const args = parseArgs(command, words, (note) => process.stderr.write(`${note}\n`));
     return command.run(args as never, argv);
   }
   return exitCodes.valid;

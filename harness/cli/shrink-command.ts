@@ -20,7 +20,7 @@ import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ShrinkArguments } from './arguments/fuzz-arguments.ts';
 
-/** Of the smallest test of a store, to count the violations. */
+/** How often a store's smallest test is run, to count its violations. */
 const countedRuns = 3;
 
 /** Resolves to the exit code of the finding. */
@@ -28,7 +28,7 @@ export async function shrinkCommand({
   trial: path,
   'time-budget': budget,
 }: ShrinkArguments): Promise<number> {
-  const limitMs = durationMs('time-budget', budget ?? '60s');
+  const timeoutMs = durationMs('time-budget', budget ?? '60s');
   const isRun = await isRunPath(path);
   if (isRun) {
     const { system } = (await readSimulatedTest(path)).config;
@@ -55,7 +55,7 @@ export async function shrinkCommand({
   );
   try {
     const shrunk = await shrinkToRule(kept, {
-      elapsed: () => (interruption.signal.aborted ? 1 : (performance.now() - begun) / limitMs),
+      elapsed: () => (interruption.signal.aborted ? 1 : (performance.now() - begun) / timeoutMs),
       onBetter(what, better, happenedThen) {
         const line = `${sizeText(better, happenedThen, 'operation')} (${what})`;
         // Steps without progress are reported once.

@@ -3,7 +3,7 @@
 import { basename, dirname } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
 import { flushOutput, serveTasks } from '../core/workers/serve-tasks.ts';
-import { readWords } from '../plan/read-words.ts';
+import { parseArgs } from '../plan/parse-args.ts';
 import { testSyntax } from '../plan/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
@@ -16,7 +16,7 @@ const verdictCodes: readonly number[] = [exitCodes.valid, exitCodes.violation, e
 
 async function runTask(task: TestTask): Promise<number> {
   const argv = withCommonSpellings(task.argv, [testSyntax.name]);
-  const args = readWords(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
+  const args = parseArgs(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
   return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) });
 }
 

@@ -36,7 +36,7 @@ const tries = 3;
 export async function whyCommand(
   args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'>,
 ): Promise<number> {
-  const limitMs = durationMs('time-budget', args['time-budget']);
+  const timeoutMs = durationMs('time-budget', args['time-budget']);
   const counted = wholeNumber('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
   const run = await readJudgedRun(path);
@@ -52,7 +52,7 @@ export async function whyCommand(
   const folder = await createSeriesFolder(args.out ?? defaults.out, 'why', new Date());
   const status = new StatusLine();
   using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
-  const signal = AbortSignal.any([interruption.signal, timeoutSignal(limitMs)]);
+  const signal = AbortSignal.any([interruption.signal, timeoutSignal(timeoutMs)]);
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   await using trials = new TrialRuns({

@@ -97,7 +97,7 @@ class ContractCluster {
     return this.#environment;
   }
 
-  /** Its nodes run the program. */
+  /** Resolves when every node runs the process. */
   async bringUp(): Promise<void> {
     const { nodes } = (this.#environment = await this.up(this.directory));
     await this.time().drive(() => Promise.all(nodes.map((node) => this.start(node))));
@@ -131,7 +131,7 @@ class ContractCluster {
   readonly time = (): RunTime => this.environment.time ?? realTime;
   readonly nowMs = () => this.time().now() / nanosPerMs;
   readonly sleep = (ms: number) => this.time().sleep(ms);
-  /** Until it does not throw. */
+  /** Retries `look` until it does not throw. */
   readonly eventually = async (look: () => Promise<unknown>): Promise<void> => {
     const begun = this.nowMs();
     for (;;) {

@@ -143,7 +143,7 @@ export interface MessageCount {
   readonly to: string;
   readonly type: string;
   readonly count: number;
-  /** Those that were sent while a fault was in force on any link. */
+  /** The number of messages that were sent while a fault was in force on any link. */
   readonly duringFaults: number;
 }
 
@@ -178,10 +178,10 @@ export interface Node {
   start(command: Command): Promise<void>;
   /**
    * Runs a command beside the program until it ends, and returns its output without the last line end. Throws
-   * EnvironmentError if it fails or does not end within `limitMs` (default: 10 seconds); it may go on then. Absent: not
+   * EnvironmentError if it fails or does not end within `timeoutMs` (default: 10 seconds); it may go on then. Absent: not
    * possible here.
    */
-  run?(command: Command, limitMs?: number): Promise<string>;
+  run?(command: Command, timeoutMs?: number): Promise<string>;
   /**
    * To the whole process group. Resolves when the state is seen to have changed: ended, paused or running. Throws when
    * it does not change in time, and when there is no program to signal. After SIGKILL, SIGTERM and SIGINT an exit is
@@ -230,7 +230,7 @@ export interface Node {
 
 /** The files in a node's data directory, by their paths in it. They change only while the program is dead. */
 export interface NodeFiles {
-  /** Without empty ones. */
+  /** The files that are not empty. */
   list(): Promise<readonly DataFile[]>;
   /** At most `length` bytes; fewer at the end of the file. */
   read(path: string, offset: number, length: number): Promise<Uint8Array>;

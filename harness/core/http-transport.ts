@@ -9,7 +9,7 @@ export interface HttpRequest {
   readonly body?: string;
 }
 
-export type Attempt =
+export type HttpResult =
   | { readonly kind: 'replied'; readonly status: number; readonly body: string }
   /** `wasSent`: at least a part of the request may have reached the node. */
   | { readonly kind: 'broken'; readonly wasSent: boolean; readonly error: Error };
@@ -25,6 +25,6 @@ export interface HttpChannel {
    * Resolves when the exchange is over; on abort the connection is destroyed, so a late reply is dropped. After a
    * connection broke, the next attempt makes a new one.
    */
-  attempt(request: HttpRequest, signal: AbortSignal): Promise<Attempt>;
+  attempt(request: HttpRequest, signal: AbortSignal): Promise<HttpResult>;
   close(): Promise<void>;
 }

@@ -1,6 +1,6 @@
 // Reads many files or folders with a bounded number of them open: a system allows a process 1,024 open files by default.
 
-const mostAtOnce = 32;
+const maxAtOnce = 32;
 
 /** The results in the order of `items`. Rejects with the first error. */
 export async function readMany<Item, Result>(
@@ -12,6 +12,6 @@ export async function readMany<Item, Result>(
   const work = async (): Promise<void> => {
     for (const [at, item] of waiting) results[at] = await read(item);
   };
-  await Promise.all(Array.from({ length: Math.min(mostAtOnce, items.length) }, work));
+  await Promise.all(Array.from({ length: Math.min(maxAtOnce, items.length) }, work));
   return results;
 }

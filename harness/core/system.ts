@@ -71,7 +71,7 @@ export interface System {
   logEnds?(node: Node, signal: AbortSignal): Promise<readonly number[]>;
   /** Nodes acknowledge writes before they sync them. A write survives because the others have it. */
   readonly syncsLater?: boolean;
-  /** Those of a test that names none, as after `--nemesis`. */
+  /** The faults of a test that names none, in the syntax of `--nemesis`. */
   readonly usualFaults?: readonly string[];
   /** Faults besides those that every system can have, by name. */
   readonly faults?: Readonly<Record<string, SystemFault>>;
@@ -166,7 +166,7 @@ export interface Membership {
    * How long a join may keep other faults from being healed. It starts over after that, with twice the time. Absent: until its
    * timeout.
    */
-  readonly joinPatienceMs?: number;
+  readonly joinTimeoutMs?: number;
 }
 
 /** Each call concerns one node. */

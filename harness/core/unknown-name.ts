@@ -3,7 +3,7 @@
 import { UsageError } from './errors.ts';
 import { allowedInstead, didYouMean } from './nearest-word.ts';
 
-const mostListed = 40;
+const maxListed = 40;
 
 /** One line: the name, the allowed ones, and the nearest of them. `listedBy`: the command that lists them. */
 export function unknownName(
@@ -12,7 +12,7 @@ export function unknownName(
   allowed: readonly string[],
   listedBy = 'faultline list',
 ): UsageError {
-  const isLong = allowed.length > mostListed;
+  const isLong = allowed.length > maxListed;
   if (name === '') {
     const names = isLong ? `see ${listedBy}` : `allowed: ${allowed.join(', ')}`;
     return new UsageError(`${what}: a name is missing; ${names}`);

@@ -3,8 +3,8 @@
 import { textTable } from '../../reports/text/text-table.ts';
 import { groupBy } from '../core/group-by.ts';
 import type { Diagnosis } from './doctor.ts';
+import type { DoctorCheck } from './doctor-check.ts';
 import type { FaultRow } from './faults-by-environment.ts';
-import type { Finding } from './finding.ts';
 
 const stateWidth = 'degraded'.length;
 
@@ -26,7 +26,7 @@ export function doctorLines(diagnosis: Diagnosis): readonly string[] {
   ];
 }
 
-function findingLines({ state, name, seen, why, fix }: Finding, width: number): readonly string[] {
+function findingLines({ state, name, seen, why, fix }: DoctorCheck, width: number): readonly string[] {
   const indent = ' '.repeat(2 + stateWidth + 2 + width + 2);
   const start = `  ${state.padEnd(stateWidth)}  ${name.padEnd(width)}  ${seen}`;
   if (state === 'ok') return [`${start} (for ${why})`];

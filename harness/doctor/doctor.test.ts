@@ -5,7 +5,7 @@ import { EnvironmentError } from '../core/errors.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
 import { faultDescriptions } from '../run/nemesis/registry.ts';
 import { capabilityFixes, engineFindings } from './engine-checks.ts';
-import { type Trial, tryEnvironment } from './environment-trial.ts';
+import { type Abilities, tryEnvironment } from './environment-trial.ts';
 import type { FaultNeeds } from './faults-by-environment.ts';
 import { assumedTrial, faultTable, needsOf } from './faults-by-environment.ts';
 import { judgeMachine, type MachineFacts, openFilesOf, readMachine } from './machine-checks.ts';
@@ -87,7 +87,7 @@ const faults: readonly FaultNeeds[] = [
 
 describe('the table of faults', () => {
   it('uses the worst result among the needs of a fault', () => {
-    const trial: Trial = new Map([
+    const trial: Abilities = new Map([
       ['basics', { verdict: 'works' }],
       ['clock', { verdict: 'not here', reason: 'no clock' }],
       ['delay', { verdict: 'works' }],

@@ -1,8 +1,9 @@
 // `faultline doctor`: which faults work in each environment on this machine, and how to get the others.
 
 import type { EnvironmentProvider } from '../core/environment.ts';
+import { type DoctorCheck, finding } from './doctor-check.ts';
 import { capabilityFixes, engineFindings, openEngine, splitAdvice } from './engine-checks.ts';
-import { type Ruling, type Trial, tryEnvironment } from './environment-trial.ts';
+import { type Abilities, type Ruling, tryEnvironment } from './environment-trial.ts';
 import {
   assumedTrial,
   type FaultNeeds,
@@ -10,11 +11,10 @@ import {
   faultTable,
   needsOf,
 } from './faults-by-environment.ts';
-import { type Finding, finding } from './finding.ts';
 import { judgeMachine, readMachine } from './machine-checks.ts';
 
 export interface Diagnosis {
-  readonly sections: readonly { readonly title: string; readonly findings: readonly Finding[] }[];
+  readonly sections: readonly { readonly title: string; readonly findings: readonly DoctorCheck[] }[];
   readonly environments: readonly string[];
   readonly faults: readonly FaultRow[];
   /** Whether a run with the default options is possible here. */
@@ -39,7 +39,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   // A slow or missing engine answers while the other environments are tried.
   const opening = openEngine();
   const machine = judgeMachine(await readMachine(directory));
-  const trials = new Map<string, Trial>();
+  const trials = new Map<string, Abilities>();
   for (const provider of environments.toSorted((a) => (a.name === 'docker' ? 1 : 0))) {
     signal.throwIfAborted();
     const { name } = provider;
@@ -80,8 +80,8 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
 }
 
 /** The basics, and for Docker each missing capability with the way to get it. */
-function trialFindings(name: string, trial: Trial): readonly Finding[] {
-  return [...trial].flatMap(([capability, ruling]): Finding[] => {
+function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
+  return [...trial].flatMap(([capability, ruling]): DoctorCheck[] => {
     const works = ruling.verdict === 'works';
     if (capability === 'basics') {
       const wasTried = name === 'local' || name === 'docker';

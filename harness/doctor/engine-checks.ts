@@ -3,20 +3,20 @@
 import { Engine } from '../../docker/engine/engine.ts';
 import { endpointText } from '../../docker/engine/engine-endpoint.ts';
 import type { Capability } from '../core/environment.ts';
-import { type Finding, finding } from './finding.ts';
+import { type DoctorCheck, finding } from './doctor-check.ts';
 
-const openLimitMs = 5_000;
+const openTimeoutMs = 5_000;
 
 /** The engine, or the reason why it cannot be used. */
 export async function openEngine(): Promise<Engine | string> {
   try {
-    return await Engine.open(openLimitMs);
+    return await Engine.open(openTimeoutMs);
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
 }
 
-export function engineFindings(engine: Engine | string): readonly Finding[] {
+export function engineFindings(engine: Engine | string): readonly DoctorCheck[] {
   if (typeof engine === 'string') {
     const why = 'nodes in containers (--env docker); --env local needs none';
     return [finding('engine', why, { state: 'missing', ...splitAdvice(engine) })];

@@ -11,7 +11,7 @@ import type {
   LinkRule,
   Node,
 } from '../core/environment.ts';
-import { oneLine } from './finding.ts';
+import { oneLine } from './doctor-check.ts';
 
 /** `basics`: programs, signals and links that can be cut, which every fault needs. */
 export type Ability = Capability | 'basics';
@@ -22,7 +22,7 @@ export type Ruling =
   | { readonly verdict: 'degraded'; readonly reason: string }
   | { readonly verdict: 'not here'; readonly reason: string };
 
-export type Trial = ReadonlyMap<Ability, Ruling>;
+export type Abilities = ReadonlyMap<Ability, Ruling>;
 
 /** A program that accepts connections from peers until it is killed. */
 const program = (host: string, port: number) =>
@@ -51,7 +51,7 @@ export async function tryEnvironment(
   provider: EnvironmentProvider,
   wanted: readonly Capability[],
   options: TrialOptions,
-): Promise<Trial> {
+): Promise<Abilities> {
   const isApart = (capability: Capability) =>
     capability === 'clock-monotonic' && provider.never?.(capability) === undefined;
   const apart = wanted.filter(isApart);
@@ -68,7 +68,7 @@ async function tryTogether(
   provider: EnvironmentProvider,
   wanted: readonly Capability[],
   { signal, note }: TrialOptions,
-): Promise<Trial> {
+): Promise<Abilities> {
   const directory = await mkdtemp(join(tmpdir(), 'faultline-doctor-'));
   try {
     const possible = wanted.filter((capability) => provider.never?.(capability) === undefined);
@@ -99,7 +99,7 @@ async function tryEach(
   environment: Environment,
   wanted: readonly Capability[],
   signal: AbortSignal,
-): Promise<Trial> {
+): Promise<Abilities> {
   const rulings = new Map<Ability, Ruling>();
   rulings.set('basics', await ruling(() => tryBasics(environment)));
   for (const capability of wanted) {

@@ -2,7 +2,7 @@
 
 import type { Capability, EnvironmentProvider } from '../core/environment.ts';
 import type { FaultDescription } from '../run/nemesis/nemesis.ts';
-import type { Ability, Ruling, Trial } from './environment-trial.ts';
+import type { Abilities, Ability, Ruling } from './environment-trial.ts';
 
 export type FaultNeeds = Pick<FaultDescription, 'name' | 'needs'>;
 
@@ -20,7 +20,7 @@ export function needsOf(faults: readonly FaultNeeds[]): readonly Capability[] {
 /** The result of a fault is the worst of the capabilities that it needs. */
 export function faultTable(
   faults: readonly FaultNeeds[],
-  trials: ReadonlyMap<string, Trial>,
+  trials: ReadonlyMap<string, Abilities>,
 ): readonly FaultRow[] {
   return faults.map(({ name, needs }) => ({
     fault: name,
@@ -30,7 +30,7 @@ export function faultTable(
   }));
 }
 
-function worst(abilities: readonly Ability[], trial: Trial): Ruling {
+function worst(abilities: readonly Ability[], trial: Abilities): Ruling {
   const rulings = abilities.map(
     (ability): Ruling => trial.get(ability) ?? { verdict: 'degraded', reason: `${ability} was not tried` },
   );
@@ -41,7 +41,7 @@ function worst(abilities: readonly Ability[], trial: Trial): Ruling {
 }
 
 /** For an environment that is not tried: everything works that the provider does not exclude. */
-export function assumedTrial(provider: EnvironmentProvider, wanted: readonly Capability[]): Trial {
+export function assumedTrial(provider: EnvironmentProvider, wanted: readonly Capability[]): Abilities {
   return new Map<Ability, Ruling>([
     ['basics', { verdict: 'works' }],
     ...wanted.map((capability): [Ability, Ruling] => {

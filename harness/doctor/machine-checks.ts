@@ -7,7 +7,7 @@ import { dirname, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isSupportedNode, supportedNodesText } from '../core/node-version.ts';
 import { readOrUndefined } from '../core/process/os-process.ts';
-import { type Finding, finding } from './finding.ts';
+import { type DoctorCheck, finding } from './doctor-check.ts';
 
 export interface MachineFacts {
   readonly nodeVersion: string;
@@ -45,7 +45,7 @@ export async function readMachine(directory: string): Promise<MachineFacts> {
   };
 }
 
-export function judgeMachine(facts: MachineFacts): readonly Finding[] {
+export function judgeMachine(facts: MachineFacts): readonly DoctorCheck[] {
   const { nodeVersion, cores, memoryBytes, freeDiskBytes, canWriteRuns, clockSource, driftPpm, openFiles } =
     facts;
   return [

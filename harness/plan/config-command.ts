@@ -3,7 +3,7 @@
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { flagsToArgv } from './flag-values.ts';
-import { readWords } from './read-words.ts';
+import { parseArgs } from './parse-args.ts';
 import { isOfRunningNodes } from './running-cluster.ts';
 import { type SavedConfig, toSavedConfig } from './saved-config.ts';
 import { configFromFlags, flagsFromConfig } from './settings/config-flags.ts';
@@ -40,5 +40,5 @@ export function splitCommand(command: string): readonly string[] {
 export function configFromArgv([name, ...argv]: readonly string[]): SavedConfig {
   if (name !== testSyntax.name) throw new UsageError(`expected "faultline test", found "faultline ${name}"`);
   // Flags yield names, never objects.
-  return toSavedConfig(configFromFlags(readWords(testSyntax, argv))) as SavedConfig;
+  return toSavedConfig(configFromFlags(parseArgs(testSyntax, argv))) as SavedConfig;
 }

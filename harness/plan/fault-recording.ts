@@ -17,7 +17,7 @@ export interface FaultRecording {
   readonly nodes: readonly string[];
   /** As for `--nemesis`: their names, `upgrade` with its versions. */
   readonly faults: readonly string[];
-  /** Of the run: it also decides sizes, such as that of a clock's jump. */
+  /** The run's seed, which also decides amounts such as the size of a clock jump. */
   readonly seed: number;
   /** How long the phase with faults lasts. */
   readonly lengthMs: number;

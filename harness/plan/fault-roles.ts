@@ -1,6 +1,6 @@
 // Names the nodes of recorded faults by their role, because another run may have another leader. Pure.
 
-import { isMembers } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
 import { type FaultRecording, type RecordedCall, recordedBands } from './fault-recording.ts';
 
@@ -18,7 +18,8 @@ export function aimedAtRoles(
     if (repairs.has(call.f)) return call;
     const leaders = leadersAt(call.atMs);
     // A leader that is cut off may go on to claim that it leads: a partition hits the new one, other faults hit both.
-    const leader = isCut && isMembers(value) ? leaders.at(-1) : leaders.length === 1 ? leaders[0] : undefined;
+    const leader =
+      isCut && isJsonObject(value) ? leaders.at(-1) : leaders.length === 1 ? leaders[0] : undefined;
     const role = leader === undefined ? undefined : roleOf(value, leader, recording.nodes);
     const next = role === 'leader' && wasCut ? 'each-leader' : role;
     return value === undefined ? call : { ...call, value: next ?? value };
@@ -32,7 +33,7 @@ function roleOf(value: Json | undefined, leader: string, nodes: readonly string[
     if (value.length !== 1) return undefined;
     return value[0] === leader ? 'primaries' : 'follower';
   }
-  if (!isMembers(value)) return undefined;
+  if (!isJsonObject(value)) return undefined;
   if (value['program'] !== undefined) {
     const targets = roleOf(value['targets'], leader, nodes);
     return targets === undefined ? undefined : { program: value['program'], targets };

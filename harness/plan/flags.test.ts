@@ -5,13 +5,13 @@ import type { Command, Node } from '../core/environment.ts';
 import type { System } from '../core/system.ts';
 import { invocations, simulate } from '../run/generator/simulate.ts';
 import { dockerOptions } from './environments.ts';
+import { parseArgs } from './parse-args.ts';
 import { planConfig } from './plan-config.ts';
-import { readWords } from './read-words.ts';
 import { configFromFlags } from './settings/config-flags.ts';
 import { type TestArguments, type testOptions, testSyntax } from './test-options.ts';
 
 function parsed(line: string): TestArguments {
-  return readWords(testSyntax, ['register', ...line.split(' ').filter((word) => word !== '')]);
+  return parseArgs(testSyntax, ['register', ...line.split(' ').filter((word) => word !== '')]);
 }
 
 /** What a run with these flags would do. */

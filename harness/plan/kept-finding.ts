@@ -36,7 +36,7 @@ const shape = v.strictObject({
   failedOn: v.pipe(v.string(), v.isoDate()),
   /** The command without faults and seed. Files are named from the folder above that of the findings. */
   test: v.pipe(v.string(), v.startsWith('faultline test ')),
-  /** Of the first try; the others have the next ones. */
+  /** The seed of the first try. Later tries count up from it. */
   seed: wholeNumber,
   /** Enough for the violation to come back for certain while its cause is there. */
   tries: v.pipe(wholeNumber, v.minValue(1), v.maxValue(1000)),

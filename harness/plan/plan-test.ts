@@ -18,6 +18,7 @@ import type { Workload } from '../run/workload.ts';
 import { allowing } from './allow-findings.ts';
 import { concurrencyOf } from './concurrency.ts';
 import { costLimitsOf } from './cost-limits.ts';
+import { defaultFaultsOf } from './default-faults.ts';
 import { environmentOf, environments } from './environments.ts';
 import { maelstromProgram } from './maelstrom-program.ts';
 import { mutantAdvice } from './mutant-advice.ts';
@@ -33,7 +34,6 @@ import {
   validateValues,
   withDefaults,
 } from './test-config.ts';
-import { usualNemesis } from './usual-nemesis.ts';
 import { versionPair } from './version-pair.ts';
 import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './workload-checker.ts';
 
@@ -50,7 +50,7 @@ export function planTest(given: TestConfig): TestPlan {
   // From the operating system: the only random choice that is not made by the seed.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const named = environments.find(({ name }) => name === config.environment);
-  const nemesis = config.nemesis ?? usualNemesis(config);
+  const nemesis = config.nemesis ?? defaultFaultsOf(config);
   const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes);
   const { bin } = config;
   const place = environmentOf(config, seed);

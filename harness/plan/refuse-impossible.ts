@@ -4,7 +4,7 @@ import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
-import { faultNeeds, faultTraits, leastNodes, whyExcluded } from '../run/nemesis/registry.ts';
+import { faultNeeds, faultTraits, minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
 import type { Workload } from '../run/workload.ts';
 import { environments } from './environments.ts';
 import type { TestConfig } from './test-config.ts';
@@ -13,7 +13,7 @@ interface Planned {
   readonly config: TestConfig;
   readonly environment: EnvironmentProvider;
   readonly system: System;
-  /** Of a system by name. */
+  /** The registry entry, if the system was chosen by name. */
   readonly entry: SystemEntry | undefined;
   readonly workload: Workload;
   readonly faults: readonly string[];
@@ -54,10 +54,10 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
         .find((why) => why !== undefined);
     if (reason !== undefined) yield `--nemesis: ${fault} is not possible with --env ${name}: ${reason}`;
   }
-  const lonely = faults.find((fault) => leastNodes(fault) > nodes);
+  const lonely = faults.find((fault) => minNodesOf(fault) > nodes);
   if (lonely !== undefined) {
-    const rest = faults.filter((fault) => leastNodes(fault) <= nodes).join(',') || 'kill';
-    const least = leastNodes(lonely) === 2 ? 'two' : 'three';
+    const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';
+    const least = minNodesOf(lonely) === 2 ? 'two' : 'three';
     yield `--nemesis: ${lonely} needs ${least} nodes or more, and there ${nodes === 1 ? 'is one' : 'are two'}; try --nemesis ${rest}`;
   }
   for (const fault of faults) {

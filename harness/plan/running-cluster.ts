@@ -10,7 +10,7 @@ import { sshHosts } from '../environments/attach/hosts/ssh-hosts.ts';
 import type { HelperSettings } from '../environments/attach/kubernetes/helper-pod.ts';
 import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts';
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
-import { leastNodes, whyExcluded } from '../run/nemesis/registry.ts';
+import { minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
 import { runningEnvironments } from './settings/scopes.ts';
 import type { RunningCluster, TestConfig } from './test-config.ts';
 
@@ -106,7 +106,7 @@ function refuseUnnamedHosts({ nodes, running = {}, nemesis = [] }: TestConfig): 
   const ofProgram = nemesis.find(
     // Faults of links are those that one node alone cannot have. Impossible ones are refused later, with their reason.
     (fault) =>
-      fault !== 'none' && fault !== 'all' && whyExcluded(fault) === undefined && leastNodes(fault) === 1,
+      fault !== 'none' && fault !== 'all' && whyExcluded(fault) === undefined && minNodesOf(fault) === 1,
   );
   if (ofProgram !== undefined && (service ?? process) === undefined)
     throw new UsageError(

@@ -63,7 +63,7 @@ export interface Verdict {
   readonly advice?: readonly string[];
 }
 
-/** From which a verdict is concluded. */
+/** The facts from which a verdict is concluded. */
 export interface Ending {
   readonly result: CheckResult;
   readonly problems: readonly HarnessProblem[];
@@ -74,7 +74,7 @@ export interface Ending {
   readonly cutOff?: boolean;
   /** What ended the run before its time because of --fail-fast; absent where nothing did. */
   readonly endedEarly?: string;
-  /** Of a run that is judged again: the violation that was found when it ended. */
+  /** If a run is checked again, the violation that was found when it ended. */
   readonly violation?: string;
   /** Client operations in the history. */
   readonly operations: number;

@@ -17,7 +17,7 @@ export interface ForbiddenLine {
   readonly context: readonly string[];
 }
 
-const mostOfNode = 20;
+const maxOfNode = 20;
 const before = 3;
 const after = 12;
 const longest = 2_000;
@@ -32,7 +32,7 @@ export async function findForbiddenLines(
   for (const node of nodes) {
     const entries = await readdir(join(folder, 'nodes', node), { withFileTypes: true }).catch(() => []);
     const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
-    let left = mostOfNode;
+    let left = maxOfNode;
     for (const { name } of names.toSorted((a, b) => a.name.localeCompare(b.name))) {
       const file = `nodes/${node}/${name}`;
       const lines = await scan(join(folder, file), patterns, left);

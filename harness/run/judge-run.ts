@@ -15,7 +15,7 @@ import type { FaultBand } from './nemesis/nemesis.ts';
 import { invariantChecker, invariants } from './status/invariants.ts';
 import type { StatusLine } from './status/status-file.ts';
 
-export interface Judgement {
+export interface RunChecks {
   readonly checker: Checker;
   /** Further checkers, reported after it. */
   readonly besides?: readonly Checker[];
@@ -50,7 +50,7 @@ function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
 }
 
-export async function judge(history: History, judgement: Judgement, budget: Budget): Promise<CheckResult> {
+export async function judge(history: History, judgement: RunChecks, budget: Budget): Promise<CheckResult> {
   const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = judgement;
   const stall = livenessResult(history, judgement.allow?.includes(liveness) === true);
   const checked = await compose({

@@ -10,7 +10,7 @@ import type { System } from '../core/system.ts';
 type Note = (text: string) => void;
 
 /** The end of a log matters most. */
-const mostBytes = 16 * 2 ** 20;
+const maxBytes = 16 * 2 ** 20;
 
 export async function keepLogs(
   { logs }: System,
@@ -23,7 +23,7 @@ export async function keepLogs(
     for (const file of files) {
       const name = ownName(file, files).replace(/(?<!\.(?:txt|log))$/, '.log');
       const to = resolve(folder, 'nodes', node.name, name === 'log.txt' ? 'own-log.txt' : name);
-      const end = (run: Run) => run({ argv: ['tail', '-c', String(mostBytes), file] });
+      const end = (run: Run) => run({ argv: ['tail', '-c', String(maxBytes), file] });
       if (to !== file) await keep(node, `its log ${file}`, end, to, note);
     }
   };
@@ -37,8 +37,8 @@ function ownName(file: string, files: readonly string[]): string {
   return isShared ? `${basename(dirname(file))}-${name}` : name;
 }
 
-const mostMebibytes = 256;
-const pack = `cd "$1" && size=$(du -sm . | cut -f1) && [ "$size" -le ${mostMebibytes} ] || { echo "it has $size MiB"; exit 1; }
+const maxMebibytes = 256;
+const pack = `cd "$1" && size=$(du -sm . | cut -f1) && [ "$size" -le ${maxMebibytes} ] || { echo "it has $size MiB"; exit 1; }
 tar -cz . | base64`;
 const packMs = 60_000;
 

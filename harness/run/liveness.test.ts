@@ -57,7 +57,12 @@ it('a cluster that stops committing is a violation, although it answers reads', 
     /^INVALID: did not recover: \d+ writes in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
-  const again = (allow: string[]) => judgeRunFolder(folder.path, { read: {}, allow }, { note: () => {} });
+  const again = (allow: string[]) =>
+    judgeRunFolder(
+      folder.path,
+      { read: {}, allow, timeMs: 60_000, memoryBytes: 2 ** 30 },
+      { note: () => {} },
+    );
   expect((await again([])).verdict.conclusion).toBe('violation');
   expect((await again(['liveness'])).verdict.conclusion).toBe('unknown');
 });

@@ -7,12 +7,14 @@ import { lines, type Reply, simulate } from './generator/simulate.ts';
 import { repeat } from './generator/sources.ts';
 import { delay } from './generator/timing.ts';
 import type { Fault } from './nemesis/nemesis.ts';
+import { ownTraits } from './nemesis/own-fault.ts';
 import { runPhases } from './phases.ts';
 
 const noHarm = { status: 'applied', evidence: {} } as const;
 
 /** A fault that alternates between harm and repair every 30 ms. */
 const fault: Fault = {
+  ...ownTraits,
   name: 'noise',
   about: 'a fault for tests',
   band: { name: 'noise', from: ['harm'], to: ['repair'], colour: '#000000' },

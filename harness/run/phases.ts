@@ -25,7 +25,7 @@ export interface ScheduleOptions {
   readonly schedule?: OpGenerator;
   /** Operations per second of all clients together. */
   readonly rate: number;
-  /** Of warm-up and faults together; the other phases come after it. */
+  /** The length of the warm-up and the faults together. The other phases come after it. */
   readonly timeLimitMs: number;
   readonly warmUpMs: number;
   readonly calmMs: number;

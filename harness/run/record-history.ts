@@ -41,15 +41,15 @@ interface Running {
   readonly plan: TestPlan;
   readonly environment: Environment;
   readonly time: RunTime;
-  readonly log: RunState;
+  readonly state: RunState;
 }
 
-export async function recordHistory(plan: TestPlan, log: RunState): Promise<HarnessMeasures> {
+export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
   const { usualPorts, software, folder } = plan.system;
   /** Nodes that have not served yet. */
   const starting = new Set(plan.summary.nodes);
   let up: Environment | undefined;
-  const environment = await log.stage('environment up', () =>
+  const environment = await state.stage('environment up', () =>
     plan.environment.up({
       nodes: plan.summary.nodes,
       ports: plan.system.ports,
@@ -57,66 +57,69 @@ export async function recordHistory(plan: TestPlan, log: RunState): Promise<Harn
       ...(software !== undefined && { software }),
       ...(folder !== undefined && { folder }),
       needs: [...plan.faults.flatMap(faultNeeds), ...(plan.cutClients ? (['cut-clients'] as const) : [])],
-      note: (text) => log.observer.note?.(text),
-      directory: log.folder.path ?? '',
-      signal: log.signal,
+      note: (text) => state.observer.note?.(text),
+      directory: state.folder.path ?? '',
+      signal: state.signal,
       onUnexpectedExit: (exit) => {
         const node = up?.nodes.find(({ name }) => name === exit.node);
         const error = startError(exit, plan.system.ports, node);
-        if (error === undefined) log.unexpectedExit(exit);
+        if (error === undefined) state.unexpectedExit(exit);
         // A program that ends while the cluster starts is not started again.
-        if (starting.has(exit.node)) log.abort(error ?? neverServed(exit, node?.logFiles[0]));
-        else if (error !== undefined) log.endFor(error);
+        if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
+        else if (error !== undefined) state.endFor(error);
       },
-      onLost: (reason) => log.abort(new EnvironmentError(`the cluster was lost: ${reason}`)),
-      onMisuse: (error) => log.abort(error),
+      onLost: (reason) => state.abort(new EnvironmentError(`the cluster was lost: ${reason}`)),
+      onMisuse: (error) => state.abort(error),
     }),
   );
   up = environment;
-  log.onEnvironment(environment);
-  log.addVersions(environment.versions ?? {});
+  state.onEnvironment(environment);
+  state.addVersions(environment.versions ?? {});
   const { time = realTime } = environment;
-  log.timeBy(time);
-  const running = { plan, environment, time, log };
+  state.timeBy(time);
+  const running = { plan, environment, time, state };
   // The lines of the built-in simulator have their times.
   const hasOwnTimes = plan.environment.epochMs !== undefined;
   const watch = hasOwnTimes ? undefined : watchLogs(environment.nodes.flatMap((node) => node.logFiles));
   try {
     return await time.drive(async () => {
-      await log.stage('faults', async () => refuseMissingCapabilities(plan, environment));
-      await log.stage('system up', () => setUp(running, starting));
+      await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
+      await state.stage('system up', () => setUp(running, starting));
       refuseUnknownPrograms(plan);
-      for (const text of (await plan.system.warnings?.(environment.nodes, log.ending)) ?? []) log.warn(text);
-      log.addVersions((await plan.system.versions?.(environment.nodes)) ?? {});
-      const report = await log.stage('operations', () => operate(running));
-      const isKept = plan.keep && !log.isCutOff;
-      if (!isKept) await log.stage('system down', () => stopAll(running));
-      else for (const line of (await environment.keep?.()) ?? []) log.observer.note?.(line);
+      for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
+        state.warn(text);
+      state.addVersions((await plan.system.versions?.(environment.nodes)) ?? {});
+      const report = await state.stage('operations', () => operate(running));
+      const isKept = plan.keep && !state.isCutOff;
+      if (!isKept) await state.stage('system down', () => stopAll(running));
+      else for (const line of (await environment.keep?.()) ?? []) state.observer.note?.(line);
       const { eventLoopLagMs, achievedRate, lateReplies } = report;
       return { eventLoopLagMs, achievedRate, lateReplies };
     });
   } catch (error) {
     // If virtual time stopped, the waiting stage has not thrown.
-    log.failedStage ??= log.currentStage;
+    state.failedStage ??= state.currentStage;
     throw error;
   } finally {
     watch?.[Symbol.dispose]();
     const messageCounts = environment.messageCounts?.();
-    if (messageCounts !== undefined) log.seen.messageCounts = messageCounts;
+    if (messageCounts !== undefined) state.seen.messageCounts = messageCounts;
     const commandWords = plan.environment.simulatesController && plan.system.commandWords?.();
-    if (commandWords) log.seen.commandWords = commandWords;
-    const note = (text: string): void => log.observer.note?.(text);
-    if (log.folder.path !== undefined && !log.isAborted) {
+    if (commandWords) state.seen.commandWords = commandWords;
+    const note = (text: string): void => state.observer.note?.(text);
+    if (state.folder.path !== undefined && !state.isAborted) {
       await readAssertions(running);
-      await keepLogs(plan.system, environment.nodes, log.folder.path, note);
-      const crashed = environment.nodes.filter(({ name }) => log.findings.some(({ node }) => node === name));
-      await keepCrashedData(crashed, log.folder.path, note);
+      await keepLogs(plan.system, environment.nodes, state.folder.path, note);
+      const crashed = environment.nodes.filter(({ name }) =>
+        state.findings.some(({ node }) => node === name),
+      );
+      await keepCrashedData(crashed, state.folder.path, note);
     }
-    await log.stage('environment down', async () => {
+    await state.stage('environment down', async () => {
       try {
         await environment[Symbol.asyncDispose]();
       } catch (error) {
-        log.problem('environment down', error);
+        state.problem('environment down', error);
       }
     });
   }
@@ -146,10 +149,10 @@ function refuseUnknownPrograms({ faultTargets = {}, system }: TestPlan): void {
 }
 
 /** Starts all nodes together and waits until each of them serves. */
-async function setUp({ plan, environment, time, log }: Running, starting: Set<string>): Promise<void> {
+async function setUp({ plan, environment, time, state }: Running, starting: Set<string>): Promise<void> {
   const { system } = plan;
   const { nodes } = environment;
-  const limit = AbortSignal.any([log.ending, time.timeout(plan.setUpMs)]);
+  const limit = AbortSignal.any([state.ending, time.timeout(plan.setUpMs)]);
   if (plan.settings !== undefined) system.settings?.choose(plan.settings);
   await Promise.all(nodes.map((node) => system.setUp(node, nodes)));
   const { upgrade } = plan.summary;
@@ -162,7 +165,7 @@ async function setUp({ plan, environment, time, log }: Running, starting: Set<st
   await Promise.all(
     nodes.map((node) =>
       system.start(node, nodes, limit).catch((error: unknown) => {
-        throw limit.aborted && !log.ending.aborted ? timedOut(node, error) : error;
+        throw limit.aborted && !state.ending.aborted ? timedOut(node, error) : error;
       }),
     ),
   );
@@ -185,20 +188,20 @@ async function setUp({ plan, environment, time, log }: Running, starting: Set<st
 
 /** Runs the phases. Every fault is repaired before this returns or throws. */
 async function operate(running: Running): Promise<InterpreterReport> {
-  const { plan, environment, time, log } = running;
+  const { plan, environment, time, state } = running;
   const stream = Stream.of(plan.summary.seed);
   let lastWriter: string | undefined;
   const { nodes } = environment;
   const clock = clockFromNow(time);
-  const hasCrashed = () => log.findings.length > 0;
+  const hasCrashed = () => state.findings.length > 0;
   const recovery = plan.recovery && awaitRecovery(plan.recovery, { nodes, clock, timer: time, hasCrashed });
   const { faults, nemesis } = makeNemesis(running, stream, () => lastWriter, recovery);
-  const healEarly = () => void restore(nemesis, log);
-  log.ending.addEventListener('abort', healEarly);
+  const healEarly = () => void restore(nemesis, state);
+  state.ending.addEventListener('abort', healEarly);
   const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
   const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
-  const { path } = log.folder;
+  const { path } = state.folder;
   const { watchClaims } = environment;
   const watch =
     path === undefined
@@ -209,7 +212,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
           clock,
           timer: time,
           wallMs: () => time.wallMs(),
-          write: leaderLines(path, (reason) => log.observer.note?.(reason)),
+          write: leaderLines(path, (reason) => state.observer.note?.(reason)),
           ...(watchClaims && { watchClaims }),
         });
   const sampler = startSampler(running, clock);
@@ -235,24 +238,24 @@ async function operate(running: Running): Promise<InterpreterReport> {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
         recovery?.observe(op);
         sampler?.observe(op);
-        log.record(op);
+        state.record(op);
       },
-      signal: log.ending,
+      signal: state.ending,
     });
   } finally {
-    log.ending.removeEventListener('abort', healEarly);
+    state.ending.removeEventListener('abort', healEarly);
     const unwatched = watch?.stop();
-    await restore(nemesis, log);
+    await restore(nemesis, state);
     await unwatched;
     await sampler?.stop();
   }
 }
 
-function startSampler({ plan, environment, time, log }: Running, clock: Clock): StatusSampler | undefined {
+function startSampler({ plan, environment, time, state }: Running, clock: Clock): StatusSampler | undefined {
   const { status } = plan.system;
-  if (status === undefined || log.folder.path === undefined) return undefined;
-  const report = (error: Error): void => log.problem('status', error);
-  const write = statusWriter(log.folder.path, report);
+  if (status === undefined || state.folder.path === undefined) return undefined;
+  const report = (error: Error): void => state.problem('status', error);
+  const write = statusWriter(state.folder.path, report);
   return sampleStatus({
     status,
     nodes: environment.nodes,
@@ -263,18 +266,18 @@ function startSampler({ plan, environment, time, log }: Running, clock: Clock): 
   });
 }
 
-async function readAssertions({ plan, environment, log }: Running): Promise<void> {
+async function readAssertions({ plan, environment, state }: Running): Promise<void> {
   const read = async (node: Node): Promise<readonly [string, string]> => {
     const output = await plan.system.assertionOutput?.(node).catch((error: Error) => {
-      log.warn(`${node.name}: its assertions cannot be read: ${error.message}`);
+      state.warn(`${node.name}: its assertions cannot be read: ${error.message}`);
     });
     return [node.name, output ?? ''];
   };
   const { assertions, malformed } = collectAssertions(
     new Map(await Promise.all(environment.nodes.map(read))),
   );
-  if (assertions.length > 0) log.seen.assertions = assertions;
-  for (const message of malformed) log.problem('assertions', message);
+  if (assertions.length > 0) state.seen.assertions = assertions;
+  for (const message of malformed) state.problem('assertions', message);
 }
 
 /** By the traffic between the nodes, if the system cannot say who leads. */
@@ -291,7 +294,7 @@ function knownLeaders(system: System, environment: Environment): Pick<System, 'l
 }
 
 function makeNemesis(
-  { plan, environment, time, log }: Running,
+  { plan, environment, time, state }: Running,
   stream: Stream,
   lastWriter: () => string | undefined,
   recovery: NamedNemesis | undefined,
@@ -308,7 +311,7 @@ function makeNemesis(
     hostClockMs: () => time.wallMs(),
     lastWriter,
     cutClients: plan.cutClients,
-    intend: async (intent) => log.folder.intend(intent),
+    intend: async (intent) => state.folder.intend(intent),
   };
   const faults = plan.faults.map((name) => {
     const targets = plan.faultTargets?.[name];
@@ -318,21 +321,21 @@ function makeNemesis(
   return { faults, nemesis: composeNemesis(parts, { timer: time, timeoutMs: NEMESIS_MS }) };
 }
 
-async function restore(nemesis: Nemesis, log: RunState): Promise<void> {
+async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
   const outcome = await nemesis.restore();
   // The reason of an aborted run has been reported already.
-  if (outcome.status === 'failed' && !log.isAborted)
-    log.problem('heal', outcome.reason ?? 'a fault was not seen to be healed');
+  if (outcome.status === 'failed' && !state.isAborted)
+    state.problem('heal', outcome.reason ?? 'a fault was not seen to be healed');
 }
 
 /** Gracefully, so that logs are complete; the environment ends what does not stop. */
-async function stopAll({ plan, environment, log }: Running): Promise<void> {
+async function stopAll({ plan, environment, state }: Running): Promise<void> {
   await Promise.all(
     environment.nodes.map(async (node) => {
       try {
         if ((await node.state()) === 'running') await plan.system.stop(node);
       } catch (error) {
-        log.observer.note?.(
+        state.observer.note?.(
           `${node.name} did not stop gracefully: ${error instanceof Error ? error.message : String(error)}`,
         );
       }

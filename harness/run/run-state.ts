@@ -161,7 +161,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#loss.abort();
   }
 
-  /** The same when the whole environment is gone, which may be why programs ended. */
+  /** Ends the run because its whole environment is gone, which may be why processes exited. */
   abort(error: EnvironmentError): void {
     if (this.isAborted) return;
     this.#exitsAreFindings = false;

@@ -43,50 +43,51 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   options: RunOptions,
   makeKeeper: KeeperMaker<Keeper>,
 ): Promise<FinishedRun<Keeper>> {
-  const log = new RunState(plan, options, makeKeeper);
-  await log.open();
+  const state = new RunState(plan, options, makeKeeper);
+  await state.open();
   let measures: HarnessMeasures | undefined;
   try {
-    measures = await recordHistory(plan, log);
+    measures = await recordHistory(plan, state);
   } catch (error) {
     const usage = usageErrorOf(error);
     if (usage !== undefined) throw usage;
-    const stage = error instanceof ImpossibleFaultError ? 'faults' : (log.failedStage ?? log.currentStage);
+    const stage =
+      error instanceof ImpossibleFaultError ? 'faults' : (state.failedStage ?? state.currentStage);
     // A cluster that was stopped while it started has not failed to start.
-    const isStarting = log.failedStage === 'environment up' || log.failedStage === 'system up';
-    if (!log.isCutOff || !isStarting) log.problem(stage, error);
+    const isStarting = state.failedStage === 'environment up' || state.failedStage === 'system up';
+    if (!state.isCutOff || !isStarting) state.problem(stage, error);
   } finally {
-    log.folder.closeHistory();
+    state.folder.closeHistory();
   }
-  const history = log.history();
+  const history = state.history();
   const never = plan.system.logs?.never;
-  if (never !== undefined && log.folder.path !== undefined) {
+  if (never !== undefined && state.folder.path !== undefined) {
     const damaged = damagedNodes(history);
     const sound = plan.summary.nodes.filter((node) => !damaged.has(node));
-    log.seen.forbiddenLines = await findForbiddenLines(log.folder.path, sound, never);
+    state.seen.forbiddenLines = await findForbiddenLines(state.folder.path, sound, never);
   }
-  for (const problem of faultProblems(history)) log.problems.push(problem);
+  for (const problem of faultProblems(history)) state.problems.push(problem);
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
   const judgement = {
     ...summary,
-    ...log.seen,
-    statusLines: log.folder.path === undefined ? undefined : await readStatusLines(log.folder.path),
+    ...state.seen,
+    statusLines: state.folder.path === undefined ? undefined : await readStatusLines(state.folder.path),
     checker: plan.checker,
-    isPartial: measures === undefined || log.ending.aborted,
+    isPartial: measures === undefined || state.ending.aborted,
     // Runs in memory are the trials of a fuzzer, which repeats those with a violation many times.
-    isBrief: log.folder.path === undefined || plan.environment.simulatesController === true,
+    isBrief: state.folder.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
-    exits: log.findings,
+    exits: state.findings,
     nodes: summary.nodes.length,
   };
   // After Ctrl-C the user is waiting.
-  const timeMs = log.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;
-  const judged = await log.stage('check', () => judge(history, judgement, budget({ timeMs, memoryBytes })));
+  const timeMs = state.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;
+  const judged = await state.stage('check', () => judge(history, judgement, budget({ timeMs, memoryBytes })));
   const result = plan.environment.epochMs === undefined ? judged : withoutTimings(judged);
-  const leaders = log.folder.path === undefined ? [] : await readLeaders(log.folder.path);
+  const leaders = state.folder.path === undefined ? [] : await readLeaders(state.folder.path);
   const note = result.validity === 'invalid' ? undefined : leaderNote(plan.summary, history, leaders);
-  const run = log.finish(history, result, measures, note === undefined ? [] : [note]);
-  return { run, folder: log.folder };
+  const run = state.finish(history, result, measures, note === undefined ? [] : [note]);
+  return { run, folder: state.folder };
 }
 
 /** Some mistakes in a plan show only when the interpreter asks it for operations, which reports them as a cause. */

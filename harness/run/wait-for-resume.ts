@@ -1,7 +1,7 @@
 // --wait-for-resume: clients of a paused node call it only just before it resumes. Other clients have given up their connections
 // by then, and a program learns that it was replaced before it accepts new ones.
 
-import { isMembers } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { Timer } from '../core/time/clock.ts';
@@ -39,10 +39,10 @@ export function clientsWaitForResume(nodeOf: (thread: number) => NodeName): Wrap
 function pausedAfter(paused: Paused, { process, type, f, value }: Op): Paused {
   if (process !== 'nemesis') return paused;
   if (f === 'resume') return type === 'invoke' ? { ...paused, areResuming: true } : nonePaused;
-  const evidence = f === 'pause' && isMembers(value) ? value['evidence'] : undefined;
-  const seen = isMembers(evidence) ? evidence['nodes'] : undefined;
-  if (!isMembers(seen)) return paused;
-  const stopped = Object.entries(seen).filter(([, node]) => isMembers(node) && node['now'] === 'paused');
+  const evidence = f === 'pause' && isJsonObject(value) ? value['evidence'] : undefined;
+  const seen = isJsonObject(evidence) ? evidence['nodes'] : undefined;
+  if (!isJsonObject(seen)) return paused;
+  const stopped = Object.entries(seen).filter(([, node]) => isJsonObject(node) && node['now'] === 'paused');
   return { nodes: [...paused.nodes, ...stopped.map(([name]) => name)], areResuming: false };
 }
 

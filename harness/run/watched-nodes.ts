@@ -9,7 +9,7 @@ export interface WatchedNodes {
   readonly logs: readonly NodeLog[];
   /** In order of time; absent if the system has no `status`. */
   readonly statuses?: readonly StatusSample[];
-  /** Those that the first violation is about, in order of their arrival or loss; absent: none. */
+  /** The messages that concern the first violation, in order of their arrival or loss. */
   readonly messages?: readonly SeenMessage[];
 }
 

@@ -6,11 +6,11 @@ import { Zip, ZipDeflate } from 'fflate';
 import type { FoundFile } from '../../reports/html/run-browser/folder-page.ts';
 
 /** Larger files and archives need Zip64, which fflate does not write. The rest of the 4 GiB is for headers. */
-const mostBytes = 0.99 * 2 ** 32;
-const mostFiles = 65_535;
+const maxBytes = 0.99 * 2 ** 32;
+const maxFiles = 65_535;
 
 export function fitsIntoZip(files: readonly FoundFile[]): boolean {
-  return files.length <= mostFiles && files.reduce((sum, { bytes }) => sum + bytes, 0) <= mostBytes;
+  return files.length <= maxFiles && files.reduce((sum, { bytes }) => sum + bytes, 0) <= maxBytes;
 }
 
 /** `name` is the folder within the zip file. A file that grows meanwhile is read up to its listed size. */

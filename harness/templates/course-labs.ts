@@ -15,7 +15,7 @@ export const courseLabs = Object.keys(folders) as readonly CourseLab[];
 
 interface Layout {
   readonly since: number;
-  /** Of the folders with labs. */
+  /** The suffix of the lab directories. */
   readonly suffix: string;
   /** The folder of the persister. */
   readonly persister: string;

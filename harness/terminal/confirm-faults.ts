@@ -11,7 +11,7 @@ export interface IntendedFaults {
   readonly faults: readonly string[];
   /** The nodes that they hit; default all. */
   readonly targets?: readonly NodeName[];
-  /** With --yes. */
+  /** The user passed --yes. */
   readonly isAgreed: boolean;
 }
 

@@ -4,7 +4,7 @@
 import type { ViewState } from './view-state.ts';
 
 /** A pointer that moves fewer pixels than this is a click. */
-const leastDrag = 4;
+const minDrag = 4;
 
 /** `timeAt`: the time at a distance in pixels from the left edge. */
 export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: number) => number): void {
@@ -16,7 +16,7 @@ export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: 
   });
   host.addEventListener('pointermove', (event) => {
     const x = placeIn(host, event);
-    if (grabbed === undefined || Math.abs(x - grabbed.x) < leastDrag) return;
+    if (grabbed === undefined || Math.abs(x - grabbed.x) < minDrag) return;
     host.setPointerCapture(event.pointerId);
     grabbed = { ...grabbed, x: Number.NaN, op: undefined };
     const by = grabbed.time - timeAt(x);
@@ -55,12 +55,12 @@ export function selectRangeWithPointer(
     host.setPointerCapture(event.pointerId);
   });
   host.addEventListener('pointermove', (event) => {
-    if (begun === undefined || Math.abs(event.clientX - begun.x) < leastDrag) return;
+    if (begun === undefined || Math.abs(event.clientX - begun.x) < minDrag) return;
     const time = timeAt(placeIn(host, event));
     state.show(Math.min(begun.time, time), Math.max(begun.time, time));
   });
   host.addEventListener('pointerup', (event) => {
-    if (begun !== undefined && Math.abs(event.clientX - begun.x) < leastDrag) {
+    if (begun !== undefined && Math.abs(event.clientX - begun.x) < minDrag) {
       const half = (state.to - state.from) / 2;
       state.show(begun.time - half, begun.time + half);
     }

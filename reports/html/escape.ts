@@ -48,7 +48,7 @@ export function prose(text: string): Html {
   return new Html(escaped(text).replace(rightToLeftRun, (run) => `<bdi>${run}</bdi>`));
 }
 
-/** The same within an SVG `text`. */
+/** Formats prose for an SVG `text` element. */
 export function svgProse(text: string): Html {
   return new Html(
     escaped(text).replace(rightToLeftRun, (run) => `<tspan unicode-bidi="isolate">${run}</tspan>`),

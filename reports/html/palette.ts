@@ -63,12 +63,12 @@ export function faultColour(colour: string): string {
   ];
   const [low, high] = [Math.min(red, green, blue), Math.max(red, green, blue)];
   const lightness = (low + high) / 2;
-  const wished = Math.min(0.58, Math.max(0.44, lightness));
+  const preferred = Math.min(0.58, Math.max(0.44, lightness));
   // Keeps the saturation: distances from grey scale with the range that the lightness allows.
   const room = (l: number): number => 1 - Math.abs(2 * l - 1);
-  const factor = room(lightness) === 0 ? 0 : room(wished) / room(lightness);
+  const factor = room(lightness) === 0 ? 0 : room(preferred) / room(lightness);
   const channel = (value: number): string =>
-    Math.round(255 * Math.min(1, Math.max(0, wished + (value - lightness) * factor)))
+    Math.round(255 * Math.min(1, Math.max(0, preferred + (value - lightness) * factor)))
       .toString(16)
       .padStart(2, '0');
   return `#${channel(red)}${channel(green)}${channel(blue)}`;

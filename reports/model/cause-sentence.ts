@@ -2,7 +2,12 @@
 // It needs no word of the theory.
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import { affectedTargets, type FaultSpan, faultSpans, isMembers } from '../../checkers/faults/fault-spans.ts';
+import {
+  affectedTargets,
+  type FaultSpan,
+  faultSpans,
+  isJsonObject,
+} from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -18,7 +23,7 @@ interface Step {
   readonly text: string;
 }
 
-const mostOperations = 6;
+const maxOperations = 6;
 
 /**
  * The faults and operations up to the violation, in order of time, and what it is. `since`: faults that had ended by then are left out;
@@ -95,7 +100,7 @@ const verbs: Readonly<Record<string, readonly [harm: string, repair: string]>> =
 };
 
 function wordsOf({ fault, outcome }: FaultSpan): {
-  /** Those that the fault singles out. */
+  /** The nodes that the fault singles out. */
   readonly nodes: readonly string[];
   readonly harm: string;
   readonly repair?: string;
@@ -110,7 +115,7 @@ function wordsOf({ fault, outcome }: FaultSpan): {
       repair: 'heal the network',
     };
   }
-  if (isMembers(grudge)) {
+  if (isJsonObject(grudge)) {
     const deaf = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
     return { nodes: [], harm: `cut the links from ${deaf.join(' and from ')}`, repair: 'heal the network' };
   }
@@ -125,7 +130,7 @@ function wordsOf({ fault, outcome }: FaultSpan): {
 
 /** The two sides of a partition that cuts all links between them, the smaller one first; undefined for other shapes. */
 function sidesOf(grudge: Json | undefined): readonly [readonly string[], readonly string[]] | undefined {
-  if (!isMembers(grudge)) return undefined;
+  if (!isJsonObject(grudge)) return undefined;
   const senders = new Map(Object.entries(grudge).map(([to, from]) => [to, textsOf(from).toSorted()]));
   const [first = []] = senders.values();
   const second = senders.get(first[0] ?? '') ?? [];
@@ -142,7 +147,7 @@ function textsOf(names: Json | undefined): readonly string[] {
 
 function operationSteps({ history }: TestRun, found: Counterexample): readonly Step[] {
   const operations = neededOperations(history, found);
-  const shown = operations.slice(-mostOperations).map((operation) => ({
+  const shown = operations.slice(-maxOperations).map((operation) => ({
     // An operation that overlaps the start of a fault was mostly answered under it.
     at: history.time(operation.completedAt === Infinity ? operation.invokedAt : operation.completedAt),
     text: `${shortened(safeLine(operation.call.f), 40)} at ${operation.node ?? `client ${operation.process}`}`,

@@ -5,7 +5,7 @@ import {
   affectedTargets,
   type FaultSpan,
   faultSpans,
-  isMembers,
+  isJsonObject,
   whyWithoutEffect,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -61,26 +61,27 @@ const toldElsewhere: ReadonlySet<string> = new Set(['ms', 'targets', 'shape']);
 
 /** The actual targets, if the call named only a kind of target. */
 function targetsOf(outcome: Json | undefined): string {
-  if (!isMembers(outcome) || !isMembers(outcome.evidence)) return '';
+  if (!isJsonObject(outcome) || !isJsonObject(outcome.evidence)) return '';
   return wordsOf(outcome.evidence.targets);
 }
 
 function readOutcome(value: Json | undefined): { status: FaultStatus; evidence: string[] } {
-  if (!isMembers(value)) return { status: 'unknown', evidence: value === undefined ? [] : [wordsOf(value)] };
+  if (!isJsonObject(value))
+    return { status: 'unknown', evidence: value === undefined ? [] : [wordsOf(value)] };
   const { status, reason, evidence } = value;
   if (status !== 'applied' && status !== 'skipped' && status !== 'failed')
     return { status: 'unknown', evidence: [wordsOf(value)] };
-  const unused = isMembers(evidence) ? whyWithoutEffect({ status, evidence }) : undefined;
+  const unused = isJsonObject(evidence) ? whyWithoutEffect({ status, evidence }) : undefined;
   const lines = [reason, unused]
     .filter((text) => typeof text === 'string')
     .map((text) => safeLine(shortened(text, 300)));
-  if (isMembers(evidence)) {
+  if (isJsonObject(evidence)) {
     for (const [subject, seen] of Object.entries(evidence)) {
       if (subject === 'unused' && unused !== undefined) continue;
       if (toldElsewhere.has(subject)) continue;
       // The numbers of a rule differ in meaning, so they are not grouped.
       const shown =
-        subject === 'rule' && isMembers(seen)
+        subject === 'rule' && isJsonObject(seen)
           ? Object.entries(seen).map(([name, value]) => `${name} ${wordsOf(value)}`)
           : seen;
       lines.push(`${subjects.get(subject) ?? safeLine(shortened(subject, 80))}: ${wordsOf(shown)}`);

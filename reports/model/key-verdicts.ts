@@ -1,7 +1,7 @@
 // The verdict of each key, from the lists of the checks and from the counterexamples.
 
 import { type CheckResult, gravity, type Validity } from '../../checkers/checker.ts';
-import { isMembers } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
 
 /** Checks list their keys as `perKey` in their details. */
@@ -19,7 +19,7 @@ export function keyVerdicts(result: CheckResult): ReadonlyMap<string, Validity> 
 }
 
 function listOf(details: Json | undefined): readonly KeyVerdict[] {
-  const list = isMembers(details) ? details.perKey : undefined;
+  const list = isJsonObject(details) ? details.perKey : undefined;
   return Array.isArray(list) ? list : [];
 }
 

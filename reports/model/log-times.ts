@@ -1,7 +1,7 @@
 // Determines the times of log lines. Lines of Faultline's systems begin with an ISO time, and other formats are recognized too.
 // Timestamps come from the node's own clock, which a fault may have changed.
 
-import { faultCalls, isMembers } from '../../checkers/faults/fault-spans.ts';
+import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LogLine } from '../../harness/run/watched-nodes.ts';
 
@@ -17,7 +17,7 @@ export interface ClockSample {
 export function clockOf({ history }: Pick<TestRun, 'history'>, node: string): ClockSample[] {
   return faultCalls(history).flatMap(({ index, outcome }) => {
     const offsets = outcome.evidence['clock-offsets'];
-    const ahead = isMembers(offsets) ? offsets[node] : undefined;
+    const ahead = isJsonObject(offsets) ? offsets[node] : undefined;
     return typeof ahead === 'number' ? [{ since: history.time(index), aheadMs: ahead * 1000 }] : [];
   });
 }

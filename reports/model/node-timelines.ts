@@ -2,7 +2,7 @@
 // it reported to be leader. It is based on the evidence of the nemesis, with time spans as wide as they can have been (like
 // those of faults), and on the leaders that were polled during the run.
 
-import { faultCalls, isMembers } from '../../checkers/faults/fault-spans.ts';
+import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
@@ -62,8 +62,8 @@ export function timelinesOf({ history, plan, watched }: TestRun): NodeStrip[] {
 function versionsOf(node: string, history: History, end: number): VersionSpan[] {
   const changes = faultCalls(history).flatMap(({ completion, outcome }) => {
     const { nodes } = outcome.evidence;
-    const seen = isMembers(nodes) ? nodes[node] : undefined;
-    if (!isMembers(seen) || typeof seen.version !== 'string' || typeof seen.before !== 'string') return [];
+    const seen = isJsonObject(nodes) ? nodes[node] : undefined;
+    if (!isJsonObject(seen) || typeof seen.version !== 'string' || typeof seen.before !== 'string') return [];
     return [{ at: history.time(completion), before: seen.before, version: seen.version }];
   });
   const [first] = changes;

@@ -5,7 +5,7 @@ import type { Json } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { SeenMessage } from '../../harness/run/watched-nodes.ts';
 
-const mostMessages = 60;
+const maxMessages = 60;
 /** Members that number messages, and hold no data. */
 const numbers = new Set(['msg_id', 'in_reply_to', 'type', 'term']);
 
@@ -25,7 +25,7 @@ export class RelevantMessages {
   }
 
   get isFull(): boolean {
-    return this.#values.size === 0 || this.kept.length >= mostMessages;
+    return this.#values.size === 0 || this.kept.length >= maxMessages;
   }
 
   offer(message: SeenMessage, body: Json): void {

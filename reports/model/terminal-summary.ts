@@ -30,9 +30,9 @@ const colourOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
 };
 
 /** A higher diagram would push the verdict out of view. */
-const mostDiagramLines = 9;
-const mostProblems = 2;
-const mostAdvice = 3;
+const maxDiagramLines = 9;
+const maxProblems = 2;
+const maxAdvice = 3;
 
 /** Several lines without a final newline. */
 export function terminalSummary(run: TestRun, { columns, folder, isLatest, colours }: TerminalInput): string {
@@ -61,7 +61,7 @@ function fittingDiagram(run: TestRun, columns: number): string[] {
   const [found] = run.result.counterexamples ?? [];
   if (found === undefined) return [];
   const lines = diagramOf(found, run).map((line) => `  ${line}`);
-  const fits = lines.length <= mostDiagramLines && lines.every((line) => line.length <= columns);
+  const fits = lines.length <= maxDiagramLines && lines.every((line) => line.length <= columns);
   return fits ? [...lines, ''] : [];
 }
 
@@ -76,9 +76,9 @@ function contextOf(run: TestRun): string[] {
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
   return [
     ...problems
-      .slice(1, 1 + mostProblems)
+      .slice(1, 1 + maxProblems)
       .map(({ stage, message }) => safeLine(`${stage}: ${shortened(message, 160)}`)),
-    ...advice.slice(0, mostAdvice).map((line) => `- ${asSentence(safeLine(shortened(line, 300)))}`),
+    ...advice.slice(0, maxAdvice).map((line) => `- ${asSentence(safeLine(shortened(line, 300)))}`),
   ];
 }
 

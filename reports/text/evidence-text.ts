@@ -1,7 +1,7 @@
 // Formats evidence as text. Evidence is plain data of any shape. Some members that Faultline's faults use have descriptive
 // forms, and members with the same value are grouped.
 
-import { isMembers } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
 import { safeLine, shortened } from './safe-text.ts';
 
@@ -20,7 +20,7 @@ function plainWords(value: Json | undefined): string {
   if (typeof value === 'string') return safeLine(shortened(value, 300));
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) return (value as readonly Json[]).map(nested).join(', ');
-  return isMembers(value) ? memberWords(value) : '';
+  return isJsonObject(value) ? memberWords(value) : '';
 }
 
 function nested(value: Json): string {

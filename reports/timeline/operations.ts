@@ -19,7 +19,7 @@ export interface OperationColumns {
   /** From the previous invocation to this one, and from this one to its completion, in the history. Without a completion `span` is 0. */
   readonly step: Column;
   readonly span: Column;
-  /** The same in microseconds. */
+  /** The gap in microseconds. */
   readonly gap: Column;
   readonly took: Column;
   readonly process: Column;

@@ -10,7 +10,7 @@ import type { RunView } from '../html/run-view.ts';
 import { outcomeAt } from '../model/run-facts.ts';
 import { type OpData, outcomes, type PageData } from './operations.ts';
 
-/** Of a run with more than `limit` operations, the page has those around the first violation, and says so. */
+/** If a run has more than `limit` operations, the page has those around the first violation, and says so. */
 export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): PageData {
   const { history, plan, result } = run;
   const found = result.counterexamples ?? [];

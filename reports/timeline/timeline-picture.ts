@@ -31,7 +31,7 @@ export const rowLimit = 40;
 /** More operations than this are drawn as columns of pixels. */
 const barLimit = 800;
 const columnWidth = 2;
-/** Of the labels of bars. */
+/** The width of a character in the label of a bar. */
 const characterWidth = 6.1;
 /** Pixels above the fault lanes, for the marks of violations. */
 const head = 18;
@@ -45,8 +45,8 @@ export function timelinePicture(operations: Operations, view: TimelineView): Htm
     .filter(({ from, to }) => to >= view.from && from <= view.to)
     .map((span) => ({ ...span, from: span.from * 1000, to: span.to * 1000 }));
   const top = head + 4 + lanesHeight(bands);
-  const usualHeight = rows.lanes === 1 ? (count > 16 ? 19 : 25) : Math.min(72, 13 * rows.lanes);
-  const rowHeight = framed === undefined ? usualHeight : Math.max(5, Math.min(14, 160 / count));
+  const defaultHeight = rows.lanes === 1 ? (count > 16 ? 19 : 25) : Math.min(72, 13 * rows.lanes);
+  const rowHeight = framed === undefined ? defaultHeight : Math.max(5, Math.min(14, 160 / count));
   const bottom = top + count * rowHeight;
   const layout: Layout = { operations, view, scale, top, rowHeight, firstRow, count };
   const drawn = operations.between(view.from, view.to, (op) => {
@@ -77,8 +77,8 @@ interface Layout {
 }
 
 function timesOf({ scale, view }: Layout): { x: number; text: string }[] {
-  const wished = Math.max(2, Math.floor((scale.right - scale.left) / 80));
-  const marks = timeMarks(view.from * 1000, view.to * 1000, wished);
+  const preferred = Math.max(2, Math.floor((scale.right - scale.left) / 80));
+  const marks = timeMarks(view.from * 1000, view.to * 1000, preferred);
   return marks.map(({ time, text }) => ({ x: scale.time(time / 1000), text }));
 }
 

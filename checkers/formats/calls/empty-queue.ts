@@ -1,5 +1,5 @@
 import { sameValue } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { readableJson } from '../../readable-json.ts';
 import type { CallReader } from './known-calls.ts';
 

@@ -1,7 +1,7 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import { type Json, sameValue } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { readableJson } from '../../readable-json.ts';
 import type { CallReader } from './known-calls.ts';
 

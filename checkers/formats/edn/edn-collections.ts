@@ -2,7 +2,7 @@
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';
-import { quoted } from '../../json-flaws.ts';
+import { quoted } from '../../json-errors.ts';
 import { isKeywordText } from './edn-names.ts';
 
 /** The key of a map that holds canonical JSON text, for JSON values without an equivalent in EDN. */

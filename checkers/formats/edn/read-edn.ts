@@ -3,14 +3,14 @@
 
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Json } from '../../json.ts';
-import { quoted } from '../../json-flaws.ts';
+import { quoted } from '../../json-errors.ts';
 import { placeIn } from '../readers/text-of-bytes.ts';
 import { mapOf, setOf } from './edn-collections.ts';
 import { isSymbolText } from './edn-names.ts';
 import { endOfToken, isSpace, readCharacter, readString, readToken } from './read-token.ts';
 
 /** Keywords repeat in every op. */
-const mostTokens = 256;
+const maxTokens = 256;
 const stringEnd = /["\\]/g;
 const SEMICOLON = 0x3b;
 
@@ -163,7 +163,7 @@ export class EdnReader {
     let form = this.#tokens.get(token);
     if (form === undefined) {
       form = readToken(token);
-      if (typeof form === 'string' && this.#tokens.size < mostTokens) this.#tokens.set(token, form);
+      if (typeof form === 'string' && this.#tokens.size < maxTokens) this.#tokens.set(token, form);
     }
     this.at += token.length;
     return form;

@@ -5,7 +5,7 @@
 import { exactText, isKeptByDouble } from '../../exact-number.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Json } from '../../json.ts';
-import { bare, quoted } from '../../json-flaws.ts';
+import { bare, quoted } from '../../json-errors.ts';
 import { isKeywordText, isSymbolText } from './edn-names.ts';
 
 const integerPattern = /^[+-]?(?:0|[1-9][0-9]*|0[xX][0-9a-fA-F]+)N?$/;

@@ -4,7 +4,7 @@ import { INVOKE, NEMESIS } from '../../history/columns.ts';
 import { type History, HistoryError } from '../../history/history.ts';
 import { keyText } from '../../history/key-text.ts';
 import type { Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { pushTo } from '../../push-to.ts';
 import { roleOf } from './field-roles.ts';
 import type { FieldReader } from './known-fields.ts';

@@ -6,7 +6,7 @@ import { HistoryFileError } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { withFailedCalls } from '../calls/failed-calls.ts';
 import { textOf } from '../rules/versioned-values.ts';
 import { plainName, processNameOf } from '../table/table-columns.ts';

@@ -2,7 +2,7 @@
 
 import { type History, HistoryError } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import { isAcknowledgement } from '../calls/classify-result.ts';
 import { textOf } from '../rules/versioned-values.ts';

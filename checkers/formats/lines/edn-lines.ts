@@ -3,7 +3,7 @@
 import type { Buffer } from 'node:buffer';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { mapOfEntries } from '../edn/edn-collections.ts';
 import { isKeywordText } from '../edn/edn-names.ts';
 import { EdnReader } from '../edn/read-edn.ts';

@@ -3,7 +3,7 @@
 import { Buffer } from 'node:buffer';
 
 export class KnownWords {
-  /** Of the words with their ends. */
+  /** The length of each word, including its terminator. */
   readonly lengths: readonly number[];
   /** For each word, the first four and the next four bytes: a mask and the value under it. */
   readonly #bytes: Int32Array;

@@ -9,7 +9,7 @@ import { foundOf } from '../../history/json-lines/operation-json.ts';
 import { KeyNumbers } from '../../history/key-numbers.ts';
 import { ABSENT, type Dictionary, pairDepth } from '../../history/value-dictionary.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { findFlaw } from '../../json-flaws.ts';
+import { findFlaw } from '../../json-errors.ts';
 import { readEdn } from '../edn/read-edn.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importError } from '../rules/imported-value.ts';
@@ -156,7 +156,7 @@ export class LineReader {
     return isAdded ? this.#at : OTHER;
   }
 
-  /** The same for a message of a log: `0 :invoke :write 3`. `time` is -1 if the line has none. */
+  /** Reads a log message such as `0 :invoke :write 3`. `time` is -1 if the line has none. */
   readMessage(bytes: Buffer, view: DataView, start: number, time: number): number {
     this.#at = start;
     const process = this.#process(bytes);

@@ -13,7 +13,7 @@ export class LogClock {
   #midnights = 0;
   #origin: { readonly second: number; readonly nanos: number } | undefined;
 
-  /** Of the part of the last prefix that ends with its second; 0 if it has no time. */
+  /** The length of the last prefix up to its seconds; 0 if it has no time. */
   get length(): number {
     return this.#head.length;
   }
@@ -25,7 +25,7 @@ export class LogClock {
     return this.timeAt(Number((fractions.exec(prefix)?.[1] ?? '').padEnd(9, '0')));
   }
 
-  /** The same for a time in the second of the last prefix. */
+  /** Converts a time within the second of the last prefix. */
   timeAt(nanos: number): number | undefined {
     if (this.#head === '') return undefined;
     this.#origin ??= { second: this.#second, nanos };

@@ -2,7 +2,7 @@
 
 import { type Buffer, isUtf8 } from 'node:buffer';
 import { FormatError } from '../../history/history-file-error.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { KnownPrefix } from './known-prefix.ts';
 import { LineReader, OTHER } from './line-reader.ts';
@@ -21,7 +21,7 @@ export class LogLines implements LineFormat {
   #others = 0;
   /** Whether ops have a logger's prefix. Similar lines without one are then part of other messages. */
   #isLogged: boolean | undefined;
-  /** That of the last client op that was read by {@link readLine}. */
+  /** The prefix of the last client op that {@link readLine} read. */
   #prefix: KnownPrefix | undefined;
   /** How a client op begins, as {@link shapeOf} has it. */
   #beginning = '';

@@ -26,7 +26,7 @@ export class TextNumbers {
     return this.withLastBytes(bytes, start, end, a, b, c);
   }
 
-  /** The same for a caller that has read the last bytes already: `a` has the last four, and `c` the first of them. */
+  /** A variant for callers that have already read the last bytes: `a` has the last four, and `c` the first of them. */
   withLastBytes(bytes: Buffer, start: number, end: number, a: number, b: number, c: number): number {
     const length = end - start;
     const short = this.#short;

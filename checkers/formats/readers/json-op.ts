@@ -4,7 +4,7 @@ import { checkHeapForJson } from '../../budget/heap-limit.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-flaws.ts';
+import { bare, findFlaw } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { type Fields, marks } from '../rules/imported-operation.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';

@@ -10,7 +10,7 @@ export class OperationPlaces {
   /** Where the last entry begins. */
   #last = 0;
   /** The largest distance in lines between the beginnings of two consecutive ops. */
-  mostLines = 1;
+  maxLines = 1;
 
   /** Must be called in the order of the ops. Ops without a call are on the lines after the last one with a call. */
   add(index: number, { line, column = 0 }: Place): void {
@@ -19,7 +19,7 @@ export class OperationPlaces {
     const expected = this.#runs[last + 1]! + index - first;
     if (expected === line && this.#runs[last + 2] === column) return;
     if (index > first) {
-      this.mostLines = Math.max(this.mostLines, line - expected + 1);
+      this.maxLines = Math.max(this.maxLines, line - expected + 1);
       this.#last += WIDTH;
     }
     const at = this.#last;

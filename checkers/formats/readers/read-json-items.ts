@@ -3,7 +3,7 @@
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { maxNesting } from '../../json.ts';
-import { bare, findFlaw, quoted } from '../../json-flaws.ts';
+import { bare, findFlaw, quoted } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addJson, withoutFlaw } from './json-op.ts';
 import { placeIn, TextPlaces } from './text-of-bytes.ts';

@@ -1,7 +1,7 @@
 // The records of a history are events with a type, or, by other tools, whole operations. The first record of a client shows which.
 
 import { FormatError, type Place } from '../../history/history-file-error.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { isTransaction } from '../../transactions/micro-operation.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';

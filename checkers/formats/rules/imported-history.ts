@@ -9,7 +9,7 @@ import { splitKeys } from '../../history/keys.ts';
 import { ProcessRenumbering } from '../../history/process-lives.ts';
 import { NO_PAIR } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
-import { bare, quoted } from '../../json-flaws.ts';
+import { bare, quoted } from '../../json-errors.ts';
 import { OperationPlaces } from '../readers/operation-places.ts';
 import { formOf, type RecordForm } from '../records/record-form.ts';
 import type { FormatName } from '../registry.ts';
@@ -136,7 +136,7 @@ export class ImportedHistory {
    */
   cutOff(place: Place, endLine: number, text = ''): void {
     this.startAt(place);
-    if (this.builder.length === 0 || endLine - place.line > this.#places.mostLines) {
+    if (this.builder.length === 0 || endLine - place.line > this.#places.maxLines) {
       throw this.error('the text ends too early; allowed: the rest of what begins here', place);
     }
     this.#cut = { line: place.line, text };

@@ -2,7 +2,7 @@
 
 import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 
 /** Whether a read returned that the key was never written: no version, or version 0. */
 export function isUnwritten(value: Json | undefined): boolean {

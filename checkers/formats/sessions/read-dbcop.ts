@@ -4,7 +4,7 @@
 import { checkHeapForJson } from '../../budget/heap-limit.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-flaws.ts';
+import { bare, findFlaw } from '../../json-errors.ts';
 import { placeIn } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { addSessions, type SessionOperation, type SessionTransaction } from './session-transactions.ts';

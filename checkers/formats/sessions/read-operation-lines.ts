@@ -2,7 +2,7 @@
 
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import {
   addSessions,

@@ -1,7 +1,7 @@
 // Reads texts in which lines separate the sessions: dbcop's `[x:=1 y==2]`, and the tests of AWDIT, with an operation on each line.
 
 import { FormatError } from '../../history/history-file-error.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import {
   addSessions,

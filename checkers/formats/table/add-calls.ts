@@ -14,7 +14,7 @@ const largestClient = 999_999_999;
 
 /** What is known of a client's processes. */
 interface Client {
-  /** Those that can make the next call. */
+  /** The processes that can make the next call. */
   readonly idle: number[];
   /** The last call, if it has no answer. */
   unanswered: number;

@@ -12,10 +12,10 @@ export interface CallColumns {
   /** Empty if the table has no nodes. */
   readonly node: Int32Array;
   readonly value: Int32Array;
-  /** Those of few calls, by the number of the call. */
+  /** The fields that few calls have, by the number of the call. */
   readonly error: Map<number, number>;
   readonly ext: Map<number, NonNullable<Op['ext']>>;
-  /** Of the completion. */
+  /** The type of the completion. */
   readonly type: Uint8Array;
   /** Nanoseconds since the first call began; NaN if the call did not end. */
   readonly start: Float64Array;

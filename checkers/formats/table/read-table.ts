@@ -8,7 +8,7 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { keyText } from '../../history/key-text.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { linesBeforeFlaw } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';

@@ -32,7 +32,7 @@ const closeBracket = 93;
 /** Lines that begin with these may be comments or rules. */
 const specialLines = Buffer.from('#/`-+=:');
 /** A time has these digits, and nine more. */
-const mostHighDigits = 15;
+const maxHighDigits = 15;
 const shortInteger = 9;
 
 /** Thrown within this file at the first cell that it does not expect. */
@@ -303,7 +303,7 @@ class TableScanner {
     let dot = from;
     while (dot < to && bytes[dot] !== point) dot++;
     const digits = dot - from + places;
-    if (dot === from || dot === to - 1 || digits > mostHighDigits + shortInteger) throw new UnusualTable();
+    if (dot === from || dot === to - 1 || digits > maxHighDigits + shortInteger) throw new UnusualTable();
     if (dot < to) this.#hasDecimals = true;
     let [high, low] = [0, 0];
     for (let index = 0, at = from; index < digits; index++, at++) {

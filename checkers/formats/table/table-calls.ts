@@ -3,7 +3,7 @@
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { conditionalCalls } from '../fields/field-roles.ts';
 import { isAnswer, type Role } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';

@@ -2,7 +2,7 @@
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { roleOf } from '../fields/field-roles.ts';
 import { isAnswer, isOutcome } from './table-columns.ts';
 import type { TableLayout } from './table-layout.ts';

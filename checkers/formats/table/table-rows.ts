@@ -10,7 +10,7 @@ export interface Row {
 }
 
 /** More different cells are times and values, most of which occur once. */
-const mostShared = 10_000;
+const maxShared = 10_000;
 
 /** All rows except empty rows, comments and the rule between header and data. Throws a FormatError. */
 export function* rowsOf(text: string, separator: string): Generator<Row> {
@@ -20,7 +20,7 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
   const shared = (cell: string): string => {
     const same = known.get(cell);
     if (same !== undefined) return same;
-    if (known.size < mostShared) known.set(cell, cell);
+    if (known.size < maxShared) known.set(cell, cell);
     return cell;
   };
   const cells: string[] = [];

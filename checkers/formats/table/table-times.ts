@@ -2,7 +2,7 @@
 // would round nanoseconds since 1970.
 
 import { FormatError } from '../../history/history-file-error.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { digitsOf, type TimeColumn, type Unit } from './table-columns.ts';
 
 const numeric = /^(-?)(\d{1,30})(?:[.,](\d{1,30}))?(?:[eE]\+?(\d{1,2}))?$/;

@@ -5,7 +5,7 @@ import { checkHeapForJson } from '../../budget/heap-limit.ts';
 import { exactText, isKeptByDouble } from '../../exact-number.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
-import { bare, findFlaw } from '../../json-flaws.ts';
+import { bare, findFlaw } from '../../json-errors.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const decimalComma = /^-?(?:0|[1-9]\d*),\d+$/;

@@ -1,7 +1,7 @@
 // Writes an op as a line of JSON, and reads the fields that are objects.
 
 import { canonicalJson, type Json } from '../../json.ts';
-import { bare } from '../../json-flaws.ts';
+import { bare } from '../../json-errors.ts';
 import { FormatError } from '../history-file-error.ts';
 import { isOpField, type Op, type OpError } from '../operation.ts';
 

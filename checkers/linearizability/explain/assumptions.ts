@@ -11,9 +11,9 @@ import { judge } from '../portfolio.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { isNilRead, isRead } from './nil-reads.ts';
 
-const MOST_OPERATIONS = 200_000;
-const MOST_CONFIGURATIONS = 20_000;
-const MOST_MS = 1_000;
+const MAX_OPERATIONS = 200_000;
+const MAX_CONFIGURATIONS = 20_000;
+const MAX_MS = 1_000;
 
 /**
  * The assumption under which the key is linearizable; undefined if there is none or the limits are reached. `model`
@@ -25,8 +25,8 @@ export function assumptionFor<State>(
   culprit: Operation,
   budget: Budget,
 ): Assumption | undefined {
-  if (subhistory.size > MOST_OPERATIONS) return undefined;
-  const limits = { budget: withDeadline(MOST_MS, budget), configurations: MOST_CONFIGURATIONS };
+  if (subhistory.size > MAX_OPERATIONS) return undefined;
+  const limits = { budget: withDeadline(MAX_MS, budget), configurations: MAX_CONFIGURATIONS };
   const isValid = (started: Model<unknown>, some: readonly Operation[]): boolean =>
     judge(subhistoryOf(started, some), limits).decision.validity === 'valid';
   const operations = subhistory.operations();

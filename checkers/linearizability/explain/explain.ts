@@ -28,7 +28,7 @@ const MORE_MS = 500;
 /** Reads that are older than this come first, whatever else is wrong. */
 const OLD_NS = 100e6;
 /** Searching the oldest read of a longer history takes more time than it is worth. */
-const MOST_SEARCHED = 200_000;
+const MAX_SEARCHED = 200_000;
 
 /**
  * Explains the keys with the oldest reads, then those with the shortest histories, which are the easiest to understand. The most telling
@@ -47,7 +47,7 @@ export async function explainWorst<State>(
     .flatMap(({ subhistory, decision, ms }) => {
       if (decision.validity !== 'invalid') return [];
       const { model, size } = subhistory;
-      const isSearched = size <= MOST_SEARCHED && limit.giveUp(0) === undefined;
+      const isSearched = size <= MAX_SEARCHED && limit.giveUp(0) === undefined;
       const old = isSearched ? oldReads(history, model, subhistory.operations()) : [];
       return [{ subhistory, decision, ms, old }];
     })

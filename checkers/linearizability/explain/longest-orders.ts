@@ -8,7 +8,7 @@ import { fromEachState } from '../any-state.ts';
 import { noun } from './describe-operation.ts';
 
 /** Enough to try every order of about ten operations. For more operations, longer orders may be missed. */
-const MOST_STEPS = 10_000;
+const MAX_STEPS = 10_000;
 const SHOWN_ORDERS = 3;
 const SHOWN_REMAINING = 20;
 
@@ -40,7 +40,7 @@ export function longestOrders<State>(
     const { model: from, order, state } = found;
     const left = operations.filter((operation) => !order.includes(operation));
     const name = `${left.map(({ id }) => id).join()} ${typeof from.key(state)} ${from.key(state)}`;
-    if (seen.has(name) || seen.size === MOST_STEPS) return;
+    if (seen.has(name) || seen.size === MAX_STEPS) return;
     seen.add(name);
     if (completed > most) longest = [];
     most = Math.max(most, completed);

@@ -30,10 +30,10 @@ const OVERWRITTEN = 2;
 const HIDDEN = 3;
 
 /** Maximum number of crashed operations placed for one completion while the search uses as few of them as possible. */
-const MOST_CRASHED = 4;
+const MAX_CRASHED = 4;
 
 /** Maximum number of states for each operation while crashed operations can be used without limit: a counter has more. */
-const MOST_STATES = 8;
+const MAX_STATES = 8;
 
 export class Expansion<State> {
   /** The configurations after the last completion. */
@@ -109,7 +109,7 @@ export class Expansion<State> {
       // The list grows during this loop.
       for (; visited < between.count; visited++) if (this.#enter(between, visited)) this.#placeOpen();
       if (crashed === visited || this.#open.crashed.size === 0) return true;
-      if (isSparing && (this.layer.count > 0 || round === MOST_CRASHED)) return false;
+      if (isSparing && (this.layer.count > 0 || round === MAX_CRASHED)) return false;
       for (; crashed < visited; crashed++) if (this.#enter(between, crashed)) this.#placeCrashed();
     }
   }
@@ -218,7 +218,7 @@ export class Expansion<State> {
     const state = this.#state();
     const to = this.#transitions.after(state, index);
     if (to === ILLEGAL || (to === state && this.#timeline.classes[index]?.kind === CHANGE)) return;
-    if (this.#isUnlimited && to > MOST_STATES * this.#timeline.start.length) throw new GivingUp('limit');
+    if (this.#isUnlimited && to > MAX_STATES * this.#timeline.start.length) throw new GivingUp('limit');
     this.#reset();
     if (!this.#isUnlimited) this.#here[USES] = this.uses.withOneMore(uses, index, isLate);
     this.#step = { rowOrClass: index, isCrashed: true, isHidden, before: this.#step };

@@ -23,7 +23,7 @@ const LAST_BASE = 2 ** 30;
 
 /** The last operation placed, and the steps before it. */
 export interface Step {
-  /** Of a crashed operation only the class, since any one of it may have run. */
+  /** For a crashed operation this is its class, since any member of the class may have run. */
   readonly rowOrClass: number;
   readonly isCrashed: boolean;
   /** Whether it comes before the last overwrite placed before it. */

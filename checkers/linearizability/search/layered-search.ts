@@ -40,7 +40,7 @@ const EVERYTHING = 8;
 /** Number of completions that change the layer between two checkpoints. */
 const BETWEEN = 12;
 /** Layers with more configurations are not stored as checkpoints. */
-const MOST_KEPT = 4096;
+const MAX_KEPT = 4096;
 const BYTES_PER_ROW = 60;
 
 interface Checkpoint {
@@ -129,7 +129,7 @@ class LayeredSearch<State> {
 
   #keep(at: number): void {
     const { layer } = this.#expansion;
-    if (this.#options.width === Infinity || (at >= 0 && layer.count > MOST_KEPT)) return;
+    if (this.#options.width === Infinity || (at >= 0 && layer.count > MAX_KEPT)) return;
     this.#effort.allocate(4 * layer.count * layer.words);
     this.#checkpoints.push({ at, isComplete: this.#isComplete, content: layer.copy() });
   }

@@ -7,7 +7,7 @@ import type { CallClass, Timeline } from './timeline.ts';
 export const ILLEGAL = -1;
 
 const FIELDS = 3;
-const MOST_BITS = 16;
+const MAX_BITS = 16;
 const STATE_BYTES = 100;
 
 export class Transitions<State> {
@@ -25,7 +25,7 @@ export class Transitions<State> {
     this.#classes = classes;
     this.#effort = effort;
     // A short history looks up few transitions.
-    const bits = Math.ceil(Math.min(MOST_BITS, 8 + Math.log2(classes.length + 1), 2 + Math.log2(length + 1)));
+    const bits = Math.ceil(Math.min(MAX_BITS, 8 + Math.log2(classes.length + 1), 2 + Math.log2(length + 1)));
     this.#shift = 32 - bits;
     this.#known = new Int32Array(FIELDS << bits);
   }

@@ -34,7 +34,7 @@ const CONFIGURATIONS = 200_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
 const READABLE = 8;
 /** Time for shrinking the counterexample before these reasons are searched for. */
-const PATIENCE_MS = 2000;
+const TIMEOUT_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
 const LISTED = 64;
 /** In a shorter history, the first violation is located even if the time is up. */
@@ -75,7 +75,7 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
 
   if (known.length > LISTED && budget.giveUp(0) !== undefined)
     return { operations: known, culprit, start: 'initial', shape: 'other', refusals: [] };
-  const patient = { ...limits, budget: withDeadline(PATIENCE_MS, budget) };
+  const patient = { ...limits, budget: withDeadline(TIMEOUT_MS, budget) };
   const few = shrunk(model, known, { operations, culprit }, patient);
   if (few.operations.length <= READABLE) return few;
   const refusals = refusalsOf(model, known, culprit, limits);

@@ -23,11 +23,11 @@ export function everyOrder<State>(
   const isPlaced = new Uint8Array(operations.length);
   const order: Operation[] = [];
   let longest: readonly Operation[] = [];
-  let mostCompleted = -1;
+  let maxCompleted = -1;
 
   function extend(state: State, completed: number): boolean {
-    if (completed > mostCompleted) {
-      mostCompleted = completed;
+    if (completed > maxCompleted) {
+      maxCompleted = completed;
       longest = order.slice();
     }
     let firstEnd = Infinity;

@@ -19,7 +19,7 @@ export function inProcess(script: string, ...flags: string[]): Promise<unknown> 
   return inProcessWith({}, script, ...flags);
 }
 
-/** The same with environment variables, which worker threads inherit. */
+/** Runs the check in a process with these environment variables, which worker threads inherit. */
 export async function inProcessWith(
   env: Readonly<Record<string, string>>,
   script: string,

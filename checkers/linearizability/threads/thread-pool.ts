@@ -4,14 +4,14 @@ import { availableParallelism } from 'node:os';
 import type { Model } from '../../model.ts';
 
 /** More threads would mostly compete for memory. */
-export const MOST_THREADS = 16;
+export const MAX_THREADS = 16;
 /** Each thread has its own heap. That is only worthwhile if its search can use at least this much memory. */
 const BYTES_PER_THREAD = 64 * 2 ** 20;
 
 /** The number of threads for a requested number `wanted` and a memory limit; 0: judge in the calling thread. */
 export function threadsFor(wanted: number | undefined, memoryBytes = Infinity): number {
   const affordable = Math.max(1, Math.floor(memoryBytes / BYTES_PER_THREAD));
-  return Math.min(wanted ?? availableParallelism(), affordable, MOST_THREADS);
+  return Math.min(wanted ?? availableParallelism(), affordable, MAX_THREADS);
 }
 
 /**

@@ -6,7 +6,7 @@ import { counted } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
 import { type Members, memberName, membersOf } from '../map/map-members.ts';
-import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
+import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 import { transfersHadNoEffect } from './transfer-effects.ts';
 
@@ -67,7 +67,11 @@ interface Balances extends Total {
   readonly negative?: readonly [account: string, balance: number];
 }
 
-function analyseBank({ operations }: ObjectOperations, found: Findings, initial?: Total): string | undefined {
+function analyseBank(
+  { operations }: ObjectOperations,
+  found: Anomalies,
+  initial?: Total,
+): string | undefined {
   const values = accountsRead(operations);
   if (values.length === 0) return 'no read of the accounts succeeded';
   found.count('reads', values.length);
@@ -136,7 +140,7 @@ function mostFrequent(all: readonly Balances[]): Total | undefined {
   return first && { ...first.example, origin: 'the most frequent total' };
 }
 
-function wrongTotal({ read, total, accounts }: Balances, right: Total | undefined): Finding {
+function wrongTotal({ read, total, accounts }: Balances, right: Total | undefined): Anomaly {
   const { total: due = 0, accounts: all = accounts, origin } = right ?? {};
   const short = accounts === all ? '' : ` in ${accounts} of ${all} accounts`;
   return {
@@ -149,7 +153,7 @@ function wrongTotal({ read, total, accounts }: Balances, right: Total | undefine
   };
 }
 
-function negativeBalance({ read, negative: [account, balance] = ['', 0] }: Balances): Finding {
+function negativeBalance({ read, negative: [account, balance] = ['', 0] }: Balances): Anomaly {
   return {
     shape: 'wrong-total',
     title: 'negative balance',
@@ -160,7 +164,7 @@ function negativeBalance({ read, negative: [account, balance] = ['', 0] }: Balan
   };
 }
 
-function missingBalance(read: Operation, account: string): Finding {
+function missingBalance(read: Operation, account: string): Anomaly {
   return {
     shape: 'wrong-total',
     title: 'missing balance',

@@ -3,7 +3,7 @@
 
 import type { Operation } from '../../history/operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
+import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { amountOf, counterCalls, countRead, isInteger } from './amount.ts';
 
 export const counterBounds: ObjectAnalysis = {
@@ -21,7 +21,7 @@ interface Range {
   most: number;
 }
 
-function analyseCounter({ operations }: ObjectOperations, found: Findings): string | undefined {
+function analyseCounter({ operations }: ObjectOperations, found: Anomalies): string | undefined {
   const events = operations
     .flatMap((operation) => [
       { at: operation.invokedAt, operation, isStart: true },
@@ -59,7 +59,7 @@ function analyseCounter({ operations }: ObjectOperations, found: Findings): stri
   return found.counts.get('reads') === undefined ? 'no read succeeded' : undefined;
 }
 
-function impossible(read: Operation, found: unknown, { least, most }: Range): Finding {
+function impossible(read: Operation, found: unknown, { least, most }: Range): Anomaly {
   const text = JSON.stringify(found);
   const allowed = least === most ? `${least}` : `${least} to ${most}`;
   return {

@@ -3,7 +3,7 @@
 import { sameValue } from '../../json.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
-import type { Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
+import type { Anomalies, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { allowedCalls } from '../unsupported-input.ts';
 
 export const echoedValues: ObjectAnalysis = {
@@ -16,7 +16,7 @@ export const echoedValues: ObjectAnalysis = {
   analyse: analyseEchoes,
 };
 
-function analyseEchoes({ operations }: ObjectOperations, found: Findings): string | undefined {
+function analyseEchoes({ operations }: ObjectOperations, found: Anomalies): string | undefined {
   for (const operation of operations) {
     const { call, result } = operation;
     if (result === undefined) continue;

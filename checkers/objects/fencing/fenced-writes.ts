@@ -4,7 +4,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import type { Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
+import type { Anomalies, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { allowedCalls } from '../unsupported-input.ts';
 
 export const fencedWrites: ObjectAnalysis = {
@@ -21,7 +21,7 @@ export const fencedWrites: ObjectAnalysis = {
   analyse: analyseFencing,
 };
 
-function analyseFencing({ history, operations }: ObjectOperations, found: Findings): string | undefined {
+function analyseFencing({ history, operations }: ObjectOperations, found: Anomalies): string | undefined {
   const done = (f: string) => operations.filter(({ call, result }) => call.f === f && result !== undefined);
   const writes = done('put');
   found.count('writes', writes.length);

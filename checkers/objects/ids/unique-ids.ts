@@ -5,7 +5,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { acted, actor, when } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
+import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { allowedCalls } from '../unsupported-input.ts';
 
@@ -19,7 +19,7 @@ export const uniqueIds: ObjectAnalysis = {
   analyse: analyseIds,
 };
 
-function analyseIds({ history, operations }: ObjectOperations, found: Findings): string | undefined {
+function analyseIds({ history, operations }: ObjectOperations, found: Anomalies): string | undefined {
   const known = new Map<unknown, Operation>();
   for (const operation of operations) {
     const id = operation.result?.value;
@@ -34,7 +34,7 @@ function analyseIds({ history, operations }: ObjectOperations, found: Findings):
   return empty.length === 0 ? undefined : `${counted(empty.length, 'successful generate')} returned no id`;
 }
 
-function duplicated(history: History, id: Json, first: Operation, second: Operation): Finding {
+function duplicated(history: History, id: Json, first: Operation, second: Operation): Anomaly {
   return {
     shape: 'taken-twice',
     title: 'duplicate id',

@@ -6,7 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { pushTo } from '../../push-to.ts';
-import type { Finding, Findings } from '../object-checker.ts';
+import type { Anomalies, Anomaly } from '../object-checker.ts';
 import { entryText, writeNoun } from './kv-text.ts';
 import type { Write, Writes } from './writes.ts';
 
@@ -21,7 +21,7 @@ export interface Change {
 
 export class ChangeLog {
   readonly #writes: Writes;
-  readonly #found: Findings;
+  readonly #found: Anomalies;
   readonly #byRevision = new Map<number, Change[]>();
   /** The changes that the writes of one value to one key have made. */
   readonly #byWrites = new Map<readonly Write[], Change[]>();
@@ -29,7 +29,7 @@ export class ChangeLog {
   readonly #byPrefix = new Map<string, readonly Change[]>();
   #revisions: Float64Array = new Float64Array();
 
-  constructor(writes: Writes, found: Findings) {
+  constructor(writes: Writes, found: Anomalies) {
     this.#writes = writes;
     this.#found = found;
     for (const { all } of writes.byKey.values()) {
@@ -109,7 +109,7 @@ export function changeText({ key, value, revision }: Omit<Change, 'witness'>): s
   return `${writeNoun(key, value)} at revision ${revision}`;
 }
 
-export function neverWritten(key: string, value: Json | undefined, witness: Operation): Finding {
+export function neverWritten(key: string, value: Json | undefined, witness: Operation): Anomaly {
   const seen = value === undefined ? `a delete of ${key}` : entryText(key, value);
   return {
     shape: 'never-written',
@@ -121,7 +121,7 @@ export function neverWritten(key: string, value: Json | undefined, witness: Oper
   };
 }
 
-function twoChanges(first: Change, second: Change): Finding {
+function twoChanges(first: Change, second: Change): Anomaly {
   const [one, other] = [first, second].map(
     ({ key, value, witness }) => `${writeNoun(key, value)} according to ${actor(witness)}`,
   );
@@ -135,7 +135,7 @@ function twoChanges(first: Change, second: Change): Finding {
   };
 }
 
-function twoRevisions(earlier: readonly Change[], change: Change): Finding {
+function twoRevisions(earlier: readonly Change[], change: Change): Anomaly {
   const other = earlier.at(-1) as Change;
   return {
     shape: 'appended-twice',

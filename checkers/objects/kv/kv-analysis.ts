@@ -4,7 +4,7 @@ import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { counted, list } from '../../linearizability/explain/describe-operation.ts';
-import type { Findings, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
+import type { Anomalies, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
 import { type Change, ChangeLog } from './change-log.ts';
 import { conditionFailed, refusesKvCall, replyOf } from './kv-calls.ts';
 import { kvClause } from './kv-text.ts';
@@ -31,7 +31,7 @@ export const kvAnalysis: ObjectAnalysis = {
 /** A call that fails this often and never succeeds was not tested. */
 const maxFailures = 10;
 
-function analyse(object: ObjectOperations, found: Findings): string | undefined {
+function analyse(object: ObjectOperations, found: Anomalies): string | undefined {
   const { history, operations } = object;
   const writes = new Writes(operations);
   const done = operations.filter(({ result }) => result !== undefined);
@@ -94,7 +94,7 @@ function whyUntested({ history, operations, failed }: ObjectOperations): string 
   return untested.length === 0 ? undefined : `no ${untested.join(' or ')} succeeded`;
 }
 
-function changeLogOf(writes: Writes, observers: readonly Operation[], found: Findings): ChangeLog {
+function changeLogOf(writes: Writes, observers: readonly Operation[], found: Anomalies): ChangeLog {
   const log = new ChangeLog(writes, found);
   for (const witness of observers) {
     const { f, key = '' } = witness.call;
@@ -115,7 +115,7 @@ function changeLogOf(writes: Writes, observers: readonly Operation[], found: Fin
 }
 
 /** A delete that found nothing has read the key at its revision. */
-function checkEmptyDeletes(operations: readonly Operation[], log: ChangeLog, found: Findings): void {
+function checkEmptyDeletes(operations: readonly Operation[], log: ChangeLog, found: Anomalies): void {
   for (const operation of operations) {
     const { f, key = '' } = operation.call;
     const { deleted, revision } = f === 'delete' ? replyOf(f, operation.result?.value) : {};
@@ -127,7 +127,7 @@ function checkEmptyDeletes(operations: readonly Operation[], log: ChangeLog, fou
 function checkWatches(
   { history, operations, failed }: ObjectOperations,
   log: ChangeLog,
-  found: Findings,
+  found: Anomalies,
 ): void {
   const open = new Map<number, Watch>();
   const calls = [...operations, ...failed].filter(({ call: { f } }) => f === 'watch' || f === 'poll');

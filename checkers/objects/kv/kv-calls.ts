@@ -55,12 +55,12 @@ export const keyWrites: readonly string[] = ['put', 'create', 'update', 'delete'
 
 type Members = { readonly [name: string]: Json | undefined };
 
-function isMembers(value: Json | undefined): value is { readonly [name: string]: Json } {
+function isJsonObject(value: Json | undefined): value is { readonly [name: string]: Json } {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function membersOf(value: Json | undefined): Members {
-  return isMembers(value) ? value : {};
+  return isJsonObject(value) ? value : {};
 }
 
 const noReply: Reply = {};
@@ -70,7 +70,7 @@ export function replyOf(f: string, answer: Json | undefined): Reply {
   if (answer === undefined || answer === null) return noReply;
   if (f === 'get') {
     const isReply =
-      isMembers(answer) &&
+      isJsonObject(answer) &&
       ('value' in answer || Object.keys(answer).every((name) => name === 'revision' || name === 'version'));
     if (!isReply) return { value: answer };
     const { value, ...rest } = answer;
@@ -78,7 +78,7 @@ export function replyOf(f: string, answer: Json | undefined): Reply {
   }
   if (f === 'delete' && typeof answer === 'boolean') return { deleted: answer };
   if (f === 'list' && Array.isArray(answer)) return { entries: answer };
-  return isMembers(answer) ? answer : noReply;
+  return isJsonObject(answer) ? answer : noReply;
 }
 
 /** The value that a `put`, `create` or `update` stores. */
@@ -92,7 +92,7 @@ export function expectedVersion({ value }: Call): Version {
 
 /** The values that a `batch` stores, by key. The key of the call is the prefix of all of them. */
 export function batchValues({ key = '', value }: Call): readonly (readonly [key: string, value: Json])[] {
-  return Object.entries(isMembers(value) ? value : {}).map(([name, each]) => [key + name, each]);
+  return Object.entries(isJsonObject(value) ? value : {}).map(([name, each]) => [key + name, each]);
 }
 
 /** The first revision that a `watch` asks for; undefined if it asks for the current one. */
@@ -132,7 +132,7 @@ function hasArguments({ f, value }: Call): boolean {
     return (
       writtenValue({ f, value: value ?? null }) !== undefined && isVersion(membersOf(value)['ifVersion'])
     );
-  if (f === 'batch') return isMembers(value);
+  if (f === 'batch') return isJsonObject(value);
   return f === 'compact' ? isInteger(value) : value !== undefined && value !== null;
 }
 

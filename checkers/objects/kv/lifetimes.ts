@@ -6,7 +6,7 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings } from '../object-checker.ts';
+import type { Anomalies, Anomaly } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { neverWritten } from './change-log.ts';
 import { sameVersion } from './kv-calls.ts';
@@ -45,7 +45,7 @@ export class Lifetimes {
   }
 
   /** Reports at most one violation. */
-  check(read: Operation, observations: readonly Observation[], isAtomic: boolean, found: Findings): void {
+  check(read: Operation, observations: readonly Observation[], isAtomic: boolean, found: Anomalies): void {
     let youngest: Bound | undefined;
     let oldest: Bound | undefined;
     for (const seen of observations) {
@@ -77,7 +77,7 @@ export class Lifetimes {
     return known;
   }
 
-  #stale(read: Operation, { seen, lifetime }: Bound): Finding {
+  #stale(read: Operation, { seen, lifetime }: Bound): Anomaly {
     const { key, value, operation } = lifetime.replacedBy as Write;
     const acknowledged = `${actor(operation)} had acknowledged${earlier(this.#history, operation, read)}`;
     return {
@@ -127,7 +127,7 @@ function wrongVersion(
   read: Operation,
   { key, value, version }: Observation,
   { operation, reply }: Write,
-): Finding {
+): Anomaly {
   return {
     shape: 'reads-disagree',
     title: 'wrong version',
@@ -138,7 +138,7 @@ function wrongVersion(
   };
 }
 
-function torn(list: Operation, oldest: Bound, youngest: Bound): Finding {
+function torn(list: Operation, oldest: Bound, youngest: Bound): Anomaly {
   const [old, young] = [oldest, youngest].map(({ seen }) => entryText(seen.key, seen.value));
   const { key, value, operation } = oldest.lifetime.replacedBy as Write;
   return {

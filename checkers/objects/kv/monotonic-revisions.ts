@@ -3,7 +3,7 @@
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings } from '../object-checker.ts';
+import type { Anomalies, Anomaly } from '../object-checker.ts';
 import { keyWrites, replyOf } from './kv-calls.ts';
 
 interface Stamp {
@@ -13,7 +13,7 @@ interface Stamp {
 }
 
 /** `operations`: by invocation. Watches are left out, since they may lag. */
-export function findDecreasing(history: History, operations: readonly Operation[], found: Findings): void {
+export function findDecreasing(history: History, operations: readonly Operation[], found: Anomalies): void {
   const stamps: Stamp[] = [];
   for (const operation of operations) {
     const { f } = operation.call;
@@ -36,7 +36,7 @@ export function findDecreasing(history: History, operations: readonly Operation[
   }
 }
 
-function decreased(history: History, before: Stamp, { operation, revision, isNew }: Stamp): Finding {
+function decreased(history: History, before: Stamp, { operation, revision, isNew }: Stamp): Anomaly {
   const { f, key = '' } = operation.call;
   const when = earlier(history, before.operation, operation);
   return {

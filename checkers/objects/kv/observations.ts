@@ -3,7 +3,7 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
-import type { Finding } from '../object-checker.ts';
+import type { Anomaly } from '../object-checker.ts';
 import type { Reply, Version } from './kv-calls.ts';
 import type { Writes } from './writes.ts';
 
@@ -26,7 +26,7 @@ export function observationsOf({ call }: Operation, reply: Reply, writes: Writes
 }
 
 /** A key that a list has twice, or that does not begin with its prefix. */
-export function strayEntry(list: Operation, { entries = [] }: Reply): Finding | undefined {
+export function strayEntry(list: Operation, { entries = [] }: Reply): Anomaly | undefined {
   const { key: prefix = '' } = list.call;
   const seen = new Set<string>();
   const stray = entries.find(({ key }) => !key.startsWith(prefix) || seen.size === seen.add(key).size);

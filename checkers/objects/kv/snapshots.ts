@@ -3,7 +3,7 @@
 import type { Operation } from '../../history/operation.ts';
 import { sameValue } from '../../json.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings } from '../object-checker.ts';
+import type { Anomalies, Anomaly } from '../object-checker.ts';
 import { type Change, type ChangeLog, changeText } from './change-log.ts';
 import { entryText } from './kv-text.ts';
 import type { Observation } from './observations.ts';
@@ -14,7 +14,7 @@ export function checkSnapshot(
   revision: number,
   observations: readonly Observation[],
   log: ChangeLog,
-  found: Findings,
+  found: Anomalies,
 ): void {
   for (const seen of observations) {
     const { key, value, version } = seen;
@@ -37,7 +37,7 @@ function missedChange(
   revision: number,
   { key, value }: Observation,
   missed: Change,
-): Finding {
+): Anomaly {
   return {
     shape: 'torn-read',
     title: `inconsistent ${read.call.f}`,
@@ -48,7 +48,7 @@ function missedChange(
   };
 }
 
-function fromTheFuture(read: Operation, revision: number, { key, value }: Observation): Finding {
+function fromTheFuture(read: Operation, revision: number, { key, value }: Observation): Anomaly {
   return {
     shape: 'torn-read',
     title: `inconsistent ${read.call.f}`,

@@ -4,7 +4,7 @@
 import { firstIndex } from '../../first-index.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
-import type { Finding, Findings } from '../object-checker.ts';
+import type { Anomalies, Anomaly } from '../object-checker.ts';
 import { type Change, type ChangeLog, changeText } from './change-log.ts';
 import { type WatchEvent, type WatchResponse, watchStart } from './kv-calls.ts';
 
@@ -37,7 +37,7 @@ interface Mark {
 
 export class Watch {
   readonly #opened: Operation;
-  readonly #found: Findings;
+  readonly #found: Anomalies;
   readonly #expected: readonly Change[];
   #start: number | undefined;
   /** The index of the first expected change that was not delivered. */
@@ -50,7 +50,7 @@ export class Watch {
   #hasEnded = false;
   #latest: Operation;
 
-  constructor(opened: Operation, log: ChangeLog, found: Findings) {
+  constructor(opened: Operation, log: ChangeLog, found: Anomalies) {
     this.#opened = opened;
     this.#latest = opened;
     this.#found = found;
@@ -190,7 +190,7 @@ export class Watch {
           : 'unexpected';
     this.#found.find(
       kind,
-      (): Finding => ({
+      (): Anomaly => ({
         shape: isMissing ? 'lost-element' : kind === 'duplicated' ? 'appended-twice' : 'out-of-order',
         title,
         happened: `a watch of ${opened.call.key ?? ''}* from revision ${from} at ${actor(culprit)} ${clause}`,

@@ -4,10 +4,10 @@
 import type { Operation } from '../../history/operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import type { Findings } from '../object-checker.ts';
+import type { Anomalies } from '../object-checker.ts';
 
 /** `operations`: of one log, by invocation. */
-export function findUncommitted(operations: readonly Operation[], found: Findings): void {
+export function findUncommitted(operations: readonly Operation[], found: Anomalies): void {
   const commits = operations.filter(({ call }) => call.f === 'commit' && isInteger(call.value));
   const reads = operations.filter(({ call }) => call.f === 'committed');
   let next = 0;

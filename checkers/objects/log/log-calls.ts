@@ -16,9 +16,9 @@ import { allowedCalls, wrongAnswer } from '../unsupported-input.ts';
 export interface LogUse {
   readonly f: 'send' | 'poll' | 'commit' | 'committed';
   readonly log: string | undefined;
-  /** Of a send the value, of a commit the offset, of a poll the offset from which it should start, if it has one. */
+  /** The value of a send, the offset of a commit, or the offset at which a poll should start. */
   readonly value?: Json;
-  /** Of a send and of `committed` the offset, of a poll the records. */
+  /** The offset that a send or `committed` returned, or the records of a poll. */
   readonly answer?: Json;
 }
 

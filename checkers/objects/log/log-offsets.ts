@@ -6,7 +6,7 @@ import type { Json } from '../../json.ts';
 import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import { type Finding, type Findings, type ObjectAnalysis, refusedCall } from '../object-checker.ts';
+import { type Anomalies, type Anomaly, type ObjectAnalysis, refusedCall } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { findUncommitted } from './committed-offsets.ts';
 import { refusesLogCall } from './log-calls.ts';
@@ -49,7 +49,7 @@ interface LogRecord {
   readonly by: Operation;
 }
 
-function analyseLog(object: LogOperations, found: Findings): string | undefined {
+function analyseLog(object: LogOperations, found: Anomalies): string | undefined {
   const { operations } = object;
   const polls = operations.filter(({ call, result }) => call.f === 'poll' && result !== undefined);
   const log = new Log(object, found);
@@ -65,7 +65,7 @@ function analyseLog(object: LogOperations, found: Findings): string | undefined 
 
 class Log {
   readonly #object: LogOperations;
-  readonly #found: Findings;
+  readonly #found: Anomalies;
   /** By value: the first send, and how many there are. */
   readonly #sends = new Map<unknown, { readonly first: Operation; count: number }>();
   readonly #byOffset = new Map<number, LogRecord>();
@@ -80,7 +80,7 @@ class Log {
   readonly #offsetsOfSends = new Map<Operation, number>();
   readonly #lost = new Set<number>();
 
-  constructor(object: LogOperations, found: Findings) {
+  constructor(object: LogOperations, found: Anomalies) {
     this.#object = object;
     this.#found = found;
   }
@@ -215,7 +215,7 @@ class Log {
   }
 }
 
-type Words = Pick<Finding, 'title' | 'shape'> & { readonly because: string };
+type Words = Pick<Anomaly, 'title' | 'shape'> & { readonly because: string };
 
 const words = {
   lost: { title: 'lost record', shape: 'lost-element', because: 'an acknowledged record stays in the log' },

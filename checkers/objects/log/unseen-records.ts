@@ -5,7 +5,7 @@ import type { Operation } from '../../history/operation.ts';
 import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
 import { isInteger } from '../counter/amount.ts';
-import type { Finding, Findings, Inconclusive, Total } from '../object-checker.ts';
+import type { Anomalies, Anomaly, Inconclusive, Total } from '../object-checker.ts';
 import type { EmptyPoll, LogOperations } from './split-logs.ts';
 
 export interface UnseenRecord {
@@ -19,7 +19,7 @@ export function findUnseen(
   log: LogOperations,
   records: readonly UnseenRecord[],
   lastDelivered: number,
-  found: Findings,
+  found: Anomalies,
 ): void {
   // A consumer that is behind the others, on a lagging node for example, says nothing about the end of the log.
   const atEnd = log.emptyPolls.filter(({ poll }) => (startOf(poll) ?? Infinity) > lastDelivered);
@@ -41,7 +41,7 @@ function startOf({ call }: Operation): number | undefined {
   return isInteger(call.value) ? call.value : undefined;
 }
 
-function unseen({ history }: LogOperations, { send, offset }: UnseenRecord, poll: Operation): Finding {
+function unseen({ history }: LogOperations, { send, offset }: UnseenRecord, poll: Operation): Anomaly {
   const { value = null } = send.call;
   const record = `${valueText(value)}${offset === undefined ? '' : ` at offset ${offset}`}`;
   const acknowledged = `${actor(send)} had acknowledged ${record}${earlier(history, send, poll)}`;

@@ -6,8 +6,8 @@ import type { Json } from '../../json.ts';
 import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
 import { acted, actor, confirmed, when } from '../../linearizability/explain/explanation.ts';
 import {
-  type Finding,
-  type Findings,
+  type Anomalies,
+  type Anomaly,
   type ObjectAnalysis,
   type ObjectOperations,
   refusedCall,
@@ -32,7 +32,7 @@ interface Element {
   readonly dequeues: Operation[];
 }
 
-function analyseQueue(object: ObjectOperations, found: Findings): string | undefined {
+function analyseQueue(object: ObjectOperations, found: Anomalies): string | undefined {
   const { operations } = object;
   const elements = new Map<unknown, Element>();
   const elementOf = (value: Json): Element => {
@@ -100,7 +100,7 @@ function lostElement(
   empty: Operation,
   missing: number,
   unknownDequeues: number,
-): Finding {
+): Anomaly {
   const enqueue = enqueues.find(({ completedAt }) => completedAt < empty.invokedAt) as Operation;
   return {
     shape: 'lost-element',
@@ -117,7 +117,7 @@ function lostElement(
   };
 }
 
-function unexpected(object: ObjectOperations, { value, enqueues }: Element, dequeue: Operation): Finding {
+function unexpected(object: ObjectOperations, { value, enqueues }: Element, dequeue: Operation): Anomaly {
   const enqueue = refusedCall(object, 'enqueue', value);
   const why =
     enqueue !== undefined
@@ -135,7 +135,7 @@ function unexpected(object: ObjectOperations, { value, enqueues }: Element, dequ
   };
 }
 
-function duplicated({ history }: ObjectOperations, { value, enqueues, dequeues }: Element): Finding {
+function duplicated({ history }: ObjectOperations, { value, enqueues, dequeues }: Element): Anomaly {
   const [first, second] = dequeues as [Operation, Operation];
   return {
     shape: 'taken-twice',

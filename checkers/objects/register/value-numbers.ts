@@ -1,7 +1,7 @@
 // Numbers the different values of a key from 0. A Map would take most of the time of judging many small keys.
 
 /** Larger tables are not kept for the next key. */
-const MOST_KEPT = 1 << 20;
+const MAX_KEPT = 1 << 20;
 let kept: Int32Array = new Int32Array(0);
 
 /** Only one may be in use at a time. */
@@ -19,7 +19,7 @@ export class ValueNumbers {
     this.#last = length - 2;
     if (kept.length < length) {
       this.#slots = new Int32Array(length);
-      if (length <= MOST_KEPT) kept = this.#slots;
+      if (length <= MAX_KEPT) kept = this.#slots;
     } else {
       this.#slots = kept;
       kept.fill(0, 0, length);

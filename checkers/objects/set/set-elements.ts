@@ -12,8 +12,8 @@ import {
   earlier,
 } from '../../linearizability/explain/explanation.ts';
 import {
-  type Finding,
-  type Findings,
+  type Anomalies,
+  type Anomaly,
   type ObjectAnalysis,
   type ObjectOperations,
   refusedCall,
@@ -58,7 +58,7 @@ interface Element {
  * Returns the nanoseconds until every read had an element, by its {@link registerKey}, or why nothing could be checked. Elements that
  * the last read lacks have no latency, and are counted as `unpropagated`.
  */
-export function followElements(object: ObjectOperations, found: Findings): Map<unknown, number> | string {
+export function followElements(object: ObjectOperations, found: Anomalies): Map<unknown, number> | string {
   const { history, operations } = object;
   const elements = new Map<unknown, Element>();
   const reads: Operation[] = [];
@@ -125,7 +125,7 @@ function staleRead(
   element: Element,
   known: Operation,
   reads: readonly Operation[],
-): Finding {
+): Anomaly {
   const seenIn = new Set(element.seenIn);
   const faultsOf = (read: Operation): number => countSharedFaults(object.history, known, read);
   const missedBy = reads
@@ -149,7 +149,7 @@ function missing(
   known: Operation,
   missedBy: Operation,
   witness?: string,
-): Finding {
+): Anomaly {
   const isGone = witness === undefined;
   const proof =
     known === add
@@ -165,7 +165,7 @@ function missing(
   };
 }
 
-function unexpected(object: ObjectOperations, read: Operation, value: Json): Finding {
+function unexpected(object: ObjectOperations, read: Operation, value: Json): Anomaly {
   const add = refusedCall(object, 'add', value);
   return {
     shape: add === undefined ? 'never-written' : 'failed-took-effect',
@@ -181,7 +181,7 @@ function unexpected(object: ObjectOperations, read: Operation, value: Json): Fin
   };
 }
 
-function duplicated({ value, add }: Element, read: Operation): Finding {
+function duplicated({ value, add }: Element, read: Operation): Anomaly {
   return {
     shape: 'appended-twice',
     title: 'duplicated element',

@@ -6,7 +6,7 @@ import { list } from '../../linearizability/explain/describe-operation.ts';
 import { type DirectAnomaly, weakestBrokenBy } from '../anomalies.ts';
 import { RW, WR } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { AssumedCycle, Judgement, LevelCycle } from '../judgement.ts';
+import type { AssumedCycle, IsolationAnalysis, LevelCycle } from '../judgement.ts';
 import { impliedBy, type Level, levels } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { commonName, cycleName } from './cycle-name.ts';
@@ -17,7 +17,11 @@ import { transactionOf } from './transaction-of.ts';
 import { keyName } from './value-text.ts';
 
 /** The violations of `level` and of all that it implies. */
-export function counterexamplesOf(history: History, judgement: Judgement, level: Level): Counterexample[] {
+export function counterexamplesOf(
+  history: History,
+  judgement: IsolationAnalysis,
+  level: Level,
+): Counterexample[] {
   const { anomalies, cycles } = judgement;
   const ofCycles = cycles
     .filter((cycle) => impliedBy[level].has(cycle.level))
@@ -43,7 +47,7 @@ export function counterexamplesOf(history: History, judgement: Judgement, level:
 
 function explainCycle(
   history: History,
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   { edges, cases = [] }: LevelCycle,
 ): Counterexample {
   const names = new TransactionNames([
@@ -81,7 +85,7 @@ function explainCycle(
 
 /** `if T1 wrote c before T2: T2 read a as 1, without the 2 that T1 wrote`. */
 function explainCase(
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   { assumed, edges }: AssumedCycle,
   names: TransactionNames,
   isBrief: boolean,
@@ -113,7 +117,11 @@ function meaningOf(
   return isPart ? `, in which ${reader} saw only a part of what ${writer} wrote` : '';
 }
 
-function explainDirectly(history: History, judgement: Judgement, anomaly: DirectAnomaly): Counterexample {
+function explainDirectly(
+  history: History,
+  judgement: IsolationAnalysis,
+  anomaly: DirectAnomaly,
+): Counterexample {
   const { table } = judgement;
   const complete = withReaders(table, anomaly);
   const { write, other, read } = complete;
@@ -168,7 +176,7 @@ function otherReader(table: TransactionTable, { key, read }: DirectAnomaly): num
 
 function counterexample(
   history: History,
-  { table }: Judgement,
+  { table }: IsolationAnalysis,
   names: TransactionNames,
   sentence: string,
   evidence: CycleEvidence,

@@ -2,7 +2,7 @@
 
 import { PROCESS, REALTIME, RW, WR, WW_UNLESS_LOST, WW_UNREAD } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { Judgement } from '../judgement.ts';
+import type { IsolationAnalysis } from '../judgement.ts';
 import { transactionOf } from './transaction-of.ts';
 
 /** Such as `G-single-realtime`. */
@@ -26,7 +26,7 @@ function dataName(edges: readonly CycleEdge[]): string {
 
 /** A common name that says more, if there is one. */
 export function commonName(
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   edges: readonly CycleEdge[],
   name: string,
 ): string | undefined {
@@ -57,7 +57,7 @@ const missingReads = 2;
  * Whether a write that a transaction missed, though it was acknowledged before, was never returned by any read: by none of several later
  * ones, or by a list that has what was appended after it.
  */
-function isLostWrite({ table, writeOf }: Judgement, edges: readonly CycleEdge[]): boolean {
+function isLostWrite({ table, writeOf }: IsolationAnalysis, edges: readonly CycleEdge[]): boolean {
   const { isWrite, opKey, opValue, invoked, completed, longest } = table;
   const missed = edges.find(({ kind }) => kind === RW || kind === WW_UNREAD);
   const write = missed && writeOf(missed);
@@ -81,7 +81,7 @@ function isLostWrite({ table, writeOf }: Judgement, edges: readonly CycleEdge[])
 }
 
 /** Whether a transaction replaced a version of a key that it had not read: the other one's update is lost. */
-function isLostUpdate({ table, writeOf }: Judgement, edges: readonly CycleEdge[]): boolean {
+function isLostUpdate({ table, writeOf }: IsolationAnalysis, edges: readonly CycleEdge[]): boolean {
   const kinds = edges.map(({ kind }) => kind);
   if (kinds.includes(WR) || !(kinds.includes(RW) || kinds.includes(WW_UNLESS_LOST))) return false;
   const [key, ...others] = edges.map((edge) => table.opKey[writeOf(edge) ?? -1]);

@@ -3,7 +3,7 @@
 import { list } from '../../linearizability/explain/describe-operation.ts';
 import { PROCESS, REALTIME, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { Judgement } from '../judgement.ts';
+import type { IsolationAnalysis } from '../judgement.ts';
 import { NIL, type TransactionTable } from '../transaction-table.ts';
 import { transactionOf } from './transaction-of.ts';
 import { keyName, keyText } from './value-text.ts';
@@ -23,7 +23,7 @@ export class TransactionNames {
 
 /** `isBrief`: without the reasons for an inferred order of writes. */
 export function explainEdge(
-  judgement: Judgement,
+  judgement: IsolationAnalysis,
   edge: CycleEdge,
   names: TransactionNames,
   isBrief = false,
@@ -67,7 +67,7 @@ export function explainEdge(
 }
 
 /** The transactions that an explanation names besides the two. */
-export function witnessesOf(judgement: Judgement, edge: CycleEdge): readonly number[] {
+export function witnessesOf(judgement: IsolationAnalysis, edge: CycleEdge): readonly number[] {
   const reader = readerOfOrder(judgement.table, edge, judgement.writeOf(edge));
   const others = (edge.inferredFrom ?? []).flatMap((each) => [
     each.from,

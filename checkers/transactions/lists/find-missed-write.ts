@@ -8,7 +8,7 @@ import type { TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
 
 /** Earlier transactions that are looked at for each reader. The nearest ones come first. */
-const mostEarlier = 2_000;
+const maxEarlier = 2_000;
 
 /**
  * The cycle of a transaction that missed a write, and how the write came before it: for `read-atomic` in its own session or by a
@@ -39,7 +39,7 @@ export function findMissedWrite(
     const way = new Map<number, CycleEdge>();
     const queue = seen.size === 0 ? [] : [reader];
     for (const t of queue) {
-      if (way.size > mostEarlier) break;
+      if (way.size > maxEarlier) break;
       for (const edge of edgesTo(t)) {
         if (edge.from === reader || way.has(edge.from)) continue;
         way.set(edge.from, edge);

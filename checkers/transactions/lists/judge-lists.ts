@@ -5,7 +5,7 @@ import { components, type Graph, PROCESS, RW, WR, WW, WW_UNREAD } from '../graph
 import { canSeparate } from '../graph/separate-writers.ts';
 import { type CycleEdge, shortestCycle } from '../graph/shortest-cycle.ts';
 import { withoutAdjacentRw } from '../graph/without-adjacent-rw.ts';
-import type { Judgement, LevelCycle } from '../judgement.ts';
+import type { IsolationAnalysis, LevelCycle } from '../judgement.ts';
 import { type Level, LevelVerdicts } from '../levels.ts';
 import { keepsWeakLevel } from '../registers/keeps-weak-level.ts';
 import type { TransactionTable } from '../transaction-table.ts';
@@ -22,13 +22,13 @@ const writes = WW | WW_UNREAD;
 const dependencies = writes | WR | RW;
 
 /** More transactions are not searched for an order of their blind writes where the replay finds none. */
-const mostForSeparation = 50_000;
+const maxForSeparation = 50_000;
 
 export function judgeLists(
   table: TransactionTable,
   versions: ListVersions = listVersions(table),
   isOver = (): boolean => false,
-): Judgement {
+): IsolationAnalysis {
   return new ListJudge(table, versions).judge(isOver);
 }
 
@@ -46,7 +46,7 @@ class ListJudge {
   }
 
   /** `isOver` is polled between passes over the table. */
-  judge(isOver: () => boolean): Judgement {
+  judge(isOver: () => boolean): IsolationAnalysis {
     const { anomalies } = this.#versions;
     for (const name of anomalies.names) {
       for (const level of weakestBrokenBy[name]) this.#verdicts.set(level, 'broken');
@@ -161,7 +161,7 @@ class ListJudge {
     }
     const time = realTime ? { realTime } : { sessions: true };
     this.#breakLevel(level, this.#timedCycle(run, rules.snapshots === true, time));
-    if (!this.#verdicts.isOpen(level) || rules.snapshots !== true || run.order.length > mostForSeparation)
+    if (!this.#verdicts.isOpen(level) || rules.snapshots !== true || run.order.length > maxForSeparation)
       return;
     const all = Int32Array.from(this.#versions.committed.keys()).filter(
       (t) => this.#versions.committed[t] === 1,

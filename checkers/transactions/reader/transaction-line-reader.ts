@@ -36,7 +36,7 @@ const closeBrace = 125;
 const backslash = 92;
 
 /** Larger numbers of processes are left to the general readers. */
-const mostProcesses = 1 << 24;
+const maxProcesses = 1 << 24;
 
 /** Thrown within this file at the first byte that it does not expect. */
 class UnusualText extends Error {}
@@ -415,7 +415,7 @@ export class TransactionLineReader {
     const byte = this.#bytes[start]!;
     if (byte >= 48 && byte <= 57) {
       const process = this.#integer();
-      return process < mostProcesses ? process : this.#unusual();
+      return process < maxProcesses ? process : this.#unusual();
     }
     this.#skipValue();
     return this.#text(start) === 'nemesis' ? NEMESIS : this.#unusual();

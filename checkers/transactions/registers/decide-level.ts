@@ -11,14 +11,14 @@ import { type Rows, type SearchRules, searchVersionOrders } from './search-versi
 import { splitTransactions } from './split-transactions.ts';
 
 /** Up to this number of transactions, all version orders are searched. */
-export const mostForVersionOrders = 2_000;
+export const maxForVersionOrders = 2_000;
 /** Attempts of the search for a serial order: some seconds. */
 const attempts = 50_000_000;
 const fewAttempts = 5_000_000;
 /** The number of transactions that the first search takes back before it gives up. */
 const patience = 20_000;
-/** The same for levels whose other searches are slower: a second or two. */
-const morePatience = 200_000;
+/** The step limit for levels whose other searches are slower: a second or two. */
+const maxStepsOfSlowLevels = 200_000;
 
 /** Whether the time for the whole judgement has passed. */
 export type IsOver = () => boolean;
@@ -58,7 +58,7 @@ function decideSearched(
 ): LevelVerdict {
   const searched = searchOrder(table, reads, rules, isOver);
   if (searched !== 'unknown') return searched;
-  if (table.size <= mostForVersionOrders) return searchVersionOrders(table, reads, rules, { isOver });
+  if (table.size <= maxForVersionOrders) return searchVersionOrders(table, reads, rules, { isOver });
   return findBrokenWindow(table, reads, rules, isOver) === undefined ? 'unknown' : 'broken';
 }
 
@@ -78,7 +78,11 @@ function searchOrder(
     const readsOfParts = registerReads(parts);
     if (early !== undefined && !isOver()) ignoreRealTime(parts, readsOfParts, early);
     if (isOver()) return 'unknown';
-    const limits = { attempts: early === 'all' ? fewAttempts : attempts, patience: morePatience, isOver };
+    const limits = {
+      attempts: early === 'all' ? fewAttempts : attempts,
+      patience: maxStepsOfSlowLevels,
+      isOver,
+    };
     return searchSerialOrder(parts, readsOfParts, limits, marks).verdict;
   };
   if (time === 'real time') return search(false);

@@ -8,7 +8,7 @@ import { type CycleRules, inferCycle } from './infer-cycle.ts';
 import { type RegisterReads, SKIP } from './register-reads.ts';
 
 /** Nested assumptions are hard to follow, and their number doubles with each. */
-const mostAssumptions = 4;
+const maxAssumptions = 4;
 
 /** Returns one cycle without assumptions if there is one. Empty if too many orders would have to be tried. */
 export function inferCases(
@@ -19,7 +19,7 @@ export function inferCases(
 ): readonly AssumedCycle[] {
   const edges = inferCycle(table, reads, { ...rules, known: assumed });
   if (edges.length > 0) return [{ assumed, edges }];
-  if (assumed.length === mostAssumptions) return [];
+  if (assumed.length === maxAssumptions) return [];
   let best: readonly AssumedCycle[] = [];
   for (const pair of openPairs(table, reads, assumed)) {
     const cases = pair.map((order) => inferCases(table, reads, rules, [...assumed, order]));

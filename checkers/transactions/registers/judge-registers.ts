@@ -3,7 +3,7 @@
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
 import { weakestBrokenBy } from '../anomalies.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { Judgement, LevelCycle } from '../judgement.ts';
+import type { IsolationAnalysis, LevelCycle } from '../judgement.ts';
 import { impliedBy, type Level, type LevelVerdict, LevelVerdicts } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import {
@@ -12,7 +12,7 @@ import {
   decideStrict,
   type IsOver,
   isSearched,
-  mostForVersionOrders,
+  maxForVersionOrders,
   rulesOf,
 } from './decide-level.ts';
 import { findBrokenWindow, findWindow } from './find-broken-window.ts';
@@ -44,7 +44,7 @@ const moreMs = 400;
 /** Transactions that are looked at together for a contradiction that needs no search. */
 const neighbours = 1_000;
 /** Transactions among which a cycle is looked for. More are left only if the time ended. */
-const mostToExplain = 600;
+const maxToExplain = 600;
 
 /** `wanted` is decided first, and gets all the time of the budget. */
 export function judgeRegisters(
@@ -52,7 +52,7 @@ export function judgeRegisters(
   reads: RegisterReads,
   wanted: Level,
   budget: Budget,
-): Judgement {
+): IsolationAnalysis {
   const { anomalies } = reads;
   const verdicts = new LevelVerdicts();
   verdicts.set('read-uncommitted', 'holds');
@@ -85,7 +85,7 @@ export function judgeRegisters(
       isOutOfTime: isLate,
       reason: isLate
         ? 'the time for the check ended'
-        : `registers do not record the order of their writes, and more than ${mostForVersionOrders.toLocaleString('en-US')} transactions are too many to try every order; lists (append) are always decided`,
+        : `registers do not record the order of their writes, and more than ${maxForVersionOrders.toLocaleString('en-US')} transactions are too many to try every order; lists (append) are always decided`,
     }),
   };
 
@@ -150,7 +150,7 @@ function explainLevel(
     : findWindow(table.size, neighbours, (rows) => isBroken(committedIn(rows)), isOver);
   if (isOver()) return undefined;
   const rows = shrinkViolation(committedIn(window ?? { from: 0, to: table.size }), isBroken);
-  if (rows.length > mostToExplain) return undefined;
+  if (rows.length > maxToExplain) return undefined;
   const selected = selectTransactions(table, reads, rows);
   const selectedReads = registerReads(selected);
   const cases = inferCases(selected, selectedReads, cycleRules[level] ?? { snapshots: false }).map(

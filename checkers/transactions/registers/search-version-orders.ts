@@ -33,7 +33,7 @@ interface VersionOrderLimits {
 }
 
 /** Pairs that are decided at the same time. Each keeps a graph, of up to 2 MB. */
-const mostNested = 200;
+const maxNested = 200;
 
 export function searchVersionOrders(
   table: TransactionTable,
@@ -108,7 +108,7 @@ export function searchVersionOrders(
   }
 
   function solve(graph: DependencyPaths, pairs: (readonly [Writer, Writer])[], depth = 0): LevelVerdict {
-    if (budget-- <= 0 || depth > mostNested || isOver()) return 'unknown';
+    if (budget-- <= 0 || depth > maxNested || isOver()) return 'unknown';
     const open = settle(graph, pairs);
     if (open === undefined) return 'broken';
     // Rows are in the order of completion, which is the likely one. The pair that contradicts it is decided next.

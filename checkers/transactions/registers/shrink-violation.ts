@@ -1,7 +1,7 @@
 // Finds few transactions of registers that still violate a level.
 
 /** Rows of all tables that are checked together: some seconds. */
-const mostRows = 8_000_000;
+const maxRows = 8_000_000;
 
 /** Removes ever smaller groups of rows as long as the rest is broken. */
 export function shrinkViolation(
@@ -9,7 +9,7 @@ export function shrinkViolation(
   isBroken: (rows: readonly number[]) => boolean,
 ): readonly number[] {
   let left = [...rows];
-  let budget = mostRows;
+  let budget = maxRows;
   for (let size = Math.ceil(left.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < left.length && budget > 0; ) {
       const rest = [...left.slice(0, at), ...left.slice(at + size)];

@@ -71,7 +71,7 @@ interface View {
 }
 
 const views = new WeakMap<RegisterMap, View>();
-const mostPutOff = 20;
+const maxPutOff = 20;
 
 /** Makes some transactions visible later than others that touch none of their keys. Each node chooses them by itself. */
 export const showInAnotherOrder: ServerRules['apply'] = (machine, command, host) => {
@@ -88,7 +88,7 @@ export const showInAnotherOrder: ServerRules['apply'] = (machine, command, host)
   }
   const keys = new Set(keysOf(command));
   const isDue = (other: Transaction, i: number) =>
-    i < view.putOff.length - mostPutOff || keysOf(other).some((key) => keys.has(key));
+    i < view.putOff.length - maxPutOff || keysOf(other).some((key) => keys.has(key));
   for (const other of view.putOff.filter(isDue)) view.registers.apply(other);
   view.putOff = view.putOff.filter((other, i) => !isDue(other, i));
   if ((registers.version + host.pid) % 2 === 0) view.putOff.push(command);

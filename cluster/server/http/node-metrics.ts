@@ -1,6 +1,6 @@
 // The metrics of a node, as text for Prometheus.
 
-import type { Durations } from '../durations.ts';
+import type { Histogram } from '../durations.ts';
 import type { Replica } from '../replica.ts';
 import type { Requests } from '../requests.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -57,7 +57,7 @@ function header(name: string, about: string, kind: string): readonly string[] {
   return [`# HELP ${prefix}${name} ${about}`, `# TYPE ${prefix}${name} ${kind}`];
 }
 
-function histogram(name: string, about: string, { upToMs, count, sumMs }: Durations): readonly string[] {
+function histogram(name: string, about: string, { upToMs, count, sumMs }: Histogram): readonly string[] {
   const buckets = [...upToMs, ['+Inf', count] as const];
   return [
     ...header(name, about, 'histogram'),

@@ -12,7 +12,7 @@ const maxKeyLength = 1024;
 /** Leaves room for the commands, replies and snapshots that wrap values and also need canonical JSON. */
 const maxValueNesting = maxNesting - 20;
 const maxVoters = 15;
-/** Of each list of a transaction, which may read large lists. */
+/** The limit for each list of a transaction, whose steps may read large values. */
 const maxSteps = 128;
 
 export class Refusal extends Error {
@@ -48,7 +48,7 @@ function isDeeper(value: Json | undefined, levels: number): boolean {
 
 interface BodyKind<Shape extends v.GenericSchema> {
   readonly shape: Shape;
-  /** For the error. */
+  /** Names the expected form in an error message. */
   readonly is: string;
   /** An absent body stands for this. */
   readonly absent?: v.InferOutput<Shape>;

@@ -27,7 +27,7 @@ export interface MembershipEntry {
  * `lost`: the node has another directory than before and was not added again since. `unsure`: it would count as the one
  * that was added last, but does not claim to be. Otherwise the identity to remember.
  */
-export type Judgement = 'lost' | 'unsure' | { readonly known: NodeIdentity | undefined };
+export type PeerAssessment = 'lost' | 'unsure' | { readonly known: NodeIdentity | undefined };
 
 /** The number of the latest join, which the node must state before it is accepted. */
 export interface Unsure {
@@ -44,7 +44,7 @@ export function judgeIdentity(
   known: NodeIdentity | undefined,
   claimed: NodeIdentity,
   { isMember, join }: MembershipEntry,
-): Judgement {
+): PeerAssessment {
   const latest = { incarnation: claimed.incarnation, join: Math.max(claimed.join, join) };
   if (known === undefined && !isMember) return { known };
   if (known !== undefined && latest.join <= known.join) {

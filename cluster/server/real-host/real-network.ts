@@ -11,7 +11,7 @@ import type { Address } from '../../../harness/core/environment.ts';
 import type { Connection, ConnectionEvents, HostNetwork, HttpReply, HttpRequest, Listener } from '../host.ts';
 
 /** On shutdown, clients that are still connected after this long are disconnected. */
-const closePatienceMs = 1_000;
+const closeTimeoutMs = 1_000;
 
 export const realNetwork: HostNetwork = {
   async listen(address, accept) {
@@ -57,7 +57,7 @@ export const realNetwork: HostNetwork = {
         isClosing = true;
         const closed = closing(server);
         server.closeIdleConnections();
-        const impatience = setTimeout(() => server.closeAllConnections(), closePatienceMs);
+        const impatience = setTimeout(() => server.closeAllConnections(), closeTimeoutMs);
         await closed;
         clearTimeout(impatience);
       },

@@ -1,6 +1,6 @@
 // Measures syncs. A slow disk causes elections, so a slow sync is logged while it is still running.
 
-import { Durations } from '../durations.ts';
+import { Histogram } from '../durations.ts';
 import type { Host } from '../host.ts';
 import { storageError } from './storage-error.ts';
 
@@ -12,7 +12,7 @@ export type MeteredSync = (path: string, sync: () => Promise<void>) => Promise<v
 
 export class SyncMeter {
   readonly #host: Pick<Host, 'clock' | 'log'>;
-  readonly syncs = new Durations();
+  readonly syncs = new Histogram();
   /** Includes syncs that are still running. */
   slowSyncs = 0;
 

@@ -4,7 +4,7 @@ import type { World } from '../world/world.ts';
 import type { Action } from './actions.ts';
 import { cut, latestLeader } from './links.ts';
 
-const patienceMs = 1_000;
+const timeoutMs = 1_000;
 /** Interval between attempts to make all nodes voters again. */
 const againUs = 100_000;
 /** Probability, and duration, of cutting off the leader and a few other nodes, which are then to be the only voters. */
@@ -50,7 +50,7 @@ function askForVoters(world: World, node: string, voters: readonly string[]): vo
   const membership = world.machine(node).watched?.replica?.membership;
   const known = membership === undefined ? [] : [...membership.voters, ...membership.learners];
   const late = new AbortController();
-  world.time.after(patienceMs * 1_000, () => late.abort());
+  world.time.after(timeoutMs * 1_000, () => late.abort());
   const ask = async (): Promise<void> => {
     const connection = await world.network.openHttp(world.address(node, 'client'), late.signal);
     const post = (body: object) =>

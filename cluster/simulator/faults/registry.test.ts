@@ -3,7 +3,7 @@ import { runTrial } from '../../../harness/campaigns/fuzz/trial/run-trial.ts';
 import { drawTrial, type Trial } from '../../../harness/campaigns/fuzz/trial/trial.ts';
 import { type EventFaultName, eventFaultNames } from './registry.ts';
 
-const limitMs = 120_000;
+const timeoutMs = 120_000;
 
 /** Runs a simulation with these faults, and returns the descriptions of their actions. */
 async function happenedWith(
@@ -54,5 +54,5 @@ test.each(eventFaultNames)(
     const happened = (await happenedWith(needed)).join('\n');
     expect(happened).toMatch(new RegExp(texts[name]?.source ?? '', 'm'));
   },
-  limitMs,
+  timeoutMs,
 );

@@ -8,9 +8,9 @@ interface LaidRow {
 }
 
 /** Maximum width of a line, so that terminals do not wrap it. */
-const mostWidth = 120;
+const maxWidth = 120;
 /** Width of an empty column. */
-const leastWidth = 2;
+const minWidth = 2;
 const narrowest = 12;
 const gap = ' | ';
 /** A space at which lines are never broken. */
@@ -19,11 +19,11 @@ export const unbroken = '\u00a0';
 /** No line is longer than 120 characters, except for a single long word. */
 export function columnLines(names: readonly string[], rows: readonly LaidRow[]): readonly string[] {
   const timeWidth = Math.max(0, ...rows.map(({ time }) => time.length));
-  const free = mostWidth - timeWidth - names.length * gap.length;
+  const free = maxWidth - timeWidth - names.length * gap.length;
   const widths = widthsOf(
     names.map((name) =>
       Math.max(
-        leastWidth,
+        minWidth,
         name.length,
         ...rows.map(({ cells }) => (typeof cells === 'string' ? 0 : (cells.get(name)?.length ?? 0))),
       ),
@@ -34,7 +34,7 @@ export function columnLines(names: readonly string[], rows: readonly LaidRow[]):
     [time.padStart(timeWidth), ...cells.map((cell, i) => cell.padEnd(widths[i] ?? 0))].join(gap).trimEnd();
   const rowLines = ({ time, cells }: LaidRow): readonly string[] => {
     if (typeof cells === 'string') {
-      const [first = '', ...rest] = wrapWords(cells, mostWidth - timeWidth - 4);
+      const [first = '', ...rest] = wrapWords(cells, maxWidth - timeWidth - 4);
       return [
         `${time.padStart(timeWidth)} -- ${first}`,
         ...rest.map((part) => `${' '.repeat(timeWidth + 4)}${part}`),
@@ -53,9 +53,9 @@ export function columnLines(names: readonly string[], rows: readonly LaidRow[]):
 }
 
 /** If there is not enough room, the widest columns become narrower first. */
-function widthsOf(wished: readonly number[], free: number): readonly number[] {
-  let most = Math.max(...wished);
-  const cut = (): readonly number[] => wished.map((width) => Math.min(width, most));
+function widthsOf(preferred: readonly number[], free: number): readonly number[] {
+  let most = Math.max(...preferred);
+  const cut = (): readonly number[] => preferred.map((width) => Math.min(width, most));
   while (most > narrowest && cut().reduce((sum, width) => sum + width, 0) > free) most -= 1;
   return cut();
 }

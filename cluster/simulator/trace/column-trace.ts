@@ -25,7 +25,7 @@ interface Seen {
 }
 
 /** Rows at the start and at the end of a sequence that stay visible as context, and the fewest that are folded. */
-const [keptFirst, keptLast, leastFolded] = [2, 5, 8];
+const [keptFirst, keptLast, minFolded] = [2, 5, 8];
 
 export class ColumnTrace {
   readonly #world: World;
@@ -88,7 +88,7 @@ export class ColumnTrace {
       for (end = begin; rows[end]?.isUsual === true; ) end += 1;
       const hidden = rows.slice(begin + keptFirst, Math.max(begin, end - keptLast));
       const [first] = hidden;
-      if (first === undefined || hidden.length < leastFolded) shown.push(...rows.slice(begin, end + 1));
+      if (first === undefined || hidden.length < minFolded) shown.push(...rows.slice(begin, end + 1));
       else {
         const until = this.timeText(hidden.at(-1)?.atUs ?? 0);
         const text = `until ${until} normal operation (${hidden.length} events)`;

@@ -3,10 +3,10 @@
 /** Behavior of messages between two machines. Probabilities apply to each message. */
 export interface NetworkProfile {
   /** Minimum delay, in microseconds. */
-  readonly leastUs: number;
+  readonly minUs: number;
   /** Half of the messages take less than `leastUs + spreadUs`. */
   readonly spreadUs: number;
-  /** Maximum delay beyond `leastUs`. The distribution has a heavy tail up to this limit. */
+  /** Maximum delay beyond `minUs`. The distribution has a heavy tail up to this limit. */
   readonly tailUs: number;
   /** A packet is lost and sent again. Later messages of its connection wait for it. */
   readonly lossProbability: number;
@@ -29,7 +29,7 @@ export interface NetworkProfile {
 
 export interface DiskProfile {
   /** Minimum duration of a sync, in microseconds. */
-  readonly leastSyncUs: number;
+  readonly minSyncUs: number;
   readonly spreadSyncUs: number;
   readonly tailSyncUs: number;
   /** Duration of creating, renaming, removing and listing files. */
@@ -47,7 +47,7 @@ interface ClockProfile {
 }
 
 /** Maximum ratio between the rates of two machines' clocks, without clock faults. */
-export function mostDrift({ rateSpread }: ClockProfile): number {
+export function maxDrift({ rateSpread }: ClockProfile): number {
   return (1 + rateSpread) / (1 - rateSpread);
 }
 
@@ -62,7 +62,7 @@ export interface Profile {
 /** Machines in the same room, with good disks. */
 export const calmProfile: Profile = {
   network: {
-    leastUs: 100,
+    minUs: 100,
     spreadUs: 150,
     tailUs: 20_000,
     lossProbability: 0,
@@ -76,7 +76,7 @@ export const calmProfile: Profile = {
     silenceUs: 20_000_000,
   },
   disk: {
-    leastSyncUs: 200,
+    minSyncUs: 200,
     spreadSyncUs: 300,
     tailSyncUs: 10_000,
     nameUs: 100,

@@ -112,7 +112,7 @@ export function describeResult(answer: unknown): string {
   return (typeof answer === 'object' ? jsonOf(answer) : undefined) ?? String(answer);
 }
 
-/** Of Node's `fetch`, or of a package such as undici or node-fetch, which has its own class. */
+/** Accepts a response of Node's `fetch`, and of packages such as undici that have their own class. */
 function isResponse(answer: unknown): answer is Response {
   return Object.prototype.toString.call(answer) === '[object Response]';
 }

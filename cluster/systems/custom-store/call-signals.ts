@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events';
 
 /** `AbortSignal.any` leaves a trace that cannot be seen, so that no signal is used for more calls than these. */
-const mostCalls = 100;
+const maxCalls = 100;
 
 /**
  * Signals for the calls of a client, which come one after the other. A new one costs more than the rest of a call, so that a signal is used
@@ -22,7 +22,7 @@ export class CallSignals implements Disposable {
       this.#followed = followed;
     }
     const { signal } = this.#controller;
-    if (++this.#calls > mostCalls || signal.aborted || getEventListeners(signal, 'abort').length > 0) {
+    if (++this.#calls > maxCalls || signal.aborted || getEventListeners(signal, 'abort').length > 0) {
       this.#controller = new AbortController();
       this.#calls = 1;
     }

@@ -22,7 +22,7 @@ const answerShape = v.variant('type', [
 const stderrBytes = 4_000;
 
 /** A program that has answered only `info` for so long may have a broken connection, so another one replaces it. */
-const patienceMs = 1_000;
+const timeoutMs = 1_000;
 
 /** Words of a program that ended because it could not use the cluster yet. Others end before their first answer because of a mistake. */
 const isNotReady =
@@ -76,7 +76,7 @@ class IdlePrograms {
       this.#ends.delete(program);
       program.close();
     };
-    this.#ends.set(program, setTimeout(end, patienceMs));
+    this.#ends.set(program, setTimeout(end, timeoutMs));
     if (this.#endsWithProcess) return;
     this.#endsWithProcess = true;
     process.once('exit', () => {
@@ -153,7 +153,7 @@ export class ClientProgram {
   /** Whether only the outcome of its last call was unknown, and not for long. */
   get isReusable(): boolean {
     const since = this.#unknownSince;
-    const isRecent = since !== undefined && performance.now() - since < patienceMs;
+    const isRecent = since !== undefined && performance.now() - since < timeoutMs;
     return isRecent && this.#waiting === undefined && this.#end === undefined;
   }
 

@@ -11,6 +11,7 @@ import { openStoreClient } from './custom-store-client.ts';
 const address = '127.0.0.1:1';
 const ports = { client: address, peer: address };
 const at: StoreNode = {
+  settings: {},
   name: 'n1',
   node: 'n1',
   number: 1,

@@ -32,7 +32,7 @@ export interface StoreNode extends StoreEndpoint {
   readonly advertise: StorePorts;
   /** The addresses of the other nodes, through links that faults cut. */
   readonly peers: readonly (StorePorts & { readonly name: string })[];
-  /** The same with this node, in the same order on every node. */
+  /** All nodes including this one, in the same order on every node. */
   readonly nodes: readonly (StorePorts & { readonly name: string })[];
   /** The folder for the node's data: empty at the start, and kept when the node is killed. */
   readonly data: string;
@@ -47,7 +47,7 @@ export interface StoreNode extends StoreEndpoint {
   /** Where clients reach an address that nodes know, for stores that redirect clients to their leader. Throws for other addresses. */
   readonly reach: (address: string) => { readonly host: string; readonly port: number; readonly url: string };
   /** Runs a command on the node's machine and returns what it prints. Throws if it fails. */
-  readonly run: (argv: readonly string[], limitMs?: number) => Promise<string>;
+  readonly run: (argv: readonly string[], timeoutMs?: number) => Promise<string>;
 }
 
 /** A call as it is recorded. What the value is depends on the workload. */
@@ -97,7 +97,7 @@ export interface Store<Connection = StoreNode> {
   files?(node: StoreNode): Readonly<Record<string, string>>;
   /** Prepares a node before its first start. */
   setUp?(node: StoreNode, signal: AbortSignal): unknown;
-  /** The same for all nodes but the first. They are prepared and started once the first one serves. */
+  /** Replaces `setUp` on every node but the first. These nodes are prepared and started once the first one serves. */
   join?(node: StoreNode, signal: AbortSignal): unknown;
   /**
    * The command line of one node, or several by the names of their programs, such as `{ db: […], agent: […] }`. Words such as `NAME=value`
@@ -106,7 +106,7 @@ export interface Store<Connection = StoreNode> {
   start(node: StoreNode): readonly string[] | Readonly<Record<string, readonly string[]>>;
   /** Called with the first node once it listens, again after an error that has no `definite: true`. */
   prepare?(node: StoreNode, signal: AbortSignal): unknown;
-  /** The same with the node that leads by `leads`, after `prepare`, once there is one. */
+  /** Called once after `prepare`, with the first node for which `leads` returns true. */
   prepareLeader?(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether this node is a part of the complete cluster. */
   isComplete?(node: StoreNode, signal: AbortSignal): boolean | Promise<boolean>;

@@ -5,7 +5,7 @@ import type { Store, StoreNode } from './custom-store.ts';
 import { untilAborted } from './fresh-signal.ts';
 
 /** Nodes may need a moment, and an election. */
-const patienceMs = 5_000;
+const timeoutMs = 5_000;
 const pollMs = 200;
 
 const advice =
@@ -18,7 +18,7 @@ export async function findApart<Connection>(
   time: RunTime,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  const late = AbortSignal.any([signal, time.timeout(patienceMs)]);
+  const late = AbortSignal.any([signal, time.timeout(timeoutMs)]);
   let sign: string | undefined;
   while (!late.aborted) {
     const seen = await signOfSeparation(store, nodes, late);

@@ -12,7 +12,7 @@ import { CallError, untilDone } from './until-done.ts';
 
 /** Longer than any order may take. */
 const stepMs = 60_000;
-const joinPatienceMs = 5_000;
+const joinTimeoutMs = 5_000;
 
 type Cluster = Pick<StoreCluster<unknown>, 'absences' | 'nodes' | 'startAgain' | 'viewOf'>;
 
@@ -78,7 +78,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     (await voters(nodes, signal)).includes(node.name);
   return {
     voters,
-    joinPatienceMs,
+    joinTimeoutMs,
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
       // Some stores end the program of a member that was removed.

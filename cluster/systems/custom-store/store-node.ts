@@ -48,11 +48,11 @@ export function storeNode(
     },
     data: node.dataDirectory,
     ...start,
-    async run(argv, limitMs) {
+    async run(argv, timeoutMs) {
       if (node.run === undefined) {
         throw new EnvironmentError(`${node.name}: commands cannot run on its machine`, { node: node.name });
       }
-      return node.run({ argv }, limitMs);
+      return node.run({ argv }, timeoutMs);
     },
   };
 }

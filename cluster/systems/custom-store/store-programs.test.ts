@@ -8,7 +8,7 @@ import { eventually, killWithVariable } from '../../../harness/core/process/os-p
 import { actOnProgram, commandOfAll } from './store-programs.ts';
 
 const variable = 'FAULTLINE_PROGRAMS_TEST';
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 let folder = '';
 let node: Node;
@@ -19,7 +19,7 @@ beforeEach(async () => {
   node = { run } as unknown as Node;
 });
 afterEach(async () => {
-  await killWithVariable(variable, folder, patienceMs);
+  await killWithVariable(variable, folder, timeoutMs);
   await rm(folder, { recursive: true, force: true });
 });
 
@@ -37,7 +37,7 @@ onLinux('one of several programs is killed, started, paused and resumed, and the
   void start({ db: ticking, agent: ticking });
   const grows = async (name: string) => {
     const before = await lines(name);
-    return eventually(async () => (await lines(name)) > before + 1, patienceMs);
+    return eventually(async () => (await lines(name)) > before + 1, timeoutMs);
   };
   expect(await grows('db')).toBe(true);
   expect(await grows('agent')).toBe(true);

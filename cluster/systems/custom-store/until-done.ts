@@ -42,18 +42,18 @@ export async function untilDone(
   time: RunTime,
   signal: AbortSignal,
   step: (fresh: AbortSignal) => unknown,
-  limitMs = stepMs,
+  timeoutMs = stepMs,
 ): Promise<void> {
   const startedAt = performance.now();
   let last = 'no answer';
   for (;;) {
-    const limit = time.timeout(limitMs);
+    const limit = time.timeout(timeoutMs);
     try {
       if ((await untilAborted(AbortSignal.any([signal, limit]), step)) !== false) return;
     } catch (error) {
       if (error instanceof UsageError) throw error;
       // If the signal aborted, the error comes from the abort, not from the store.
-      if (!signal.aborted) last = limit.aborted ? `no result after ${limitMs / 1000} s` : errorText(error);
+      if (!signal.aborted) last = limit.aborted ? `no result after ${timeoutMs / 1000} s` : errorText(error);
       if (error instanceof CallError && isMistake(error.cause)) {
         const toleratedMs = error.cause instanceof ClientProgramError ? programMistakeMs : mistakeMs;
         if (performance.now() - startedAt > toleratedMs)

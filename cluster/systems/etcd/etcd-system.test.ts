@@ -11,7 +11,7 @@ import {
 import { etcdSystem } from './etcd-system.ts';
 
 const within = (ms: number): AbortSignal => AbortSignal.timeout(ms);
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 const isHere = testsNeed(['etcd'], 'etcd-server');
 
@@ -20,7 +20,7 @@ describe.runIf(isHere)('three etcd members', () => {
   let all: ProcessNodes;
   let nodes: readonly ProcessNode[];
 
-  const ready = () => Promise.all(nodes.map((node) => system.awaitReady(node, within(patienceMs))));
+  const ready = () => Promise.all(nodes.map((node) => system.awaitReady(node, within(timeoutMs))));
   const invoke = async (i: number, object: string, call: Call, how = system): Promise<Outcome> => {
     const client = await how.openClient(at(i), within(10_000), object);
     try {
@@ -37,7 +37,7 @@ describe.runIf(isHere)('three etcd members', () => {
     for (const node of nodes) await system.setUp(node, nodes);
     await Promise.all(nodes.map((node) => system.start(node, nodes)));
     await ready();
-  }, 2 * patienceMs);
+  }, 2 * timeoutMs);
 
   afterAll(() => all?.cleanUp());
 

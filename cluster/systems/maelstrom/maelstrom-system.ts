@@ -21,14 +21,14 @@ export interface MaelstromProgram {
   readonly argv: readonly string[];
   readonly workingDirectory: string;
   readonly network: MessageNetwork;
-  /** For what the services may choose. */
+  /** The source of the services' random choices. */
   readonly stream: Stream;
   /** Its sets are broadcasts: each node gets its neighbours, and elements are messages. */
   readonly broadcasts?: TopologyName;
 }
 
 const answerMs = 30_000;
-/** Of the pipes to a program, in the folder of its node. */
+/** The base name of the pipes to a process, in its node's directory. */
 const pipeName = 'program';
 
 export function maelstromSystem(program: MaelstromProgram): System {

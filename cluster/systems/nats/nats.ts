@@ -6,7 +6,7 @@ import { connect, type Socket } from 'node:net';
 import type { Store, StoreCall } from '../custom-store/custom-store.ts';
 
 const bucket = 'KV_registers';
-const mostRecords = 20;
+const maxRecords = 20;
 const errors = { notFound: 10037, wrongSequence: 10071, concurrentWrite: 10164 };
 
 export function nats(): Store<Connection> {
@@ -65,7 +65,7 @@ export function nats(): Store<Connection> {
           (await request(connection, `logs.${key}`, String(value))).seq,
         async poll(connection, { key, value }) {
           const records: [number, number][] = [];
-          for (let seq = Math.max(1, value); records.length < mostRecords; ) {
+          for (let seq = Math.max(1, value); records.length < maxRecords; ) {
             const next = await message(connection, 'logs', { seq, next_by_subj: `logs.${key}` });
             if (next === undefined) break;
             records.push([next.seq, Number(next.text)]);

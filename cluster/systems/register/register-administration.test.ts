@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
-import type { Attempt, HttpTransport } from '../../../harness/core/http-transport.ts';
+import type { HttpResult, HttpTransport } from '../../../harness/core/http-transport.ts';
 import { registerAdministration } from './register-administration.ts';
 
 /** The membership of n3 as the leader sees it, whichever node is asked. */
@@ -21,12 +21,12 @@ class Membership {
     }),
   };
 
-  #status(): Attempt {
+  #status(): HttpResult {
     const membership = { voters: ['n1', 'n2'], joins: { n3: this.hearsay.shift() ?? this.joined } };
     return { kind: 'replied', status: 200, body: JSON.stringify({ role: 'leader', term: 1, membership }) };
   }
 
-  #decide(change: object): Attempt {
+  #decide(change: object): HttpResult {
     if ('add' in change) {
       this.state = 'learner';
       this.joined += 1;
@@ -44,7 +44,7 @@ class Membership {
   }
 }
 
-function refused(status: number, code: string): Attempt {
+function refused(status: number, code: string): HttpResult {
   return { kind: 'replied', status, body: JSON.stringify({ error: { code, message: code } }) };
 }
 

@@ -9,7 +9,7 @@ import { realTime } from '../../../harness/core/time/run-time.ts';
 import { askNode } from '../../client/ask-node.ts';
 import { shardCount } from '../../sharding/shards.ts';
 
-const askPatienceMs = 2_500;
+const askTimeoutMs = 2_500;
 const retryPauseMs = 100;
 
 const membership = v.object({
@@ -26,7 +26,7 @@ const errorShape = v.object({ error: v.object({ code: v.string(), message: v.str
 /** `startNewNode` starts the program on an empty node that has never voted, and resolves when it is ready. */
 export function registerAdministration(
   startNewNode: (node: Node, nodes: readonly Node[], signal: AbortSignal) => Promise<void>,
-): Required<Omit<Administration, 'joinPatienceMs'>> {
+): Required<Omit<Administration, 'joinTimeoutMs'>> {
   return {
     voters,
     async remove(node, nodes, signal) {
@@ -143,5 +143,5 @@ async function repeatUntilDone(
 
 function ask(node: Node, method: 'GET' | 'POST', path: string, signal: AbortSignal, body?: unknown) {
   const request = { method, path, ...(body !== undefined && { body: JSON.stringify(body) }) };
-  return askNode(node, request, askPatienceMs, signal);
+  return askNode(node, request, askTimeoutMs, signal);
 }

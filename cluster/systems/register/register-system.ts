@@ -49,10 +49,10 @@ const replication: Readonly<Record<Consistency | 'linearizable', string>> = {
 };
 
 /** Far more than sound clocks drift apart. */
-const usualDriftBound = 1.1;
+const defaultDriftBound = 1.1;
 
 /** Short, so that a paused or disconnected node does not delay a request to all nodes. */
-const statusPatienceMs = 500;
+const statusTimeoutMs = 500;
 const readyPollMs = 50;
 
 /** Throws UsageError if the mutant does not exist. */
@@ -65,7 +65,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): System {
     flags = [],
     voters,
     reads,
-    leaseDriftBound = usualDriftBound,
+    leaseDriftBound = defaultDriftBound,
   } = options;
   const mutant = options.mutant === undefined ? undefined : findMutant(options.mutant);
   const { groups = mutant?.unmasking.groups ?? 1 } = options;
@@ -171,7 +171,7 @@ async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promi
   return logs.map(({ term, index }) => term * 2 ** 32 + index);
 }
 
-/** The same for all options. */
+/** The members that do not depend on any option. */
 const commonMembers: Pick<System, 'isBuiltIn' | 'leaders' | 'wallClockMs' | 'stop'> = {
   isBuiltIn: true,
 
@@ -216,7 +216,7 @@ async function statusOf(
   node: Node,
   signal: AbortSignal,
 ): Promise<v.InferOutput<typeof statusShape> | undefined> {
-  const answer = await askNode(node, { method: 'GET', path: '/status' }, statusPatienceMs, signal);
+  const answer = await askNode(node, { method: 'GET', path: '/status' }, statusTimeoutMs, signal);
   if (answer === undefined) signal.throwIfAborted();
   const status = v.safeParse(statusShape, answer?.body);
   return answer?.status === 200 && status.success ? status.output : undefined;

@@ -11,7 +11,7 @@ import { FaketimeClock, faketimeEnvironment, faketimeLibrary, prepareClock } fro
 
 /** Allows for a busy machine. */
 const toleranceMs = 700;
-const patienceMs = 90_000;
+const timeoutMs = 90_000;
 
 /** A reading of a program under the fake clock. */
 interface Reading {
@@ -83,7 +83,7 @@ if (library === undefined) {
 
 describe.skipIf(library === undefined)(
   'the clock of programs with libfaketime',
-  { timeout: patienceMs },
+  { timeout: timeoutMs },
   () => {
     const watchers: Watcher[] = [];
     let directory: string;
@@ -189,7 +189,7 @@ describe.skipIf(library === undefined)(
       while ((await running.read()).offsetMs < 40_000) await sleep(1);
       await clock.reset();
       await long;
-      expect(performance.now() - begun).toBeLessThan(patienceMs);
+      expect(performance.now() - begun).toBeLessThan(timeoutMs);
       await sleep(100);
       await expectOffset(async () => (await running.read()).offsetMs, 0);
     });

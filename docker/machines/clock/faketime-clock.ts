@@ -138,7 +138,7 @@ export class FaketimeClock implements NodeClock {
     const change = Number(await this.#run(command, numbers));
     if (change === 0) return;
     // It fails if the machine is switched off, which ends the change too.
-    this.#run('drive', [change], longestTimerMs).catch(() => undefined);
+    this.#run('drive', [change], maxTimerMs).catch(() => undefined);
     if (takesMs > 0) await this.#run('wait', [change], takesMs);
   }
 
@@ -154,8 +154,8 @@ function sharedName(directory: string): string {
 
 const shortReadingMs = 40;
 /** A command takes about 10 ms, but longer on a busy machine. */
-const patienceMs = 10_000;
-const longestTimerMs = 2 ** 31 - 1 - patienceMs;
+const timeoutMs = 10_000;
+const maxTimerMs = 2 ** 31 - 1 - timeoutMs;
 
 async function runClockScript(
   shell: Shell,
@@ -167,7 +167,7 @@ async function runClockScript(
   const words = [directory, monotonic ? '1' : '0', command, ...seconds.map((number) => number.toFixed(9))];
   // The script itself must see the real time.
   const script = `unset LD_PRELOAD; exec perl -e ${quoted(clockScript)} -- ${words.map(quoted).join(' ')} 2>&1`;
-  const { stdout, status } = await shell.run(script, takesMs + patienceMs);
+  const { stdout, status } = await shell.run(script, takesMs + timeoutMs);
   if (status !== 0) throw new EnvironmentError(`the clock cannot be changed (${command}): ${stdout.trim()}`);
   return stdout;
 }

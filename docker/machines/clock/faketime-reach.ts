@@ -27,7 +27,7 @@ export function faketimeRefusal(reason: string, whyFaketime: string): string {
 }
 
 /** Limits chains of scripts whose interpreters are scripts. */
-const mostInterpreters = 5;
+const maxInterpreters = 5;
 
 /** Prints the path of the program and its kind: `script` with its first line, `go`, `musl`, `jemalloc`, or the output of ldd. */
 const inspect = (program: string) => `
@@ -47,7 +47,7 @@ fi`;
  */
 export async function reasonOutOfReach(shell: Shell, program: string): Promise<string | undefined> {
   let current = program;
-  for (let depth = 0; depth < mostInterpreters; depth++) {
+  for (let depth = 0; depth < maxInterpreters; depth++) {
     const [file = '', kind = '', line = ''] = (await shell.run(inspect(current))).stdout.split('\n');
     // A program may be a link to another one, and /proc/PID/exe to any.
     const name = basename(current.startsWith('/proc/') ? file : current);

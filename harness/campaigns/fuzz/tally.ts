@@ -27,7 +27,7 @@ export interface TrialLine {
 }
 
 /** Longest list of missing faults by name. */
-const mostNamed = 10;
+const maxNamed = 10;
 
 export class Tally {
   trials = 0;
@@ -83,7 +83,7 @@ export class Tally {
   get advice(): readonly string[] {
     const missing = this.trials === 0 ? [] : trialFaults.filter((fault) => !this.faults.has(fault));
     const which =
-      missing.length > mostNamed ? `${missing.length} of ${trialFaults.length}` : missing.join(', ');
+      missing.length > maxNamed ? `${missing.length} of ${trialFaults.length}` : missing.join(', ');
     return [
       ...(missing.length === 0 ? [] : [`faults that no trial had: ${which}; more trials have more of them`]),
       ...(this.firstKept === undefined

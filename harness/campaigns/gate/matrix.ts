@@ -64,14 +64,13 @@ export function wordsOf({ workload, flags, seed }: Combination): readonly string
   return ['test', workload, ...flagsToArgv({ ...flags, seed })];
 }
 
-const mostSeeds = 10_000;
+const maxSeeds = 10_000;
 
 /** `random`, `random:20`, or what `seedsOf` accepts. Throws UsageError. */
 export function parseSeeds(text: string): Required<Pick<Matrix, 'seeds' | 'hasRandomSeeds'>> {
   const match = /^\s*random(?::(\d+))?\s*$/.exec(text);
   const count = Number(match?.[1] ?? 1);
-  if (match === null || count < 1 || count > mostSeeds)
-    return { seeds: seedsOf(text), hasRandomSeeds: false };
+  if (match === null || count < 1 || count > maxSeeds) return { seeds: seedsOf(text), hasRandomSeeds: false };
   return { seeds: Array.from({ length: count }, (_, i) => i), hasRandomSeeds: true };
 }
 
@@ -80,9 +79,9 @@ export function seedsOf(text: string): readonly number[] {
   const seeds = text.split(',').flatMap((part) => {
     const [, first = '', last = first] = /^\s*(\d+)(?:\.\.(\d+))?\s*$/.exec(part) ?? [];
     const count = Number(last) - Number(first) + 1;
-    if (first === '' || !Number.isSafeInteger(Number(last)) || count < 1 || count > mostSeeds)
+    if (first === '' || !Number.isSafeInteger(Number(last)) || count < 1 || count > maxSeeds)
       throw new UsageError(
-        `--seeds: "${text}"; allowed: a seed, FIRST..LAST such as 1..3 with at most ${mostSeeds} seeds, several of them with commas, or random:COUNT`,
+        `--seeds: "${text}"; allowed: a seed, FIRST..LAST such as 1..3 with at most ${maxSeeds} seeds, several of them with commas, or random:COUNT`,
       );
     return Array.from({ length: count }, (_, i) => Number(first) + i);
   });

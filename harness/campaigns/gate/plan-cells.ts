@@ -4,9 +4,9 @@
 import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { configFromArgv } from '../../plan/config-command.ts';
+import { defaultFaultsOf } from '../../plan/default-faults.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
-import { usualNemesis } from '../../plan/usual-nemesis.ts';
 import { versionPairs } from '../../plan/version-pair.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
 import type { Cell } from './gate.ts';
@@ -55,7 +55,7 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
   const config = configFromArgv(wordsOf(combination));
-  const usual = usualNemesis(
+  const usual = defaultFaultsOf(
     isSystemFile(file) ? { ...config, system: await systemFromFile(file, String(env)) } : config,
   );
   const place = { ...(env !== undefined && { env }), ...(system !== undefined && { system }) };

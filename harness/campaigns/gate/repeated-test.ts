@@ -67,7 +67,7 @@ function countOf(
   return count === 0 ? [] : [`${count} ${words}`];
 }
 
-/** That of the first violation, such as `stale read`. A program that ended by itself has none. */
+/** The title of the first violation, such as `stale read`. A crash has none. */
 function violationKind({ violations }: Attempt): string {
   return violations[0]?.shape?.replaceAll('-', ' ') ?? 'other';
 }

@@ -1,7 +1,7 @@
 // Published bugs in versions that can be installed, and how to tell their findings from others. `faultline fuzz` knows nothing of this list.
 
 /** A violation that a campaign saved. */
-export interface Finding {
+export interface ObservedFinding {
   /** The summaries of the checks that failed, by check. */
   readonly failed: Readonly<Record<string, string>>;
   /** The counts of the kv checker, by kind of violation. */
@@ -13,7 +13,7 @@ export interface KnownBug {
   readonly number: number;
   readonly about: string;
   /** Whether the finding has the published symptom, under the faults that the bug needs. */
-  readonly matches: (finding: Finding) => boolean;
+  readonly matches: (finding: ObservedFinding) => boolean;
 }
 
 export interface Package {
@@ -35,12 +35,13 @@ export interface Campaign {
   readonly isFixed?: true;
 }
 
-const says = ({ failed }: Finding, pattern: RegExp): boolean =>
+const says = ({ failed }: ObservedFinding, pattern: RegExp): boolean =>
   pattern.test(Object.values(failed).join('; '));
-const has = ({ counts }: Finding, kind: string): boolean => (counts[kind] ?? 0) > 0;
-const had = ({ faults }: Finding, ...names: string[]): boolean => names.some((name) => faults.includes(name));
+const has = ({ counts }: ObservedFinding, kind: string): boolean => (counts[kind] ?? 0) > 0;
+const had = ({ faults }: ObservedFinding, ...names: string[]): boolean =>
+  names.some((name) => faults.includes(name));
 const crashes = ['kill', 'power', 'crash-loop', 'crash-voter'];
-const wrongAnswers = ({ failed }: Finding): boolean => failed['linearizable'] !== undefined;
+const wrongAnswers = ({ failed }: ObservedFinding): boolean => failed['linearizable'] !== undefined;
 
 const etcdBugs: readonly KnownBug[] = [
   {

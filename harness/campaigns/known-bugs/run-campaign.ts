@@ -8,7 +8,7 @@ import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { programPath } from '../../core/process/program-path.ts';
 import type { TrialLine } from '../fuzz/tally.ts';
-import type { Campaign, Finding } from './known-bugs.ts';
+import type { Campaign, ObservedFinding } from './known-bugs.ts';
 
 export interface Sighting {
   readonly seed: number;
@@ -75,7 +75,7 @@ export async function runCampaign(
   return { trials, cpuMs, found, others };
 }
 
-async function readFinding(run: string, faults: readonly string[]): Promise<Finding> {
+async function readFinding(run: string, faults: readonly string[]): Promise<ObservedFinding> {
   const { result } = JSON.parse(await readFile(join(run, 'results.json'), 'utf8')) as { result: CheckResult };
   const failed = Object.entries(result.parts ?? {}).filter(([, { validity }]) => validity === 'invalid');
   return {

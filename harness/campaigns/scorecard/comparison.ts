@@ -133,7 +133,7 @@ function rangesOf(plots: Plots, label: string, isSimulated: boolean) {
   });
 }
 
-/** Of the same promise, by system; undefined where it has other units. */
+/** One plot of the guarantee for each system; undefined where it has other units. */
 type Plots = readonly (Plot | undefined)[];
 
 /** Systems differ where their ranges do not overlap. */

@@ -19,16 +19,16 @@ ${forEachScreen((isNarrow) => drawn(growth, isNarrow))}
 function drawn({ points, law }: NonNullable<Plot['growth']>, isNarrow: boolean): Html {
   const width = isNarrow ? 440 : 640;
   const right = width - 22;
-  const mostClients = Math.max(...points.map(({ clients }) => clients));
-  const mostRate = Math.max(...points.map(({ perSecond }) => perSecond)) * 1.05;
+  const maxClients = Math.max(...points.map(({ clients }) => clients));
+  const maxRate = Math.max(...points.map(({ perSecond }) => perSecond)) * 1.05;
   // Doublings are equally far apart.
-  const x = (clients: number) => place(left + (Math.log2(clients) / Math.log2(mostClients)) * (right - left));
-  const y = (rate: number) => place(bottom - (rate / mostRate) * (bottom - top));
+  const x = (clients: number) => place(left + (Math.log2(clients) / Math.log2(maxClients)) * (right - left));
+  const y = (rate: number) => place(bottom - (rate / maxRate) * (bottom - top));
   const counts = [...new Set(points.map(({ clients }) => clients))];
-  const steps = Array.from({ length: 81 }, (_, i) => mostClients ** (i / 80));
+  const steps = Array.from({ length: 81 }, (_, i) => maxClients ** (i / 80));
   const curve = steps.map((clients, i) => `${i === 0 ? 'M' : 'L'}${x(clients)} ${y(rateBy(law, clients))}`);
   const content = html`<g font-size="11" ${paint({ fill: 'muted' })}>
-${ticks(0, mostRate, 5).map((rate) => html`<path d="M${left} ${y(rate)}H${right}" ${paint({ stroke: 'grid' })}/><text x="${left - 8}" y="${y(rate) + 4}" text-anchor="end">${valueText(rate, 'per second')}</text>`)}
+${ticks(0, maxRate, 5).map((rate) => html`<path d="M${left} ${y(rate)}H${right}" ${paint({ stroke: 'grid' })}/><text x="${left - 8}" y="${y(rate) + 4}" text-anchor="end">${valueText(rate, 'per second')}</text>`)}
 ${counts.map((clients) => html`<text x="${x(clients)}" y="${bottom + 16}" text-anchor="middle">${clients}</text>`)}
 <text x="${(left + right) / 2}" y="${bottom + 33}" text-anchor="middle">clients</text></g>
 <path d="${pathData(curve)}" fill="none" stroke-width="2" ${paint({ stroke: 'text' })}/>

@@ -17,7 +17,7 @@ export function medianOf(values: readonly number[]): number {
   return quantile(values, 0.5);
 }
 
-/** Of latencies in nanoseconds; nothing without any. */
+/** Summarizes latencies in nanoseconds. The result is empty if there are none. */
 export function latencyOf(latencies: readonly number[]): {
   readonly p50Ms?: number;
   readonly p99Ms?: number;

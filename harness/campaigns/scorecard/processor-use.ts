@@ -9,7 +9,7 @@ export interface ProcessorUse {
   readonly cores: number;
   /** The share of all cores that was busy in the busier quarter of the time. */
   readonly machine: number;
-  /** The same for the process of the clients, as a share of one core. */
+  /** The CPU use of the clients' process, as a share of one core. */
   readonly clients: number;
 }
 

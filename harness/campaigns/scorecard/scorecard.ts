@@ -16,7 +16,7 @@ export interface PromiseType {
   readonly name: string;
   readonly title: string;
   /** Pure: everything that was measured is in the results. */
-  readonly judge: (results: readonly ExperimentResult[]) => Judgement;
+  readonly judge: (results: readonly ExperimentResult[]) => Assessment;
   readonly experiments: (isShort: boolean, setting: Setting) => readonly Experiment[];
   /** What `--short` leaves out. */
   readonly leftOut?: (setting: Setting) => string | undefined;
@@ -28,7 +28,7 @@ export interface Experiment {
   readonly name: string;
   readonly config: Omit<TestConfig, 'workload'> & Partial<Pick<TestConfig, 'workload'>>;
   readonly rounds?: (nodes: readonly string[]) => readonly FaultRound[];
-  /** For a number of nodes. */
+  /** The load for a cluster of this size. */
   readonly load?: (nodes: number) => Load;
   /** Instead of a run. */
   readonly schedules?: RandomSchedules;
@@ -49,7 +49,7 @@ export interface ExperimentResult {
   readonly processors?: ProcessorUse;
   /** Set if other programs left the run too little of this machine, in words. */
   readonly overload?: string;
-  /** In a run on sets. */
+  /** Present only for the set workload. */
   readonly elements?: { readonly acknowledged: number; readonly lost: number };
 }
 
@@ -92,7 +92,7 @@ export interface Repair {
   readonly allServedMs?: number;
 }
 
-export interface Judgement {
+export interface Assessment {
   readonly standing: Standing;
   readonly sentence: string;
   readonly plot?: Plot;
@@ -114,7 +114,7 @@ export interface Figure {
   readonly values: readonly number[];
 }
 
-export interface Row extends Judgement {
+export interface Row extends Assessment {
   readonly name: string;
   readonly title: string;
   readonly results: readonly ExperimentResult[];

@@ -5,7 +5,7 @@ import { planOf } from './run-experiment.ts';
 
 /** To start and end a cluster of containers and to check its history. */
 const aroundRunMs = 13_000;
-const limitMs = 10 * 60_000;
+const timeoutMs = 10 * 60_000;
 
 it.each(['etcd', 'redis-sentinel', 'register'])(
   'the short form ends within 10 minutes in containers: %s',
@@ -25,8 +25,8 @@ it.each(['etcd', 'redis-sentinel', 'register'])(
         }),
     );
     const all = lengths.reduce((sum, each) => sum + each, 0);
-    expect(all).toBeGreaterThan(limitMs / 3);
-    expect(all).toBeLessThan(limitMs);
+    expect(all).toBeGreaterThan(timeoutMs / 3);
+    expect(all).toBeLessThan(timeoutMs);
   },
 );
 

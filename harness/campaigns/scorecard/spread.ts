@@ -12,12 +12,12 @@ const student = [12.71, 4.3, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23];
 /** A median scatters by a fifth more than a mean. */
 const OF_MEDIAN = 1.2;
 /** A few values can agree by chance. The usual scatter therefore counts as much as this many further values. */
-const USUAL_COUNTS = 4;
+const DEFAULT_COUNTS = 4;
 
 export interface UsualSpread {
   /** Standard deviation of the logarithms of the values. */
   readonly scatter: number;
-  /** The same for whole runs on a real machine, where other programs and the hardware change the speed from run to run. */
+  /** The spread between whole runs on a real machine, where other processes and the hardware change the speed. */
   readonly betweenRuns: number;
   /** Smaller values are as good as equal. */
   readonly smallest: number;
@@ -43,8 +43,8 @@ export function medianRange(
   const logarithms = values.map((value) => Math.log(Math.max(value, smallest)));
   const mean = logarithms.reduce((sum, each) => sum + each, 0) / values.length;
   const squares = logarithms.reduce((sum, each) => sum + (each - mean) ** 2, 0);
-  const freedom = values.length - 1 + USUAL_COUNTS;
-  const variance = (squares + USUAL_COUNTS * scatter ** 2) / freedom;
+  const freedom = values.length - 1 + DEFAULT_COUNTS;
+  const variance = (squares + DEFAULT_COUNTS * scatter ** 2) / freedom;
   const t = student[Math.min(freedom, student.length) - 1] ?? 0;
   const ofMedians = OF_MEDIAN ** 2 * variance * (1 / values.length + 1 / further);
   const factor = Math.exp(t * Math.sqrt(ofMedians + (isSimulated ? 0 : 2 * betweenRuns ** 2)));

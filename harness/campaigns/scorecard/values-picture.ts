@@ -9,14 +9,14 @@ import type { Plot } from './scorecard.ts';
 import { medianRange } from './spread.ts';
 
 interface Layout {
-  readonly leastWidth: number;
+  readonly minWidth: number;
   readonly rowHeight: number;
   /** The height above a row for its label. Without it, labels stand beside their rows. */
   readonly labelHeight: number;
 }
 
-const usual: Layout = { leastWidth: 640, rowHeight: 30, labelHeight: 0 };
-const narrow: Layout = { leastWidth: 440, rowHeight: 46, labelHeight: 18 };
+const usual: Layout = { minWidth: 640, rowHeight: 30, labelHeight: 0 };
+const narrow: Layout = { minWidth: 440, rowHeight: 46, labelHeight: 18 };
 /** From the labels to the right end. */
 const axisWidth = 340;
 const characterWidth = 6.4;
@@ -56,11 +56,11 @@ ${folded(
 }
 
 function drawn({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimulated: boolean): Html {
-  const { leastWidth, rowHeight, labelHeight } = isNarrow ? narrow : usual;
+  const { minWidth, rowHeight, labelHeight } = isNarrow ? narrow : usual;
   const all = groups.flatMap(({ values }) => values);
   const longest = Math.max(...groups.map(({ label }) => label.length));
   const left = isNarrow ? 14 : 20 + longest * characterWidth;
-  const width = Math.max(leastWidth, left + axisWidth);
+  const width = Math.max(minWidth, left + axisWidth);
   const right = width - 22;
   const most = Math.max(...all, limit ?? 0, unit === 'ratio' ? 1 : 0) * 1.05 || 1;
   const x = (value: number) => place(left + (value / most) * (right - left));

@@ -5,24 +5,24 @@ import { treeCpuMs } from '../../core/process/cpu-time.ts';
 const pollMs = 1_000;
 /** After the limit, the CPU time in which a trial must stop and save its history. */
 const graceMs = 15_000;
-const initialLimitMs = 120_000;
-const minLimitMs = 30_000;
+const initialTimeoutMs = 120_000;
+const minTimeoutMs = 30_000;
 
 /** Stores differ a hundredfold in cost, so the default follows the trials that have finished. */
-export function defaultCpuLimitMs(finishedMs: readonly number[]): number {
-  if (finishedMs.length < 3) return initialLimitMs;
+export function defaultCpuTimeoutMs(finishedMs: readonly number[]): number {
+  if (finishedMs.length < 3) return initialTimeoutMs;
   const median = finishedMs.toSorted((a, b) => a - b)[finishedMs.length >> 1] ?? 0;
-  return Math.max(minLimitMs, 5 * median);
+  return Math.max(minTimeoutMs, 5 * median);
 }
 
 export class CpuLimit implements Disposable {
   usedMs = 0;
-  readonly #limitMs: number;
+  readonly #timeoutMs: number;
   readonly #exceeded = new AbortController();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(limitMs: number) {
-    this.#limitMs = limitMs;
+  constructor(timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
   }
 
   /** Aborts at the limit. */
@@ -34,8 +34,8 @@ export class CpuLimit implements Disposable {
   readonly watch = (pid: number, kill: () => void): void => {
     this.#timer = setInterval(() => {
       this.usedMs = Math.max(this.usedMs, treeCpuMs(pid));
-      if (this.usedMs > this.#limitMs) this.#exceeded.abort();
-      if (this.usedMs > this.#limitMs + graceMs) kill();
+      if (this.usedMs > this.#timeoutMs) this.#exceeded.abort();
+      if (this.usedMs > this.#timeoutMs + graceMs) kill();
     }, pollMs);
   };
 

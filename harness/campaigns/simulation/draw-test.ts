@@ -23,7 +23,7 @@ export interface StoreSearch {
   readonly leftOut?: readonly string[];
   /** From which the faults of a test are drawn. */
   readonly faults: readonly string[];
-  /** Those of them that find most. */
+  /** The faults that find the most bugs. */
   readonly frequent: readonly string[];
   /** Absent: drawn. */
   readonly nodes?: string;

@@ -98,7 +98,7 @@ function loopNote(machine: string): string {
   return `a program on ${machine} computed for 10 s without a system call, as an endless loop does. It was interrupted, so the seed may not repeat this run; a sleep in the loop mends that`;
 }
 
-/** With the budgets of its plan. */
+/** Checks a recorded simulation within the budgets of its plan. */
 export function judgeSimulation(
   folder: string,
   { checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes }: TestPlan,

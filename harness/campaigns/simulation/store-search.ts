@@ -17,7 +17,7 @@ import {
   faultNames,
   faultNeeds,
   faultTraits,
-  leastNodes,
+  minNodesOf,
   parseFaultNames,
 } from '../../run/nemesis/registry.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
@@ -74,7 +74,7 @@ function supportedFaults(system: System, nodes = 3): readonly string[] {
   return faultNames.filter(
     (fault) =>
       !notSurvivable.includes(fault) &&
-      leastNodes(fault) <= nodes &&
+      minNodesOf(fault) <= nodes &&
       faultTraits(fault).whyUnsupported(system) === undefined &&
       (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
       faultNeeds(fault).every((need) => linuxSimulator.never?.(need) === undefined),

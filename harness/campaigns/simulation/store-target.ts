@@ -11,11 +11,11 @@ import { StoreTrials } from './store-trial.ts';
 export async function storeTarget(
   args: SearchArguments,
   plan: FuzzPlan,
-  cpuLimitMs: number | undefined,
+  maxCpuMs: number | undefined,
 ): Promise<FuzzTarget<SeededTest>> {
   const search = await storeSearch(args);
   const saved = await keptTests(plan.corpus, search);
-  const trials = new StoreTrials({ corpus: plan.corpus, cpuLimitMs });
+  const trials = new StoreTrials({ corpus: plan.corpus, maxCpuMs });
   const coverage = new AssertionCoverage();
   const savedSeeds = saved.map(({ seed }) => seed).join(', ');
   return {

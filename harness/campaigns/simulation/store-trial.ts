@@ -12,7 +12,7 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { readSavedAssertions } from '../../run/run-folder/read-run.ts';
 import { makeRunFolder, openRunFolder } from '../../run/run-folder/run-folder.ts';
 import type { TrialLine } from '../fuzz/tally.ts';
-import { CpuLimit, defaultCpuLimitMs } from './cpu-limit.ts';
+import { CpuLimit, defaultCpuTimeoutMs } from './cpu-limit.ts';
 import type { SeededTest } from './kept-seeds.ts';
 import { saveCalls } from './saved-calls.ts';
 import { judgeSimulation, type StoreSimulation, simulateStore } from './simulate-store.ts';
@@ -21,7 +21,7 @@ import { planOf } from './store-search.ts';
 interface TrialOptions {
   readonly corpus: string;
   /** Absent: the default, which follows the cost of the trials so far. */
-  readonly cpuLimitMs: number | undefined;
+  readonly maxCpuMs: number | undefined;
 }
 
 export class StoreTrials {
@@ -48,7 +48,7 @@ export class StoreTrials {
   }
 
   async #runIn(scratch: string, { seed, words }: SeededTest, signal: AbortSignal): Promise<TrialLine> {
-    const { corpus, cpuLimitMs = defaultCpuLimitMs(this.#finishedCpuMs) } = this.#options;
+    const { corpus, maxCpuMs = defaultCpuTimeoutMs(this.#finishedCpuMs) } = this.#options;
     const plan = await planOf(words);
     const simulation = {
       signal,
@@ -56,12 +56,12 @@ export class StoreTrials {
       directory: process.cwd(),
       onLine: () => {},
     };
-    const first = await simulateWithin(cpuLimitMs, { ...simulation, out: scratch });
+    const first = await simulateWithin(maxCpuMs, { ...simulation, out: scratch });
     const { exitCode, facts, isOverLimit } = first;
     if (!isOverLimit) this.#finishedCpuMs.push(first.cpuMs);
     const isViolation = exitCode === exitCodes.violation && first.facts !== undefined;
     const isUnknown = exitCode === exitCodes.unknown || (isOverLimit && !isViolation);
-    const limitText = `stopped at the CPU limit of ${durationText(cpuLimitMs)}`;
+    const limitText = `stopped at the CPU limit of ${durationText(maxCpuMs)}`;
     const line = {
       seed,
       digest: facts?.hash ?? '',
@@ -106,8 +106,8 @@ function kindsOf({ result }: TestRun): readonly string[] {
   });
 }
 
-async function simulateWithin(limitMs: number, simulation: StoreSimulation) {
-  using limit = new CpuLimit(limitMs);
+async function simulateWithin(timeoutMs: number, simulation: StoreSimulation) {
+  using limit = new CpuLimit(timeoutMs);
   const signal = AbortSignal.any([simulation.signal, limit.signal]);
   const ended = await simulateStore({ ...simulation, signal, onSpawn: limit.watch });
   return { ...ended, cpuMs: limit.usedMs, isOverLimit: limit.signal.aborted };

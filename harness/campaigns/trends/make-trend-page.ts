@@ -5,7 +5,7 @@ import { trendsOf } from './trend.ts';
 import { trendPage } from './trend-page.ts';
 
 /** The newest ones: each has a file of results to read. */
-const mostRuns = 1_000;
+const maxRuns = 1_000;
 
 /** `query`: that of the page's address. */
 export async function makeTrendPage(root: string, query: URLSearchParams): Promise<string> {
@@ -15,7 +15,7 @@ export async function makeTrendPage(root: string, query: URLSearchParams): Promi
   return trendPage({
     workloads: [...new Set(all.map((run) => run.workload))].sort(),
     workload,
-    trends: trendsOf(await readTestedRuns(own.slice(0, mostRuns))),
-    older: Math.max(0, own.length - mostRuns),
+    trends: trendsOf(await readTestedRuns(own.slice(0, maxRuns))),
+    older: Math.max(0, own.length - maxRuns),
   });
 }

@@ -10,7 +10,7 @@ export interface Measure {
   /** Undefined if the run has not measured it. */
   readonly of: (run: TestedRun) => number | undefined;
   readonly text: (value: number) => string;
-  /** Of runs of one version: faults come at other moments, and machines change their speed. */
+  /** The spread between runs of one version, in which faults come at other moments and machines change their speed. */
   readonly spread: UsualSpread;
 }
 

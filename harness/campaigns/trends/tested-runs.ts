@@ -32,7 +32,7 @@ export interface TestedRun extends RunListing, Pick<Results, 'plan' | 'versions'
   readonly latencyMs: Results['latencyMs'] | undefined;
 }
 
-/** Of all workloads, newest first, also those of gates. Only runs that came to a verdict. */
+/** All runs that reached a verdict, including those of gates, newest first. */
 export async function listTestedRuns(root: string): Promise<RunListing[]> {
   const runs = [...(await listRuns(root)), ...(await listCellRuns(root))];
   return runs

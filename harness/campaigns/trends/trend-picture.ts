@@ -12,8 +12,8 @@ import type { TestedVersion, Trend } from './trend.ts';
 const laneHeight = 64;
 const iconSize = 18;
 const characterWidth = 6.4;
-const mostWidth = 120;
-const leastWidth = 34;
+const maxWidth = 120;
+const minWidth = 34;
 const phoneWidth = 430;
 /** The latest ones: a phone has no room for more. */
 const versionsOnPhone = 12;
@@ -29,7 +29,7 @@ export function trendPicture({ test, versions: all }: Trend): Html {
   return forEachScreen((isNarrow) => {
     const versions = isNarrow ? all.slice(-versionsOnPhone) : all;
     const [left, room] = isNarrow ? [12, phoneWidth] : [200, frame.right - 200];
-    const step = Math.min(mostWidth, Math.max(leastWidth, room / versions.length));
+    const step = Math.min(maxWidth, Math.max(minWidth, room / versions.length));
     const right = left + step * versions.length;
     const columns = { width: right + 16, left, right, x: (i: number) => place(left + step * (i + 0.5)) };
     const top = 44;
@@ -91,7 +91,7 @@ function measured(
 ${values.map((own, i) => own.map((value) => html`<circle cx="${x(i)}" cy="${y(value)}" r="3.5" fill-opacity="0.5" ${paint({ fill: 'ok' })}><title>${versions[i]?.name}: ${text(value)}</title></circle>`))}`;
 }
 
-/** Those with changes first, as far as there is room. */
+/** Labels as many versions as fit, those with changes first. */
 function names(versions: readonly TestedVersion[], { x }: Columns, step: number, y: number): Html {
   const room = Math.max(step, 64) / characterWidth;
   const named: number[] = [];

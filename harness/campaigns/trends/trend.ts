@@ -122,7 +122,7 @@ function measuredChanges({ title, of, text, spread }: Measure, versions: readonl
   });
 }
 
-/** Of their median: true below the range of the usual values, false above it, undefined within. */
+/** True if their median is below the typical range, false if it is above, and undefined if it is within. */
 function isOutside(
   values: readonly number[],
   usual: readonly number[],

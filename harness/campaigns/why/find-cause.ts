@@ -18,7 +18,7 @@ const seedsOfCalls = 12;
 const patientTries = 12;
 
 /** Single calls that show the violation less often say less than the clients of the workload. */
-const leastShareOfCalls = 0.8;
+const minShareOfCalls = 0.8;
 
 interface Found {
   readonly variant: Variant;
@@ -30,7 +30,7 @@ export interface Cause {
   readonly usual: Variant;
   /** The smallest variant: that with single calls, if it shows the violation. */
   readonly smallest: Variant;
-  /** Of the smallest one. */
+  /** What the smallest variant showed. */
   readonly shown: Shown;
   /** How often the smallest one was run again, and had the violation. */
   readonly tries: number;
@@ -38,7 +38,7 @@ export interface Cause {
 }
 
 export interface CauseOptions {
-  /** That of the run. */
+  /** The run's directory. */
   readonly folder: string;
   /** The most runs of a variant until the violation comes back. */
   readonly tries: number;
@@ -104,12 +104,12 @@ async function countShown(
   { variant, shown: first }: Found,
   trials: TrialRuns,
   { counted, isExact }: CauseOptions,
-  { leastShare = 0, isBrief = false }: { readonly leastShare?: number; readonly isBrief?: boolean },
+  { minShare = 0, isBrief = false }: { readonly minShare?: number; readonly isBrief?: boolean },
 ): Promise<Counted> {
   const tries = isExact ? Math.min(counted, exactTries) : counted;
-  const mostMisses = Math.round(tries * (1 - leastShare));
+  const maxMisses = Math.round(tries * (1 - minShare));
   const seed = isExact ? { seed: first.seed } : {};
-  const { shown, runs } = await trials.run(variant, { tries, mostMisses, isBrief, ...seed });
+  const { shown, runs } = await trials.run(variant, { tries, maxMisses, isBrief, ...seed });
   return { smallest: variant, shown: shown[0] ?? first, tries: runs, times: shown.length };
 }
 
@@ -138,12 +138,12 @@ async function singleCalls(
       continue;
     }
     const counted = await countShown({ variant, shown: first }, trials, options, {
-      leastShare: leastShareOfCalls,
+      minShare: minShareOfCalls,
     });
     if (counted.tries === 0) return undefined;
     const { times, tries } = counted;
     onStep(`${count} operations: violation in ${times} of ${tries} runs`);
-    if (times >= leastShareOfCalls * tries) return counted;
+    if (times >= minShareOfCalls * tries) return counted;
   }
   return undefined;
 }

@@ -17,10 +17,10 @@ import { attemptOf } from '../runner/attempt.ts';
 import type { Span } from './shrink-faults.ts';
 
 /** Enough for the violation to come back while its cause is there. */
-export const usualTries = 20;
+export const defaultTries = 20;
 
-/** Of a claim to lead until it is seen, on a busy machine. */
-const mostDelayNanos = 1e9;
+/** How long a new leader may go unobserved on a busy machine. */
+const maxDelayNanos = 1e9;
 
 /** `config`: the test without its faults and seed. */
 export function findingOfRun(
@@ -37,7 +37,7 @@ export function findingOfRun(
     failedOn: today(),
     test: toCommand(config),
     seed: run.plan.seed,
-    tries: usualTries,
+    tries: defaultTries,
     nodes: [...nodes],
     faults: [...faults],
     lengthMs: Math.round(lengthMs),
@@ -88,7 +88,7 @@ export function faultsOfViolation(run: TestRun): FaultRecording {
     }
     if (leading.size > 0) return [...leading];
     const next = claims.find(
-      ({ time, term }) => term !== undefined && time > at && time <= at + mostDelayNanos,
+      ({ time, term }) => term !== undefined && time > at && time <= at + maxDelayNanos,
     );
     return next?.node === undefined ? [] : [next.node];
   };

@@ -9,8 +9,8 @@ import { messagesDuring } from '../simulation/messages.ts';
 import { savedCalls } from '../simulation/saved-calls.ts';
 import { traceRun } from '../simulation/trace-run.ts';
 
-const mostLines = 12;
-const mostText = 120;
+const maxLines = 12;
+const maxText = 120;
 
 /** A line each; none for runs that are not of machines in simulated time. */
 export async function messagesOfRun(
@@ -29,10 +29,10 @@ export async function messagesOfRun(
   }));
   const messages = await messagesDuring(savedCalls(folder), plan.nodes, beganMs, open);
   const lines = messages.map(({ at, from, to, bytes, text }) => {
-    const content = text === undefined ? `${bytes} bytes` : shortened(safeLine(text), mostText);
+    const content = text === undefined ? `${bytes} bytes` : shortened(safeLine(text), maxText);
     return `${momentText(at, 3)}: ${from} → ${to}, ${content}`;
   });
-  return lines.length <= mostLines
+  return lines.length <= maxLines
     ? lines
-    : [...lines.slice(0, mostLines), `and ${lines.length - mostLines} more messages`];
+    : [...lines.slice(0, maxLines), `and ${lines.length - maxLines} more messages`];
 }

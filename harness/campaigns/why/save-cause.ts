@@ -15,9 +15,9 @@ import { readJudgedRun } from './read-judged-run.ts';
 export const causeFile = 'cause.json';
 
 export interface SavedCause {
-  /** With its rate. */
+  /** The violation, and how often it was reproduced. */
   readonly sentence: string;
-  /** Those between the nodes, in simulated time; a line each. */
+  /** The messages between the nodes, one line each. Only simulated runs have them. */
   readonly messages: readonly string[];
 }
 

@@ -12,7 +12,7 @@ import { recordedCalls } from '../fuzz/shrink/recorded-scenario.ts';
 const firstMs = 500;
 /** Between two calls that may show the violation, and how long they go on: a restart can take longer than before. */
 const repeatMs = 50;
-const patienceMs = 2_000;
+const timeoutMs = 2_000;
 /** Reads at all nodes after all repairs, which show whether a newer value is lost or was only missed. */
 const finalReads = 3;
 const finalPauseMs = 800;
@@ -110,8 +110,8 @@ function readsAfter(ms: number, read: RecordedOperation, clients: number): reado
 }
 
 function repeated(last: RecordedOperation, beforeMs: number): readonly RecordedOperation[] {
-  const from = last.f === 'read' ? Math.max(beforeMs, last.atMs - patienceMs) : last.atMs;
-  const count = Math.ceil((last.atMs + patienceMs - from) / repeatMs);
+  const from = last.f === 'read' ? Math.max(beforeMs, last.atMs - timeoutMs) : last.atMs;
+  const count = Math.ceil((last.atMs + timeoutMs - from) / repeatMs);
   return Array.from({ length: count }, (_, n) => ({ ...last, atMs: from + n * repeatMs }));
 }
 

@@ -51,8 +51,8 @@ export interface Rounds {
   /** Ends after so many runs with the violation; absent: after all tries. */
   readonly enough?: number;
   /** Ends after more runs without the violation; absent: after all tries. */
-  readonly mostMisses?: number;
-  /** Of all tries; absent: another one for each try in the simulator. */
+  readonly maxMisses?: number;
+  /** The seed of every try. If it is absent, each simulated try gets another one. */
   readonly seed?: number;
   /** Ends each run at its first violation, where the workload's checker can see it during the run. */
   readonly isBrief?: boolean;
@@ -79,7 +79,7 @@ export class TrialRuns implements AsyncDisposable {
   }
 
   async run(variant: Variant, rounds: Rounds): Promise<Outcome> {
-    const { tries, enough = tries, mostMisses = tries, seed, isBrief = false } = rounds;
+    const { tries, enough = tries, maxMisses = tries, seed, isBrief = false } = rounds;
     const { folder, plan, kinds, signal } = this.#options;
     const name = this.#names.get(variant) ?? `variant-${this.#names.size + 1}`;
     this.#names.set(variant, name);
@@ -107,7 +107,7 @@ export class TrialRuns implements AsyncDisposable {
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
         if (attempt.folder !== undefined && isSameKind(attempt, kinds))
           shown.push({ folder: join(folder, attempt.folder), seed: own, sentence: attempt.sentence });
-        if (shown.length >= enough || runs - shown.length > mostMisses) suffices.abort();
+        if (shown.length >= enough || runs - shown.length > maxMisses) suffices.abort();
       }
     };
     const jobs = Math.min(tries, jobsIn(plan.environment));

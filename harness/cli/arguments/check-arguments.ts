@@ -2,7 +2,7 @@
 
 import { writtenFormats } from '../../../checkers/formats/registry.ts';
 import { choice, list, needed, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { testOptions } from '../../plan/test-options.ts';
 import { judgeFlags, readFlags } from './judge-flags.ts';
 

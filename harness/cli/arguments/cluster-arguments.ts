@@ -5,7 +5,7 @@ import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { needed, number, text, toggle } from '../../plan/flag.ts';
 import { wholeNumber } from '../../plan/flag-values.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 
 const faults = ['kill', 'pause', 'start', 'cut', 'heal'] as const;
 const clusterActions = ['up', 'status', 'add', 'remove', 'transfer', ...faults, 'down'] as const;

@@ -1,7 +1,7 @@
 // The arguments of `faultline fuzz`, `shrink` and `replay`.
 
 import { needed, number, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { testOptions } from '../../plan/test-options.ts';
 
 export const fuzzSyntax = {

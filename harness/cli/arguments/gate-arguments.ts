@@ -6,7 +6,7 @@ import { MAX_JOBS } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/duration.ts';
 import { list, number, type Flags as Options, text, toggle } from '../../plan/flag.ts';
 import { separated, wholeNumber } from '../../plan/flag-values.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/test-options.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
@@ -127,7 +127,7 @@ export function gateSettings(args: GateArguments): GateSettings {
 }
 
 /** Without a configuration file. */
-export function usualMatrix({ names }: GateArguments): Matrix {
+export function defaultMatrix({ names }: GateArguments): Matrix {
   return {
     workloads: names.length === 0 ? undefined : names,
     axes: { env: [settings.environment.default] },

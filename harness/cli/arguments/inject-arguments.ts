@@ -1,7 +1,7 @@
 // The arguments of `faultline inject`.
 
 import { list, needed, text } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { runningOptions, testOptions } from '../../plan/test-options.ts';
 
 export const injectSyntax = {

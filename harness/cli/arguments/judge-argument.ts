@@ -1,9 +1,9 @@
 // Judges a path from the command line with the given flags.
 
 import { type Json, maxNesting } from '../../../checkers/json.ts';
-import { bare, findFlaw, quoted } from '../../../checkers/json-flaws.ts';
+import { bare, findFlaw, quoted } from '../../../checkers/json-errors.ts';
 import { currentName } from '../../../checkers/linearizability/judge-subhistory.ts';
-import { MOST_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
+import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
 import type { BuiltInChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
@@ -100,9 +100,9 @@ function isGeneral(spec: BuiltInChecker): spec is LinearizableChecker | Transact
 
 function threadsOf(text: string): number {
   const threads = /^\d{1,3}$/u.test(text) ? Number(text) : Infinity;
-  if (threads <= MOST_THREADS) return threads;
+  if (threads <= MAX_THREADS) return threads;
   throw new UsageError(
-    `--threads: ${quoted(text)} is not a number of threads; allowed: 0 (none) to ${MOST_THREADS}`,
+    `--threads: ${quoted(text)} is not a number of threads; allowed: 0 (none) to ${MAX_THREADS}`,
   );
 }
 

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { readWords } from '../../plan/read-words.ts';
+import { parseArgs } from '../../plan/parse-args.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { testSyntax } from '../../plan/test-options.ts';
 import { resolveNamedTest } from './named-test.ts';
@@ -34,7 +34,7 @@ async function resolve(line: string) {
   vi.spyOn(process, 'cwd').mockReturnValue(join(project, 'sub'));
   vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const argv = line.split(' ');
-  return configFromFlags(await resolveNamedTest(readWords(testSyntax, argv), ['test', ...argv]));
+  return configFromFlags(await resolveNamedTest(parseArgs(testSyntax, argv), ['test', ...argv]));
 }
 
 it('a named test has its settings, its first seed, and its adapter relative to the config file', async () => {

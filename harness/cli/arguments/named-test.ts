@@ -9,7 +9,7 @@ import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { flagsToArgv } from '../../plan/flag-values.ts';
-import { readWords } from '../../plan/read-words.ts';
+import { parseArgs } from '../../plan/parse-args.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
 import { type TestArguments, testSyntax } from '../../plan/test-options.ts';
 
@@ -36,7 +36,7 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   const replaced = args.faults === undefined ? [] : ['nemesis', 'time-limit', 'seed'];
   const configured = Object.fromEntries(Object.entries(flags).filter(([flag]) => !replaced.includes(flag)));
   // The last value of a repeated flag counts.
-  return { ...readWords(testSyntax, [...flagsToArgv(configured), ...argv.slice(1)]), workload };
+  return { ...parseArgs(testSyntax, [...flagsToArgv(configured), ...argv.slice(1)]), workload };
 }
 
 /** One value for each axis that no flag sets. Throws UsageError for an axis with several values. */

@@ -1,7 +1,7 @@
 // The arguments of commands about existing runs.
 
 import { choice, needed, number, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/read-words.ts';
+import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { defaults, testOptions } from '../../plan/test-options.ts';
 import { judgeFlags } from './judge-flags.ts';
 

@@ -10,8 +10,8 @@ import { print } from '../../terminal/runnable-commands.ts';
 import { type ClusterArguments, clusterAction } from '../arguments/cluster-arguments.ts';
 import { clusterIn } from './cluster-file.ts';
 
-const endLimitMs = 30_000;
-const orderLimitMs = 100_000;
+const endTimeoutMs = 30_000;
+const orderTimeoutMs = 100_000;
 
 export async function clusterCommand(args: ClusterArguments): Promise<number> {
   const action = clusterAction(args);
@@ -23,14 +23,14 @@ export async function clusterCommand(args: ClusterArguments): Promise<number> {
   const { owner, port } = cluster;
   if (action === 'down') {
     send(owner.pid, 'SIGTERM');
-    if (!(await eventually(() => stateOf(owner) === 'dead', endLimitMs)))
+    if (!(await eventually(() => stateOf(owner) === 'dead', endTimeoutMs)))
       throw new EnvironmentError(
-        `the cluster of process ${owner.pid} has not ended within ${endLimitMs / 1000} s`,
+        `the cluster of process ${owner.pid} has not ended within ${endTimeoutMs / 1000} s`,
       );
     process.stdout.write('Ended.\n');
     return exitCodes.valid;
   }
-  const inTime = AbortSignal.timeout(orderLimitMs);
+  const inTime = AbortSignal.timeout(orderTimeoutMs);
   const channel = await socketTransport.open({ host: '127.0.0.1', port }, inTime);
   const attempt = await channel.attempt({ method: 'POST', path: `/${action}/${args.node ?? ''}` }, inTime);
   await channel.close();

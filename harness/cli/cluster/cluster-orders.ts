@@ -10,7 +10,7 @@ import { oneAlone } from '../../run/nemesis/network/grudges.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
 const limitMs = 30_000;
-const patienceMs = 3_000;
+const timeoutMs = 3_000;
 
 type Order = Exclude<ClusterAction, 'up' | 'down'>;
 type Status = Readonly<Record<string, unknown>> & {
@@ -30,7 +30,7 @@ export function clusterOrders(
   const statuses = () =>
     Promise.all(
       nodes.map(async (node) => {
-        const answer = await askNode(node, { method: 'GET', path: '/status' }, patienceMs, inTime());
+        const answer = await askNode(node, { method: 'GET', path: '/status' }, timeoutMs, inTime());
         return [node, answer?.body as Status | undefined] as const;
       }),
     );

@@ -22,7 +22,7 @@ import { removeCrashedCluster, writeCluster } from './cluster-file.ts';
 import { clusterOrders } from './cluster-orders.ts';
 
 const spareNodes = 4;
-const readyLimitMs = 30_000;
+const readyTimeoutMs = 30_000;
 const leaderPollMs = 50;
 
 export async function clusterUp(args: ClusterArguments): Promise<number> {
@@ -70,7 +70,7 @@ async function startAll(
   system: System,
   signal: AbortSignal,
 ): Promise<string> {
-  const late = AbortSignal.timeout(readyLimitMs);
+  const late = AbortSignal.timeout(readyTimeoutMs);
   const inTime = AbortSignal.any([signal, late]);
   try {
     await Promise.all(first.map((node) => system.start(node, nodes)));
@@ -82,7 +82,7 @@ async function startAll(
     }
   } catch (error) {
     if (!late.aborted) throw error;
-    throw new EnvironmentError(`no leader within ${readyLimitMs / 1000} s`, { cause: error });
+    throw new EnvironmentError(`no leader within ${readyTimeoutMs / 1000} s`, { cause: error });
   }
 }
 

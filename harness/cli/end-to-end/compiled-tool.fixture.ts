@@ -11,7 +11,7 @@ export interface Workplace extends AsyncDisposable {
   readonly path: string;
   /** Starts the tool in this folder. Does not throw for nonzero exit codes. */
   start(...argv: readonly string[]): ReturnType<typeof startTool>;
-  /** The same with additional environment variables. */
+  /** Starts the tool with additional environment variables. */
   startWith(env: Readonly<Record<string, string>>, ...argv: readonly string[]): ReturnType<typeof startTool>;
 }
 
@@ -65,12 +65,12 @@ export async function processesIn(folder: string): Promise<string[]> {
 }
 
 /** Polls a condition every 50 ms. Throws with the last value after the timeout. */
-export async function eventually<T>(limitMs: number, look: () => Promise<T | undefined>): Promise<T> {
-  const deadline = performance.now() + limitMs;
+export async function eventually<T>(timeoutMs: number, look: () => Promise<T | undefined>): Promise<T> {
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     const seen = await look();
     if (seen !== undefined) return seen;
-    if (performance.now() > deadline) throw new Error(`not seen within ${limitMs} ms`);
+    if (performance.now() > deadline) throw new Error(`not seen within ${timeoutMs} ms`);
     await new Promise((resolve) => setTimeout(resolve, 50));
   }
 }

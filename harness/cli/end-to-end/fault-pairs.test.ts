@@ -9,7 +9,7 @@ import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import type { TestConfig } from '../../plan/test-config.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { faultNames, faultNeeds, leastNodes } from '../../run/nemesis/registry.ts';
+import { faultNames, faultNeeds, minNodesOf } from '../../run/nemesis/registry.ts';
 import { runTest } from '../../run/run-test.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';
@@ -86,7 +86,7 @@ describe.runIf(canSimulate && testsNeed(['go'], 'golang-go'))(
 
     // With a single node, both faults always want the same one.
     const cases = (isLong ? pairsOf(faults) : some).map((pair) => {
-      const nodes = Math.max(...pair.split(',').map(leastNodes));
+      const nodes = Math.max(...pair.split(',').map(minNodesOf));
       return [pair, nodes] as const;
     });
     it.concurrent.each(cases)('%s with --nodes %i', async (pair, nodes) => {

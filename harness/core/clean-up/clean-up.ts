@@ -45,7 +45,7 @@ interface CleanedRun {
 /** Undoes one kind of entry. Returns a description of what was removed, or undefined if it was already gone. */
 export type Undoer = (undo: ForeignUndo) => Promise<string | undefined>;
 
-const killLimitMs = 5_000;
+const killTimeoutMs = 5_000;
 
 /** Depth of run folders below the folder of runs: `<name>/<timestamp>/`. */
 const maxDepth = 2;
@@ -54,7 +54,7 @@ export interface CleanOptions {
   /** Which runs are cleaned, by their open entries; default all. */
   readonly isOurs?: (entries: readonly LedgerEntry[]) => boolean;
   /** Changes nothing: `removed` has what would be removed. */
-  readonly isTrial?: boolean;
+  readonly dryRun?: boolean;
 }
 
 /** `undoers` are those of the environments, by kind. Throws EnvironmentError if `runsDirectory` cannot be read. */
@@ -98,7 +98,7 @@ async function foldersWithLedger(directory: string, depth: number): Promise<read
 async function cleanRun(
   directory: string,
   undoers: Readonly<Record<string, Undoer>>,
-  { isOurs = () => true, isTrial = false }: CleanOptions,
+  { isOurs = () => true, dryRun = false }: CleanOptions,
 ): Promise<CleanedRun> {
   const open = unsettledEntries(directory);
   const entries = isOurs(open) ? open : [];
@@ -107,7 +107,7 @@ async function cleanRun(
     return { directory, state: 'live', removed: [], left: [] };
   if (here.length === 0)
     return { directory, state: entries.length > 0 ? 'elsewhere' : 'clean', removed: [], left: [] };
-  if (isTrial) return { directory, state: 'clean', removed: here.map(({ what }) => what), left: [] };
+  if (dryRun) return { directory, state: 'clean', removed: here.map(({ what }) => what), left: [] };
   const removed: string[] = [];
   const left: { what: string; why: string }[] = [];
   using ledger = Ledger.open(directory);
@@ -140,13 +140,13 @@ async function undo(
 async function endGroup(what: string, leader: ProcessIdentity): Promise<string | undefined> {
   if (stateOf(leader) === 'dead') return undefined;
   killGroup(leader);
-  const gone = await eventually(() => livingInGroup(leader).length === 0, killLimitMs);
+  const gone = await eventually(() => livingInGroup(leader).length === 0, killTimeoutMs);
   if (!gone) throw new EnvironmentError(`process group ${leader.pid} survived SIGKILL`);
   return `${what} (process group ${leader.pid})`;
 }
 
 async function endMarked(what: string, mark: string, directory: string): Promise<string | undefined> {
-  const { found, areGone } = await killWithVariable(markVariable, mark, killLimitMs, directory);
+  const { found, areGone } = await killWithVariable(markVariable, mark, killTimeoutMs, directory);
   if (found.length === 0) return undefined;
   const pids = found.map(({ pid }) => pid).join(', ');
   if (!areGone) throw new EnvironmentError(`some of the processes ${pids} survived SIGKILL`);

@@ -44,7 +44,7 @@ export interface LedgerEntry {
   readonly host: string;
   /** Wall-clock time, ISO 8601, for human readers. */
   readonly at: string;
-  /** Of a {@link ForeignUndo}, which reaches engines and hosts: see {@link isOwn}. */
+  /** Authenticates a {@link ForeignUndo}, which reaches engines and hosts; see {@link isOwn}. */
   readonly seal?: string;
 }
 

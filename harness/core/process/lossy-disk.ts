@@ -3,13 +3,13 @@
 
 import { quoted } from './shell.ts';
 
-/** Of the file only what is written takes space. */
-const usualMiB = 8192;
+/** The file is sparse, so only what is written takes space. */
+const defaultMiB = 8192;
 /** Time for a script on a busy machine. */
-export const diskLimitMs = 60_000;
+export const diskTimeoutMs = 60_000;
 
 /** Mounts a new disk at `folder`, which user 1000 may write, and prints its device. `image`: a path for the file, which is removed at once. */
-export function makeLossyDisk(image: string, folder: string, sizeMiB = usualMiB): string {
+export function makeLossyDisk(image: string, folder: string, sizeMiB = defaultMiB): string {
   const [file, mount] = [quoted(image), quoted(folder)];
   return `set -e
 PATH="$PATH:/usr/sbin:/sbin"

@@ -130,13 +130,13 @@ export function livingWithVariable(
 }
 
 /**
- * Kills those processes and waits up to `limitMs` until they are gone. Also waits for each id: a process that ends loses its
+ * Kills those processes and waits up to `timeoutMs` until they are gone. Also waits for each id: a process that ends loses its
  * environment before its files and ports.
  */
 export async function killWithVariable(
   name: string,
   value: string,
-  limitMs: number,
+  timeoutMs: number,
   folder?: string,
 ): Promise<{ readonly found: readonly ProcessIdentity[]; readonly areGone: boolean }> {
   const found = livingWithVariable(name, value, folder);
@@ -144,7 +144,7 @@ export async function killWithVariable(
   const areGone = await eventually(
     () =>
       found.every((one) => stateOf(one) === 'dead') && livingWithVariable(name, value, folder).length === 0,
-    limitMs,
+    timeoutMs,
   );
   return { found, areGone };
 }
@@ -175,9 +175,9 @@ export function hostIdentity(): string {
   return `${boot.trim()} ${namespaceOfPids()}`;
 }
 
-/** Polls until `met` returns true; false if that takes longer than `limitMs`. */
-export async function eventually(met: () => boolean | Promise<boolean>, limitMs: number): Promise<boolean> {
-  const deadline = performance.now() + limitMs;
+/** Polls until `met` returns true; false if that takes longer than `timeoutMs`. */
+export async function eventually(met: () => boolean | Promise<boolean>, timeoutMs: number): Promise<boolean> {
+  const deadline = performance.now() + timeoutMs;
   const pauseMs = process.platform === 'linux' ? 3 : 25;
   while (!(await met())) {
     if (performance.now() > deadline) return false;

@@ -24,7 +24,7 @@ export function wholeFlag(flag: string, text: string, least = 1): number {
   throw new UsageError(`--${flag}: ${text || 'nothing'}; allowed: a whole number from ${least} on`);
 }
 
-/** The same as in harness/run/exit-codes.ts, which this folder may not import. */
+/** The usage exit code of harness/run/exit-codes.ts, which this folder may not import. */
 const misuse = 254;
 
 /** Prints a UsageError as one line on stderr and sets the exit code. Other errors are bugs and keep their stack. */

@@ -103,7 +103,7 @@ function nativeFrames(lines: readonly string[]): readonly string[] {
   return [...new Set(names)].slice(0, 3);
 }
 
-/** That line with up to five around it. */
+/** The line of {@link errorLine}, with up to five lines around it. */
 export function errorExcerpt(log: string): readonly string[] {
   const { lines, first } = findError(log);
   return lines.slice(Math.max(0, first - 2), first + 4);

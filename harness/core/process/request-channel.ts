@@ -54,7 +54,7 @@ interface RequestChannelOptions {
 }
 
 /** Allowed in addition to the time that the request itself takes. */
-const answerLimitMs = 10_000;
+const answerTimeoutMs = 10_000;
 
 export class RequestChannel<All extends Protocol<All>> {
   readonly #options: RequestChannelOptions;
@@ -86,14 +86,14 @@ export class RequestChannel<All extends Protocol<All>> {
   ): Promise<All[Kind]['reply']> {
     if (this.#lost !== undefined) throw this.#lost;
     const id = ++this.#lastId;
-    const limitMs = answerLimitMs + extraMs;
+    const timeoutMs = answerTimeoutMs + extraMs;
     let timer: NodeJS.Timeout | undefined;
     try {
       return await new Promise<All[Kind]['reply']>((resolve, reject) => {
         this.#open.set(id, { resolve, reject });
         timer = setTimeout(
-          () => reject(this.#error(`did not answer "${ask.kind}" in ${limitMs} ms`)),
-          limitMs,
+          () => reject(this.#error(`did not answer "${ask.kind}" in ${timeoutMs} ms`)),
+          timeoutMs,
         );
         this.#options.stdin.write(jsonLine({ id, ask }));
       });

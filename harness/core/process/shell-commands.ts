@@ -20,13 +20,13 @@ export class ShellCommands {
   }
 
   /** `send` gives the command to the script, with this id. Throws EnvironmentError. */
-  run(send: (id: number) => void, limitMs: number): Promise<ShellResult> {
+  run(send: (id: number) => void, timeoutMs: number): Promise<ShellResult> {
     const id = ++this.#lastId;
     let timer: NodeJS.Timeout | undefined;
     return new Promise<ShellResult>((finish, reject) => {
       const fail = (reason: string) => reject(this.#error(reason));
       if (this.#whyOver !== undefined) return fail(this.#whyOver);
-      timer = setTimeout(() => fail(`a command did not end within ${limitMs / 1000} s`), limitMs);
+      timer = setTimeout(() => fail(`a command did not end within ${timeoutMs / 1000} s`), timeoutMs);
       this.#running.set(id, { stdout: '', finish, fail });
       send(id);
     }).finally(() => {

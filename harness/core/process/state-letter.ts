@@ -12,7 +12,7 @@ export function stateLetter(fields: readonly string[]): string {
   return (Number(fields[exitCodeField - 1]) & 127) === sigstop ? 'T' : 'R';
 }
 
-/** The same as a shell function, which takes the fields as arguments and sets `letter`. */
+/** A shell version of the function above, which takes the fields as arguments and sets `letter`. */
 export const stateLetterFunction: string = `state_letter() {
   letter=$1
   [ "$1" = t ] || return 0

@@ -24,13 +24,13 @@ export function contractCommand(
   return { argv: [...argv, JSON.stringify(config)] };
 }
 
-/** One request on a connection of its own. Rejects when there is no answer within `limitMs`. */
-export function askOverTcp(place: Address, request: object, limitMs: number): Promise<unknown> {
+/** One request on a connection of its own. Rejects when there is no answer within `timeoutMs`. */
+export function askOverTcp(place: Address, request: object, timeoutMs: number): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const socket = connect({ ...place, noDelay: true });
     const timer = setTimeout(() => {
-      socket.destroy(new Error(`no answer in ${limitMs} ms`));
-    }, limitMs);
+      socket.destroy(new Error(`no answer in ${timeoutMs} ms`));
+    }, timeoutMs);
     socket.on('connect', () => {
       socket.write(`${JSON.stringify(request)}\n`);
     });

@@ -42,12 +42,12 @@ const GRACE_MS = 1_000;
 const done = 'done';
 
 /**
- * The result of `work`, or `undefined` if it is not there after `limitMs`, or shortly after `outer` was aborted. The signal
+ * The result of `work`, or `undefined` if it is not there after `timeoutMs`, or shortly after `outer` was aborted. The signal
  * that `work` received is then aborted, and its later result is ignored. Rejects if `work` does.
  */
 export async function withTimeout<T extends object>(
   timer: Timer,
-  limitMs: number,
+  timeoutMs: number,
   work: (signal: AbortSignal) => Promise<T>,
   outer?: AbortSignal,
 ): Promise<T | undefined> {
@@ -63,10 +63,10 @@ export async function withTimeout<T extends object>(
   if (outer?.aborted === true) onOuterAbort();
   else outer?.addEventListener('abort', onOuterAbort, { once: true });
   const running = work(workAbort.signal);
-  const expired = timer.sleep(limitMs, limitAbort.signal).then(async () => {
+  const expired = timer.sleep(timeoutMs, limitAbort.signal).then(async () => {
     if (outer?.aborted !== true || isDone) return undefined;
     graceAbort = new AbortController();
-    await timer.sleep(Math.min(GRACE_MS, limitMs), graceAbort.signal);
+    await timer.sleep(Math.min(GRACE_MS, timeoutMs), graceAbort.signal);
     return undefined;
   });
   try {

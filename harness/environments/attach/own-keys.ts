@@ -14,7 +14,6 @@ export interface OwnKeys {
 /** More than the keys of a run. */
 const keysOfARun = 10_000;
 
-/** For people. */
 export const ownKeysInWords = `new ones for each run, which begin with faultline-; in transactions, keys that are numbers are above ${keysOfARun}`;
 
 export function ownKeys(): OwnKeys {
@@ -42,7 +41,7 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
   };
 }
 
-/** Of a transaction: name, key and value of each. */
+/** The micro-operations of a transaction: function, key and value. */
 type Operations = readonly (readonly [Json, Json, ...Json[]])[];
 
 function withPrefix(call: Call, { prefix }: OwnKeys): Call {

@@ -9,7 +9,7 @@ import { RequestChannel } from '../../core/process/request-channel.ts';
 import { type Ended, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import type { AgentProtocol, AskOf, ExitEvent, ReplyTo } from './agent-protocol.ts';
 
-const endLimitMs = 2_000;
+const endTimeoutMs = 2_000;
 
 export interface AgentListeners {
   onExit(exit: ExitEvent): void;
@@ -88,9 +88,9 @@ export class AgentConnection {
   async end(): Promise<boolean> {
     this.#isEnding = true;
     this.#leader.child.stdin?.end();
-    if (await this.#isOver(endLimitMs)) return true;
+    if (await this.#isOver(endTimeoutMs)) return true;
     killGroup(this.identity);
-    return this.#isOver(endLimitMs);
+    return this.#isOver(endTimeoutMs);
   }
 
   /** Kills the agent without waiting. */
@@ -99,8 +99,8 @@ export class AgentConnection {
     killGroup(this.identity);
   }
 
-  async #isOver(limitMs: number): Promise<boolean> {
-    const isOver = await eventually(() => livingInGroup(this.identity).length === 0, limitMs);
+  async #isOver(timeoutMs: number): Promise<boolean> {
+    const isOver = await eventually(() => livingInGroup(this.identity).length === 0, timeoutMs);
     if (isOver) await this.#ended;
     return isOver;
   }

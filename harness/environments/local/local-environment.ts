@@ -33,8 +33,8 @@ export interface LocalParts {
 }
 
 /** How long the agent may take to end all programs, in addition to their own time limits. */
-const endLimitMs = 10_000;
-const straggleLimitMs = 1_000;
+const endTimeoutMs = 10_000;
+const straggleTimeoutMs = 1_000;
 
 export class LocalEnvironment implements Environment {
   readonly name = 'local';
@@ -92,7 +92,7 @@ export class LocalEnvironment implements Environment {
     const { agent, directory, ledger, mark } = this.#parts;
     const lossWasReported = agent.lossIsReported;
     let failure: unknown;
-    await agent.ask({ kind: 'end' }, endLimitMs).catch((error: unknown) => {
+    await agent.ask({ kind: 'end' }, endTimeoutMs).catch((error: unknown) => {
       if (!lossWasReported && !this.#isAbandoned) failure = error;
     });
     // If the agent cannot end the programs, they are killed from here.
@@ -100,9 +100,9 @@ export class LocalEnvironment implements Environment {
     const groups = this.nodes.flatMap((node) => node.groups);
     const living = () => groups.flatMap(livingInGroup).map(({ pid }) => pid);
     groups.forEach(killGroup);
-    await eventually(() => living().length === 0, straggleLimitMs);
+    await eventually(() => living().length === 0, straggleTimeoutMs);
     // Processes that have left their group are found by their mark.
-    await killWithVariable(markVariable, mark, straggleLimitMs, directory);
+    await killWithVariable(markVariable, mark, straggleTimeoutMs, directory);
     await Promise.all(this.nodes.map((node) => node.removeClock()));
     const marked = livingWithVariable(markVariable, mark, directory).map(({ pid }) => pid);
     const left = new Set([...(agentIsGone ? [] : [agent.identity.pid]), ...living(), ...marked]);

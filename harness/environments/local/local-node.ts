@@ -17,7 +17,7 @@ import type {
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
-import { diskLimitMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
+import { diskTimeoutMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
 import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { joinedProgramPath } from '../../core/process/program-path.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
@@ -67,7 +67,7 @@ export class LocalNode implements Node {
 
   /** Gives its data a disk that can lose its power. */
   async addDisk(): Promise<void> {
-    const onDisk = (script: string) => this.run({ argv: ['sh', '-c', script] }, diskLimitMs);
+    const onDisk = (script: string) => this.run({ argv: ['sh', '-c', script] }, diskTimeoutMs);
     await onDisk(makeLossyDisk(join(this.#parts.directory, 'disk'), this.dataDirectory));
     this.power = {
       off: async () => {
@@ -113,7 +113,7 @@ export class LocalNode implements Node {
         node: this.name,
       });
     }
-    await this.run({ argv: ['find', this.dataDirectory, '-mindepth', '1', '-delete'] }, diskLimitMs);
+    await this.run({ argv: ['find', this.dataDirectory, '-mindepth', '1', '-delete'] }, diskTimeoutMs);
   }
 
   async start(command: Command): Promise<void> {

@@ -7,5 +7,5 @@ import { localEnvironment } from './provider.ts';
 environmentContract({
   provider: localEnvironment({ limits: { SIGTERM: 1_000 } }),
   command: contractCommand,
-  ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
+  ask: (node, request, timeoutMs) => askOverTcp(node.endpoint('client'), request, timeoutMs),
 });

@@ -26,7 +26,7 @@ export interface LocalOptions {
   readonly limits?: Partial<SignalLimits>;
 }
 
-const usualLimits: SignalLimits = {
+const defaultLimits: SignalLimits = {
   SIGKILL: 5_000,
   // etcd waits 7 s for another leader.
   SIGTERM: 20_000,
@@ -89,7 +89,7 @@ async function up(
       ledger,
       mark,
       onUnexpectedExit,
-      limits: { ...usualLimits, ...limits },
+      limits: { ...defaultLimits, ...limits },
     });
     if (wantsDisks) environment.noDisks = noMounts ?? (await addDisks(environment.nodes));
     if (needs?.includes('clock') === true && missingLocally('clock') === undefined)

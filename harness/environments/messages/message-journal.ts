@@ -7,8 +7,8 @@ import type { PassedMessage } from './message-network.ts';
 export const messagesFile = 'messages.jsonl';
 
 const bufferedLines = 500;
-const mostBytes = 100e6;
-const mostOfBody = 2_000;
+const maxBytes = 100e6;
+const maxOfBody = 2_000;
 
 export interface MessageJournal {
   add(message: PassedMessage): void;
@@ -35,7 +35,7 @@ export function messageJournal(folder: string): MessageJournal {
       if (file === undefined) return;
       lines.push(`${textOf(message)}\n`);
       if (lines.length >= bufferedLines) write();
-      if (bytes > mostBytes) close();
+      if (bytes > maxBytes) close();
     },
     close,
   };
@@ -44,6 +44,6 @@ export function messageJournal(folder: string): MessageJournal {
 /** A long body is cut off, and kept as text. */
 function textOf({ body, ...rest }: PassedMessage): string {
   const text = JSON.stringify(body);
-  if (text.length <= mostOfBody) return JSON.stringify({ ...rest, body });
-  return JSON.stringify({ ...rest, body: { type: body['type'] }, cutOff: text.slice(0, mostOfBody) });
+  if (text.length <= maxOfBody) return JSON.stringify({ ...rest, body });
+  return JSON.stringify({ ...rest, body: { type: body['type'] }, cutOff: text.slice(0, maxOfBody) });
 }

@@ -18,7 +18,7 @@ export interface Message {
 }
 
 export interface MessageNetworkOptions {
-  /** Of each message that no client sends or receives. */
+  /** The latency of each message that no client sends or receives. */
   readonly latencyMs: number;
   readonly stream: Stream;
 }
@@ -113,7 +113,7 @@ export class MessageNetwork {
     return inUse;
   }
 
-  /** Of all messages that no client sent or received. */
+  /** Counts the messages that no client sent or received. */
   get counts(): readonly MessageCount[] {
     return [...this.#counts.values()];
   }

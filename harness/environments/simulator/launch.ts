@@ -67,7 +67,7 @@ export interface EndedSimulation {
   readonly facts?: SimulationFacts;
 }
 
-/** The same for every user, since programs see it. */
+/** A fixed path for every user, because the simulated processes see it. */
 const root = '/var/tmp/faultline-simulation';
 const lab = `${root}/lab`;
 const factsFile = 'simulation.json';
@@ -163,7 +163,7 @@ async function takeRunFolder(copied: string, folder: string): Promise<void> {
   await rm(copied, { recursive: true, force: true });
 }
 
-/** The same in every shell: programs with other variables use other memory, which changes a run. */
+/** Does not depend on the user's shell: other variables would change the memory layout, and with it the run. */
 function labEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
   const { PATH = '', HOME = '/' } = process.env;
   const all = {

@@ -30,7 +30,7 @@ import { simulatedClock } from './simulated-clock.ts';
 /** In the environment of a program: the simulator starts it on this machine, and its children too. */
 const machineVariable = 'SIM_MACHINE';
 /** etcd waits 7 s for another leader before it ends. */
-const signalLimitMs = 20_000;
+const signalTimeoutMs = 20_000;
 /** An event of the simulator and how many of them may pass; undefined: any moment. */
 type Moment = readonly [event: string, maxEvents: number] | undefined;
 /** As a reply leaves, between a write and its sync, or among messages to other nodes. */
@@ -45,9 +45,9 @@ const killMoments: readonly Moment[] = [
 /** Also during a write that can be torn, and as a reply leaves while nothing syncs the unsynced data. */
 const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
 /** Idle programs have no such moments. */
-const momentLimitMs = 300;
+const momentTimeoutMs = 300;
 /** Small records seldom cross a sector boundary. */
-const multiSectorWriteLimitMs = 1000;
+const multiSectorWriteTimeoutMs = 1000;
 /** Programs that started less than this ago often end as their first message leaves, which may be a vote. */
 const youthMs = 300;
 
@@ -151,7 +151,7 @@ export class SimulatedMachine implements Node {
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
-  async run({ argv, env = {} }: Command, limitMs = 10_000): Promise<string> {
+  async run({ argv, env = {} }: Command, timeoutMs = 10_000): Promise<string> {
     const [file = '', ...args] = argv;
     const placed = this.#placed(env);
     const { exitCode, all } = await execa(file, args, {
@@ -160,7 +160,7 @@ export class SimulatedMachine implements Node {
       stdin: 'ignore',
       all: true,
       reject: false,
-      timeout: limitMs,
+      timeout: timeoutMs,
     });
     if (exitCode !== 0) throw commandError(this.name, argv, `exit code ${exitCode ?? 'none'}`, all);
     // Stores are not to blame for the loss of a configuration file that was written for them.
@@ -175,8 +175,8 @@ export class SimulatedMachine implements Node {
     if (ends) this.#isExitExpected = true;
     if (signal === 'SIGKILL') await this.#endAt(this.#momentToKill(), `kill ${this.name}`);
     const isDone =
-      (await signalProcesses(() => this.#processes(), signal, signalLimitMs)) &&
-      (!ends || (await eventually(() => this.#program === undefined, signalLimitMs)));
+      (await signalProcesses(() => this.#processes(), signal, signalTimeoutMs)) &&
+      (!ends || (await eventually(() => this.#program === undefined, signalTimeoutMs)));
     if (!isDone) throw this.#error(`after ${signal}, its program is ${await this.state()}`);
   }
 
@@ -214,7 +214,7 @@ export class SimulatedMachine implements Node {
       this.#isExitExpected = true;
       this.#isOff = true;
       await this.#endAt(this.#parts.moment.draw(this.name, powerMoments), `power ${this.name} off`);
-      if (!(await eventually(() => this.#program === undefined, signalLimitMs)))
+      if (!(await eventually(() => this.#program === undefined, signalTimeoutMs)))
         throw this.#error('its program is alive without power');
       // The process may have exited before the drawn moment came.
       order('power', this.name, 'off');
@@ -235,8 +235,8 @@ export class SimulatedMachine implements Node {
   async #endAt(moment: string | undefined, ending: string): Promise<void> {
     if (moment !== undefined) {
       order(`at ${moment}: ${ending}`);
-      const limitMs = moment.includes('multi-sector-writes') ? multiSectorWriteLimitMs : momentLimitMs;
-      if (await eventually(() => this.#program === undefined, limitMs)) return;
+      const timeoutMs = moment.includes('multi-sector-writes') ? multiSectorWriteTimeoutMs : momentTimeoutMs;
+      if (await eventually(() => this.#program === undefined, timeoutMs)) return;
     }
     order(ending);
   }

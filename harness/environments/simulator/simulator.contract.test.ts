@@ -55,7 +55,7 @@ else
   environmentContract({
     provider: linuxSimulator,
     command: contractCommand,
-    ask: (node, request, limitMs) => askOverTcp(node.endpoint('client'), request, limitMs),
+    ask: (node, request, timeoutMs) => askOverTcp(node.endpoint('client'), request, timeoutMs),
     resetsFirstPacket: true,
     skips,
   });

@@ -3,9 +3,9 @@
 
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
+import { defaultFaultsOf } from '../default-faults.ts';
 import { durationText } from '../duration.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../test-config.ts';
-import { usualNemesis } from '../usual-nemesis.ts';
 import type { TestTraits } from './scopes.ts';
 
 /** One line for each setting that the test does not use. */
@@ -19,7 +19,7 @@ export function ignoredSettingWarnings(config: TestConfig): readonly string[] {
 
 /** Throws UsageError for a warm-up that leaves no time for the faults. */
 export function refuseEndlessWarmUp(config: TestConfig): void {
-  const { warmUpMs, timeLimitMs, nemesis = usualNemesis(config) } = withDefaults(config);
+  const { warmUpMs, timeLimitMs, nemesis = defaultFaultsOf(config) } = withDefaults(config);
   if (warmUpMs === undefined || warmUpMs < timeLimitMs || nemesis.every((name) => name === 'none')) return;
   throw new UsageError(
     `--warm-up: ${durationText(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${durationText(timeLimitMs)}`,
@@ -27,7 +27,7 @@ export function refuseEndlessWarmUp(config: TestConfig): void {
 }
 
 function traitsOf(config: TestConfig): TestTraits {
-  const { environment, workload, bin, nemesis = usualNemesis(config) } = withDefaults(config);
+  const { environment, workload, bin, nemesis = defaultFaultsOf(config) } = withDefaults(config);
   const entry = allWorkloads.find(({ name }) => name === workload);
   const built = typeof workload === 'object' ? workload : entry?.make(smallestSize);
   return {

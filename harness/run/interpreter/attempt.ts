@@ -21,11 +21,11 @@ interface AttemptOptions<T> {
   readonly abort?: AbortController;
 }
 
-export interface Attempt {
+export interface TimedCall {
   /** Ends it as a timeout now, if it is still running. */
   giveUp(): void;
 }
-export function attempt<T>(options: AttemptOptions<T>): Attempt {
+export function attempt<T>(options: AttemptOptions<T>): TimedCall {
   const { timers, timeoutMs, act, ended, late, abort = new AbortController() } = options;
   let over = false;
   let cancel: Cancel | undefined;

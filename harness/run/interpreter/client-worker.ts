@@ -3,7 +3,7 @@
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Client } from '../../core/system.ts';
 import type { Timers } from '../../core/time/run-time.ts';
-import { type Attempt, type AttemptEnd, attempt } from './attempt.ts';
+import { type AttemptEnd, attempt, type TimedCall } from './attempt.ts';
 
 export type CallEnd =
   /** No client could be opened, so nothing was sent. */
@@ -26,7 +26,7 @@ export type ClientWorker = ReturnType<typeof clientWorker>;
 
 export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }: ClientWorkerOptions) {
   let current: Client | undefined;
-  let opening: Attempt | undefined;
+  let opening: TimedCall | undefined;
   /** Reused for all calls until it is aborted. */
   let abort = new AbortController();
 

@@ -13,7 +13,7 @@ import type { OpGenerator, Planned, Thread } from '../generator/generator.ts';
 import { Roster } from '../generator/thread-roster.ts';
 import { askNext, updateWith } from '../generator/validate.ts';
 import type { Nemesis } from '../nemesis/nemesis.ts';
-import { type Attempt, attempt } from './attempt.ts';
+import { attempt, type TimedCall } from './attempt.ts';
 import {
   type CallEnd,
   type ClientWorker,
@@ -91,7 +91,7 @@ class Interpretation {
   /** The generator is not asked any more. */
   #closing = false;
   #problem: { readonly error: unknown } | undefined;
-  #openFault: Attempt | undefined;
+  #openFault: TimedCall | undefined;
   #cancelWait: Cancel | undefined;
   #cancelFaultDeadline: Cancel | undefined;
   #faultWasCutShort = false;

@@ -8,7 +8,7 @@ import { findLeaders } from './find-leaders.ts';
 import type { FaultOutcome } from './nemesis.ts';
 
 const POLL_MS = 200;
-const LIMIT_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const SERVE_MS = 2_000;
 
 /**
@@ -17,7 +17,7 @@ const SERVE_MS = 2_000;
  */
 export function awaitLeader(
   { environment, system, timer }: Pick<FaultContext, 'environment' | 'system' | 'timer'>,
-  limitMs = LIMIT_MS,
+  limitMs = TIMEOUT_MS,
 ): NamedNemesis {
   return {
     name: 'await-leader',

@@ -73,7 +73,7 @@ export function runningNodes({ environment, nodeStates }: FaultContext): readonl
   return environment.nodes.filter(({ name }) => nodeStates.state(name) === 'running');
 }
 
-/** Those of them that the fault `membership` has not removed. */
+/** The running nodes that the fault `membership` has not removed. */
 export function runningMembers(context: FaultContext): readonly Node[] {
   return runningNodes(context).filter(({ name }) => !context.nodeStates.has(name, 'removed'));
 }

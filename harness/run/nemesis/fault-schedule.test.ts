@@ -120,7 +120,7 @@ describe('the schedule of a fault', () => {
   it.each([
     [3_000, 2_000],
     [400, 400],
-  ])('with an interval of %i ms a fault lasts at least %i ms', (intervalMs, leastMs) => {
+  ])('with an interval of %i ms a fault lasts at least %i ms', (intervalMs, minMs) => {
     const context = { ...new FakeCluster(3).context(), intervalMs };
     const injections = [{ call: { f: 'kill' }, weight: 1, breaksQuorum: true }];
     const { generator } = scheduled(context, Stream.of(1), injections, { f: 'unkill' });
@@ -128,7 +128,7 @@ describe('the schedule of a fault', () => {
     const held = ops.flatMap((op, i) =>
       op.f === 'unkill' && op.type === 'invoke' ? [(op.time - (ops[i - 1]?.time ?? 0)) / nanosPerMs] : [],
     );
-    expect(Math.min(...held)).toBe(leastMs);
+    expect(Math.min(...held)).toBe(minMs);
   });
 
   it('leaves a gap of at least half an interval between a repair and the next injection', () => {

@@ -109,8 +109,8 @@ describe('recovery', () => {
               if (from === to) continue;
               const link = `${from}→${to}`;
               const kinds = [...shaped].filter(([, held]) => held.includes(link)).map(([name]) => name);
-              const wished = cut.has(link) ? 'silent' : (kinds[0] ?? 'passes');
-              expect(cluster.net.fares(from, to), `${link} after ${JSON.stringify(each)}`).toBe(wished);
+              const preferred = cut.has(link) ? 'silent' : (kinds[0] ?? 'passes');
+              expect(cluster.net.fares(from, to), `${link} after ${JSON.stringify(each)}`).toBe(preferred);
             }
           }
         }

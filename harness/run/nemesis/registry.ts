@@ -65,7 +65,7 @@ export interface FaultNameOptions {
   readonly flag?: string;
   /** The faults that `all` stands for; default the usual ones. */
   readonly all?: readonly string[];
-  /** Those that the system brings along. */
+  /** The faults that the system's adapter defines. */
   readonly own?: readonly string[];
 }
 
@@ -130,7 +130,7 @@ export function programsHit(faults: readonly string[], targets: readonly NodeNam
   return { ended: faults.some(killsProcess) ? targets : [], paused: isPaused ? targets : [] };
 }
 
-export function leastNodes(name: string): FaultTraits['minNodes'] {
+export function minNodesOf(name: string): FaultTraits['minNodes'] {
   return faultTraits(name).minNodes;
 }
 

@@ -24,7 +24,7 @@ const usual: Layout = { gutter: 92, rowHeight: 58 };
 const narrow: Layout = { gutter: 14, rowHeight: 66 };
 const barHeight = 32;
 const characterWidth = 7.6;
-/** Of the names of processes. */
+/** The width of a character in the name of a process. */
 const boldWidth = 7.2;
 
 interface Bar {

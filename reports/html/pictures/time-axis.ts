@@ -32,17 +32,17 @@ export function timeAxis(from: number, to: number, left: number = frame.left): T
   };
 }
 
-/** A distance of 1, 2 or 5 times a power of ten, by which about `wished` numbers lie between two values. */
-function tickStep(from: number, to: number, wished: number): number {
-  const raw = (to - from) / wished;
+/** A distance of 1, 2 or 5 times a power of ten, by which about `preferred` numbers lie between two values. */
+function tickStep(from: number, to: number, preferred: number): number {
+  const raw = (to - from) / preferred;
   if (!(raw > 0) || !Number.isFinite(raw)) return 0;
   const power = 10 ** Math.floor(Math.log10(raw));
   return [1, 2, 5, 10].map((factor) => factor * power).find((candidate) => candidate >= raw) ?? raw;
 }
 
-/** The round numbers between two values, about `wished` of them. */
-export function ticks(from: number, to: number, wished: number): number[] {
-  const step = tickStep(from, to, wished);
+/** The round numbers between two values, about `preferred` of them. */
+export function ticks(from: number, to: number, preferred: number): number[] {
+  const step = tickStep(from, to, preferred);
   if (step === 0) return [from];
   const result: number[] = [];
   for (let i = Math.ceil(from / step - 1e-9); i * step <= to + step * 1e-9; i++) result.push(i * step);
@@ -54,11 +54,11 @@ export function place(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Round times in nanoseconds between two moments, about `wished` of them, with as many decimals as needed to distinguish them. */
-export function timeMarks(from: number, to: number, wished: number): { time: number; text: string }[] {
-  const seconds = ticks(from / 1e9, to / 1e9, wished);
+/** Round times in nanoseconds between two moments, about `preferred` of them, with as many decimals as needed to distinguish them. */
+export function timeMarks(from: number, to: number, preferred: number): { time: number; text: string }[] {
+  const seconds = ticks(from / 1e9, to / 1e9, preferred);
   // A lone mark needs as many as if there were others.
-  const step = tickStep(from / 1e9, to / 1e9, wished) || 1;
+  const step = tickStep(from / 1e9, to / 1e9, preferred) || 1;
   const decimals = Math.min(9, Math.max(0, -Math.floor(Math.log10(step) + 1e-9)));
   return seconds.map((s) => ({ time: s * 1e9, text: `${s.toFixed(decimals)} s` }));
 }

@@ -13,7 +13,7 @@ import type { ComparedRun } from './comparison.ts';
 
 const plotHeight = 150;
 const titleHeight = 32;
-const mostWindows = 120;
+const maxWindows = 120;
 /** Fewer in a window would interrupt the lines. */
 const operationsInWindow = 5;
 
@@ -32,7 +32,7 @@ export function overlay(pair: readonly [ComparedRun, ComparedRun]): Html | undef
   if (facts.some(({ operations }) => operations === 0) || pair.some(({ plan }) => plan.timeless))
     return undefined;
   const fewest = Math.min(...facts.map(({ operations }) => operations));
-  const windowCount = Math.min(mostWindows, Math.max(10, fewest / operationsInWindow));
+  const windowCount = Math.min(maxWindows, Math.max(10, fewest / operationsInWindow));
   // Of equal length, so that rates are measured alike.
   const windows = pair.map(({ history }, i) => {
     const own = facts[i] as (typeof facts)[number];

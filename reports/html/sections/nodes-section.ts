@@ -6,8 +6,8 @@ import { type Html, html } from '../escape.ts';
 import { nodesPicture } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';
 
-/** Of more nodes, only those with events are drawn. */
-const mostNodes = 25;
+/** In larger clusters, only nodes with events are drawn. */
+const maxNodes = 25;
 
 /** Undefined if nothing is known about any node. */
 export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined {
@@ -19,7 +19,7 @@ export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined
     x: certainAt(history, found),
     sentence: found.sentence,
   }));
-  const shown = strips.length <= mostNodes ? strips : known.slice(0, mostNodes);
+  const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
   return html`${nodesPicture(shown, spans, marks, end)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from the start of its injection to its confirmed heal. ${
     watched?.leaders.length

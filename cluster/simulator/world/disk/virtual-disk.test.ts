@@ -227,7 +227,7 @@ describe('a virtual disk', () => {
       await done(file.sync());
       return time.nowUs - begunUs;
     };
-    expect(await tookUs()).toBeGreaterThanOrEqual(calmProfile.disk.leastSyncUs);
+    expect(await tookUs()).toBeGreaterThanOrEqual(calmProfile.disk.minSyncUs);
   });
 
   test('a lock is released when its program ends, and excludes other programs until then', async () => {

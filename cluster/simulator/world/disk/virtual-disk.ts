@@ -116,10 +116,10 @@ export class VirtualDisk {
   nextSyncUs(): number {
     const n = this.#syncs;
     this.#syncs += 1;
-    const { leastSyncUs, spreadSyncUs, tailSyncUs, stallProbability, stallUs } = this.#profile;
+    const { minSyncUs, spreadSyncUs, tailSyncUs, stallProbability, stallUs } = this.#profile;
     const us = this.#decider('sync').amount(
       n,
-      (draw) => leastSyncUs + heavyTailed(draw, spreadSyncUs, tailSyncUs),
+      (draw) => minSyncUs + heavyTailed(draw, spreadSyncUs, tailSyncUs),
     );
     if (stallProbability === 0 || !this.#decider('stall').isOdd(n, stallProbability)) return us;
     return us + this.#decider('stall-us').amount(n, (draw) => Math.floor(draw * stallUs));

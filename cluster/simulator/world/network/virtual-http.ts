@@ -1,9 +1,9 @@
 // HTTP between clients and programs. Complete requests and replies are the messages of a connection.
 
 import type {
-  Attempt,
   HttpRequest as HttpCall,
   HttpChannel,
+  HttpResult,
 } from '../../../../harness/core/http-transport.ts';
 import type { HttpReply, HttpRequest, Listener } from '../../../server/host.ts';
 import type { ProgramRun } from '../program-run.ts';
@@ -18,13 +18,13 @@ type Dial = (events: EndEvents<HttpMessage> & { onOpen(): void }) => End<HttpMes
 /** Approximate size of the request line or status line with the headers. */
 const headBytes = 120;
 /** When a server closes, it disconnects the remaining clients after this time. */
-const closePatienceUs = 1_000_000;
+const closeTimeoutUs = 1_000_000;
 
 export class HttpClient implements HttpChannel {
   readonly #dial: Dial;
   #end: End<HttpMessage> | undefined;
   /** Ends the current attempt. */
-  #settle: ((attempt: Attempt) => void) | undefined;
+  #settle: ((attempt: HttpResult) => void) | undefined;
 
   constructor(dial: Dial) {
     this.#dial = dial;
@@ -63,7 +63,7 @@ export class HttpClient implements HttpChannel {
     });
   }
 
-  async attempt(call: HttpCall, signal: AbortSignal): Promise<Attempt> {
+  async attempt(call: HttpCall, signal: AbortSignal): Promise<HttpResult> {
     if (this.#settle !== undefined) throw new Error('a request is under way already');
     try {
       if (signal.aborted) throw abortError(signal);
@@ -138,7 +138,7 @@ export function serveHttp(
       return new Promise((resolve) => {
         closed = resolve;
         for (const end of ends.keys()) owe(end, 0);
-        void programRun.later(closePatienceUs, () => {
+        void programRun.later(closeTimeoutUs, () => {
           for (const end of ends.keys()) end.close('closed', 'closed');
         });
       });

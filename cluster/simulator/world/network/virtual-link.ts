@@ -71,9 +71,9 @@ export class VirtualLink implements Link {
   delayUs(nowUs: number, bytes: number): number | undefined {
     const n = this.#messages;
     this.#messages += 1;
-    const { lossProbability, resetProbability, leastUs, spreadUs, tailUs } = this.#profile;
+    const { lossProbability, resetProbability, minUs, spreadUs, tailUs } = this.#profile;
     if (this.#isOdd('reset', n, resetProbability)) return undefined;
-    const us = this.#decider('delay').amount(n, (draw) => leastUs + heavyTailed(draw, spreadUs, tailUs));
+    const us = this.#decider('delay').amount(n, (draw) => minUs + heavyTailed(draw, spreadUs, tailUs));
     return us + this.#retransmissionUs('loss', n, lossProbability) + this.#ruledUs(nowUs, n, bytes);
   }
 

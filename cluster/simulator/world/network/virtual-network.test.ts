@@ -76,7 +76,7 @@ describe('streams between machines', () => {
   });
 
   test('messages in flight at the start of a cut are held too', async () => {
-    const lines = linesOf({ leastUs: 10_000 });
+    const lines = linesOf({ minUs: 10_000 });
     await lines.pass(50);
     write(lines, 'late');
     await lines.pass(5);

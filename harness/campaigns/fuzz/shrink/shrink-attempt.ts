@@ -7,7 +7,7 @@ import { type Finding, runTrial, type TrialResult } from '../trial/run-trial.ts'
 import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
 
-export interface Attempt {
+export interface ShrinkCandidate {
   readonly finding: Finding;
   readonly result: TrialResult;
   /** Descriptions of the triggered faults that acted before the finding. */
@@ -29,7 +29,7 @@ export async function attempt(
   trial: Trial,
   wanted: Finding,
   scenario?: Scenario,
-): Promise<Attempt | undefined> {
+): Promise<ShrinkCandidate | undefined> {
   let world: World | undefined;
   /** Start of the operations, in simulated time. */
   let zeroUs = 0;
@@ -84,7 +84,7 @@ export function sameKind({ findings }: TrialResult, wanted: Finding): Finding | 
 }
 
 /** Indices of the invocations in the smallest counterexample; empty if the finding names no operations. */
-export function operationsOfFinding({ result }: Attempt): ReadonlySet<number> {
+export function operationsOfFinding({ result }: ShrinkCandidate): ReadonlySet<number> {
   const [least] = (result.run.result.counterexamples ?? []).toSorted(
     (a, b) => a.operations.length - b.operations.length,
   );

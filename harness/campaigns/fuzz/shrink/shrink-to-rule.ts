@@ -6,7 +6,7 @@ import { sizeOf } from '../trial/scenario.ts';
 import { type ShrinkOptions, type Shrunk, shrinkTrial } from './shrink.ts';
 
 /** Longer scenarios are hard to follow. */
-const mostOperations = 12;
+const maxOperations = 12;
 /** Share of the time budget for the original finding. */
 const firstShare = 0.7;
 
@@ -30,7 +30,7 @@ export async function shrinkToRule(
     ...(onBetter && { onBetter }),
   });
   const first = await shrinkTrial(kept, options(kept.finding.kind === 'invariant' ? 1 : firstShare));
-  if (sizeOf(first.scenario).operations <= mostOperations || elapsed() >= 1) return first;
+  if (sizeOf(first.scenario).operations <= maxOperations || elapsed() >= 1) return first;
   const { trial, scenario, rule } = first;
   const again = { ...kept, trial, scenario, finding: rule ?? first.finding };
   const second = await shrinkTrial(again, options(1));

@@ -7,7 +7,7 @@ import { sizeOf } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
 import { shrinkTrial } from './shrink.ts';
 
-const limitMs = 120_000;
+const timeoutMs = 120_000;
 
 /** A short trial with faults that the bug does not need. */
 const trial: Trial = {
@@ -45,7 +45,7 @@ describe('shrinking', () => {
       expect(trace.match(/<== contradiction/g)).toHaveLength(1);
       expect(trace.indexOf('contradict each other')).toBeGreaterThan(trace.indexOf('<== contradiction'));
     },
-    limitMs,
+    timeoutMs,
   );
 
   it(
@@ -61,7 +61,7 @@ describe('shrinking', () => {
       expect(sizeOf(shrunk.scenario).operations).toBeGreaterThan(3);
       expect(shrunk.finding.kind).toBe('violation');
     },
-    limitMs,
+    timeoutMs,
   );
 
   it(
@@ -71,7 +71,7 @@ describe('shrinking', () => {
       const none = shrinkTrial({ ...kept, trial: { ...proper, timeLimitMs: 500 } }, always);
       await expect(none).rejects.toThrow(UsageError);
     },
-    limitMs,
+    timeoutMs,
   );
 });
 
@@ -84,5 +84,5 @@ it(
     expect(Math.max(...times) - Math.min(...times)).toBeLessThanOrEqual(3);
     expect(trace.join('\n')).toContain('Finding: ');
   },
-  limitMs,
+  timeoutMs,
 );

@@ -10,7 +10,7 @@ import type { Scenario, ScenarioCall } from '../trial/scenario.ts';
 import type { Trial } from '../trial/trial.ts';
 import { ddmin } from './ddmin.ts';
 import { recordedCalls } from './recorded-scenario.ts';
-import { type Attempt, attempt, operationsOfFinding, sameKind } from './shrink-attempt.ts';
+import { attempt, operationsOfFinding, type ShrinkCandidate, sameKind } from './shrink-attempt.ts';
 
 export interface Shrunk {
   readonly trial: Trial;
@@ -38,7 +38,7 @@ interface Candidate {
 
 /** Seeds to try for the initial scenario: the finding can also depend on random choices of the world. */
 const firstTries = 12;
-/** The same after a large step. */
+/** The number of seeds to try after a large step. */
 const seedsOfJump = 6;
 /** With at most this many parts, each step is a large one. */
 const few = 12;
@@ -86,7 +86,7 @@ const byTime = (calls: readonly ScenarioCall[]): readonly ScenarioCall[] =>
  * are first tried as plain steps of the nemesis. Each is tried with only the keys of the finding, since other keys seldom
  * matter, and then with all calls.
  */
-function* initialScenarios(trial: Trial, found: Attempt): Generator<Candidate> {
+function* initialScenarios(trial: Trial, found: ShrinkCandidate): Generator<Candidate> {
   const { concurrency, seed, world } = trial;
   const { finding, result, triggered, until } = found;
   const { history, plan } = result.run;
@@ -112,11 +112,15 @@ function* initialScenarios(trial: Trial, found: Attempt): Generator<Candidate> {
 class Shrinking {
   readonly #wanted: Finding;
   readonly #options: ShrinkOptions;
-  #best: Candidate & { readonly attempt: Attempt };
+  #best: Candidate & { readonly attempt: ShrinkCandidate };
   /** Scenarios that were tried, so that none is run twice. */
   readonly #tried = new Set<string>();
 
-  constructor(best: Candidate & { readonly attempt: Attempt }, wanted: Finding, options: ShrinkOptions) {
+  constructor(
+    best: Candidate & { readonly attempt: ShrinkCandidate },
+    wanted: Finding,
+    options: ShrinkOptions,
+  ) {
     this.#best = best;
     this.#wanted = wanted;
     this.#options = options;

@@ -6,7 +6,7 @@ import { findingsOfMutant } from './findings-of-mutant.ts';
 import { runTrial } from './run-trial.ts';
 import { drawTrial } from './trial.ts';
 
-const limitMs = 240_000;
+const timeoutMs = 240_000;
 
 const trial = { ...drawTrial(1, mutantNamed('no-noop')), timeLimitMs: 4_000 };
 
@@ -24,7 +24,7 @@ describe('a finding', () => {
       expect(result.findings.map(({ kind }) => kind)).toEqual(['harness']);
       expect(await findingsOfMutant(trial, async () => result.findings)).toEqual([]);
     },
-    limitMs,
+    timeoutMs,
   );
 
   it(
@@ -38,6 +38,6 @@ describe('a finding', () => {
       });
       expect(findings.map(({ kind }) => kind)).toEqual(['storm']);
     },
-    limitMs,
+    timeoutMs,
   );
 });

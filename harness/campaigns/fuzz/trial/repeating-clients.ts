@@ -18,7 +18,7 @@ const forgotten: readonly (string | undefined)[] = ['unknown-session', 'forgotte
 /** The cluster answered such a call: only the client, which waited too long between its attempts, does not know the outcome. */
 export const wasForgotten = ({ error }: Pick<Op, 'error'>): boolean =>
   error?.code === 'gave-up' && forgotten.some((code) => code !== undefined && error.message?.endsWith(code));
-const longestPauseMs = 400;
+const maxPauseMs = 400;
 /** Share of retries that go to a random node. */
 const elsewhereShare = 0.3;
 
@@ -60,7 +60,7 @@ export function withRepeatingClients(system: System, options: RetryOptions, stre
           }
           const isDecided = outcome?.type === 'ok' || decided.includes(code);
           if (outcome !== undefined && isDecided && random.integer(100) >= lostPercent) return outcome;
-          await time.sleep(1 + random.integer(longestPauseMs), abort);
+          await time.sleep(1 + random.integer(maxPauseMs), abort);
         }
         return failure(call, 'gave-up');
       };

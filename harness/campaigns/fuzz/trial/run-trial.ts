@@ -13,7 +13,7 @@ import type { ProgramMaker } from '../../../../cluster/simulator/simulated-node.
 import {
   calmProfile,
   lateNetwork,
-  mostDrift,
+  maxDrift,
   type Profile,
   roughProfile,
   stallingDisk,
@@ -188,17 +188,17 @@ function nodeOf({ isControl = false, keepEntries, chunkLength, mutant }: Trial):
 }
 
 /** The program's default size of log files would be megabytes of zeros that are read at every start, a tenth of the time of a trial. */
-const usualSegmentBytes = 256 * 1024;
+const defaultSegmentBytes = 256 * 1024;
 
 /** Leases are as long as the clocks allow, so that no safety margin hides a bug in their computation. */
 function systemOf(trial: Trial, { clock }: Profile): System {
-  const { mutant, snapshotEvery, segmentBytes = usualSegmentBytes, leases, repeating, seed } = trial;
+  const { mutant, snapshotEvery, segmentBytes = defaultSegmentBytes, leases, repeating, seed } = trial;
   // Removes `objects`, which limits the calls of users: a trial also appends to lists.
   const { objects: _, ...system } = registerSystem({
     ...(mutant === undefined ? {} : { mutant }),
     ...(snapshotEvery === undefined ? {} : { snapshotEvery }),
     // Rounded up to the precision of the node's option.
-    ...(leases && { reads: 'lease', leaseDriftBound: Math.ceil(mostDrift(clock) * 1e6) / 1e6 }),
+    ...(leases && { reads: 'lease', leaseDriftBound: Math.ceil(maxDrift(clock) * 1e6) / 1e6 }),
     segmentBytes,
   });
   return repeating === undefined

@@ -34,7 +34,7 @@ export const scenarioShape = v.strictObject({
   nodes: v.pipe(v.array(v.string()), v.minLength(1), v.readonly()),
   /** Number of client threads. Thread t uses node t modulo the number of nodes. */
   concurrency: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
-  /** For random choices without a list. */
+  /** The seed of the random choices that the scenario does not list. */
   seed: count,
   world: v.picklist(['calm', 'rough']),
   /** Random choices by place, see cluster/simulator/world/decisions.ts. Without it, the seed decides them all. */

@@ -4,13 +4,13 @@ import { plural } from '../../../../reports/text/safe-text.ts';
 import { type FaultRound, hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf, kindOfRound } from '../figures.ts';
 import { msText, spreadText } from '../measured-values.ts';
-import type { Experiment, ExperimentResult, Judgement, Plot, PromiseType, Round } from '../scorecard.ts';
+import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType, Round } from '../scorecard.ts';
 import { troubleIn, unmeasuredIn } from './conclusions.ts';
 import { randomSchedules } from './safety.ts';
 
 /** A failover that takes longer counts as none, and as this long in the values. */
-const PATIENCE_MS = 10_000;
-const minority = { faultMs: PATIENCE_MS, healthyMs: 2_500 };
+const TIMEOUT_MS = 10_000;
+const minority = { faultMs: TIMEOUT_MS, healthyMs: 2_500 };
 const majority = { faultMs: 4_000, healthyMs: 4_000 };
 const rounds = {
   kill: ['primaries', 'minority', 'one', 'primaries'],
@@ -65,7 +65,7 @@ function withoutMajority(fault: FaultName, nodes: readonly string[]): readonly F
   return roundsOf(fault, [fault === 'partition' ? nodes.map((node) => [node]) : 'majority'], majority);
 }
 
-function judgeRounds(results: readonly ExperimentResult[]): Judgement {
+function judgeRounds(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds);
   const [kept, lost] = [
     rounds.filter((round) => round.hasMajority),
@@ -85,7 +85,7 @@ function judgeRounds(results: readonly ExperimentResult[]): Judgement {
   if (first !== undefined)
     return {
       standing: 'broken',
-      sentence: `in ${stuck.length} of ${plural(kept.length, 'round')} the rate did not come back to 90 % within ${msText(PATIENCE_MS)} while a majority could talk, such as under ${first.fault} (${first.target})`,
+      sentence: `in ${stuck.length} of ${plural(kept.length, 'round')} the rate did not come back to 90 % within ${msText(TIMEOUT_MS)} while a majority could talk, such as under ${first.fault} (${first.target})`,
       plot,
     };
   const progress = lost.reduce((sum, { withoutMajority }) => sum + withoutMajority, 0);
@@ -105,7 +105,7 @@ function judgeRounds(results: readonly ExperimentResult[]): Judgement {
   };
 }
 
-function recoveryTime({ recoveredMs = PATIENCE_MS }: Round): number {
+function recoveryTime({ recoveredMs = TIMEOUT_MS }: Round): number {
   return recoveredMs;
 }
 

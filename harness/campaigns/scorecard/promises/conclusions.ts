@@ -1,10 +1,10 @@
 // What the verdicts of runs say about a promise, whatever it promises.
 
 import { plural } from '../../../../reports/text/safe-text.ts';
-import type { ExperimentResult, Judgement, PromiseType } from '../scorecard.ts';
+import type { Assessment, ExperimentResult, PromiseType } from '../scorecard.ts';
 
 /** The judgement where a run found a violation or came to no verdict; undefined: all are valid. */
-export function troubleIn(results: readonly ExperimentResult[]): Judgement | undefined {
+export function troubleIn(results: readonly ExperimentResult[]): Assessment | undefined {
   const violations = results.filter(({ conclusion }) => conclusion === 'violation');
   const [first] = violations;
   if (first !== undefined) {
@@ -18,7 +18,7 @@ export function troubleIn(results: readonly ExperimentResult[]): Judgement | und
 }
 
 /** For promises on speed: a violation says nothing about them, and other rows report it. */
-export function unmeasuredIn(results: readonly ExperimentResult[]): Judgement | undefined {
+export function unmeasuredIn(results: readonly ExperimentResult[]): Assessment | undefined {
   return troubleIn(
     results.map((result) =>
       result.conclusion === 'violation' ? { ...result, conclusion: 'valid' } : result,
@@ -27,7 +27,7 @@ export function unmeasuredIn(results: readonly ExperimentResult[]): Judgement | 
 }
 
 /** A fault that cannot be asked for is named, and the promise is judged by the others. */
-export function safeUnderAll(results: readonly ExperimentResult[]): Judgement {
+export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
   const made = results.filter(({ conclusion }) => conclusion !== 'refused');
   const trouble = troubleIn(made.length === 0 ? refused : made);
@@ -39,7 +39,7 @@ export function safeUnderAll(results: readonly ExperimentResult[]): Judgement {
 }
 
 /** For promises that runs with a violation cannot show: the violation itself counts as one of safety alone. */
-export function shownIfSafe(results: readonly ExperimentResult[]): Judgement {
+export function shownIfSafe(results: readonly ExperimentResult[]): Assessment {
   const judgement = safeUnderAll(results);
   if (judgement.standing !== 'broken') return judgement;
   return { standing: 'not-shown', sentence: 'a run is not safe, see the promise on safety' };

@@ -6,7 +6,7 @@ import { plural } from '../../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { roundsOf } from '../fault-rounds.ts';
 import { medianOf, valueText } from '../measured-values.ts';
-import type { Experiment, ExperimentResult, Judgement, PromiseType, Setting } from '../scorecard.ts';
+import type { Assessment, Experiment, ExperimentResult, PromiseType, Setting } from '../scorecard.ts';
 import { sideBySide } from '../side-by-side-system.ts';
 import { shownIfSafe } from './conclusions.ts';
 import { safetyUnder } from './safety.ts';
@@ -66,7 +66,7 @@ function speed(names: readonly string[], { system, environment, seed }: Setting)
   };
 }
 
-function judgeReads([first, ...others]: readonly ExperimentResult[]): Judgement {
+function judgeReads([first, ...others]: readonly ExperimentResult[]): Assessment {
   const judgement = shownIfSafe(first === undefined ? [] : [first]);
   if (judgement.standing === 'not-shown') return judgement;
   const loads = others.flatMap(({ conclusion, loads: all = [] }) => (hasVerdict(conclusion) ? all : []));
@@ -77,12 +77,12 @@ function judgeReads([first, ...others]: readonly ExperimentResult[]): Judgement 
   const gains = (i: number) => rates(i + 1).map((rate, phase) => rate / (strong[phase] ?? NaN));
   const sentences = weak.map((result, i) => {
     const [own, usual] = [medianOf(rates(i + 1)), medianOf(strong)];
-    const [ownText, usualText] = [own, usual].map((rate) => valueText(rate, 'per second'));
+    const [ownText, defaultText] = [own, usual].map((rate) => valueText(rate, 'per second'));
     const gain =
       loads.length === 0
         ? []
         : [
-            `In the same run it did ${(own / usual).toFixed(2)} times as much (${ownText}, against ${usualText})`,
+            `In the same run it did ${(own / usual).toFixed(2)} times as much (${ownText}, against ${defaultText})`,
           ];
     return `${nameOf(result)}: ${[whatItKeeps(result), ...gain].join(' ').replace(/\.$/, '')}`;
   });

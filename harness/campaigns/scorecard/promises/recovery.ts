@@ -5,7 +5,7 @@ import { plural } from '../../../../reports/text/safe-text.ts';
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf } from '../figures.ts';
 import { msText, spreadText } from '../measured-values.ts';
-import type { Experiment, ExperimentResult, Judgement, Plot, PromiseType } from '../scorecard.ts';
+import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType } from '../scorecard.ts';
 import { refusals, shownIfSafe } from './conclusions.ts';
 
 /** A node that does not serve again within the healthy time has not recovered, and counts as this long in the values. */
@@ -67,7 +67,7 @@ const labelsOfAll: Readonly<Record<string, string>> = {
   kill: 'all nodes killed, log replayed',
 };
 
-function judgeRecovery(results: readonly ExperimentResult[]): Judgement {
+function judgeRecovery(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds);
   const plot: Plot = {
     title: 'Time from the restart until every node served again, by round',

@@ -8,7 +8,7 @@ import { figuresOf } from '../figures.ts';
 import type { LoadPhase, LoadResult } from '../load.ts';
 import { medianOf, valueText } from '../measured-values.ts';
 import { fitScalability } from '../scalability-law.ts';
-import type { Experiment, ExperimentResult, Judgement, Plot, PromiseType, Setting } from '../scorecard.ts';
+import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType, Setting } from '../scorecard.ts';
 import { refusals, unmeasuredIn } from './conclusions.ts';
 
 /** The cost model of simulated nodes: each message, timer and finished write occupies the processor for this long. */
@@ -19,18 +19,18 @@ const RUNS = 5;
 const REPEATS_IN_RUN = 2;
 const SIMULATED_REPEATS = 6;
 const manyClients = 64;
-const mostClients = 256;
-const clientCounts = [1, 2, 4, 8, 16, 32, 64, 128, mostClients];
+const maxClients = 256;
+const clientCounts = [1, 2, 4, 8, 16, 32, 64, 128, maxClients];
 /** The same register with its keys divided among several Raft groups, whose leaders share the work. */
 const sharded = 'register-sharded';
-const shardedLabel = `${mostClients} clients, 4 Raft groups`;
+const shardedLabel = `${maxClients} clients, 4 Raft groups`;
 const clusterSizes = [1, 3, 5, 7];
 /** The rate with the most clients, as a share of the best rate. */
-const LEAST_KEPT = 0.8;
+const MIN_KEPT = 0.8;
 /** The best rate, compared with that of one client. */
-const LEAST_GROWTH = 2;
+const MIN_GROWTH = 2;
 /** The rate when all nodes serve, compared with that of one. */
-const LEAST_GAIN = 1.2;
+const MIN_GAIN = 1.2;
 /** The share of processor time from which on the machine is the limit. */
 const BUSY = 0.9;
 
@@ -57,7 +57,7 @@ export const scaling: PromiseType = {
               'groups',
               run,
               setting,
-              () => [{ label: shardedLabel, ms, clients: mostClients }],
+              () => [{ label: shardedLabel, ms, clients: maxClients }],
               sharded,
             ),
           ]
@@ -111,7 +111,7 @@ function reading(ms: number, nodes: number): readonly LoadPhase[] {
   ];
 }
 
-function judgeScaling(results: readonly ExperimentResult[]): Judgement {
+function judgeScaling(results: readonly ExperimentResult[]): Assessment {
   const main = results.filter(({ name }) => name.startsWith('scaling-clients'));
   const trouble = unmeasuredIn(main.length === 0 ? [] : [...main, ...results.filter(isMade)]);
   if (trouble !== undefined) return trouble;
@@ -148,7 +148,7 @@ function growthByClients(loads: readonly LoadResult[]) {
     `${rateText(best)} with ${counts[medians.indexOf(best)]}`,
   ];
   return {
-    isSeen: last / best >= LEAST_KEPT && best / least >= LEAST_GROWTH,
+    isSeen: last / best >= MIN_KEPT && best / least >= MIN_GROWTH,
     sentence: [...rates, ...(last === best ? [] : [`${rateText(last)} with ${counts.at(-1)}`])].join(', '),
   };
 }
@@ -170,13 +170,13 @@ function growthByNodes(groups: Plot['groups']) {
     },
     {
       what: 'Keys',
-      few: rateOf(`${mostClients} clients`),
+      few: rateOf(`${maxClients} clients`),
       where: 'in one Raft group',
       many: rateOf(shardedLabel),
       everywhere: 'in 4',
     },
   ].filter(({ few, many }) => few > 0 && many > 0);
-  const isSeen = comparisons.some(({ few, many }) => many / few >= LEAST_GAIN);
+  const isSeen = comparisons.some(({ few, many }) => many / few >= MIN_GAIN);
   return {
     isSeen,
     sentences: [

@@ -2,13 +2,13 @@
 
 import { roundsOf } from '../fault-rounds.ts';
 import { medianOf, quantile } from '../measured-values.ts';
-import type { ExperimentResult, Judgement, PromiseType, Round, Speed, Standing } from '../scorecard.ts';
+import type { Assessment, ExperimentResult, PromiseType, Round, Speed, Standing } from '../scorecard.ts';
 import { medianRange } from '../spread.ts';
 import { refusals, unmeasuredIn } from './conclusions.ts';
 
 const MOST = 1.3;
 const ROUNDS = 7;
-const LEAST_ROUNDS = 3;
+const MIN_ROUNDS = 3;
 /** 64 kbit a second, which is less than the entries of this load need: with faster links some rounds would show nothing. */
 const slowLinks = { targets: 'follower', bytesPerSecond: 8_000 };
 const brief = { faultMs: 2_000, healthyMs: 2_000 };
@@ -44,7 +44,7 @@ function speedUnderFault({ faulty, interruptionMs }: Round): Speed {
   return { perSecond: 1_000 / interruptionMs, p50Ms: interruptionMs, p99Ms: interruptionMs };
 }
 
-function judgeSpeed(results: readonly ExperimentResult[]): Judgement {
+function judgeSpeed(results: readonly ExperimentResult[]): Assessment {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
   const trouble = unmeasuredIn(
     refused.length === results.length ? refused : results.filter((each) => !refused.includes(each)),
@@ -53,7 +53,7 @@ function judgeSpeed(results: readonly ExperimentResult[]): Judgement {
   // A leader is no part of the rest.
   const followers = results.map(({ rounds }) => rounds.filter(({ hitLeader }) => !hitLeader));
   // Each fault is judged alone: one without an effect must not hide that of another.
-  const judged = followers.filter((rounds) => rounds.length >= LEAST_ROUNDS).map(compareRounds);
+  const judged = followers.filter((rounds) => rounds.length >= MIN_ROUNDS).map(compareRounds);
   const worst = (['broken', 'not-shown', 'held'] as const)
     .map((standing) => judged.find((each) => each.standing === standing))
     .find((each) => each !== undefined);
@@ -72,7 +72,7 @@ function judgeSpeed(results: readonly ExperimentResult[]): Judgement {
   };
 }
 
-/** Of rounds with the same fault. */
+/** Compares rounds that had the same fault. */
 function compareRounds(rounds: readonly Round[]) {
   // A cluster that is still silent after the fault before is compared with the healthy one at the beginning.
   const usual = rounds.find(({ healthy }) => healthy.perSecond > 0)?.healthy;

@@ -3,7 +3,7 @@
 
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf, kindOfRound } from '../figures.ts';
-import type { ExperimentResult, Judgement, Plot, PromiseType } from '../scorecard.ts';
+import type { Assessment, ExperimentResult, Plot, PromiseType } from '../scorecard.ts';
 import { shownIfSafe } from './conclusions.ts';
 
 const long = { faultMs: 3_000, healthyMs: 3_000 };
@@ -47,7 +47,7 @@ export const timing: PromiseType = {
   judge: judgeTiming,
 };
 
-function judgeTiming(results: readonly ExperimentResult[]): Judgement {
+function judgeTiming(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds).filter(({ fault }) => fault !== 'partition');
   const plot: Plot = {
     title: 'Longest time without a success while the fault was in force, by round',

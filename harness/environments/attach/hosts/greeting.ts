@@ -9,14 +9,14 @@ export interface Greeting {
 }
 
 /** `path`: the socket that leads there. */
-export async function greetingAt(path: string, limitMs: number): Promise<Greeting> {
+export async function greetingAt(path: string, timeoutMs: number): Promise<Greeting> {
   const begun = performance.now();
   const socket = connect({ path });
   const outcome = await new Promise<Greeting['outcome']>((resolve) => {
     socket.once('data', () => resolve('answered'));
     socket.once('error', () => resolve('ended'));
     socket.once('close', () => resolve('ended'));
-    socket.setTimeout(limitMs, () => resolve('silent'));
+    socket.setTimeout(timeoutMs, () => resolve('silent'));
   });
   socket.destroy();
   return { outcome, ms: Math.round(performance.now() - begun) };

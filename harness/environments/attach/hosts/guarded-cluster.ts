@@ -16,7 +16,7 @@ import type { HostRun } from './host-script.ts';
 import { probeHosts } from './probe-hosts.ts';
 
 export interface GuardedCluster {
-  /** That of the environment. */
+  /** The name of the environment. */
   readonly name: string;
   /** For people; undefined if no program was named, so that only links can be broken. */
   readonly program: string | undefined;
@@ -95,7 +95,7 @@ class JoinedNodes {
       nodes,
       probe: probeHosts(
         (name) => of(this.#nodes, name).helper,
-        (link, limitMs) => this.#access.greet(link, limitMs),
+        (link, timeoutMs) => this.#access.greet(link, timeoutMs),
       ),
     });
     this.#net = net;

@@ -33,16 +33,16 @@ export interface GuardedShellOptions extends ShellEvents {
 
 const beatMs = 500;
 /** Includes the start of a container. */
-const holdLimitMs = 300_000;
-const runLimitMs = 20_000;
-/** For the guard to undo everything. */
-const closeLimitMs = 30_000;
+const holdTimeoutMs = 300_000;
+const runTimeoutMs = 20_000;
+/** The time that the guard gets to undo everything. */
+const closeTimeoutMs = 30_000;
 
 export class GuardedShell implements Shell {
   readonly #options: GuardedShellOptions;
   readonly #process: ChildProcessWithoutNullStreams;
   readonly #ended: Promise<void>;
-  /** Until it is ready. */
+  /** The output before the shell became ready. */
   readonly #lines: string[] = [];
   readonly #commands = new ShellCommands((reason) => this.#error(reason));
   #errors = '';
@@ -96,16 +96,16 @@ export class GuardedShell implements Shell {
   }
 
   /** As root, with the functions of the run. Throws EnvironmentError if the guard has undone the run. */
-  async run(script: string, limitMs = runLimitMs): Promise<ShellResult> {
+  async run(script: string, timeoutMs = runTimeoutMs): Promise<ShellResult> {
     if (this.#isEnding) throw this.#error('a command did not run: the connection has ended');
-    return this.#commands.run((id) => this.#process.stdin.write(commandLines(id, script)), limitMs);
+    return this.#commands.run((id) => this.#process.stdin.write(commandLines(id, script)), timeoutMs);
   }
 
   /** Resolves when the guard has undone all changes; false if that is not known. */
   async close(): Promise<boolean> {
     this.#isEnding = true;
     this.#process.stdin.end();
-    const late = setTimeout(() => this.#process.kill('SIGKILL'), closeLimitMs);
+    const late = setTimeout(() => this.#process.kill('SIGKILL'), closeTimeoutMs);
     await this.#ended;
     clearTimeout(late);
     return this.#isUndone;
@@ -118,7 +118,7 @@ export class GuardedShell implements Shell {
     this.#process.stdin.write(`${guardScript(this.#options.functions)}${endOfScript}\n`);
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, holdLimitMs);
+      timer = setTimeout(resolve, holdTimeoutMs);
     });
     await Promise.race([ready, this.#ended, late]);
     clearTimeout(timer);

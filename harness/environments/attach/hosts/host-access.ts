@@ -14,7 +14,7 @@ export interface HostAccess extends AsyncDisposable {
   /** Prepares probes from this node to the others, once all are open. Returns why there can be none. */
   prepareProbes(node: NodeName): Promise<string | undefined>;
   /** What the receiver of a probe says first. */
-  greet(link: Link, limitMs: number): Promise<Greeting>;
+  greet(link: Link, timeoutMs: number): Promise<Greeting>;
   /** The address by which the controller reaches a port of the node. */
   reach(node: NodeName, port: number): Promise<Address>;
   /** Ends the program so that it stays off. */

@@ -100,7 +100,6 @@ export function refuseHosts(hosts: ReadonlyMap<NodeName, HostFacts>, program: Ho
   }
 }
 
-/** For people. */
 export function describeHost(
   name: NodeName,
   { server, restartPolicy, pids }: HostFacts,

@@ -17,7 +17,7 @@ export const queuesAreLeftAlone =
 export interface HostLinks {
   readonly name: NodeName;
   readonly shell: Shell;
-  /** Those by which other nodes know the host. */
+  /** The addresses at which other nodes reach the host. */
   readonly addresses: readonly string[];
   readonly probePort: number;
   /** Why rules could not be verified; undefined if they can. */

@@ -26,10 +26,10 @@ export interface HostNodeParts extends RunningNodeParts {
   readonly endpoint: (port: PortName) => Address;
 }
 
-const signalLimitMs = 20_000;
+const signalTimeoutMs = 20_000;
 /** Between two looks at its state. */
 const roundMs = 50;
-const startLimitMs = 60_000;
+const startTimeoutMs = 60_000;
 
 export class HostNode extends RunningNode implements Node, NetNode {
   readonly #parts: HostNodeParts;
@@ -67,20 +67,20 @@ export class HostNode extends RunningNode implements Node, NetNode {
     return this.#parts.endpoint(port);
   }
 
-  /** With its own command. */
+  /** Starts the process with the host's own command. */
   async start(): Promise<void> {
-    await eventually(() => !this.isOff, startLimitMs);
-    const letters = await this.#run(`start_and_wait ${startLimitMs / roundMs}`, 3 * startLimitMs);
+    await eventually(() => !this.isOff, startTimeoutMs);
+    const letters = await this.#run(`start_and_wait ${startTimeoutMs / roundMs}`, 3 * startTimeoutMs);
     if (parseState(lastLine(letters)) === 'dead')
-      throw this.error(`its program did not start within ${startLimitMs / 1000} s`);
+      throw this.error(`its program did not start within ${startTimeoutMs / 1000} s`);
   }
 
   async signal(signal: Signal): Promise<void> {
     const wanted = stateAfter[signal];
     if (signal !== 'SIGCONT') await this.refuseOtherServer();
     if (wanted === 'dead') this.endIsExpected = true;
-    const command = `signal_program ${signal.slice(3)} ${wanted} ${signalLimitMs / roundMs}`;
-    const [state, ...pids] = lastLine(await this.#run(command, 3 * signalLimitMs)).split(' ');
+    const command = `signal_program ${signal.slice(3)} ${wanted} ${signalTimeoutMs / roundMs}`;
+    const [state, ...pids] = lastLine(await this.#run(command, 3 * signalTimeoutMs)).split(' ');
     if (pids.length === 0) throw this.error(`${signal} cannot be sent: its program is dead`);
     if (state === 'ambiguous')
       throw this.error(
@@ -140,9 +140,9 @@ export class HostNode extends RunningNode implements Node, NetNode {
     void this.ended(null, policy, () => this.#run(log).catch(() => ''));
   }
 
-  async #run(script: string, limitMs?: number): Promise<string> {
+  async #run(script: string, timeoutMs?: number): Promise<string> {
     if (this.isOff) throw this.error('it is gone, and has not come back');
-    return (await this.#place.shell.run(script, limitMs)).stdout;
+    return (await this.#place.shell.run(script, timeoutMs)).stdout;
   }
 }
 

@@ -51,7 +51,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Those of the program. */
+/** The processes of the server. */
 function processes(): readonly { readonly pid: number; readonly isStopped: boolean }[] {
   return readdirSync('/proc').flatMap((name) => {
     try {

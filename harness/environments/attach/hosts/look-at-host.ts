@@ -7,7 +7,7 @@ import { type HostFacts, parseFacts } from './host-facts.ts';
 import { endOfScript, type HostProgram, hostFunctions } from './host-script.ts';
 import { explainSsh, rootCommand, type SshSettings, sshArguments } from './ssh-command.ts';
 
-const limitMs = 60_000;
+const timeoutMs = 60_000;
 const noRun = { mark: '', owner: '' };
 
 /** Throws EnvironmentError if it cannot be reached. */
@@ -48,7 +48,7 @@ async function linesOf(host: NodeName, script: string, settings: SshSettings): P
   const done = await execa('ssh', args, {
     input: `${script}\necho done\n${endOfScript}\n`,
     reject: false,
-    timeout: limitMs,
+    timeout: timeoutMs,
   });
   const lines = done.stdout.split('\n');
   if (lines.pop() === 'done') return lines;

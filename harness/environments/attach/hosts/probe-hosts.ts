@@ -10,7 +10,7 @@ import { linkName } from '../../../core/links.ts';
 import type { Greeting } from './greeting.ts';
 import type { HostFirewall } from './host-firewall.ts';
 
-const answerLimitMs = 5_000;
+const answerTimeoutMs = 5_000;
 /** A dropped connection is silent for so long. */
 const silenceMs = 1_000;
 /** Connections until one of their packets is lost by chance. */
@@ -19,7 +19,7 @@ const lossRounds = 20;
 /** `greet`: what the receiver says first on a new connection. */
 export function probeHosts(
   firewallOf: (node: NodeName) => Pick<HostFirewall, 'ask'>,
-  greet: (link: Link, limitMs: number) => Promise<Greeting>,
+  greet: (link: Link, timeoutMs: number) => Promise<Greeting>,
 ): ProbeLinks {
   const countersOf = async (links: readonly Link[]) => {
     const receivers = [...new Set(links.map(({ to }) => to))];
@@ -30,8 +30,8 @@ export function probeHosts(
   };
   return async (links, expected) => {
     const before = await countersOf(links);
-    const limitMs = expected.kind === 'drop' ? silenceMs : answerLimitMs;
-    const connectAll = () => Promise.all(links.map((link) => greet(link, limitMs)));
+    const timeoutMs = expected.kind === 'drop' ? silenceMs : answerTimeoutMs;
+    const connectAll = () => Promise.all(links.map((link) => greet(link, timeoutMs)));
     let greetings = await connectAll();
     let after = await countersOf(links);
     const isHit = (link: Link) => (after[linkName(link)] ?? 0) > (before[linkName(link)] ?? 0);

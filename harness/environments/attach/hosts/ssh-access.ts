@@ -21,10 +21,10 @@ interface Forwarding {
   readonly to: Address;
 }
 
-const reachLimitMs = 3_000;
-const greetingLimitMs = 10_000;
-const forwardLimitMs = 20_000;
-const stopLimitMs = 90_000;
+const reachTimeoutMs = 3_000;
+const greetingTimeoutMs = 10_000;
+const forwardTimeoutMs = 20_000;
+const stopTimeoutMs = 90_000;
 
 export async function sshAccess(
   names: readonly NodeName[],
@@ -50,7 +50,7 @@ export async function sshAccess(
       `${from}:${to.host.includes(':') ? `[${to.host}]` : to.host}:${to.port}`,
     ]);
     const args = [...sshArguments(settings, { uses: socketOf(host) }), '-O', 'forward', ...words, '--', host];
-    const done = await execa('ssh', args, { reject: false, detached: true, timeout: forwardLimitMs });
+    const done = await execa('ssh', args, { reject: false, detached: true, timeout: forwardTimeoutMs });
     if (done.exitCode === 0) return;
     const why = done.stderr.trim().split('\n').at(-1) || done.shortMessage;
     throw new EnvironmentError(`${host}: ssh cannot forward: ${why}`, { node: host });
@@ -79,7 +79,7 @@ export async function sshAccess(
         to: shellOf(to).facts.server,
       }));
       await forward(host, forwardings);
-      const greetings = await Promise.all(forwardings.map(({ from }) => greetingAt(from, greetingLimitMs)));
+      const greetings = await Promise.all(forwardings.map(({ from }) => greetingAt(from, greetingTimeoutMs)));
       const failed = greetings.findIndex(({ outcome }) => outcome !== 'answered');
       if (failed === -1) return undefined;
       const cause =
@@ -88,7 +88,7 @@ export async function sshAccess(
           : 'a firewall between them must let ssh pass';
       return `its links cannot be probed: it does not reach the ssh port of ${others[failed]}; ${cause}`;
     },
-    greet: (link, limitMs) => greetingAt(pathOf(link), limitMs),
+    greet: (link, timeoutMs) => greetingAt(pathOf(link), timeoutMs),
     /**
      * Directly if nothing translates addresses between the host and this machine, since the address could belong to another machine here;
      * else through the connection of ssh.
@@ -97,7 +97,7 @@ export async function sshAccess(
       const { client, server } = shellOf(host).facts;
       const address = { host: server.host, port };
       const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map((one) => one.address));
-      const limit = AbortSignal.timeout(reachLimitMs);
+      const limit = AbortSignal.timeout(reachTimeoutMs);
       if (own.includes(client) && (await acceptsConnections(address, limit).catch(() => false)))
         return address;
       const here = { host: '127.0.0.1', port: await freePort() };
@@ -105,7 +105,7 @@ export async function sshAccess(
       return here;
     },
     async stop(host) {
-      await shellOf(host).run('stop_program', stopLimitMs);
+      await shellOf(host).run('stop_program', stopTimeoutMs);
     },
     [Symbol.asyncDispose]: () => rm(sockets, { recursive: true, force: true }),
   };

@@ -20,7 +20,7 @@ const options = {
   ControlPersist: 'no',
 };
 
-/** Of the connection that later commands share: `-M -S SOCKET` opens it, `-S SOCKET` uses it. */
+/** How a command shares the connection: `-M -S SOCKET` opens it, and `-S SOCKET` uses it. */
 export type Sharing = { readonly opens: string } | { readonly uses: string } | 'none';
 
 export function sshArguments({ configFile }: SshSettings, sharing: Sharing): readonly string[] {

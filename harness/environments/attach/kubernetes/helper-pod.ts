@@ -13,7 +13,7 @@ export interface HelperSettings extends KubectlSettings {
   readonly image: string;
 }
 
-const endLimitMs = 30_000;
+const endTimeoutMs = 30_000;
 
 /** To enter the network of another container, change its firewall, and see and signal its processes. */
 const securityContext = {
@@ -93,7 +93,7 @@ export async function healPod(pod: Pod, settings: HelperSettings): Promise<strin
   if (helper === undefined) return undefined;
   const script = `cat ${heldFolder}/owner; echo > ${heldFolder}/end`;
   const owner = await kubectl(settings, 'exec', helper.name, '--', 'sh', '-c', script).catch(() => '');
-  const limit = performance.now() + endLimitMs;
+  const limit = performance.now() + endTimeoutMs;
   while ((await find())?.phase === 'Running' && performance.now() < limit) await sleep(500);
   await removeHelper(pod, settings);
   // A new one undoes what is left if the guard was killed.

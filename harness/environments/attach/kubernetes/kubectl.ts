@@ -9,7 +9,7 @@ export interface KubectlSettings {
   readonly context?: string;
 }
 
-const limitMs = 60_000;
+const timeoutMs = 60_000;
 
 export function kubectlCommand({ namespace, context }: KubectlSettings): readonly [string, ...string[]] {
   return [
@@ -22,13 +22,13 @@ export function kubectlCommand({ namespace, context }: KubectlSettings): readonl
 /** Returns what it prints. Throws EnvironmentError with its message. */
 export async function kubectl(settings: KubectlSettings, ...words: readonly string[]): Promise<string> {
   const [program, ...options] = kubectlCommand(settings);
-  const done = await execa(program, [...options, ...words], { reject: false, timeout: limitMs });
+  const done = await execa(program, [...options, ...words], { reject: false, timeout: timeoutMs });
   if (done.exitCode === 0) return done.stdout;
   if (done.code === 'ENOENT') throw new EnvironmentError('there is no program "kubectl" here');
   throw new EnvironmentError(`kubectl ${words[0]}: ${explainKubectl(done.stderr) || done.shortMessage}`);
 }
 
-/** Its last message. */
+/** The last message that kubectl printed. */
 export function explainKubectl(stderr: string): string {
   const lines = stderr.split('\n').filter((line) => line.trim() !== '' && !line.startsWith('If you don'));
   return lines.at(-1)?.trim() ?? '';

@@ -14,8 +14,8 @@ import { type Pod, podsOf, replacementOf } from './pods.ts';
 import { forwardPort } from './port-forward.ts';
 import { podUndo } from './undo-pod.ts';
 
-const replacementLimitMs = 300_000;
-const greetingLimitMs = 10_000;
+const replacementTimeoutMs = 300_000;
+const greetingTimeoutMs = 10_000;
 
 /** `note` tells people about new names. */
 export function podAccess(
@@ -32,7 +32,7 @@ export function podAccess(
   const podOf = (node: NodeName) => found(current, node);
 
   async function replacement(node: NodeName): Promise<Pod> {
-    const limit = performance.now() + replacementLimitMs;
+    const limit = performance.now() + replacementTimeoutMs;
     while (performance.now() < limit) {
       await sleep(1_000, undefined, { signal });
       const others = [...current].flatMap(([name, pod]) => (name === node ? [] : [pod]));
@@ -61,7 +61,7 @@ export function podAccess(
     async prepareProbes(node) {
       const others = [...current.keys()].filter((name) => name !== node);
       const greetings = await Promise.all(
-        others.map((to) => greetFrom(found(shells, node), found(shells, to).facts.server, greetingLimitMs)),
+        others.map((to) => greetFrom(found(shells, node), found(shells, to).facts.server, greetingTimeoutMs)),
       );
       const failed = greetings.findIndex(({ outcome }) => outcome !== 'answered');
       if (failed === -1) return undefined;
@@ -69,8 +69,8 @@ export function podAccess(
       const { port } = found(shells, to).facts.server;
       return `its links cannot be probed: it does not reach port ${port} of ${to}; a NetworkPolicy must let it pass`;
     },
-    greet: ({ from, to }: Link, limitMs) =>
-      greetFrom(found(shells, from), found(shells, to).facts.server, limitMs),
+    greet: ({ from, to }: Link, timeoutMs) =>
+      greetFrom(found(shells, from), found(shells, to).facts.server, timeoutMs),
     async reach(node, to) {
       const from = await freePort();
       const forward = { from, to, end: await forwardPort(settings, podOf(node).name, { from, to }) };

@@ -24,9 +24,9 @@ export async function answerProbes(shell: Shell, { host, port }: Address): Promi
   await shell.run(`answers=$(${perl(listen, host, port)}) && echo "kill $answers" > "$held/undo-answers"`);
 }
 
-export async function greetFrom(shell: Shell, { host, port }: Address, limitMs: number): Promise<Greeting> {
+export async function greetFrom(shell: Shell, { host, port }: Address, timeoutMs: number): Promise<Greeting> {
   const begun = performance.now();
-  const { stdout } = await shell.run(perl(greet, host, port, Math.ceil(limitMs / 1000)));
+  const { stdout } = await shell.run(perl(greet, host, port, Math.ceil(timeoutMs / 1000)));
   const outcome = stdout.trim();
   return {
     outcome: outcome === 'answered' || outcome === 'silent' ? outcome : 'ended',

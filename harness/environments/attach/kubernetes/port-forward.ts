@@ -9,7 +9,7 @@ import { type KubectlSettings, kubectlCommand } from './kubectl.ts';
 
 /** kubectl ends when a connection fails, and is started again. Its group ends with the input of the shell. */
 const keepForwarding = 'while :; do "$@"; sleep 0.5; done & cat; kill 0';
-const startLimitMs = 30_000;
+const startTimeoutMs = 30_000;
 
 /** Returns the function that ends it. Throws EnvironmentError. */
 export async function forwardPort(
@@ -28,7 +28,7 @@ export async function forwardPort(
     await sleep(100);
     return acceptsConnections(here);
   };
-  if (await eventually(isThere, startLimitMs)) return end;
+  if (await eventually(isThere, startTimeoutMs)) return end;
   end();
   throw new EnvironmentError(`${pod}: "${command.join(' ')}" does not forward connections`, { node: pod });
 }

@@ -9,7 +9,7 @@ import type { Address, Link } from '../../../core/environment.ts';
 import type { ProbeResult } from '../agent-protocol.ts';
 
 const tokenLength = 16;
-const controlLimitMs = 2_000;
+const controlTimeoutMs = 2_000;
 /** A proxy needs two connections instead of one; the rest is a margin. */
 const slowness = 4;
 
@@ -40,7 +40,7 @@ export class Prober {
     { limitMs, payloadBytes }: { readonly limitMs: number; readonly payloadBytes: number },
   ): Promise<ProbeResult> {
     const begun = performance.now();
-    const control = this.#ask(places.direct, 0, sleep(controlLimitMs, undefined, { ref: false }));
+    const control = this.#ask(places.direct, 0, sleep(controlTimeoutMs, undefined, { ref: false }));
     const timeLimit = control.then(({ answeredMs }) => {
       const waitMs = Math.max(limitMs, slowness * (answeredMs ?? 0)) - (performance.now() - begun);
       return sleep(Math.max(0, waitMs), undefined, { ref: false });

@@ -40,7 +40,7 @@ interface Program {
 const nodeVariable = 'FAULTLINE_NODE';
 
 /** How long processes may take to disappear after SIGKILL. */
-const killLimitMs = 5_000;
+const killTimeoutMs = 5_000;
 
 export class Programs {
   /** The latest program of each node, also after it has exited, since its children may still be alive. */
@@ -181,6 +181,6 @@ function processesOf({ identity, mark, directory }: Program): readonly ProcessRo
 }
 
 async function endProgram(program: Program): Promise<boolean> {
-  const areGone = await signalProcesses(() => processesOf(program), 'SIGKILL', killLimitMs);
-  return areGone && eventually(() => program.over, killLimitMs);
+  const areGone = await signalProcesses(() => processesOf(program), 'SIGKILL', killTimeoutMs);
+  return areGone && eventually(() => program.over, killTimeoutMs);
 }

@@ -4,14 +4,14 @@ import { stateAfter } from '../../../core/process/running-node.ts';
 
 /**
  * Signals all processes that `find` returns, and then those that have begun meanwhile, until it finds none without the effect. False if that
- * takes longer than `limitMs`. A program that shuts down can thus run further commands, which are signalled only if they outlive it.
+ * takes longer than `timeoutMs`. A program that shuts down can thus run further commands, which are signalled only if they outlive it.
  */
 export async function signalProcesses(
   find: () => readonly ProcessIdentity[],
   signal: Signal,
-  limitMs: number,
+  timeoutMs: number,
 ): Promise<boolean> {
-  const deadline = performance.now() + limitMs;
+  const deadline = performance.now() + timeoutMs;
   const lacksEffect = (one: ProcessIdentity) => ![stateAfter[signal], 'dead'].includes(stateOf(one));
   for (;;) {
     const rest = find().filter(lacksEffect);

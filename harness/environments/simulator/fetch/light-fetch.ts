@@ -12,9 +12,9 @@ const redirections = [301, 302, 303, 307, 308];
 
 export function lightFetch(nodeFetch: typeof fetch): typeof fetch {
   const pool = new ConnectionPool();
-  const usualDispatcher: unknown = Reflect.get(globalThis, dispatcher);
+  const defaultDispatcher: unknown = Reflect.get(globalThis, dispatcher);
   return async (input, init = {}) => {
-    const hasSettings = Reflect.get(globalThis, dispatcher) !== usualDispatcher;
+    const hasSettings = Reflect.get(globalThis, dispatcher) !== defaultDispatcher;
     const request = hasSettings || init === null ? undefined : plainRequest(input, init);
     if (request === undefined) return nodeFetch(input, init);
     const { head, body } = await pool.send(request, init.signal);

@@ -12,7 +12,7 @@ const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE']);
 const specialHeader =
   /^(?:host|connection|keep-alive|upgrade|expect|range|if-.*|sec-.*|content-length|(?:transfer|accept)-encoding)$/;
 
-const usualHeaders = {
+const defaultHeaders = {
   accept: '*/*',
   'accept-language': '*',
   'sec-fetch-mode': 'cors',
@@ -40,7 +40,7 @@ export function plainRequest(input: unknown, init: RequestInit): PlainRequest | 
   }
   if (typeof body === 'string' && !given.has('content-type'))
     head += 'content-type: text/plain;charset=UTF-8\r\n';
-  for (const [name, value] of Object.entries(usualHeaders))
+  for (const [name, value] of Object.entries(defaultHeaders))
     if (!given.has(name)) head += `${name}: ${value}\r\n`;
   const content = typeof body === 'string' ? Buffer.from(body) : (body ?? Buffer.alloc(0));
   if (content.length > 0 || method.startsWith('P')) head += `content-length: ${content.length}\r\n`;

@@ -9,7 +9,7 @@ import { execa, execaSync } from 'execa';
 import type { SimulationFacts } from '../launch.ts';
 
 export const built = fileURLToPath(
-  new URL('../../../../dist/harness/environments/machines', import.meta.url),
+  new URL('../../../../dist/harness/environments/simulator', import.meta.url),
 );
 export const simulator = `${built}/faultline-simulator`;
 

@@ -76,14 +76,14 @@ class MembershipOrders implements Orders {
   readonly #administration: Membership;
   /** Nodes that were removed, or may have been. */
   readonly #removed = new Set<string>();
-  /** Those whose removal was requested but not confirmed. */
+  /** The nodes whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
 
   /** The time limit of a grow while other faults may be waiting for their heal. */
   #growMs: number;
 
   constructor(context: FaultContext, administration: Membership) {
-    this.#growMs = administration.joinPatienceMs ?? GROW_MS;
+    this.#growMs = administration.joinTimeoutMs ?? GROW_MS;
     this.#context = context;
     this.#administration = administration;
   }
@@ -242,7 +242,7 @@ class MembershipOrders implements Orders {
     try {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
     } catch (error) {
-      if (this.#administration.joinPatienceMs === undefined) throw error;
+      if (this.#administration.joinTimeoutMs === undefined) throw error;
       // It may be a voter whose program never started, so the next grow starts over.
       this.#unconfirmed.add(node.name);
       this.#context.nodeStates.observe(node.name, await node.state());

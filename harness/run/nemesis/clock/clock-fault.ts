@@ -25,13 +25,13 @@ import { observeStrobe } from './clock-strobe.ts';
 
 /** A reading may differ from the expected value by this much, plus its round trip. */
 const TOLERANCE_MS = 100;
-/** The same after a reset. */
+/** The clock error that is tolerated after a reset. */
 const RESET_TOLERANCE_MS = 50;
 /** A change may take a moment to become visible. */
 const READINGS = 3;
 const BETWEEN_READINGS_MS = 200;
 /** The longest wait until a wrong rate is measurable. */
-const LONGEST_WAIT_MS = 15_000;
+const MAX_WAIT_MS = 15_000;
 /** The longest strobe, with the readings before and after it. */
 const TIMEOUT_MS = 75_000;
 
@@ -176,7 +176,7 @@ class NodeClocks {
     this.#markChanged(node.name, rate);
     const first = await readClock(this.#context, node, signal);
     const measurableMs = 4 * (TOLERANCE_MS + first.roundTripMs);
-    await this.#context.timer.sleep(Math.min(LONGEST_WAIT_MS, measurableMs / Math.abs(rate - 1)), signal);
+    await this.#context.timer.sleep(Math.min(MAX_WAIT_MS, measurableMs / Math.abs(rate - 1)), signal);
     return this.#confirm(node, signal, {
       amounts: { rate },
       before: first,

@@ -8,8 +8,8 @@ import type { Strobe } from './clock-amounts.ts';
 import { type ClockReading, readClock } from './clock-reading.ts';
 
 /** Random pauses between readings, so that they do not synchronise with the strobe. */
-const LEAST_PAUSE_MS = 20;
-const MOST_PAUSE_MS = 80;
+const MIN_PAUSE_MS = 20;
+const MAX_PAUSE_MS = 80;
 /** This many readings on the unchanged side of a working strobe have a probability of 1 in 65,000. */
 const ENOUGH_READINGS = 16;
 
@@ -45,7 +45,7 @@ export async function observeStrobe(
       if (errorMs > tolerance && Math.abs(errorMs - amounts.deltaMs) <= tolerance) jumped++;
       else unchanged++;
     }
-    const pauseMs = LEAST_PAUSE_MS + random.integer(MOST_PAUSE_MS - LEAST_PAUSE_MS);
+    const pauseMs = MIN_PAUSE_MS + random.integer(MAX_PAUSE_MS - MIN_PAUSE_MS);
     await context.timer.sleep(pauseMs, either);
   }
   signal.removeEventListener('abort', endEarly);

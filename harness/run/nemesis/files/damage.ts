@@ -7,7 +7,7 @@ import type { Details } from '../fault-context.ts';
 const shownBytes = 16;
 const blockBytes = 4096;
 /** A few records at the end of a log. */
-const mostCutOff = 4096;
+const maxCutOff = 4096;
 
 export interface Damage {
   /** The file after it. */
@@ -27,7 +27,7 @@ export async function flipBit(files: NodeFiles, { path, bytes }: DataFile, rando
 
 export async function cutEnd(files: NodeFiles, { path, bytes }: DataFile, random: Random): Promise<Damage> {
   const used = await usedBytes(files, path, bytes);
-  const offset = used - 1 - random.integer(Math.min(used, mostCutOff));
+  const offset = used - 1 - random.integer(Math.min(used, maxCutOff));
   await files.keep(path);
   return damaged(files, path, 'truncated', offset, () => files.truncate(path, offset));
 }

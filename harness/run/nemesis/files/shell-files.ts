@@ -3,7 +3,7 @@
 import type { Node, NodeFiles } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 
-const limitMs = 20_000;
+const timeoutMs = 20_000;
 
 export function shellFiles(node: Node): NodeFiles {
   const { dataDirectory: data } = node;
@@ -12,7 +12,7 @@ export function shellFiles(node: Node): NodeFiles {
     if (node.run === undefined)
       throw new EnvironmentError(`${node.name}: its files cannot be reached`, { node: node.name });
     const words = [`${data}/${path}`, `${copies}/${path}`, ...rest.map(String)];
-    return node.run({ argv: ['sh', '-c', `set -e\n${script}`, 'sh', ...words] }, limitMs);
+    return node.run({ argv: ['sh', '-c', `set -e\n${script}`, 'sh', ...words] }, timeoutMs);
   };
   return {
     async list() {

@@ -64,8 +64,8 @@ function reliesOnCopies({ environment, system }: FaultContext): boolean {
   return system.syncsLater === true && environment.nodes.length > 1;
 }
 
-const LEAST_SHARE = 0.05;
-const MOST_SHARE = 0.3;
+const MIN_SHARE = 0.05;
+const MAX_SHARE = 0.3;
 
 /** The node is alive, but misses its deadlines. */
 export const slowCpu = nodeFault({
@@ -83,7 +83,7 @@ export const slowCpu = nodeFault({
   inject: {
     action: 'limit-cpu',
     async act(node, _context, _signal, random) {
-      const drawn = LEAST_SHARE * (MOST_SHARE / LEAST_SHARE) ** random.next();
+      const drawn = MIN_SHARE * (MAX_SHARE / MIN_SHARE) ** random.next();
       const share = Math.round(drawn * 100) / 100;
       return verifyShare(share, await requireCapability(node, 'cpu').limit(share));
     },

@@ -19,7 +19,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
     return joined(parts);
   }
 
-  /** Those that other faults hold get their rules back, if they were `cut`. */
+  /** Frees the links. Those in `cut` that other faults hold get their rules back. */
   async function free(links: readonly Link[], cut = links): Promise<readonly Evidence[]> {
     const others = rules.except(fault);
     const unheld = links.filter((link) => !others.some((other) => isAmong(other.links, link)));
@@ -53,7 +53,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
       const others = rules.except(fault);
       return others.length === 0 ? net.heal() : healAround(others);
     },
-    /** After a heal that was seen. */
+    /** Forgets the cuts after a verified heal. */
     forget(): void {
       rules.remove(fault);
       clientsAreCut = false;

@@ -12,7 +12,7 @@ const isolatingDelayMs = 1_000;
 /** 1 Mbit, 256 kbit and 64 kbit a second: the last is barely enough for heartbeats and elections. */
 const limits = [125_000, 32_000, 8_000].map((bytesPerSecond) => ({ kind: 'limit', bytesPerSecond }) as const);
 
-/** Of several rules, each injection takes one by chance. */
+/** If a fault has several rules, each injection draws one. */
 const kinds: readonly (readonly [name: string, colour: string, about: string, ...rules: LinkRule[]])[] = [
   ['loss', '#D1E8A0', 'loses 20 % of the packets between nodes', { kind: 'loss', share }],
   ['slow', '#B7D97A', 'lets links between nodes carry 1 Mbit a second, or 256 or 64 kbit', ...limits],

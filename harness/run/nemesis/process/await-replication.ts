@@ -6,7 +6,7 @@ import type { Node } from '../../../core/environment.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import { type Details, type FaultContext, reasonOf } from '../fault-context.ts';
 
-const limitMs = 10_000;
+const timeoutMs = 10_000;
 const pollMs = 50;
 /** For systems that do not report how far the log of a node goes. */
 const quietMs = 5_000;
@@ -52,10 +52,12 @@ export async function awaitReplication(
     wait(context, others, late, (error) => {
       obstacle = `: ${reasonOf(error)}`;
     });
-  const waited = await withTimeout(context.timer, limitMs, act, signal);
+  const waited = await withTimeout(context.timer, timeoutMs, act, signal);
   if (waited !== undefined) return waited;
   const names = others.map(({ name }) => name).join(', ');
-  throw new Postponed(`${names} were not seen to have the same data within ${limitMs / 1_000} s${obstacle}`);
+  throw new Postponed(
+    `${names} were not seen to have the same data within ${timeoutMs / 1_000} s${obstacle}`,
+  );
 }
 
 /** Each log has to reach the end of the longest one. */

@@ -28,8 +28,8 @@ import { startProgram } from './start-program.ts';
 const [inject, repair] = ['crash-voter', 'end-crash-voter'] as const;
 
 /** Shorter than most election time-outs. Some programs need seconds of a processor for each start. */
-const longestLifeMs = 100;
-const mostLives = 3;
+const maxLifeMs = 100;
+const maxLives = 3;
 
 const description: FaultDescription = {
   name: inject,
@@ -72,7 +72,7 @@ function make(context: FaultContext): Fault {
     const killed = await actOnNodes(context, environment.nodes, kill, signal);
     const act = async (node: Node, late: AbortSignal): Promise<Details> => {
       const random = draws.fork(node.name).source();
-      const lives = { count: 1 + random.integer(mostLives), longestMs: longestLifeMs };
+      const lives = { count: 1 + random.integer(maxLives), longestMs: maxLifeMs };
       const isVoter = targets.includes(node.name);
       const seen = isVoter ? await crashAsItStarts(node, context, lives, late, random) : {};
       await system.start(node, environment.nodes);

@@ -28,7 +28,7 @@ export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly inject: NodeCall;
   /** Its call takes targets too; default all nodes. */
   readonly repair: NodeCall;
-  /** The same for one of several programs on a node; absent: only all of them can be hit. */
+  /** The actions on one of several processes of a node. If it is absent, the fault hits all of them. */
   readonly ofPrograms?: ProgramActions;
 }
 

@@ -64,7 +64,7 @@ export const pause = nodeFault({
 });
 
 /** Reaches any point between the first read of the data and the first vote. */
-const LONGEST_LIFE_MS = 400;
+const MAX_LIFE_MS = 400;
 
 /** Interrupts the recovery from a crash, again and again. */
 export const crashLoop = nodeFault({
@@ -83,7 +83,7 @@ export const crashLoop = nodeFault({
     action: 'crash-loop',
     async act(node, context, signal, random) {
       await node.signal('SIGKILL');
-      const lives = { count: 3 + random.integer(3), longestMs: LONGEST_LIFE_MS };
+      const lives = { count: 3 + random.integer(3), longestMs: MAX_LIFE_MS };
       return crashAsItStarts(node, context, lives, signal, random);
     },
   },
@@ -95,7 +95,7 @@ interface Lives {
   readonly longestMs: number;
 }
 
-/** Of a node whose program is dead, and is so afterwards. */
+/** Starts and kills the process of a dead node several times, and leaves it dead. */
 export async function crashAsItStarts(
   node: Node,
   { environment, system, timer }: FaultContext,

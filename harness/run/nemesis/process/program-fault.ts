@@ -41,7 +41,7 @@ interface Hit {
 
 export function programFault(context: FaultContext, { inject, repair }: ProgramActions) {
   const { environment, nodeStates, system, timer } = context;
-  /** Those that were hit, or may have been. */
+  /** The processes that were hit, or may have been. */
   const hit = new Map<string, Hit>();
 
   async function act({ node, program }: Hit, action: ProgramAction): Promise<NodeOutcome> {

@@ -348,23 +348,23 @@ export class FakeNet implements Net {
   async #impose(
     what: string,
     links: readonly Link[],
-    wished: string,
+    preferred: string,
     isIgnored: boolean,
   ): Promise<Evidence> {
     this.#journal.push(what);
     if (this.hangs) await new Promise(() => {});
     for (const link of links) {
-      if (!isIgnored && wished === 'passes') this.rules.delete(linkName(link));
-      else if (!isIgnored) this.rules.set(linkName(link), wished);
+      if (!isIgnored && preferred === 'passes') this.rules.delete(linkName(link));
+      else if (!isIgnored) this.rules.set(linkName(link), preferred);
       if (this.breaksHalfWay) throw new Error(`no rule could be set on ${link.to}`);
     }
-    const evidence = this.#probe(links, wished);
-    return wished === 'passes' || this.unused === undefined ? evidence : { ...evidence, unused: this.unused };
+    const evidence = this.#probe(links, preferred);
+    return preferred === 'passes' || this.unused === undefined ? evidence : { ...evidence, unused: this.unused };
   }
 
-  #probe(links: readonly Link[], wished: string): Evidence {
+  #probe(links: readonly Link[], preferred: string): Evidence {
     const seen = links.map((link) => [linkName(link), this.fares(link.from, link.to)] as const);
-    return { verified: seen.every(([, fares]) => fares === wished), seen: Object.fromEntries(seen) };
+    return { verified: seen.every(([, fares]) => fares === preferred), seen: Object.fromEntries(seen) };
   }
 }
 

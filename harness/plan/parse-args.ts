@@ -26,7 +26,7 @@ const configuration = { 'dot-notation': false, 'parse-positional-numbers': false
  * `words` follow the name of the command. The last value of a repeated flag counts, because scripts and aliases append flags to replace
  * earlier ones; `note` gets a line about it. Throws UsageError.
  */
-export function readWords<Places extends Flags, Options extends Flags>(
+export function parseArgs<Places extends Flags, Options extends Flags>(
   syntax: Syntax<Places, Options>,
   words: readonly string[],
   note: (text: string) => void = () => {},

@@ -250,7 +250,7 @@ export function quoted(text: string): string {
   return printable(JSON.stringify(shortened(text)));
 }
 
-/** The same without quotes. */
+/** The text for a message, without quotes. */
 export function bare(text: string): string {
   return printable(shortened(text));
 }

@@ -1,6 +1,6 @@
 export type FindingState = 'ok' | 'degraded' | 'missing';
 
-export interface Finding {
+export interface DoctorCheck {
   readonly name: string;
   readonly state: FindingState;
   readonly seen: string;
@@ -14,7 +14,7 @@ export function finding(
   name: string,
   why: string,
   result: { readonly state: FindingState; readonly seen: string; readonly fix?: string },
-): Finding {
+): DoctorCheck {
   const { state, seen, fix } = result;
   return { name, state, seen: oneLine(seen), why, ...(state === 'ok' || fix === undefined ? {} : { fix }) };
 }

@@ -4,7 +4,7 @@ import { defaultNemesis } from './settings/settings.ts';
 import type { TestConfig } from './test-config.ts';
 
 /** Programs of Maelstrom keep their state in memory, so they are only cut off from each other. */
-export function usualNemesis({
+export function defaultFaultsOf({
   bin,
   nodes,
   system,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import * as fc from './fast-check.fixture.ts';
-import { bare, findFlaw, quoted } from './json-flaws.ts';
+import { bare, findFlaw, quoted } from './json-errors.ts';
 
 function accepts(text: string): boolean {
   try {
