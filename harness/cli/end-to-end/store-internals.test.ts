@@ -98,7 +98,8 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
   });
 
   it('leave a fuzz trial without a verdict at its CPU limit', async () => {
-    const busy = adapter.replace('read: (_, key) =>', "read: (_, key) => void 'x'.repeat(2e6).split('') ??");
+    // The reads of one trial cost many times the limit, on any machine.
+    const busy = adapter.replace('data.get(key)', '{ for (let i = 0; i < 1e9; i++); return data.get(key); }');
     await writeFile(join(place.path, 'busy.mjs'), busy);
     const flags =
       '--nodes 1 --nemesis none --settings mode=correct --seeds 1 --trial-cpu 2s --corpus other'.split(' ');
