@@ -64,7 +64,7 @@ describe('faults on links', { timeout: 300_000 }, () => {
     const { exitCode, stdout } = await run('silent.mjs', 'partition,slow', '--time-limit', '8s');
     expect(stdout).toMatch(unused);
     expect(stdout).toContain('slow had no effect: ');
-    expect(stdout).toMatch(/Connect the nodes only by the addresses in `peers`/);
+    expect(stdout).toMatch(/connect to each other only at the addresses in `peers`/);
     expect(stdout).toContain('partition never applied');
     expect(exitCode).toBe(exitCodes.unknown);
     const folder = /^Check: +faultline check (\S+)$/m.exec(stdout)?.[1] ?? '';
