@@ -69,6 +69,19 @@ describe('a flag without effect is rejected', () => {
   });
 });
 
+describe('names from Jepsen and other tools', () => {
+  it.each([
+    ['run', 'test'],
+    ['analyze', 'check'],
+    ['test-all', 'gate'],
+    ['test register --test-count 3', '--repeat'],
+    ['test register --duration 5s', '--time-limit'],
+    ['test register --nemesis clock-skew', 'clock'],
+  ])('faultline %s suggests %s', async (line, meant) => {
+    expect(await complaint(line.split(' '))).toContain(`did you mean '${meant}'?`);
+  });
+});
+
 describe('an unexpected positional argument', () => {
   it.each([
     [

@@ -1,12 +1,27 @@
 // Suggestions for mistyped names.
 
+/** Commands, flags and faults that Jepsen and other tools know by another name. */
+const synonyms: ReadonlyMap<string, string> = new Map([
+  ['run', 'test'],
+  ['analyze', 'check'],
+  ['test-all', 'gate'],
+  ['--test-count', '--repeat'],
+  ['--duration', '--time-limit'],
+  ['--dir', '--out'],
+  ['--directory', '--out'],
+  ['--folder', '--out'],
+  ['--store', '--out'],
+  ['clock-skew', 'clock'],
+]);
+
 /**
- * The one of `words` that is nearest to `word`, or undefined when none is near enough to suggest: more than a
- * third of the letters would have to change. A swapped pair of neighbours counts once; case is ignored. Otherwise the shortest word that
- * begins with these letters, or has a part that does, as `redis-sentinel` for `sentinel`.
+ * The best suggestion from `words`, ignoring case: a synonym; else the nearest word, if at most a third of the letters differ;
+ * else the shortest word that starts with `word` or has a part that does, such as `redis-sentinel` for `sentinel`.
  */
 export function nearestWord(word: string, words: readonly string[]): string | undefined {
   const typed = word.toLowerCase();
+  const synonym = synonyms.get(typed);
+  if (synonym !== undefined && words.includes(synonym)) return synonym;
   let nearest: string | undefined;
   let least = Infinity;
   for (const candidate of words) {

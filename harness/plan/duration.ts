@@ -1,4 +1,4 @@
-// Durations on the command line always have a unit.
+// Parses and prints durations, such as `1m 30s`.
 
 import { UsageError } from '../core/errors.ts';
 

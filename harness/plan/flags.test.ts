@@ -169,6 +169,10 @@ it('the interval of faults can be a range', async () => {
   await expect(planned('--nemesis-interval 1..2s')).rejects.toThrow('"1" is not a duration');
 });
 
+it('a time limit without a unit is in seconds', async () => {
+  expect(await planned('--time-limit 60')).toMatchObject({ summary: { timeLimitMs: 60_000 } });
+});
+
 it('a short run has shorter phases', async () => {
   const plan = await planned('--time-limit 12s');
   expect(plan).toMatchObject({ warmUpMs: 2_000, calmMs: 2_000, nemesisIntervalMs: 1_200 });

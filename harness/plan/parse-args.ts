@@ -102,9 +102,6 @@ function valueOf(name: string, value: unknown, flag: Flag | undefined): unknown 
   return flag?.kind === 'number' ? Number(text) : text;
 }
 
-/** Names that other tools have for --out. */
-const namesOfOut = ['--dir', '--directory', '--folder', '--store'];
-
 function unknownFlag(word: string, { name, places, flags }: Syntax): UsageError {
   const [typed = ''] = word.split('=');
   if (typed.slice(2) in places) {
@@ -112,7 +109,7 @@ function unknownFlag(word: string, { name, places, flags }: Syntax): UsageError 
     return new UsageError(`${typed}: no such flag; write: faultline ${[name, ...names].join(' ')}`);
   }
   const whole = typed.replace(/^-(?=[^-]{2})/, '--');
-  const meant = didYouMean(namesOfOut.includes(whole) ? '--out' : whole, flagNames(flags));
+  const meant = didYouMean(whole, flagNames(flags));
   return new UsageError(`unknown flag '${typed}' (see faultline ${name} --help)${meant}`);
 }
 

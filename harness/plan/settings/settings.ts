@@ -194,7 +194,7 @@ export const runningSettings = {
 const clients = {
   timeLimitMs: {
     flag: 'time-limit',
-    type: type.duration,
+    type: type.durationOrSeconds,
     default: 30_000,
     help: 'how long to run operations with faults; recovery, final reads and the check come after it',
     usedBy: [scope.allTests],

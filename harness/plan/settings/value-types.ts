@@ -121,6 +121,12 @@ export const duration: ValueType<number, 'text'> = {
   validate: requirePositive,
 };
 
+/** A bare number means seconds, as in Jepsen and Maelstrom. */
+export const durationOrSeconds: ValueType<number, 'text'> = {
+  ...duration,
+  parse: (text, { flag }) => durationMs(flag, /^\d+(\.\d+)?$/.test(text) ? `${text}s` : text),
+};
+
 export const durationOrZero: ValueType<number, 'text'> = {
   ...duration,
   validate(ms, flag) {
