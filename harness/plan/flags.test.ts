@@ -169,6 +169,11 @@ it('the interval of faults can be a range', async () => {
   await expect(planned('--nemesis-interval 1..2s')).rejects.toThrow('"1" is not a duration');
 });
 
+it('an invalid memory budget is reported after unknown names', async () => {
+  await expect(planned('--memory-budget 0 --mutant nonsense')).rejects.toThrow("unknown 'nonsense'");
+  await expect(planned('--memory-budget 0')).rejects.toThrow('--memory-budget: 0; allowed: more than 0');
+});
+
 it('a time limit without a unit is in seconds', async () => {
   expect(await planned('--time-limit 60')).toMatchObject({ summary: { timeLimitMs: 60_000 } });
 });

@@ -42,7 +42,8 @@ const CALM_MS = 5 * SECOND;
 
 /** Throws UsageError for a config that cannot be run. `planConfig` also accepts paths, and saves the config in the plan. */
 export function planTest(given: TestConfig): TestPlan {
-  validateValues(given);
+  const { checkMemoryMiB: _, ...withoutBudget } = given;
+  validateValues(withoutBudget);
   const config = withDefaults(given);
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
@@ -83,6 +84,8 @@ export function planTest(given: TestConfig): TestPlan {
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
   const settings = resolveSettings(system, config.settings);
+  // The memory budget is validated last, as in released versions: scripts pass an invalid one to check a config without running it.
+  validateValues(given);
   return {
     ...planSettings(config),
     summary: {
