@@ -4,6 +4,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { readHistoryFile } from '../formats/read-history-file.ts';
 import { check } from '../linearizability/check.ts';
+import { builtInChecker } from '../registry.ts';
 import { rowNamed } from './bench-rows.ts';
 import { limits, modelOf } from './measure.ts';
 import { peakBytes, resetPeakMemory } from './process-usage.ts';
@@ -15,7 +16,10 @@ export const returnMemoryEnv = { MALLOC_MMAP_THRESHOLD_: '65536', MALLOC_TRIM_TH
 export async function megabytesOfCheck(name: string, operations: number): Promise<number> {
   const row = rowNamed(name);
   const history = row.history(1, operations);
-  return megabytesOf(() => check(history, modelOf(row.model), limits()));
+  const checker = row.checker === undefined ? undefined : builtInChecker({ checker: row.checker });
+  return megabytesOf(async () =>
+    checker === undefined ? check(history, modelOf(row.model), limits()) : checker.check(history, limits()),
+  );
 }
 
 /** Peak memory of reading this file in MB, including the history. */
