@@ -49,8 +49,8 @@ export function registerWorkload(size: WorkloadSize): WorkloadParts {
         const plan =
           readers === 0 ? mix(own.fork('mix'), reads, writes) : reserve([[readers, reads]], writes);
         // Up to a tenth less, so that key changes do not coincide with faults.
-        const most = Math.max(1, Math.round(ops * (1 - own.fork('limit').draw(0) / 10)));
-        return pipe(plan, limit(most), processLimit(processes));
+        const max = Math.max(1, Math.round(ops * (1 - own.fork('limit').draw(0) / 10)));
+        return pipe(plan, limit(max), processLimit(processes));
       },
     });
   const rotating = { ops: opsPerKey, processes: PROCESSES_PER_KEY, values: size.values };

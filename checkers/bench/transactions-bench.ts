@@ -56,13 +56,13 @@ function measure({ level, ...shape }: Row): Measures {
 const [flag, value] = process.argv.slice(2);
 if (flag === '--measure') process.stdout.write(JSON.stringify(measure(JSON.parse(value ?? '') as Row)));
 else {
-  const most = flag === '--up-to' ? Number(value) : Infinity;
+  const maxLength = flag === '--up-to' ? Number(value) : Infinity;
   for (const row of rows) {
     process.stdout.write(
       `${row.dataType}, ${row.clients} clients${row.writeSkew === true ? ', write skew' : ''}${row.level === undefined ? '' : `, only ${row.level}`}\n`,
     );
     let before: number | undefined;
-    for (const transactions of lengths.filter((length) => length <= most)) {
+    for (const transactions of lengths.filter((length) => length <= maxLength)) {
       const shape = JSON.stringify({ ...row, transactions });
       const measures = runInChild(fileURLToPath(import.meta.url), ['--measure', shape]) as Measures | string;
       const length = transactions.toLocaleString('en-US').padStart(9);

@@ -39,10 +39,10 @@ export class HeapFullError extends RangeError {
  * they do not fit even after a garbage collection.
  */
 export function checkHeapFor(bytes: number): void {
-  const most = heapLimitBytes() * SHARE - bytes;
-  if (getHeapStatistics().used_heap_size <= most) return;
+  const max = heapLimitBytes() * SHARE - bytes;
+  if (getHeapStatistics().used_heap_size <= max) return;
   collectGarbage();
-  if (getHeapStatistics().used_heap_size > most) throw new HeapFullError();
+  if (getHeapStatistics().used_heap_size > max) throw new HeapFullError();
 }
 
 /**

@@ -57,13 +57,13 @@ function placeReads(
   reads: RegisterReads,
 ): 'holds' | 'late' | 'no order' {
   let order = certain;
-  for (let most = Infinity; ; ) {
+  for (let max = Infinity; ; ) {
     const misplaced = misplacedReads(order, table, reads);
     if (misplaced.length === 0) return 'holds';
-    const some = misplaced.slice(0, most);
+    const some = misplaced.slice(0, max);
     let next = sessions.inferWith(some.map(({ reader, newer }) => [reader, newer]));
     if (next === 'broken' && some.length > 1) {
-      most = Math.ceil(some.length / 8);
+      max = Math.ceil(some.length / 8);
       continue;
     }
     const { newer, writer } = some[0]!;
@@ -71,7 +71,7 @@ function placeReads(
     if (next === 'broken') return 'no order';
     if (next === 'late') return next;
     order = next;
-    most *= 4;
+    max *= 4;
   }
 }
 

@@ -119,8 +119,8 @@ function ranOut(cause: GaveUp, verdicts: readonly KeyVerdict[], budget: Budget):
   if (cause === 'interrupted') return verdicts.length === 1 ? 'was interrupted' : 'were interrupted';
   const allowed = budget.allowance?.(cause);
   if (cause === 'time') return allowed === undefined ? 'ran out of time' : `ran out of time (${allowed})`;
-  const most = verdicts.reduce((max, { bytes }) => Math.max(max, bytes), 0);
-  return `ran out of memory (${allowed ?? `${Math.round(most / 2 ** 20)} MB`})`;
+  const maxBytes = verdicts.reduce((max, { bytes }) => Math.max(max, bytes), 0);
+  return `ran out of memory (${allowed ?? `${Math.round(maxBytes / 2 ** 20)} MB`})`;
 }
 
 /**

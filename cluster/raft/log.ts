@@ -59,8 +59,8 @@ export class Log {
   /** The entries from `first` that fit into one append. */
   sliceWithin(first: Index, limits: typeof appendLimits): readonly Entry[] {
     let last = Math.min(first, this.lastIndex);
-    const most = Math.min(this.lastIndex, first + limits.entries - 1);
-    while (last < most && this.lengthBetween(first - 1, last + 1) <= limits.dataLength) last += 1;
+    const max = Math.min(this.lastIndex, first + limits.entries - 1);
+    while (last < max && this.lengthBetween(first - 1, last + 1) <= limits.dataLength) last += 1;
     return this.slice(first, last);
   }
 

@@ -112,8 +112,8 @@ export class Sessions {
       if (known.digest !== digest) return { kind: 'reused-sequence', sequence };
       return known.result ?? { kind: 'result-not-kept', sequence };
     }
-    const least = session.highest - sessionWindow + 1;
-    if (sequence < least) return { kind: 'forgotten-sequence', sequence, least };
+    const min = session.highest - sessionWindow + 1;
+    if (sequence < min) return { kind: 'forgotten-sequence', sequence, least: min };
     const result = execute(command.command);
     remember(session, sequence, { digest, result: isLarger(result, command.keep) ? null : result });
     return result;
@@ -186,6 +186,6 @@ function remember(session: Session, sequence: number, executed: Executed): void 
   session.executed.set(sequence, executed);
   if (sequence <= session.highest) return;
   session.highest = sequence;
-  const least = sequence - sessionWindow + 1;
-  for (const older of session.executed.keys()) if (older < least) session.executed.delete(older);
+  const min = sequence - sessionWindow + 1;
+  for (const older of session.executed.keys()) if (older < min) session.executed.delete(older);
 }

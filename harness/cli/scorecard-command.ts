@@ -97,12 +97,16 @@ async function fresh(args: ScorecardArguments): Promise<Begun> {
 
 function settingOf(args: ScorecardArguments): Setting {
   const { system = 'register', env, nodes, mutant, seed } = args;
-  const usual = isSystemFile(system) ? 'local' : systemNamed(system)?.isOurs === false ? 'docker' : 'sim';
+  const defaultEnvironment = isSystemFile(system)
+    ? 'local'
+    : systemNamed(system)?.isOurs === false
+      ? 'docker'
+      : 'sim';
   return {
     system,
-    environment: env ?? usual,
+    environment: env ?? defaultEnvironment,
     seed: parseSeed(seed),
-    ...(nodes === undefined ? {} : { nodes: parseNodes(nodes, env ?? usual) }),
+    ...(nodes === undefined ? {} : { nodes: parseNodes(nodes, env ?? defaultEnvironment) }),
     ...defined({ mutant, baseImage: args['base-image'] }),
   };
 }

@@ -23,13 +23,13 @@ export function nearestWord(word: string, words: readonly string[]): string | un
   const synonym = synonyms.get(typed);
   if (synonym !== undefined && words.includes(synonym)) return synonym;
   let nearest: string | undefined;
-  let least = Infinity;
+  let minDistance = Infinity;
   for (const candidate of words) {
     const distance = editDistance(typed, candidate.toLowerCase());
     const bearable = Math.ceil(Math.max(typed.length, candidate.length) / 3);
-    if (distance < least && distance <= bearable && distance < candidate.length) {
+    if (distance < minDistance && distance <= bearable && distance < candidate.length) {
       nearest = candidate;
-      least = distance;
+      minDistance = distance;
     }
   }
   if (nearest !== undefined) return nearest;

@@ -60,8 +60,8 @@ export function parseArgs<Places extends Flags, Options extends Flags>(
       `${command}: '${extra}' is not expected here (see faultline ${command} --help)${valueMeant(words, extra)}`,
     );
   refuseWrongValues(syntax, values);
-  const usual = Object.entries<Flag>({ ...places, ...flags }).map(([name, flag]) => [name, flag.default]);
-  return Object.fromEntries([...usual, ...values]) as ValuesOf<Places & Options>;
+  const defaults = Object.entries<Flag>({ ...places, ...flags }).map(([name, flag]) => [name, flag.default]);
+  return Object.fromEntries([...defaults, ...values]) as ValuesOf<Places & Options>;
 }
 
 /** The parser takes every flag, any value of a switch for "false", and `-5s` for flags. */

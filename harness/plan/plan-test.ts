@@ -144,7 +144,7 @@ function runName(workload: string, system: string): string {
 
 /** `likeMaelstrom`: counted from 0, as some programs expect, and more of them. */
 function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): readonly string[] {
-  const most = likeMaelstrom ? 50 : 15;
+  const maxNodes = likeMaelstrom ? 50 : 15;
   if (typeof nodes !== 'number') {
     // In evidence, this name stands for all clients.
     const bad = nodes.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/.test(name) || name === clientsName);
@@ -154,8 +154,8 @@ function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): r
       throw new UsageError(`--nodes: a name occurs twice in ${nodes.join(',')}`);
     return nodeNames(nodes.length, likeMaelstrom) && nodes;
   }
-  if (!Number.isSafeInteger(nodes) || nodes < 1 || nodes > most)
-    throw new UsageError(`--nodes: ${nodes} nodes; allowed: 1 to ${most}`);
+  if (!Number.isSafeInteger(nodes) || nodes < 1 || nodes > maxNodes)
+    throw new UsageError(`--nodes: ${nodes} nodes; allowed: 1 to ${maxNodes}`);
   return Array.from({ length: nodes }, (_, i) => `n${likeMaelstrom ? i : i + 1}`);
 }
 

@@ -57,8 +57,8 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   const lonely = faults.find((fault) => minNodesOf(fault) > nodes);
   if (lonely !== undefined) {
     const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';
-    const least = minNodesOf(lonely) === 2 ? 'two' : 'three';
-    yield `--nemesis: ${lonely} needs ${least} nodes or more, and there ${nodes === 1 ? 'is one' : 'are two'}; try --nemesis ${rest}`;
+    const minNodes = minNodesOf(lonely) === 2 ? 'two' : 'three';
+    yield `--nemesis: ${lonely} needs ${minNodes} nodes or more, and there ${nodes === 1 ? 'is one' : 'are two'}; try --nemesis ${rest}`;
   }
   for (const fault of faults) {
     const reason = faultTraits(fault).whyUnsupported(system);

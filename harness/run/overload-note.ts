@@ -3,7 +3,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 
 /** Programs that want to run, for each processor. Checkers and the cluster of a usual run stay below. */
-const most = 4;
+const max = 4;
 
 /**
  * The load in words; undefined if the processors can serve it. `load`: the mean number of programs that wanted to run during the
@@ -13,7 +13,7 @@ export function overload(
   load: number = loadavg()[0] ?? 0,
   processors: number = availableParallelism(),
 ): string | undefined {
-  if (load < most * processors) return undefined;
+  if (load < max * processors) return undefined;
   const on = `${processors} processor${processors === 1 ? '' : 's'}`;
   return `this machine is overloaded (load ${Math.round(load)} on ${on})`;
 }

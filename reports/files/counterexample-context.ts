@@ -13,7 +13,7 @@ import {
 import { mentionedIds } from '../model/mentioned-operations.ts';
 
 /** A longer context explains nothing, and is left out. */
-const most = 1_000;
+const max = 1_000;
 
 /** Ids besides `shown`. */
 export function contextOf(
@@ -29,7 +29,7 @@ export function contextOf(
     for (const value of seenBy(history, id)) {
       for (const writer of writers.get(value) ?? []) context.add(writer);
     }
-    if (context.size > shown.length + most) return [];
+    if (context.size > shown.length + max) return [];
   }
   return [...context].filter((id) => !shown.includes(id));
 }

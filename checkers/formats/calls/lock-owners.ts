@@ -10,7 +10,7 @@ const ownerNames = ['client', 'owner', 'holder', 'node'];
 const tokenNames = ['fence', 'token'];
 const functions = new Set(['acquire', 'release']);
 /** Two different values may also be an owner, and another client that released its lock. */
-const fewestIds = 3;
+const minIds = 3;
 
 /**
  * Jepsen's tests of Hazelcast call a lock with an id of the request, and get `{client, fence, uid}`. Here a call has its owner as its
@@ -68,7 +68,7 @@ function haveRequestIds(calls: readonly Op[]): boolean {
   const ids = new Set(
     invocations.flatMap(({ value }) => (value === undefined ? [] : [canonicalJson(value)])),
   );
-  const areNew = ids.size === invocations.length && ids.size >= fewestIds;
+  const areNew = ids.size === invocations.length && ids.size >= minIds;
   return areNew && invocations.some(({ f }) => f === 'release');
 }
 

@@ -73,8 +73,8 @@ export class EdnReader {
   }
 
   #checkNesting(depth: number): void {
-    const most = this.#maxNesting;
-    if (depth >= most) throw new FormatError(`nested deeper than ${most} levels; allowed: ${most}`);
+    const max = this.#maxNesting;
+    if (depth >= max) throw new FormatError(`nested deeper than ${max} levels; allowed: ${max}`);
   }
 
   /** The form after a tag or a discard of this length. */

@@ -35,16 +35,16 @@ export function longestOrders<State>(
 ): LongestOrder[] {
   const seen = new Set<string>();
   let longest: Found[] = [];
-  let most = 0;
+  let max = 0;
   const extend = (found: Found, completed: number): void => {
     const { model: from, order, state } = found;
     const left = operations.filter((operation) => !order.includes(operation));
     const name = `${left.map(({ id }) => id).join()} ${typeof from.key(state)} ${from.key(state)}`;
     if (seen.has(name) || seen.size === MAX_STEPS) return;
     seen.add(name);
-    if (completed > most) longest = [];
-    most = Math.max(most, completed);
-    if (completed === most) longest.push(found);
+    if (completed > max) longest = [];
+    max = Math.max(max, completed);
+    if (completed === max) longest.push(found);
     const firstEnd = Math.min(...left.map(({ completedAt }) => completedAt));
     for (const operation of left) {
       if (operation.invokedAt > firstEnd) continue;
@@ -58,7 +58,7 @@ export function longestOrders<State>(
   };
   const models = start === 'any' ? fromEachState(model, operations) : undefined;
   for (const from of models ?? [model]) extend({ model: from, order: [], state: from.init() }, 0);
-  if (most === operations.filter((operation) => !isCrashed(operation)).length) {
+  if (max === operations.filter((operation) => !isCrashed(operation)).length) {
     const ids = operations.map(({ id }) => id).join(', ');
     throw new Error(`operations ${ids} were taken for a counterexample but have a legal order`);
   }

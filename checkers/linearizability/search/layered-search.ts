@@ -160,11 +160,11 @@ class LayeredSearch<State> {
     const scores = new Float64Array(layer.count);
     for (let i = 0; i < layer.count; i++) scores[i] = this.#score(i * layer.words, now);
     const sorted = scores.toSorted();
-    const least = sorted[layer.count - width] as number;
-    let ties = sorted.lastIndexOf(least) - (layer.count - width) + 1;
+    const min = sorted[layer.count - width] as number;
+    let ties = sorted.lastIndexOf(min) - (layer.count - width) + 1;
     layer.keep((at) => {
       const score = scores[at / layer.words] as number;
-      return score > least || (score === least && ties-- > 0);
+      return score > min || (score === min && ties-- > 0);
     });
   }
 

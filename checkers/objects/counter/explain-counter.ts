@@ -25,12 +25,12 @@ export function explainCounter<State>(input: ExplanationInput<State>): Explanati
   const sum = (some: readonly Operation[]): number => some.reduce((total, one) => total + amount(one), 0);
   const sure = start + sum(adds.filter((one) => isBefore(one, culprit)));
   const open = adds.filter((one) => !isBefore(one, culprit));
-  const least = sure + sum(open.filter((one) => amount(one) < 0));
-  const most = sure + sum(open.filter((one) => amount(one) > 0));
-  if (seen >= least && seen <= most) return undefined;
-  const possible = least === most ? valueText(least) : `between ${least} and ${most}`;
+  const min = sure + sum(open.filter((one) => amount(one) < 0));
+  const max = sure + sum(open.filter((one) => amount(one) > 0));
+  if (seen >= min && seen <= max) return undefined;
+  const possible = min === max ? valueText(min) : `between ${min} and ${max}`;
   const concurrent =
-    least === most ? 'no other change was in progress' : `those in progress allow ${least} to ${most}`;
+    min === max ? 'no other change was in progress' : `those in progress allow ${min} to ${max}`;
   return {
     shape: 'impossible-count',
     title: 'impossible count',

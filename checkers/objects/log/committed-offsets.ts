@@ -19,18 +19,18 @@ export function findUncommitted(operations: readonly Operation[], found: Anomali
     }
     const offset = read.result?.value;
     // Some servers return the offset at which a consumer continues.
-    const most = offsetOf(highest) + 1;
-    if (!isInteger(offset) || offset <= most) continue;
+    const max = offsetOf(highest) + 1;
+    if (!isInteger(offset) || offset <= max) continue;
     const last = highest;
     const known =
-      last === undefined ? 'no client had committed any' : `clients had committed at most ${most - 1}`;
+      last === undefined ? 'no client had committed any' : `clients had committed at most ${max - 1}`;
     found.find('uncommitted', () => ({
       title: 'wrong committed offset',
       shape: 'impossible-count',
       happened: `${actor(read)} found offset ${offset} committed, though ${known}`,
       because: ['a consumer that starts after the committed offset misses no record'],
       operations: [last, read],
-      evidence: { found: String(offset), least: 0, most },
+      evidence: { found: String(offset), least: 0, most: max },
     }));
   }
 }

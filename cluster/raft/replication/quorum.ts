@@ -10,13 +10,13 @@ export function reachedByAll(
   valueOf: (id: NodeId) => number,
   isQuorum: IsQuorum,
 ): number {
-  let least = Number.POSITIVE_INFINITY;
+  let min = Number.POSITIVE_INFINITY;
   for (const set of sets) {
     const falling: number[] = [];
     for (const id of set) insert(falling, valueOf(id));
-    least = Math.min(least, reachedIn(falling, isQuorum));
+    min = Math.min(min, reachedIn(falling, isQuorum));
   }
-  return least;
+  return min;
 }
 
 function reachedIn(falling: readonly number[], isQuorum: IsQuorum): number {

@@ -54,9 +54,9 @@ export function columnLines(names: readonly string[], rows: readonly LaidRow[]):
 
 /** If there is not enough room, the widest columns become narrower first. */
 function widthsOf(preferred: readonly number[], free: number): readonly number[] {
-  let most = Math.max(...preferred);
-  const cut = (): readonly number[] => preferred.map((width) => Math.min(width, most));
-  while (most > narrowest && cut().reduce((sum, width) => sum + width, 0) > free) most -= 1;
+  let max = Math.max(...preferred);
+  const cut = (): readonly number[] => preferred.map((width) => Math.min(width, max));
+  while (max > narrowest && cut().reduce((sum, width) => sum + width, 0) > free) max -= 1;
   return cut();
 }
 

@@ -55,11 +55,14 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   if (nemesis !== undefined) return withVersionPairs(combination);
   const file = String(system ?? '');
   const config = configFromArgv(wordsOf(combination));
-  const usual = defaultFaultsOf(
+  const defaultFaults = defaultFaultsOf(
     isSystemFile(file) ? { ...config, system: await systemFromFile(file, String(env)) } : config,
   );
   const place = { ...(env !== undefined && { env }), ...(system !== undefined && { system }) };
-  return withVersionPairs({ ...combination, flags: { ...place, nemesis: usual.join(','), ...flags } });
+  return withVersionPairs({
+    ...combination,
+    flags: { ...place, nemesis: defaultFaults.join(','), ...flags },
+  });
 }
 
 /** A combination for each pair of versions where `upgrade:pairs` stands among the faults. */

@@ -141,10 +141,10 @@ export async function planOf(
   const system = isSystemFile(setting.system)
     ? await systemFromFile(setting.system, setting.environment)
     : setting.system;
-  const usual = { workload: 'register', warmUpMs: WARM_UP_MS };
+  const defaults = { workload: 'register', warmUpMs: WARM_UP_MS };
   const workload = load === undefined ? {} : { workload: loadWorkload, nemesis: ['none'] };
   const plan = {
-    ...planTest({ ...usual, ...workload, ...setting, system, ...config, name, out }),
+    ...planTest({ ...defaults, ...workload, ...setting, system, ...config, name, out }),
     leaderMs: LEADER_MS,
     finalMs: FINAL_MS,
   };

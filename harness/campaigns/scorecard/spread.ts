@@ -23,7 +23,7 @@ export interface UsualSpread {
   readonly smallest: number;
 }
 
-const usual: Readonly<Record<Unit, UsualSpread>> = {
+const defaultSpreads: Readonly<Record<Unit, UsualSpread>> = {
   ms: { scatter: 0.25, betweenRuns: 0, smallest: 10 },
   ratio: { scatter: 0.1, betweenRuns: 0.05, smallest: 0.01 },
   'per second': { scatter: 0.1, betweenRuns: 0.1, smallest: 1 },
@@ -39,7 +39,7 @@ export function medianRange(
   isSimulated = false,
   further = values.length,
 ): Range {
-  const { scatter, betweenRuns, smallest } = typeof unit === 'string' ? usual[unit] : unit;
+  const { scatter, betweenRuns, smallest } = typeof unit === 'string' ? defaultSpreads[unit] : unit;
   const logarithms = values.map((value) => Math.log(Math.max(value, smallest)));
   const mean = logarithms.reduce((sum, each) => sum + each, 0) / values.length;
   const squares = logarithms.reduce((sum, each) => sum + (each - mean) ** 2, 0);

@@ -15,7 +15,7 @@ interface Layout {
   readonly labelHeight: number;
 }
 
-const usual: Layout = { minWidth: 640, rowHeight: 30, labelHeight: 0 };
+const defaultLayout: Layout = { minWidth: 640, rowHeight: 30, labelHeight: 0 };
 const narrow: Layout = { minWidth: 440, rowHeight: 46, labelHeight: 18 };
 /** From the labels to the right end. */
 const axisWidth = 340;
@@ -56,16 +56,16 @@ ${folded(
 }
 
 function drawn({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimulated: boolean): Html {
-  const { minWidth, rowHeight, labelHeight } = isNarrow ? narrow : usual;
+  const { minWidth, rowHeight, labelHeight } = isNarrow ? narrow : defaultLayout;
   const all = groups.flatMap(({ values }) => values);
   const longest = Math.max(...groups.map(({ label }) => label.length));
   const left = isNarrow ? 14 : 20 + longest * characterWidth;
   const width = Math.max(minWidth, left + axisWidth);
   const right = width - 22;
-  const most = Math.max(...all, limit ?? 0, unit === 'ratio' ? 1 : 0) * 1.05 || 1;
-  const x = (value: number) => place(left + (value / most) * (right - left));
+  const max = Math.max(...all, limit ?? 0, unit === 'ratio' ? 1 : 0) * 1.05 || 1;
+  const x = (value: number) => place(left + (value / max) * (right - left));
   const bottom = 8 + groups.length * rowHeight;
-  const marks = ticks(0, most, 5).map((value) => ({
+  const marks = ticks(0, max, 5).map((value) => ({
     x: x(value),
     text: unit === 'ratio' ? String(place(value)) : valueText(value, unit),
   }));
@@ -77,7 +77,7 @@ function drawn({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimula
       ? html`<text x="${left}" y="${top + 13}" ${paint({ fill: 'text' })}>${label}</text>`
       : html`<text x="${left - 10}" y="${y + 4}" text-anchor="end" ${paint({ fill: 'text' })}>${label}</text>`;
     return html`${name}
-${range === undefined ? undefined : html`<path d="M${x(range.least)} ${y}H${x(Math.min(range.most, most))}" stroke-width="12" stroke-opacity="0.5" ${paint({ stroke: 'grid' })}/>`}
+${range === undefined ? undefined : html`<path d="M${x(range.least)} ${y}H${x(Math.min(range.most, max))}" stroke-width="12" stroke-opacity="0.5" ${paint({ stroke: 'grid' })}/>`}
 ${values.map((value) => html`<circle cx="${x(value)}" cy="${y}" r="4.5" fill-opacity="0.45" ${paint({ fill: 'ok' })}/>`)}
 ${values.length === 0 ? undefined : html`<path d="M${x(quantile(values, 0.5))} ${y - 9}V${y + 9}" stroke-width="2.5" ${paint({ stroke: 'text' })}/>`}`;
   });

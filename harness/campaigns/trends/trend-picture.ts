@@ -77,14 +77,14 @@ function measured(
   isNarrow: boolean,
 ): Html {
   const values = versions.map(({ runs }) => runs.flatMap((run) => of(run) ?? []));
-  const most = Math.max(...values.flat());
+  const max = Math.max(...values.flat());
   const [above, base] = [top + 20, top + laneHeight - 6];
-  const y = (value: number): number => place(base - (value / (most || 1)) * (base - above));
+  const y = (value: number): number => place(base - (value / (max || 1)) * (base - above));
   const line = values.flatMap((own, i) => (own.length === 0 ? [] : [`${x(i)} ${y(medianOf(own))}`]));
   const label = isNarrow
-    ? html`<text x="${left}" y="${top + 12}" ${paint({ fill: 'text' })}>${title}, up to ${text(most)}</text>`
+    ? html`<text x="${left}" y="${top + 12}" ${paint({ fill: 'text' })}>${title}, up to ${text(max)}</text>`
     : html`<text x="${left - 12}" y="${above + 14}" text-anchor="end" ${paint({ fill: 'text' })}>${title}</text>
-<text x="${left - 12}" y="${above + 30}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>up to ${text(most)}</text>`;
+<text x="${left - 12}" y="${above + 30}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>up to ${text(max)}</text>`;
   return html`${label}
 <path d="M${left} ${base}H${right}" fill="none" ${paint({ stroke: 'grid' })}/>
 <path d="${pathData([`M${line.join('L')}`])}" fill="none" stroke-width="1.8" ${paint({ stroke: 'text' })}/>

@@ -11,7 +11,7 @@ const faults = ['kill', 'pause', 'start', 'cut', 'heal'] as const;
 const clusterActions = ['up', 'status', 'add', 'remove', 'transfer', ...faults, 'down'] as const;
 export type ClusterAction = (typeof clusterActions)[number];
 
-const most = 9;
+const maxNodes = 9;
 const needNode: readonly ClusterAction[] = ['remove', ...faults];
 const takeNode: readonly ClusterAction[] = ['add', 'transfer', ...needNode];
 
@@ -23,7 +23,7 @@ export const clusterSyntax = {
     node: text('node to add, to remove, to transfer leadership to, or to apply the fault to'),
   },
   flags: {
-    nodes: number(`up: number of nodes, 1 to ${most} [3]`),
+    nodes: number(`up: number of nodes, 1 to ${maxNodes} [3]`),
     dir: text('folder of the cluster', 'faultline-cluster'),
     'snapshot-every': number('up: log entries between two snapshots [10000]'),
     groups: number('up: Raft groups that share the keys, 1 to 16 [1]'),
@@ -56,7 +56,7 @@ export function clusterSize(args: ClusterArguments): {
 } {
   const { groups, 'snapshot-every': every } = args;
   return {
-    nodes: wholeNumber('nodes', args.nodes ?? 3, 1, most),
+    nodes: wholeNumber('nodes', args.nodes ?? 3, 1, maxNodes),
     ...(groups !== undefined && { groups: wholeNumber('groups', groups, 1, shardCount) }),
     ...(every !== undefined && { snapshotEvery: wholeNumber('snapshot-every', every, 1, 999_999) }),
   };

@@ -114,9 +114,9 @@ export async function chooseNodes(
 function runningMinority(context: FaultContext, random: Random): Targets {
   const all = nodeNames(context.environment);
   const running = runningNodes(context).map(({ name }) => name);
-  const most = Math.max(1, Math.ceil(all.length / 2) - 1) - (all.length - running.length);
-  if (most <= 0) return { nodes: [], note: 'a minority is down already' };
-  const chosen = random.shuffle(running).slice(0, most);
+  const max = Math.max(1, Math.ceil(all.length / 2) - 1) - (all.length - running.length);
+  if (max <= 0) return { nodes: [], note: 'a minority is down already' };
+  const chosen = random.shuffle(running).slice(0, max);
   return { nodes: running.filter((name) => chosen.includes(name)) };
 }
 

@@ -20,7 +20,7 @@ interface Layout {
   readonly rowHeight: number;
 }
 
-const usual: Layout = { gutter: 92, rowHeight: 58 };
+const defaultLayout: Layout = { gutter: 92, rowHeight: 58 };
 const narrow: Layout = { gutter: 14, rowHeight: 66 };
 const barHeight = 32;
 const characterWidth = 7.6;
@@ -49,10 +49,10 @@ export function counterexamplePicture(
   { operations, history, bands, isNarrow }: PictureInput,
   arrowFrom?: number,
 ): Html {
-  const { rowHeight } = isNarrow ? narrow : usual;
+  const { rowHeight } = isNarrow ? narrow : defaultLayout;
   const processes = [...new Set(operations.map(({ process }) => process))];
   const longest = Math.max(...processes.map((process) => nameOf(process).length));
-  const gutter = isNarrow ? narrow.gutter : Math.max(usual.gutter, 14 + longest * boldWidth);
+  const gutter = isNarrow ? narrow.gutter : Math.max(defaultLayout.gutter, 14 + longest * boldWidth);
   const times = operations.flatMap(({ invokedAt, completedAt }) =>
     [invokedAt, completedAt].filter(Number.isFinite).map((at) => history.time(at)),
   );

@@ -80,8 +80,8 @@ export function gridLines(
   return html`<path d="${lines}" fill="none" ${paint({ stroke: 'grid' })}/>
 <g ${paint({ fill: 'muted' })} font-size="11" text-anchor="middle">${marks.map(({ x, text }) => {
     // The last label is moved to the left if it would be cut off.
-    const most = width - 2 - text.length * halfCharacter;
-    return html`<text x="${place(Math.min(x, most))}" y="${bottom + 15}">${text}</text>`;
+    const max = width - 2 - text.length * halfCharacter;
+    return html`<text x="${place(Math.min(x, max))}" y="${bottom + 15}">${text}</text>`;
   })}</g>`;
 }
 

@@ -63,10 +63,10 @@ export interface ValueScale {
 }
 
 export function rateScale(highest: number): ValueScale {
-  const most = Math.max(1, highest);
+  const max = Math.max(1, highest);
   return {
-    share: (perSecond) => perSecond / most,
-    marks: ticks(0, most, 4).map((value) => [value, `${countText(value)} /s`]),
+    share: (perSecond) => perSecond / max,
+    marks: ticks(0, max, 4).map((value) => [value, `${countText(value)} /s`]),
   };
 }
 

@@ -31,8 +31,8 @@ export function overlay(pair: readonly [ComparedRun, ComparedRun]): Html | undef
   const end = Math.max(...facts.map((each) => each.end));
   if (facts.some(({ operations }) => operations === 0) || pair.some(({ plan }) => plan.timeless))
     return undefined;
-  const fewest = Math.min(...facts.map(({ operations }) => operations));
-  const windowCount = Math.min(maxWindows, Math.max(10, fewest / operationsInWindow));
+  const min = Math.min(...facts.map(({ operations }) => operations));
+  const windowCount = Math.min(maxWindows, Math.max(10, min / operationsInWindow));
   // Of equal length, so that rates are measured alike.
   const windows = pair.map(({ history }, i) => {
     const own = facts[i] as (typeof facts)[number];

@@ -42,7 +42,7 @@ function matrix(counts: readonly MessageCount[]): Html {
     to: names.indexOf(all[0]?.to ?? ''),
     count: sumOf(all),
   }));
-  const most = Math.max(...links.map(({ count }) => count));
+  const max = Math.max(...links.map(({ count }) => count));
   const size = margin + names.length * cell + 8;
   const middle = (at: number): number => margin + (at + 0.5) * cell;
   const label = (name: string): Html => svgProse(shortened(name, 9));
@@ -51,7 +51,7 @@ function matrix(counts: readonly MessageCount[]): Html {
     Math.max(size, 300),
     size,
     html`<g font-size="11" text-anchor="end" ${paint({ fill: 'text' })}>${names.map((name, at) => html`<text x="${margin - 8}" y="${middle(at) + 4}">${label(name)}</text><text transform="translate(${middle(at) + 4} ${margin - 8}) rotate(90)">${label(name)}</text>`)}</g>
-${links.map(({ from, to, count }) => html`<rect x="${margin + to * cell + 1}" y="${margin + from * cell + 1}" width="${cell - 2}" height="${cell - 2}" fill-opacity="${Math.max(0.08, Math.round((100 * count) / most) / 100)}" ${paint({ fill: 'accent' })}><title>${names[from] ?? ''} to ${names[to] ?? ''}: ${countText(count)}</title></rect>`)}`,
+${links.map(({ from, to, count }) => html`<rect x="${margin + to * cell + 1}" y="${margin + from * cell + 1}" width="${cell - 2}" height="${cell - 2}" fill-opacity="${Math.max(0.08, Math.round((100 * count) / max) / 100)}" ${paint({ fill: 'accent' })}><title>${names[from] ?? ''} to ${names[to] ?? ''}: ${countText(count)}</title></rect>`)}`,
   );
 }
 

@@ -112,8 +112,8 @@ export class VirtualLink implements Link {
 
   /** Time until traffic that was held for `heldUs` is sent again, in microseconds. */
   retransmitUs(heldUs: number): number {
-    const most = Math.min(heldUs, this.#profile.maxRetransmitUs);
-    return this.#decider('retransmit').amount(this.#heals++, (draw) => Math.floor(draw * most));
+    const max = Math.min(heldUs, this.#profile.maxRetransmitUs);
+    return this.#decider('retransmit').amount(this.#heals++, (draw) => Math.floor(draw * max));
   }
 
   #retransmissionUs(what: string, n: number, probability: number): number {

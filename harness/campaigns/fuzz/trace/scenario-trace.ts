@@ -83,11 +83,11 @@ export async function scenarioTrace({
   );
   if (traced === undefined) return [];
   const { world, trace } = traced;
-  const least = (run.result.counterexamples ?? []).toSorted(
+  const smallest = (run.result.counterexamples ?? []).toSorted(
     (a, b) => a.operations.length - b.operations.length,
   )[0];
-  for (const each of operations) describeRow(each, least);
-  const contradictionUs = operations.findLast(({ id }) => id === least?.culprit)?.row.atUs;
+  for (const each of operations) describeRow(each, smallest);
+  const contradictionUs = operations.findLast(({ id }) => id === smallest?.culprit)?.row.atUs;
   const endUs = contradictionUs === undefined ? (broken?.atUs ?? exitedUs) : contradictionUs + aftermathUs;
   const wrapped = (lines: readonly string[]): readonly string[] =>
     lines.flatMap((line) => wrappedText(line, columns).split('\n'));
@@ -101,14 +101,14 @@ export async function scenarioTrace({
     ...trace.lines(endUs, scenario === undefined && endUs !== undefined ? endUs - lastUs : 0),
     ...wrapped([
       ...(broken !== undefined && broken.atUs <= (endUs ?? Infinity)
-        ? ruleLines(broken, trace.timeText(broken.atUs), least === undefined)
+        ? ruleLines(broken, trace.timeText(broken.atUs), smallest === undefined)
         : []),
-      ...(least === undefined
+      ...(smallest === undefined
         ? []
         : [
             '',
             'The results of the clients contradict each other (lines with *):',
-            ...[...least.observed, ...least.because].map((text) => `  ${withClients(text)}`),
+            ...[...smallest.observed, ...smallest.because].map((text) => `  ${withClients(text)}`),
           ]),
     ]),
   ];

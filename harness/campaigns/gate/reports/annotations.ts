@@ -5,7 +5,7 @@ import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
 import type { GateVerdict, JudgedCell } from '../conclude-gate.ts';
 import { cellName, explanationOf } from './cell-groups.ts';
 
-const most = 10;
+const maxAnnotations = 10;
 
 type Level = 'error' | 'warning' | 'notice';
 
@@ -28,9 +28,12 @@ export function annotations({ cells, notes, conclusion, part, sentence }: GateVe
 }
 
 function limited(level: Level, lines: readonly string[]): readonly string[] {
-  if (lines.length <= most) return lines;
-  const left = lines.length - most + 1;
-  return [...lines.slice(0, most - 1), annotation(level, 'Faultline', `${left} more are in the report`)];
+  if (lines.length <= maxAnnotations) return lines;
+  const left = lines.length - maxAnnotations + 1;
+  return [
+    ...lines.slice(0, maxAnnotations - 1),
+    annotation(level, 'Faultline', `${left} more are in the report`),
+  ];
 }
 
 function annotation(level: Level, title: string, text: string): string {

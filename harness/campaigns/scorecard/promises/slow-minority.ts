@@ -75,11 +75,11 @@ function judgeSpeed(results: readonly ExperimentResult[]): Assessment {
 /** Compares rounds that had the same fault. */
 function compareRounds(rounds: readonly Round[]) {
   // A cluster that is still silent after the fault before is compared with the healthy one at the beginning.
-  const usual = rounds.find(({ healthy }) => healthy.perSecond > 0)?.healthy;
+  const baseline = rounds.find(({ healthy }) => healthy.perSecond > 0)?.healthy;
   const groups = measures.map(({ label, of }) => ({
     label,
     values: rounds.flatMap((round) => {
-      const healthy = round.healthy.perSecond > 0 ? round.healthy : usual;
+      const healthy = round.healthy.perSecond > 0 ? round.healthy : baseline;
       return healthy === undefined ? [] : [of(speedUnderFault(round)) / of(healthy)];
     }),
   }));

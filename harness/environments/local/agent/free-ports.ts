@@ -18,7 +18,7 @@ export interface PortRange {
  * Many well-known servers use ports below this range, and most systems those above it for outgoing connections. `fetch` refuses some
  * up to 10080.
  */
-const usual: PortRange = { from: 10_081, to: 32_000 };
+const defaultRange: PortRange = { from: 10_081, to: 32_000 };
 
 /** Returns each port once. Starts at a random port, not one from the seed, so that parallel runs use different ones. */
 export class FreePorts {
@@ -26,7 +26,7 @@ export class FreePorts {
   readonly #range: PortRange;
 
   constructor(range?: PortRange) {
-    this.#range = range ?? usual;
+    this.#range = range ?? defaultRange;
     const { from, to } = this.#range;
     const all = Array.from({ length: to - from }, (_, i) => from + i);
     const outside = range === undefined ? all.filter(isNeverOutgoing()) : all;

@@ -33,7 +33,7 @@ const GROW_MS = 45_000;
 const ELECTION_MS = 10_000;
 const RETRY_MS = 100;
 const LAST_ERROR_MS = 500;
-const fewestVoters = 2;
+const minVoters = 2;
 
 /**
  * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`, and `{f: 'grow', value?: 'patient'}`, which restores the full size;
@@ -115,7 +115,7 @@ class MembershipOrders implements Orders {
 
   #canBeRemoved(name: string, voters: readonly string[]): boolean {
     const others = voters.filter((voter) => voter !== name);
-    return others.length >= fewestVoters && 2 * this.#runningVoters(others) > others.length;
+    return others.length >= minVoters && 2 * this.#runningVoters(others) > others.length;
   }
 
   #whyNone(voters: readonly string[]): string {

@@ -19,8 +19,8 @@ export function drawBump(random: Random): number {
 
 /** At most one interval between faults, and long enough to observe both sides of the strobe. */
 export function drawStrobe(random: Random, intervalMs: number): Strobe {
-  const most = Math.min(32_000, Math.max(1, intervalMs));
-  const durationMs = Math.max(1, Math.round(most * (0.25 + 0.75 * random.next())));
+  const max = Math.min(32_000, Math.max(1, intervalMs));
+  const durationMs = Math.max(1, Math.round(max * (0.25 + 0.75 * random.next())));
   const longest = Math.max(1, Math.min(1_000, durationMs / 4));
   return {
     deltaMs: Math.round(exponential(4, 262_144, random.next())),
