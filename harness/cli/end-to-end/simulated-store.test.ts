@@ -109,12 +109,19 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
 
   it('repeats a run without namespaces, as in a container, where processes get other numbers each time', async () => {
     const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
-    const confined = [...user, '--net', 'setpriv', '--bounding-set', '-sys_admin', process.execPath];
-    const start = (...words: string[]) =>
-      execa('unshare', [...confined, programPath('harness/cli/main.ts'), ...words], {
-        cwd: place.path,
-        reject: false,
-      });
+    const container = [...user, '--net', '--pid', '--fork', '--mount-proc'];
+    const confined = ['setpriv', '--bounding-set', '-sys_admin', process.execPath];
+    // Each run gets other PIDs, all of five digits: a different length can change the run.
+    let lastPid = 10_000;
+    const start = (...words: string[]) => {
+      lastPid += 3_000;
+      const init = ['sh', '-c', `echo ${lastPid} > /proc/sys/kernel/ns_last_pid && "$@"; exit $?`, 'sh'];
+      return execa(
+        'unshare',
+        [...container, ...init, ...confined, programPath('harness/cli/main.ts'), ...words],
+        { cwd: place.path, reject: false },
+      );
+    };
     const faults = ['--nemesis', 'pause,kill,power', '--nemesis-interval', '300ms', '--seed', '7'];
     const first = await start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
     expect(first.stdout).toMatch(/pause applied [1-9]/);
