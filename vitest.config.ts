@@ -60,7 +60,7 @@ const heavy = [
   'harness/{docs-examples,prepare}.*',
   'harness/campaigns/**/{gate-reports,scorecard,shrink}.*',
   'harness/campaigns/runner/**',
-  'harness/check/judge-files.*',
+  'harness/check/check-files.*',
   'harness/core/clock-skew/**',
   'harness/doctor/doctor.*',
   'harness/environments/*/{hosts,native}/**',

@@ -91,19 +91,19 @@ const { output } = await build({
     keepNames: true,
     codeSplitting: {
       groups: [
-        group('judge', 'harness/checker'),
+        group('check', 'harness/checker'),
         group(
           'check',
           'harness/cli/(?:parse|check-command)',
           'harness/terminal/(?:report-error|print-verdict)',
-          'harness/check/judge-history-file',
+          'harness/check/check-history-file',
         ),
         group(
           'violation',
           'checkers/linearizability/explain/explain',
           'checkers/consistency/consistency-report',
         ),
-        group('transactions', 'harness/check/judge-transaction-file'),
+        group('transactions', 'harness/check/check-transaction-file'),
         group('test', 'harness/cli/test-command'),
       ],
     },

@@ -1,4 +1,4 @@
-/** An integer as in `1,000,000`. The first call of `toLocaleString` takes longer than judging a short history. */
+/** An integer as in `1,000,000`. The first call of `toLocaleString` takes longer than checking a short history. */
 export function groupedDigits(integer: number): string {
   return String(integer).replace(/\B(?=(?:\d{3})+$)/gu, ',');
 }

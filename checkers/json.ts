@@ -17,7 +17,7 @@ export const maxNesting = 100;
  * Two texts are equal exactly if the values are equal as JSON: object members are sorted by name, and `-0` becomes `0`. `3`,
  * `"3"` and `[3]` stay different.
  * Throws a TypeError for values that JSON cannot represent (NaN, infinities, holes, bigints, dates, buffers and other
- * instances), because a value that silently becomes `null` or `{}` would be judged as another value. Also throws for values
+ * instances), because a value that silently becomes `null` or `{}` would be checked as another value. Also throws for values
  * nested deeper than {@link maxNesting}.
  */
 export function canonicalJson(value: Json): string {

@@ -57,7 +57,7 @@ export interface Model<State> {
   fromAnyState?(): Model<unknown>;
   /**
    * Names of the independent parts of the object that the call reads or writes (keys of a map, elements of a set);
-   * undefined: the whole object. Operations that share a part, directly or through other operations, are judged
+   * undefined: the whole object. Operations that share a part, directly or through other operations, are checked
    * together, all others separately. This is sound because linearizability is local (Herlihy and Wing,
    * "Linearizability", 1990, theorem 1), provided that the result and the effect of a call depend only on the parts
    * it names.
@@ -76,14 +76,14 @@ export interface Model<State> {
    */
   mayRepeat?(call: Call, answer: Json): boolean;
   /**
-   * Alternative models for these operations, judged instead of this one because faster algorithms apply to them. An
+   * Alternative models for these operations, checked instead of this one because faster algorithms apply to them. An
    * order is legal in this model exactly when it is legal in at least one alternative.
    */
   instead?(operations: readonly Operation[]): readonly Model<unknown>[];
-  /** Unused: histories in which `readsFailure` holds for no call are judged as fast with this model. */
+  /** Unused: histories in which `readsFailure` holds for no call are checked as fast with this model. */
   withoutFailures?(): Model<State>;
   /**
-   * Why the model cannot judge this call (unknown function, value of the wrong shape), as a clause that fits after
+   * Why the model cannot check this call (unknown function, value of the wrong shape), as a clause that fits after
    * "because"; undefined if it can. A history with such a call gets the verdict unknown. With the value that the call
    * returned, also why the model does not know its form: a recorded history is then refused instead of called invalid.
    */

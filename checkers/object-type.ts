@@ -1,5 +1,5 @@
 // What the checker can use about an object in addition to the steps of its model. All of it is optional: a model
-// without a type is judged by the general search and explained in general terms.
+// without a type is checked by the general search and explained in general terms.
 
 import type { History } from './history/history.ts';
 import type { Operation } from './history/operation.ts';

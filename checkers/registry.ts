@@ -90,7 +90,7 @@ export function findingKinds(name: ObjectCheckerName): readonly string[] {
   return analyses[name].kinds;
 }
 
-/** Why what judges a history does not know a call or its result; undefined for transactions. */
+/** Why what checks a history does not know a call or its result; undefined for transactions. */
 export function refusalsOf(spec: BuiltInChecker): Refuses | undefined {
   if (Object.hasOwn(analyses, spec.checker)) return analyses[spec.checker as ObjectCheckerName].refuses;
   const model = 'model' in spec ? modelNamed(spec.model ?? '')?.make() : undefined;

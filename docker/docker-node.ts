@@ -39,7 +39,7 @@ interface DockerNodeParts {
   readonly ports: ReadonlyMap<PortName, { readonly inside: number; readonly published: Address }>;
   /** The address of another node, for this node's program. */
   readonly addressOf: (node: NodeName) => string;
-  /** The node's folder in the run folder. */
+  /** The node's folder in the run directory. */
   readonly directory: string;
   readonly limits: SignalLimits;
   /** The disk is small and not shared, so it can be filled. */

@@ -1,4 +1,4 @@
-// The package's entry: run a test or judge a history from a program of your own.
+// The package's entry: run a test or check a history from a program of your own.
 
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';
@@ -55,7 +55,7 @@ export function defineConfig(config: TestConfig | GateConfig): TestConfig | Gate
 }
 
 /**
- * Runs a test and writes its run folder. Throws UsageError for a configuration that cannot be run; everything else,
+ * Runs a test and writes its run directory. Throws UsageError for a configuration that cannot be run; everything else,
  * including a cluster that did not start, is in the verdict. Until it resolves, uncaught errors do not end the process; those of
  * client code become notes of the run.
  */

@@ -71,9 +71,9 @@ describe('the packed package', () => {
     expect(stdout).toContain('register');
   });
 
-  it('has a library entry that judges a history', async () => {
+  it('has a library entry that checks a history', async () => {
     await writeFile(
-      join(folder, 'judge.js'),
+      join(folder, 'check.js'),
       `import { budget, casRegister, check, History } from 'faultline';
        const ops = [
          { time: 0, type: 'invoke', process: 0, f: 'write', key: 'k', value: 1 },
@@ -84,11 +84,11 @@ describe('the packed package', () => {
        const result = await check(History.of(ops), casRegister(), budget({ timeMs: 10_000 }));
        process.stdout.write(result.validity);`,
     );
-    const { stdout } = await execa('node', ['judge.js'], { cwd: folder });
+    const { stdout } = await execa('node', ['check.js'], { cwd: folder });
     expect(stdout).toBe('invalid');
   });
 
-  it('has an entry that judges without a dependency, and loads little', async () => {
+  it('has an entry that checks without a dependency, and loads little', async () => {
     await writeFile(
       join(folder, 'loaded.js'),
       `import { writeSync } from 'node:fs';

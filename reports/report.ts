@@ -4,7 +4,7 @@
 import type { TestRun } from '../harness/run/finished-run.ts';
 
 export interface ReportFile {
-  /** The path relative to the run folder. */
+  /** The path relative to the run directory. */
   readonly path: string;
   readonly content: string;
 }

@@ -75,7 +75,7 @@ function entry(
 export const workloads: readonly WorkloadEntry[] = [
   entry(
     'register',
-    'reads, writes and compare-and-sets on rotating keys; linearizable, judged by key',
+    'reads, writes and compare-and-sets on rotating keys; linearizable, checked by key',
     registerWorkload,
     replacesKeys,
   ),
@@ -109,7 +109,7 @@ export const workloads: readonly WorkloadEntry[] = [
   ),
   entry(
     'append',
-    'transactions that read lists and append to them; judged at every isolation level',
+    'transactions that read lists and append to them; checked at every isolation level',
     transactions('append'),
     replacesFullKeys,
   ),

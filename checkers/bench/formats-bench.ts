@@ -1,4 +1,4 @@
-// Compares the formats of history files: the whole command `faultline check FILE`, in processor time and memory.
+// Compares the formats of history files: the whole command `faultline check FILE`, in CPU time and memory.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

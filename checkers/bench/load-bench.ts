@@ -39,7 +39,7 @@ export async function benchLoad(
   }
 }
 
-/** Medians of the processor time of reading and of JSON.parse, in this process. */
+/** Medians of the CPU time of reading and of JSON.parse, in this process. */
 async function readingTimes(path: string): Promise<string> {
   globalThis.gc?.();
   const first = performance.now();

@@ -31,13 +31,13 @@ export interface Measures {
   readonly verdict: string;
   readonly algorithm: string;
   /**
-   * Medians of processor time in one thread, for all keys together: converting the history to columns, deciding, and verifying
+   * Medians of CPU time in one thread, for all keys together: converting the history to columns, deciding, and verifying
    * the order that was found.
    */
   readonly columnsMs: number;
   readonly decideMs: number;
   readonly verifyMs: number;
-  /** The median processor time of the whole check, including the counterexample if the history is invalid. */
+  /** The median CPU time of the whole check, including the counterexample if the history is invalid. */
   readonly checkMs: number;
   /** The number of operations in the counterexample. */
   readonly shown?: number;
@@ -114,7 +114,7 @@ async function measureChecker(checker: Checker, row: BenchRow, operations: numbe
   };
 }
 
-/** For this processor time, because a busy machine runs little in the same time by the clock. */
+/** For this CPU time, because a busy machine runs little in the same time by the clock. */
 async function repeated<Result>(ms: number, run: () => Result | Promise<Result>): Promise<Result[]> {
   const results: Result[] = [];
   for (const end = processorMs() + ms; results.length < RUNS || processorMs() < end; ) {
@@ -142,7 +142,7 @@ export async function measureSeeds(
   };
 }
 
-/** The processor time and the result of one whole check. */
+/** The CPU time and the result of one whole check. */
 export async function timed(
   history: History,
   model: Model<unknown>,
@@ -162,7 +162,7 @@ export async function timed(
 
 /**
  * Runs the checker's steps once in this thread. Each step is timed for all keys together, because reading the clock takes as
- * long as judging a small key.
+ * long as checking a small key.
  */
 function steps(
   history: History,

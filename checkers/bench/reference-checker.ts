@@ -9,14 +9,14 @@ export const reference = process.env['FAULTLINE_REFERENCE_CHECKER'] || undefined
 interface ReferenceMeasures {
   /** `valid`, `invalid`, or a description of another outcome. */
   readonly verdict: string;
-  /** The median processor time of the runs, without reading the file; absent if there was no verdict. */
+  /** The median CPU time of the runs, without reading the file; absent if there was no verdict. */
   readonly ms?: number;
   readonly megabytes?: number;
 }
 
 /**
  * Calls `program FILE MODEL SECONDS RUNS`: a history of Faultline in JSON lines, the name of the model, the time limit, and how
- * often to judge the history. The program prints one line of JSON: {@link ReferenceMeasures}.
+ * often to check the history. The program prints one line of JSON: {@link ReferenceMeasures}.
  */
 export function runReference(
   program: string,
@@ -48,7 +48,7 @@ export function comparison({ verdict, ms, megabytes }: ReferenceMeasures, ourMs:
   return `reference: ${verdict} in ${ms.toFixed(1)} ms${size}${ratio}`;
 }
 
-/** Ratios of the reference's time to that of Faultline, over all rows or files that both judged. */
+/** Ratios of the reference's time to that of Faultline, over all rows or files that both checked. */
 export class Ratios {
   readonly #byName = new Map<string, number[]>();
 

@@ -1,11 +1,11 @@
-// Measures the judgement of transactions from the table in memory to the verdict, at all levels or at one. Each row is measured in a separate
+// Measures the check of transactions from the table in memory to the verdict, at all levels or at one. Each row is measured in a separate
 // process. Run it compiled: node dist/checkers/bench/transactions-bench.js [--up-to TRANSACTIONS]
 
 import { fileURLToPath } from 'node:url';
 import { budget } from '../checker.ts';
 import type { Level } from '../transactions/levels.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
-import { isBroken, judgeTransactions } from '../transactions/transactional.ts';
+import { checkTransactions, isBroken } from '../transactions/transactional.ts';
 import { median, peakBytes } from './process-usage.ts';
 import { runInChild } from './run-in-child.ts';
 import { simulatedTransactions, type TransactionShape } from './simulated-transactions.ts';
@@ -13,7 +13,7 @@ import { simulatedTransactions, type TransactionShape } from './simulated-transa
 const RUNS = 5;
 
 interface Row extends TransactionShape {
-  /** By default all levels are judged. */
+  /** By default all levels are checked. */
   readonly level?: Level;
 }
 
@@ -36,7 +36,7 @@ interface Measures {
 }
 
 function strongestOf(table: TransactionTable, level?: Level): readonly string[] {
-  if (level === undefined) return judgeTransactions(table).verdicts.strongest;
+  if (level === undefined) return checkTransactions(table).verdicts.strongest;
   return isBroken(table, level, budget({})) ? [] : [level];
 }
 

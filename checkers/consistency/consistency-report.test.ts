@@ -33,7 +33,7 @@ describe('what a history that is not linearizable still keeps', () => {
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n2 read 2', 'n2 read 1', 'n1 read 2'],
-      'Not linearizable: answers differ from those of a single copy of the data. Still holds: read your writes. Not judged: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, at n2.',
+      'Not linearizable: answers differ from those of a single copy of the data. Still holds: read your writes. Not checked: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, at n2.',
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n1 read 1', 'n2 read 2'],
@@ -45,7 +45,7 @@ describe('what a history that is not linearizable still keeps', () => {
     ],
     [
       ['n1 write 1', 'n2 write 1', 'n1 read'],
-      'Not linearizable: answers differ from those of a single copy of the data. What else holds could not be judged, because 1 was written more than once to x.',
+      'Not linearizable: answers differ from those of a single copy of the data. What else holds could not be checked, because 1 was written more than once to x.',
     ],
   ])('%j', (lines, summary) => {
     expect(report(lines).summary).toBe(summary);
@@ -109,7 +109,7 @@ describe('a required guarantee', () => {
     const result = await keepsLevel('register', 'read-your-writes').check(history(lines), budget({}));
     expect(result).toMatchObject({
       validity: 'valid',
-      summary: 'read your writes holds: 5 operations judged',
+      summary: 'read your writes holds: 5 operations checked',
     });
   });
 

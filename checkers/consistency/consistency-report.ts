@@ -8,9 +8,9 @@ import { nodeFaults } from '../faults/node-faults.ts';
 import type { History } from '../history/history.ts';
 import { type AgeStatistics, ageStatistics } from './age-statistics.ts';
 import { certainWrites } from './certain-writes.ts';
+import { checkGuarantees } from './check-guarantees.ts';
 import { type Convergence, convergence } from './convergence.ts';
 import type { GuaranteeVerdicts } from './guarantees.ts';
-import { judgeGuarantees } from './judge-guarantees.ts';
 import { objectKind } from './object-kind.ts';
 import { objectsOf, type RecordingSettings } from './objects.ts';
 import { staleReads } from './stale-reads.ts';
@@ -19,7 +19,7 @@ import { summarySentences } from './summary-sentences.ts';
 export interface ConsistencyReport {
   /** Such as "Not linearizable: answers differ from those of a single copy of the data. Still holds: monotonic reads." */
   readonly summary: string;
-  /** Absent if nothing could be judged. */
+  /** Absent if nothing could be checked. */
   readonly guarantees?: GuaranteeVerdicts;
   /** Absent if no read was stale. */
   readonly staleReads?: AgeStatistics;
@@ -49,7 +49,7 @@ export function consistencyReport(
   const objects = objectsOf(history, kind, settings);
   if (typeof objects === 'string') {
     return {
-      summary: `Not linearizable: answers differ from those of a single copy of the data. What else holds could not be judged, because ${objects}.`,
+      summary: `Not linearizable: answers differ from those of a single copy of the data. What else holds could not be checked, because ${objects}.`,
     };
   }
   const { table, reads } = objects;
@@ -60,7 +60,7 @@ export function consistencyReport(
   const agreed = convergence(history, table, reads, certain, healed);
   const faultsOfNodes = nodeFaults(history, faults, nodesOf(history), history.time(history.length - 1));
   const parts = {
-    guarantees: judgeGuarantees(objects, isPartial, budget),
+    guarantees: checkGuarantees(objects, isPartial, budget),
     ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsOfNodes, isTimeless) }),
     ...(!isPartial && !isTimeless && agreed.judged > 0 && { convergence: agreed }),
   };

@@ -1,4 +1,4 @@
-// Which last reads break eventual consistency, and which histories cannot be judged.
+// Which last reads break eventual consistency, and which histories cannot be checked.
 
 import { expect, it } from 'vitest';
 import { budget } from '../checker.ts';

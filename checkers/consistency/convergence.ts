@@ -42,13 +42,13 @@ export function convergence(
     const byNode = lastReads.get(key) ?? new Map<string | number, number>();
     lastReads.set(key, byNode.set(history.node(invoked[t]!) ?? process[t]!, t));
   }
-  const judged = [...lastReads].filter(([, byNode]) => byNode.size > 1);
-  const apart = judged.flatMap(([key, byNode]) => {
+  const checked = [...lastReads].filter(([, byNode]) => byNode.size > 1);
+  const apart = checked.flatMap(([key, byNode]) => {
     const [first, ...others] = byNode.values() as Iterable<number>;
     const other = others.find((t) => !isSame(first!, t));
     return other === undefined ? [] : [{ key, reads: [invoked[first!]!, invoked[other]!] as const }];
   });
-  return { judged: judged.length, apart };
+  return { judged: checked.length, apart };
 
   function isSame(a: number, b: number): boolean {
     const count = firstOp[a + 1]! - firstOp[a]!;

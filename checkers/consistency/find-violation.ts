@@ -29,8 +29,8 @@ export function findViolation(
   const { table, reads } = objects;
   const unwritten = readFromNowhere(objects);
   if (unwritten.length > 0) return { rows: unwritten, steps: [] };
-  const judged = guaranteesWith(objects, guarantee);
-  const isBrokenBy = (rows: readonly number[]): boolean => isBroken(select(objects, rows), judged, isOver);
+  const checked = guaranteesWith(objects, guarantee);
+  const isBrokenBy = (rows: readonly number[]): boolean => isBroken(select(objects, rows), checked, isOver);
   const all = Array.from({ length: table.size }, (_, t) => t).filter((t) => reads.committed[t] === 1);
   if (objects.anyStart !== undefined && !isBrokenBy(all)) return undefined;
   const rows = shrinkViolation(all, isBrokenBy);
@@ -79,7 +79,7 @@ function readFromNowhere({ table, reads, anyStart }: Objects): readonly number[]
   return [...(anyStart === undefined ? [] : [initial]), read].flatMap((op) => transactionOf[op] ?? []);
 }
 
-/** A session guarantee is judged together with those before it that hold, as {@link judgeGuarantees} does. */
+/** A session guarantee is checked together with those before it that hold, as {@link checkGuarantees} does. */
 function guaranteesWith(
   { table, reads, inOrder }: Objects,
   guarantee: Guarantee,
@@ -95,13 +95,13 @@ function guaranteesWith(
 
 function isBroken(
   { table, inOrder }: Selection,
-  judged: 'sequential' | readonly SessionGuarantee[],
+  checked: 'sequential' | readonly SessionGuarantee[],
   isOver: () => boolean,
 ): boolean {
   const reads = registerReads(table);
-  return judged === 'sequential'
+  return checked === 'sequential'
     ? isNeverSequential({ table, inOrder }, reads, isOver)
-    : keepsGuarantees(table, reads, judged, inOrder) === false;
+    : keepsGuarantees(table, reads, checked, inOrder) === false;
 }
 
 function explainEdge(

@@ -2,9 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
+import { checkGuarantees } from './check-guarantees.ts';
 import { historyOf, isSequential, keepsByDefinition, randomOperations } from './every-explanation.fixture.ts';
 import { sessionGuarantees } from './guarantees.ts';
-import { judgeGuarantees } from './judge-guarantees.ts';
 import { keepsGuarantees } from './keeps-guarantees.ts';
 import { laggingReplicas } from './lagging-replicas.fixture.ts';
 import type { ObjectKind } from './object-kind.ts';
@@ -25,7 +25,7 @@ describe('guarantees of random histories', () => {
       const operations = randomOperations(seed, kind, 6);
       const objects = objectsIn(historyOf(operations, kind), kind);
       const { table, reads, inOrder } = objects;
-      const { causal, sequential } = judgeGuarantees(objects, false, budget({}));
+      const { causal, sequential } = checkGuarantees(objects, false, budget({}));
       const text = `seed ${seed}\n${operations.map((each) => JSON.stringify(each)).join('\n')}`;
       expect(sequential.verdict, text).toBe(isSequential(operations, kind) ? 'holds' : 'broken');
       expect(causal.verdict, text).toBe(
@@ -48,7 +48,7 @@ describe('sequential consistency of long histories', () => {
     ['writes do not wait', false, 'broken'],
   ])('%s', (_, isWaiting, verdict) => {
     const history = laggingReplicas({ seed: 1, operations: 1_500, isWaiting });
-    const { causal, sequential } = judgeGuarantees(objectsIn(history, 'register'), false, budget({}));
+    const { causal, sequential } = checkGuarantees(objectsIn(history, 'register'), false, budget({}));
     expect(sequential).toEqual({ verdict });
     if (isWaiting) expect(causal.verdict).toBe('holds');
   });

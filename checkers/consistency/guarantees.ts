@@ -1,6 +1,6 @@
 // What a system can still promise about single objects if they are not linearizable.
 
-/** In the order in which they are judged. Together they are causal consistency (Brzeziński, Sobaniec and Wawrzyniak, 2004). */
+/** In the order in which they are checked. Together they are causal consistency (Brzeziński, Sobaniec and Wawrzyniak, 2004). */
 export const sessionGuarantees = [
   'monotonic-reads',
   'read-your-writes',

@@ -16,7 +16,7 @@ async function check(
   return keepsLevel(model, level, settings).check(scripted(...ops), budget({}));
 }
 
-it('judges whether a set contains an element', async () => {
+it('checks whether a set contains an element', async () => {
   const contains = (answer: boolean): ScriptedOp[] => [
     ...done(0, 'add', 1),
     invoke(0, 'contains', 1),

@@ -7,14 +7,14 @@ import { isLinearizable } from '../linearizability/check.ts';
 import { counted } from '../linearizability/explain/describe-operation.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
+import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { explainBroken } from './explain-broken.ts';
 import { findViolation, type Violation } from './find-violation.ts';
 import { type Guarantee, guaranteeNames, type RequiredGuarantee } from './guarantees.ts';
-import { judgeGuarantees } from './judge-guarantees.ts';
 import { objectKind } from './object-kind.ts';
 import { type Objects, objectsOf, type RecordingSettings } from './objects.ts';
-import { judgeReadings } from './unknown-start.ts';
+import { checkReadings } from './unknown-start.ts';
 
 const consistencyChecker = 'consistency';
 
@@ -26,7 +26,7 @@ export function keepsConsistency(
 ): Checker {
   if (level !== 'eventual') return keepsLevel(model, level, settings);
   const analysis = Object.hasOwn(convergedObjects, model) ? convergedObjects[model] : undefined;
-  if (analysis === undefined) throw new TypeError(`a ${model} cannot be judged as eventually consistent`);
+  if (analysis === undefined) throw new TypeError(`a ${model} cannot be checked as eventually consistent`);
   return objectChecker(analysis);
 }
 
@@ -34,7 +34,7 @@ export function keepsLevel(model: string, level: Guarantee, settings: RecordingS
   return {
     name: consistencyChecker,
     async check(history, budget): Promise<CheckResult> {
-      const result = judgeLevel(history, model, level, settings, budget);
+      const result = checkLevel(history, model, level, settings, budget);
       const isOpen = result.validity === 'unknown' && budget.giveUp(0) === undefined;
       if (!isOpen || !(await isStronger(history, model, settings, budget))) return result;
       return {
@@ -45,7 +45,7 @@ export function keepsLevel(model: string, level: Guarantee, settings: RecordingS
   };
 }
 
-function judgeLevel(
+function checkLevel(
   history: History,
   model: string,
   level: Guarantee,
@@ -57,27 +57,27 @@ function judgeLevel(
   if (typeof objects === 'string') {
     return {
       validity: 'unknown',
-      summary: `${guaranteeNames[level]} cannot be judged, because ${objects}`,
+      summary: `${guaranteeNames[level]} cannot be checked, because ${objects}`,
     };
   }
   const { completed, size } = objects.table;
   if (!completed.subarray(0, size).some((end) => end < history.length)) {
     return {
       validity: 'unknown',
-      summary: 'nothing to judge: no operation succeeded',
+      summary: 'nothing to check: no operation succeeded',
       lacks: [{ of: 'success' }],
     };
   }
-  const guarantees = judgeGuarantees(objects, false, budget);
+  const guarantees = checkGuarantees(objects, false, budget);
   const { verdict, reason } = guarantees[level];
   const isDecided = verdict === 'holds' || (verdict === 'unknown' && objects.anyStart === undefined);
-  const found = isDecided ? verdict : judgeReadings(objects, judgeReading);
+  const found = isDecided ? verdict : checkReadings(objects, checkReading);
   const decided = found === 'unknown' ? {} : { [level]: { verdict: found === 'holds' ? found : 'broken' } };
   const details = { guarantees: { ...guarantees, ...decided } as unknown as Json };
   if (found === 'holds') {
     return {
       validity: 'valid',
-      summary: `${guaranteeNames[level]} holds: ${counted(size, 'operation')} judged`,
+      summary: `${guaranteeNames[level]} holds: ${counted(size, 'operation')} checked`,
       details,
     };
   }
@@ -98,10 +98,10 @@ function judgeLevel(
     ...(isLate ? { lacks: [{ of: 'time' as const }] } : {}),
   };
 
-  function judgeReading(reading: Objects): Violation | 'holds' | 'unknown' {
+  function checkReading(reading: Objects): Violation | 'holds' | 'unknown' {
     const violation = findViolation(reading, level, () => budget.giveUp(0) !== undefined);
     if (violation !== undefined) return violation;
-    const { verdict } = judgeGuarantees({ ...reading, anyStart: new Set() }, false, budget)[level];
+    const { verdict } = checkGuarantees({ ...reading, anyStart: new Set() }, false, budget)[level];
     return verdict === 'broken' ? 'unknown' : verdict;
   }
 }

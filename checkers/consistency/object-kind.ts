@@ -1,4 +1,4 @@
-// The objects whose weaker guarantees can be judged, and the calls that are understood.
+// The objects whose weaker guarantees can be checked, and the calls that are understood.
 
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-dictionary.ts';
@@ -16,7 +16,7 @@ const kindOfModel: Readonly<Record<string, ObjectKind>> = {
   list: 'list',
 };
 
-export const judgedModels: readonly string[] = Object.keys(kindOfModel);
+export const supportedModels: readonly string[] = Object.keys(kindOfModel);
 
 /** Undefined for models of other objects. */
 export function objectKind(model: string): ObjectKind | undefined {
@@ -29,7 +29,7 @@ const callsOf: Readonly<Record<ObjectKind, readonly string[]>> = {
   list: ['read', 'append'],
 };
 
-/** Why the history has operations that cannot be judged, as a clause that fits after "because". */
+/** Why the history has operations that cannot be checked, as a clause that fits after "because". */
 export function refusedCall(history: History, kind: ObjectKind): string | undefined {
   const calls = new Set(callsOf[kind]);
   for (let index = 0; index < history.length; index++) {

@@ -1,4 +1,4 @@
-// The operations on registers, sets or lists in the form in which the algorithms for transactions judge them.
+// The operations on registers, sets or lists in the form in which the algorithms for transactions check them.
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
@@ -33,7 +33,7 @@ export interface Objects extends ElementTable {
   readonly doubt?: string;
 }
 
-/** Returns the reason if nothing can be judged. */
+/** Returns the reason if nothing can be checked. */
 export function objectsOf(
   recorded: History,
   kind: ObjectKind,

@@ -1,4 +1,4 @@
-// The operations on registers as transactions of one operation each, so that the algorithms for transactions can judge them.
+// The operations on registers as transactions of one operation each, so that the algorithms for transactions can check them.
 
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-dictionary.ts';

@@ -26,7 +26,7 @@ function guaranteeSentences(verdicts: GuaranteeVerdicts): string[] {
   const holding = strongest(verdicts);
   const unknown = names('unknown');
   if (unknown.length === guarantees.length) {
-    return [`What else holds could not be judged, because ${verdicts.causal.reason ?? 'the time was up'}.`];
+    return [`What else holds could not be checked, because ${verdicts.causal.reason ?? 'the time was up'}.`];
   }
   return [
     holding.length > 0
@@ -34,7 +34,7 @@ function guaranteeSentences(verdicts: GuaranteeVerdicts): string[] {
       : unknown.length === 0
         ? 'No weaker guarantee holds either.'
         : `Broken too: ${brokenSessions(verdicts).join(', ')}.`,
-    ...(unknown.length === 0 ? [] : [`Not judged: ${unknown.join(', ')}.`]),
+    ...(unknown.length === 0 ? [] : [`Not checked: ${unknown.join(', ')}.`]),
   ];
 }
 

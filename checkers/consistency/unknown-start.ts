@@ -43,12 +43,12 @@ export interface Reading {
 }
 
 /**
- * Judges each possible reading of the history: a read of a value that an operation wrote may also have returned what was there
+ * Checks each possible reading of the history: a read of a value that an operation wrote may also have returned what was there
  * before. Returns what breaks the guarantee, once for each reading, or that one of them keeps it.
  */
-export function judgeReadings(
+export function checkReadings(
   objects: Objects,
-  judge: (objects: Objects) => Violation | 'holds' | 'unknown',
+  check: (objects: Objects) => Violation | 'holds' | 'unknown',
 ): readonly Reading[] | 'holds' | 'unknown' {
   const { table, anyStart = new Set<number>() } = objects;
   const { isWrite, opKey, opValue, firstOp, completed } = table;
@@ -56,11 +56,11 @@ export function judgeReadings(
   /** The values of these reads. The table has the initial value in their place. */
   const written = new Map<number, number>();
   const readings: Reading[] = [];
-  const verdict = judgeFrom(objects);
+  const verdict = checkFrom(objects);
   return verdict === 'broken' ? readings : verdict;
 
-  function judgeFrom(reading: Objects): GuaranteeVerdict['verdict'] {
-    const found = readings.length < maxReadings ? judge(reading) : 'unknown';
+  function checkFrom(reading: Objects): GuaranteeVerdict['verdict'] {
+    const found = readings.length < maxReadings ? check(reading) : 'unknown';
     if (typeof found === 'string') return found;
     readings.push({ violation: found, older: [...older] });
     let verdict: GuaranteeVerdict['verdict'] = found.rows.some(isUncertain) ? 'unknown' : 'broken';
@@ -68,7 +68,7 @@ export function judgeReadings(
     for (const read of operationsOf(found.rows)) {
       const isSeen = isWrite[read] === 0 && found.rows.includes(transactionOf[source[read]!] ?? -1);
       if (!isSeen || !mayBeOlder(read)) continue;
-      const other = judgeOlder(read);
+      const other = checkOlder(read);
       if (other === 'holds') return other;
       if (other === 'unknown') verdict = other;
     }
@@ -86,12 +86,12 @@ export function judgeReadings(
     return anyStart.has(opKey[read]!) && (other === undefined || written.get(other) === opValue[read]);
   }
 
-  function judgeOlder(read: number): GuaranteeVerdict['verdict'] {
+  function checkOlder(read: number): GuaranteeVerdict['verdict'] {
     const value = opValue[read]!;
     written.set(read, value);
     older.push(read);
     opValue[read] = NIL;
-    const found = judgeFrom({ ...objects, reads: registerReads(table) });
+    const found = checkFrom({ ...objects, reads: registerReads(table) });
     opValue[read] = value;
     older.pop();
     return found;

@@ -5,7 +5,7 @@ import { budget } from '../checker.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Algorithm } from '../linearizability/algorithm.ts';
 import { check } from '../linearizability/check.ts';
-import { algorithmsFor, judge } from '../linearizability/portfolio.ts';
+import { algorithmsFor, decideKey } from '../linearizability/portfolio.ts';
 import { prefix, removable } from '../linearizability/shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../linearizability/subhistory.ts';
 import { everyOrder, hasSomeOrder } from '../linearizability/testing/brute-force.fixture.ts';
@@ -130,7 +130,7 @@ describe(`compared with every order, seeds from ${firstSeed}`, { timeout: 3_600_
     let wrong = 0;
     for (const one of cases(1_000, 60)) {
       const subhistory = subhistoryOf(one.model, one.operations);
-      const { decision } = judge(subhistory, { budget: unlimited });
+      const { decision } = decideKey(subhistory, { budget: unlimited });
       if (decision.validity !== 'valid') continue;
       for (const order of changedOrders(one, Array.from(decision.order))) {
         const isRight = isLinearization(one, order);

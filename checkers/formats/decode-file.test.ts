@@ -55,7 +55,7 @@ describe('a gzip file', () => {
   it('that is cut off gives a partial history', async () => {
     const { history, truncated, notes } = await readHistory([packed.subarray(0, packed.length / 2)], 'h');
     expect(truncated).toBeDefined();
-    expect(notes).toContain('the data end too early: only what is there is judged');
+    expect(notes).toContain('the data end too early: only what is there is checked');
     expect(history.length).toBeGreaterThan(1_000);
     expect(history.length).toBeLessThan(4_000);
   });

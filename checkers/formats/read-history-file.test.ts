@@ -15,7 +15,7 @@ function line(fields: Readonly<Record<string, unknown>>): string {
   return JSON.stringify({ ...(JSON.parse(invocation) as object), ...fields });
 }
 
-/** The error message for the history of a run folder. */
+/** The error message for the history of a run directory. */
 function complaint(text: string): string {
   try {
     parseHistory(text, 'h.jsonl', { strict: true });
@@ -153,12 +153,12 @@ describe('a damaged history of a run is rejected with the file, the line, what w
     [
       'a missing line',
       completion.replace('"index":1', '"index":3'),
-      ' is damaged or was changed: indices are renumbered from 0; to judge it nevertheless, name the file itself and a --model',
+      ' is damaged or was changed: indices are renumbered from 0; to check it nevertheless, name the file itself and a --model',
     ],
     [
       'a time that goes back',
       completion.replace('20', '9'),
-      ' is damaged or was changed: 1 time goes back: the order of lines counts; to judge it nevertheless, name the file itself and a --model',
+      ' is damaged or was changed: 1 time goes back: the order of lines counts; to check it nevertheless, name the file itself and a --model',
     ],
   ])('%s', (_, second, message) => {
     expect(complaint(`${invocation}\n${second}\n`)).toBe(`h.jsonl:${message}`);

@@ -27,7 +27,7 @@ export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 
 /** Shorter ones need little memory. A small gzip file can unpack to a long one. */
 const LARGE_TEXT = 2 ** 28;
-/** An estimate of what is still needed for each byte read so far: 3 GB of text take up to 5.6 GB until they are judged. */
+/** An estimate of what is still needed for each byte read so far: 3 GB of text take up to 5.6 GB until they are checked. */
 const GROWTH_PER_BYTE = 0.5;
 
 const chunkBytes = 1024 * 1024;
@@ -36,13 +36,13 @@ const HEAP_PER_BYTE = 4;
 
 /**
  * Reads a file of any size, in chunks. Throws a HistoryFileError for a file that cannot be read, and for a history that cannot be
- * judged.
+ * checked.
  */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
-  return judgeable(await readFileForConversion(path, options), path, options);
+  return checkable(await readFileForConversion(path, options), path, options);
 }
 
-/** The same, but returns a history that cannot be judged with an `ambiguity`, so that it can still be converted. */
+/** The same, but returns a history that cannot be checked with an `ambiguity`, so that it can still be converted. */
 export async function readFileForConversion(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
   try {
     await using file = await open(path);
@@ -78,10 +78,10 @@ export async function readHistory(
   name: string,
   options: ReadOptions = {},
 ): Promise<LoadedHistory> {
-  return judgeable(await readForConversion(chunks, name, options), name, options);
+  return checkable(await readForConversion(chunks, name, options), name, options);
 }
 
-/** The same, but returns a history that cannot be judged with an `ambiguity`, so that it can still be converted. */
+/** The same, but returns a history that cannot be checked with an `ambiguity`, so that it can still be converted. */
 export async function readForConversion(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   name: string,
@@ -109,7 +109,7 @@ export async function readForConversion(
 /** The history in the readable part of truncated compressed data. */
 function partial(source: Source): LoadedHistory {
   const loaded = source.end({ isCut: true });
-  const notes = [...loaded.notes, 'the data end too early: only what is there is judged'];
+  const notes = [...loaded.notes, 'the data end too early: only what is there is checked'];
   return { ...loaded, notes, truncated: loaded.truncated ?? { line: loaded.history.length + 1, text: '' } };
 }
 
@@ -118,15 +118,15 @@ export function parseHistory(text: string, name: string, options: ReadOptions = 
   const source = new Source(name, options);
   const lineEnds = new LineEnds();
   for (const chunk of [lineEnds.convert(Buffer.from(text)), ...lineEnds.end()]) source.push(chunk);
-  return judgeable(source.end(), name, options);
+  return checkable(source.end(), name, options);
 }
 
-/** The history as checkers expect it. Throws a HistoryFileError if it cannot be judged. */
-export function judgeable(recorded: LoadedHistory, name: string, options: ReadOptions): LoadedHistory {
+/** The history as checkers expect it. Throws a HistoryFileError if it cannot be checked. */
+export function checkable(recorded: LoadedHistory, name: string, options: ReadOptions): LoadedHistory {
   const { strict = false, nullIsValue = false } = options;
   const [damage] = strict ? recorded.notes : [];
   if (damage !== undefined) {
-    const remedy = 'to judge it nevertheless, name the file itself and a --model';
+    const remedy = 'to check it nevertheless, name the file itself and a --model';
     throw new HistoryFileError(name, undefined, `is damaged or was changed: ${damage}; ${remedy}`);
   }
   const loaded = withoutVersions(

@@ -22,12 +22,12 @@ export interface LoadedHistory {
   readonly lineOf?: (event: number) => number;
   /** The value of every key before the first op, if the calls show that it is not the usual one. */
   readonly initial?: { readonly value: Json };
-  /** Why this history cannot be judged. It can still be converted. */
+  /** Why this history cannot be checked. It can still be converted. */
   readonly ambiguity?: HistoryFileError;
 }
 
 export interface ReadOptions {
-  /** For histories of run folders: JSON lines without anything that needs a note. Only the end may be cut off. */
+  /** For histories of run directories: JSON lines without anything that needs a note. Only the end may be cut off. */
   readonly strict?: boolean | undefined;
   /** In JSON lines, a read of null returned null even if no call wrote it, because the initial value is null. */
   readonly nullIsValue?: boolean | undefined;

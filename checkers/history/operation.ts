@@ -26,7 +26,7 @@ export interface OpError {
  * The outcome of a call.
  * - `ok`: it took effect between invocation and completion. A `read` without `value` saw that the key is absent.
  * - `fail`: it had no effect and never will. `found` is the value that a failed cas saw, if the store returns it (`{}`: the key was
- *   absent). It is judged as an observation.
+ *   absent). It is checked as an observation.
  * - `info`: the outcome is unknown. The call may take effect at any later time, or never.
  *
  * `node`: who answered, if it is not the node to which the client belongs.
@@ -51,7 +51,7 @@ export interface Op extends Call {
   readonly node?: string;
   readonly error?: OpError;
   readonly found?: { readonly value?: Json };
-  /** Other fields, such as a revision or a note. They are kept, but never judged. */
+  /** Other fields, such as a revision or a note. They are kept, but never checked. */
   readonly ext?: { readonly [field: string]: Json };
 }
 

@@ -1,4 +1,4 @@
-// The interface of the algorithms that judge a subhistory, and their decisions.
+// The interface of the algorithms that check a subhistory, and their decisions.
 
 import type { Budget, GaveUp } from '../checker.ts';
 import type { Subhistory } from './subhistory.ts';

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import { models } from '../objects/registry.ts';
 import { fromAnyState } from './any-state.ts';
-import { judge } from './portfolio.ts';
+import { decideKey } from './portfolio.ts';
 import { shrink } from './shrink/shrink.ts';
 import { suffix } from './shrink/subhistories.ts';
 import { subhistoryOf } from './subhistory.ts';
@@ -46,7 +46,7 @@ describe.each(cases)('a $name in an unknown state', ({ name, model, object }) =>
     for (let seed = firstSeed; sizes.length < 15; seed++) {
       const { history } = drawn(seed, 300, 1 / 200);
       const subhistory = subhistoryOf(model, history);
-      const { decision } = judge(subhistory, limits);
+      const { decision } = decideKey(subhistory, limits);
       if (decision.validity !== 'invalid') continue;
       const { operations, start, culprit } = shrink(subhistory, decision, limits.budget);
       expect(operations, `seed ${seed}`).toContain(culprit);

@@ -3,7 +3,7 @@ import { type Budget, budget } from '../checker.ts';
 import { casRegister } from '../objects/register/cas-register-model.ts';
 import { register } from '../objects/register/register-model.ts';
 import { check } from './check.ts';
-import { algorithmNames } from './judge-subhistory.ts';
+import { algorithmNames } from './check-subhistory.ts';
 import { historyOf, scripted } from './testing/history-script.fixture.ts';
 import { randomHistory } from './testing/random-history.fixture.ts';
 
@@ -14,7 +14,7 @@ const repeated = scripted(
 const hard = historyOf(randomHistory(5, { operations: 400, processes: 30, writes: 0.7, values: 5 }), 'k');
 
 describe('the algorithm option', () => {
-  it('makes this algorithm the only one that judges', async () => {
+  it('makes this algorithm the only one that checks', async () => {
     for (const algorithm of ['search', 'event-layers', 'wing-gong-lowe']) {
       const result = await check(repeated, register(), unlimited, { algorithm });
       expect(result).toMatchObject({ validity: 'valid', details: { algorithm: 'search' } });
@@ -30,7 +30,7 @@ describe('the algorithm option', () => {
     });
   });
 
-  it.each(['magic', 'unique-queue'])('judges nothing if the model has no algorithm %s', async (algorithm) => {
+  it.each(['magic', 'unique-queue'])('checks nothing if the model has no algorithm %s', async (algorithm) => {
     const names = algorithmNames(register());
     expect(names).toContain('search');
     expect(await check(repeated, register(), unlimited, { algorithm })).toEqual({

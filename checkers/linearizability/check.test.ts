@@ -13,12 +13,12 @@ import { randomHistory } from './testing/random-history.fixture.ts';
 
 const unlimited = budget({});
 
-function judge(script: string, model: Model<RegisterState> = casRegister()): Promise<CheckResult> {
+function runCheck(script: string, model: Model<RegisterState> = casRegister()): Promise<CheckResult> {
   return check(scripted(script), model, unlimited);
 }
 
 async function counterexample(script: string, model?: Model<RegisterState>): Promise<Counterexample> {
-  const result = await judge(script, model);
+  const result = await runCheck(script, model);
   expect(result.validity).toBe('invalid');
   const [first] = result.counterexamples ?? [];
   if (first === undefined) throw new Error('no counterexample');
@@ -75,12 +75,12 @@ describe('golden histories', () => {
   });
 
   it('an unknown write may never take effect', async () => {
-    const result = await judge('0 invoke write 1\n0 info write 1\n2 invoke read\n2 ok read absent');
+    const result = await runCheck('0 invoke write 1\n0 info write 1\n2 invoke read\n2 ok read absent');
     expect(result.validity).toBe('valid');
   });
 
   it('an unknown write may take effect at the very end', async () => {
-    const result = await judge(`
+    const result = await runCheck(`
       0 invoke write 1
       0 info write 1
       2 invoke write 2
@@ -105,7 +105,7 @@ describe('golden histories', () => {
   });
 
   it('a failed cas without a reported value proves nothing, one that found the expected value is a violation', async () => {
-    const silent = await judge(
+    const silent = await runCheck(
       '0 invoke cas [0,1]\n0 fail cas [0,1]\n0 invoke read\n0 ok read 0',
       casRegister(0),
     );
@@ -136,11 +136,11 @@ describe('golden histories', () => {
     ['unknown outcomes alone', '0 invoke write 1\n0 info write 1\n1 invoke read\n1 info read'],
     ['failures alone', '0 invoke write 1\n0 fail write 1'],
     ['refused cas alone', '0 invoke cas [0,1]\n0 fail cas [0,1] found absent'],
-  ])('%s: nothing to judge', async (_, script) => {
-    const result = await judge(script);
+  ])('%s: nothing to check', async (_, script) => {
+    const result = await runCheck(script);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'nothing to judge: no operation succeeded',
+      summary: 'nothing to check: no operation succeeded',
     });
   });
 
@@ -238,22 +238,25 @@ describe('validity', () => {
   });
 
   it('a call that the model does not support makes the verdict unknown', async () => {
-    const result = await judge('0 invoke cas [0,1]\n0 ok cas [0,1]', register());
+    const result = await runCheck('0 invoke cas [0,1]\n0 ok cas [0,1]', register());
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'cannot be judged: operation 0 is cas, but a register has read and write only',
+      summary: 'cannot be checked: operation 0 is cas, but a register has read and write only',
     });
   });
 
   it('the summary of a valid verdict only covers this history', async () => {
     const result = await check(joined({ a: good, b: good }), casRegister(), unlimited);
-    expect(result).toMatchObject({ validity: 'valid', summary: 'linearizable: 2 keys, 4 operations judged' });
+    expect(result).toMatchObject({
+      validity: 'valid',
+      summary: 'linearizable: 2 keys, 4 operations checked',
+    });
   });
 });
 
 describe('unknown and failed operations', () => {
   it('failed and unknown reads are no constraints', async () => {
-    const result = await judge(`
+    const result = await runCheck(`
       0 invoke write 1
       0 ok write 1
       1 invoke read
@@ -266,7 +269,7 @@ describe('unknown and failed operations', () => {
   });
 
   it('an unknown cas is never dropped if its value was observed', async () => {
-    const result = await judge(`
+    const result = await runCheck(`
       0 invoke write 1
       0 ok write 1
       1 invoke cas [1,2]
@@ -277,7 +280,7 @@ describe('unknown and failed operations', () => {
   });
 
   it('an unknown operation can be left out even if it was invoked first', async () => {
-    const result = await judge(
+    const result = await runCheck(
       '0 invoke write 9\n1 invoke write 1\n1 ok write 1\n1 invoke read\n1 ok read 1\n0 info write 9',
     );
     expect(result.validity).toBe('valid');
@@ -323,14 +326,14 @@ describe('unknown and failed operations', () => {
       4 ok read 5
       4 invoke read
       4 ok read ${left}`;
-      expect((await judge(script, silent)).validity).toBe('valid');
-      expect((await judge(script)).validity).toBe('valid');
+      expect((await runCheck(script, silent)).validity).toBe('valid');
+      expect((await runCheck(script)).validity).toBe('valid');
     },
   );
 
   it('absent, null and unknown are different', async () => {
     const afterNull = (read: string): Promise<CheckResult> =>
-      judge(`0 invoke write null\n0 ok write null\n0 invoke read\n0 ok read ${read}`);
+      runCheck(`0 invoke write null\n0 ok write null\n0 invoke read\n0 ok read ${read}`);
     expect((await afterNull('null')).validity).toBe('valid');
     expect((await afterNull('absent')).validity).toBe('invalid');
   });
@@ -375,14 +378,14 @@ describe('keys', () => {
         Object.fromEntries(seeds.map((seed) => [`k${seed}`, historyOf(randomHistory(seed, shape))])),
       );
     });
-    const judged = async (history: History) => {
+    const checked = async (history: History) => {
       const { validity, summary, counterexamples } = await check(history, casRegister(), unlimited);
       return { validity, summary, counterexamples };
     };
     const alone = [];
-    for (const history of histories) alone.push(await judged(history));
+    for (const history of histories) alone.push(await checked(history));
     expect(new Set(alone.map(({ validity }) => validity))).toContain('invalid');
-    expect(await Promise.all(histories.map(judged))).toEqual(alone);
+    expect(await Promise.all(histories.map(checked))).toEqual(alone);
   });
 
   it('explains at most five keys, the shortest counterexamples first, and counts them all', async () => {
@@ -416,7 +419,7 @@ describe('keys', () => {
 });
 
 describe('large histories', () => {
-  it('100,000 operations on one key are judged without recursion', {
+  it('100,000 operations on one key are checked without recursion', {
     timeout: 60_000,
   }, async () => {
     const operations = randomHistory(1, { operations: 100_000, processes: 10, writes: 0.25, cas: 0.25 });

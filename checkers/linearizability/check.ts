@@ -1,12 +1,12 @@
-// The entry point of the linearizability checker: splits the history by key, judges each key and combines the
+// The entry point of the linearizability checker: splits the history by key, checks each key and combines the
 // verdicts.
 
 import type { Budget, CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import type { Model } from '../model.ts';
+import { algorithmNames, currentName } from './check-subhistory.ts';
 import { withoutNilReads } from './explain/nil-reads.ts';
-import { algorithmNames, currentName } from './judge-subhistory.ts';
-import { judgeHere, KeyQueue, keysBudget, type Verdict } from './key-queue.ts';
+import { checkInThisThread, KeyQueue, keysBudget, type Verdict } from './key-queue.ts';
 import { type Partition, partition } from './partition.ts';
 import { summarize } from './summary.ts';
 import { fitsInThread, threadsFor } from './threads/thread-pool.ts';
@@ -14,7 +14,7 @@ import { fitsInThread, threadsFor } from './threads/thread-pool.ts';
 export interface CheckOptions {
   /** Use only this algorithm (see `algorithmNames`). Where it does not apply, the verdict is unknown. */
   readonly algorithm?: string | undefined;
-  /** Maximum number of worker threads; 0: judge in the calling thread. Default: the number of available processors. */
+  /** Maximum number of worker threads; 0: check in the calling thread. Default: the number of available processors. */
   readonly threads?: number | undefined;
   /**
    * Meaning of a read that returned nothing: the key was absent (default), or the outcome is unknown, as in Knossos.
@@ -22,19 +22,19 @@ export interface CheckOptions {
   readonly nilReads?: 'absent' | 'unknown' | undefined;
   /** Whether to look for an assumption under which an invalid key is valid, for recordings made by other programs. */
   readonly assumptions?: boolean | undefined;
-  /** Receives the linearization of each valid key as operation ids, in the order in which the keys were judged. */
+  /** Receives the linearization of each valid key as operation ids, in the order in which the keys were checked. */
   readonly orders?: ((key: string | undefined, order: Int32Array) => void) | undefined;
 }
 
 /**
  * Invalid is a proof, given a correct recording: the operations of some key have no legal order. Valid means that
  * this history has a legal order, not that the system is correct. Unknown: the budget ran out (summary and details
- * list the keys and the cause), no operation that could be judged succeeded, or the model does not support a call.
+ * list the keys and the cause), no operation that could be checked succeeded, or the model does not support a call.
  * Invalid takes precedence over unknown, and unknown over valid.
  *
- * Easy keys are judged first in the calling thread, which yields to the event loop between keys. Hard keys, and the
+ * Easy keys are checked first in the calling thread, which yields to the event loop between keys. Hard keys, and the
  * rest of a large number of keys, go to worker threads. Custom and modified models consist of functions, which cannot
- * be sent to a thread, so they are judged in the calling thread. `details.threads` is the number of worker threads
+ * be sent to a thread, so they are checked in the calling thread. `details.threads` is the number of worker threads
  * used.
  */
 export async function check<State>(
@@ -51,9 +51,9 @@ export async function check<State>(
     return { validity: 'unknown', summary, lacks: [{ of: 'algorithm' }] };
   }
   const started = performance.now();
-  const judged = await judgeKeys(history, model, budget, { ...options, algorithm });
-  if ('refusal' in judged) return { validity: 'unknown', summary: judged.refusal };
-  const { verdicts } = judged;
+  const checked = await checkKeys(history, model, budget, { ...options, algorithm });
+  if ('refusal' in checked) return { validity: 'unknown', summary: checked.refusal };
+  const { verdicts } = checked;
   for (const { subhistory, decision } of orders === undefined ? [] : verdicts) {
     if (decision.validity !== 'valid') continue;
     orders?.(
@@ -67,7 +67,7 @@ export async function check<State>(
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumedOf)
     : [];
   return summarize({
-    ...judged,
+    ...checked,
     model: model.name,
     counterexamples,
     ms: performance.now() - started,
@@ -82,25 +82,25 @@ export async function isLinearizable(
   budget: Budget,
   options: Pick<CheckOptions, 'nilReads'>,
 ): Promise<boolean> {
-  const judged = await judgeKeys(history, model, budget, options);
+  const checked = await checkKeys(history, model, budget, options);
   return (
-    !('refusal' in judged) &&
-    judged.succeeded &&
-    judged.verdicts.every(({ decision }) => decision.validity === 'valid')
+    !('refusal' in checked) &&
+    checked.succeeded &&
+    checked.verdicts.every(({ decision }) => decision.validity === 'valid')
   );
 }
 
-type JudgedKeys<State> = Omit<Partition<State>, 'subhistories'> & {
+type CheckedKeys<State> = Omit<Partition<State>, 'subhistories'> & {
   readonly verdicts: readonly Verdict<State>[];
   readonly threads: number;
 };
 
-async function judgeKeys<State>(
+async function checkKeys<State>(
   history: History,
   model: Model<State>,
   budget: Budget,
   { nilReads, algorithm, threads: allowed }: Pick<CheckOptions, 'nilReads' | 'algorithm' | 'threads'>,
-): Promise<JudgedKeys<State> | { readonly refusal: string }> {
+): Promise<CheckedKeys<State> | { readonly refusal: string }> {
   const recorded = history.readingFailures(model);
   const whole = partition(nilReads === 'unknown' ? withoutNilReads(recorded) : recorded, model);
   if ('refusal' in whole) return whole;
@@ -108,9 +108,9 @@ async function judgeKeys<State>(
   const subhistories = [...whole.subhistories].sort((a, b) => a.size - b.size);
   const queue = new KeyQueue(subhistories, keysBudget(budget, whole.operations), algorithm);
   const maxThreads = threadsFor(allowed, budget.memoryBytes);
-  await judgeHere(queue, maxThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
+  await checkInThisThread(queue, maxThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
   const threads = Math.min(maxThreads, queue.left);
-  if (threads > 0) await (await import('./threads/judge-in-threads.ts')).judgeInThreads(queue, threads);
+  if (threads > 0) await (await import('./threads/check-in-threads.ts')).checkInThreads(queue, threads);
   const { operations, succeeded } = whole;
   return { operations, succeeded, verdicts: queue.verdicts, threads };
 }

@@ -3,7 +3,7 @@
 
 import { setImmediate } from 'node:timers/promises';
 import type { Budget } from '../checker.ts';
-import { judgeSubhistory, type SubhistoryJudgement } from './judge-subhistory.ts';
+import { checkSubhistory, type SubhistoryResult } from './check-subhistory.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 import type { KeyVerdict } from './summary.ts';
@@ -52,11 +52,11 @@ export class KeyQueue<State> {
   }
 
   /** Keeps the verdict, or puts the key off. */
-  judged({ subhistory, effort, ...before }: Open<State>, judgement: SubhistoryJudgement): void {
-    const { decision, algorithm, bytes } = judgement;
-    const ms = before.ms + judgement.ms;
-    const configurations = before.configurations + judgement.configurations;
-    let { why } = judgement;
+  checked({ subhistory, effort, ...before }: Open<State>, keyResult: SubhistoryResult): void {
+    const { decision, algorithm, bytes } = keyResult;
+    const ms = before.ms + keyResult.ms;
+    const configurations = before.configurations + keyResult.configurations;
+    let { why } = keyResult;
     if (decision.validity === 'unknown' && decision.cause === 'limit' && why === undefined) {
       // Only the search can use more effort.
       if (this.algorithm === undefined || this.algorithm === generalSearch.name) {
@@ -78,10 +78,10 @@ const HERE = 1_000_000;
 const TURN_MS = 10;
 
 /**
- * Judges the keys in the calling thread, and yields to the event loop between them. With `hasHelp`, it leaves the rest to
+ * Checks the keys in the calling thread, and yields to the event loop between them. With `hasHelp`, it leaves the rest to
  * other threads after one try of each key, or earlier if that takes long.
  */
-export async function judgeHere<State>(queue: KeyQueue<State>, hasHelp: boolean): Promise<void> {
+export async function checkInThisThread<State>(queue: KeyQueue<State>, hasHelp: boolean): Promise<void> {
   const { budget, algorithm, left: keys } = queue;
   let configurations = 0;
   let msSinceYield = 0;
@@ -91,11 +91,11 @@ export async function judgeHere<State>(queue: KeyQueue<State>, hasHelp: boolean)
     if (hasHelp && isLong && budget.giveUp(0) !== 'time') return;
     const open = queue.next();
     if (open === undefined) return;
-    const judgement = judgeSubhistory(open.subhistory, { budget, configurations: open.effort, algorithm });
-    queue.judged(open, judgement);
-    configurations += judgement.configurations;
-    msSinceYield += judgement.ms;
-    // A yield costs more than judging a small key, so not after each one.
+    const keyResult = checkSubhistory(open.subhistory, { budget, configurations: open.effort, algorithm });
+    queue.checked(open, keyResult);
+    configurations += keyResult.configurations;
+    msSinceYield += keyResult.ms;
+    // A yield costs more than checking a small key, so not after each one.
     if (msSinceYield < TURN_MS || queue.left === 0) continue;
     msSinceYield = 0;
     await setImmediate();
@@ -104,7 +104,7 @@ export async function judgeHere<State>(queue: KeyQueue<State>, hasHelp: boolean)
 
 /** Share of the remaining time that the other keys get after the first violation. */
 const SHARE = 1 / 20;
-/** Additional milliseconds for each of their operations, so that keys that are easy to judge are still all judged. */
+/** Additional milliseconds for each of their operations, so that keys that are easy to check are still all checked. */
 const MS_EACH = 0.05;
 /** Upper limit of both together. The rest of the time is reserved for the explanation. */
 const MOST = 1 / 2;

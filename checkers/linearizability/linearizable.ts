@@ -2,7 +2,7 @@ import type { Checker } from '../checker.ts';
 import type { Model } from '../model.ts';
 import { type CheckOptions, check } from './check.ts';
 
-/** Judges every key of the history against the model. See {@link check} for the verdicts. */
+/** Checks every key of the history against the model. See {@link check} for the verdicts. */
 export function linearizable<State>(options: { readonly model: Model<State> } & CheckOptions): Checker {
   return {
     name: 'linearizable',

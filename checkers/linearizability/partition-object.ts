@@ -9,7 +9,7 @@ import { type Subhistory, subhistoryOf } from './subhistory.ts';
 const NAMED = 3;
 
 /**
- * The subhistories that can be judged separately, without those in which nothing completed. For an object without a
+ * The subhistories that can be checked separately, without those in which nothing completed. For an object without a
  * key, the key is made of the names of the parts.
  */
 export function partsOf<State>(

@@ -122,7 +122,7 @@ describe('a history split by key', () => {
     const model = register();
     expect(splitColumns(history, { ...model, step: (...args) => model.step(...args) })).toBeUndefined();
     expect(partition(history, { ...register(), refuses: () => 'no' })).toEqual({
-      refusal: 'cannot be judged: operation 0 is write, but no',
+      refusal: 'cannot be checked: operation 0 is write, but no',
     });
     for (const script of ['0 invoke cas [1,2]', '0 invoke write', '0 invoke append 1']) {
       expect(splitColumns(scripted(script), register()), script).toBeUndefined();

@@ -11,11 +11,11 @@ export interface Partition<State> {
   readonly subhistories: readonly Subhistory<State>[];
   /** Number of operations on all keys. */
   readonly operations: number;
-  /** Whether any operation succeeded. A cas with a mismatch did not succeed, though it is judged. */
+  /** Whether any operation succeeded. A cas with a mismatch did not succeed, though it is checked. */
   readonly succeeded: boolean;
 }
 
-/** The subhistories by key, or why the history cannot be judged. */
+/** The subhistories by key, or why the history cannot be checked. */
 export function partition<State>(
   history: History,
   model: Model<State>,
@@ -31,7 +31,7 @@ export function partitionOperations<State>(
   for (const operation of operations) {
     const { id, call } = operation;
     const why = model.refuses?.(call);
-    if (why !== undefined) return { refusal: `cannot be judged: operation ${id} is ${call.f}, but ${why}` };
+    if (why !== undefined) return { refusal: `cannot be checked: operation ${id} is ${call.f}, but ${why}` };
     const key = model.keyed ? call.key : undefined;
     const group = groups.get(key) ?? [];
     group.push(operation);

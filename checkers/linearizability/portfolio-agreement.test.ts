@@ -19,7 +19,7 @@ const limits = { budget: budget({}), configurations: 100_000 };
 
 type Verdict = 'valid' | 'invalid';
 
-/** The verdict of each algorithm that decides. Models with moves are also judged without them. */
+/** The verdict of each algorithm that decides. Models with moves are also checked without them. */
 function verdictsOn(model: Model<unknown>, operations: readonly Operation[]): Map<string, Verdict> {
   const verdicts = new Map<string, Verdict>();
   for (const one of model.move === undefined ? [model] : [model, withoutMoves(model)]) {

@@ -4,7 +4,7 @@ import { illegal, legal, type Model } from '../model.ts';
 import { casRegister } from '../objects/register/cas-register-model.ts';
 import type { RegisterState } from '../objects/register/register-model.ts';
 import type { Algorithm, Decision } from './algorithm.ts';
-import { algorithmsFor, judge } from './portfolio.ts';
+import { algorithmsFor, decideKey } from './portfolio.ts';
 import { subhistoryOf } from './subhistory.ts';
 import { scripted } from './testing/history-script.fixture.ts';
 
@@ -24,7 +24,7 @@ describe('the portfolio', () => {
   it('uses the first algorithm that applies', () => {
     const invalid: Decision = { validity: 'invalid', reached: 0, configurations: 7 };
     const [first, second] = [saying('first', invalid, false), saying('second', invalid)];
-    expect(judge(good, limits, [first, second, ...algorithmsFor(good.model)])).toMatchObject({
+    expect(decideKey(good, limits, [first, second, ...algorithmsFor(good.model)])).toMatchObject({
       algorithm: 'second',
       decision: { validity: 'invalid' },
       configurations: 7,
@@ -38,12 +38,16 @@ describe('the portfolio', () => {
       bytes: 0,
       configurations: 5,
     });
-    expect(judge(good, limits, [saying('first', at('limit')), ...algorithmsFor(good.model)])).toMatchObject({
+    expect(
+      decideKey(good, limits, [saying('first', at('limit')), ...algorithmsFor(good.model)]),
+    ).toMatchObject({
       algorithm: 'unique-writes',
       decision: { validity: 'valid' },
       configurations: 5,
     });
-    expect(judge(good, limits, [saying('first', at('time')), ...algorithmsFor(good.model)])).toMatchObject({
+    expect(
+      decideKey(good, limits, [saying('first', at('time')), ...algorithmsFor(good.model)]),
+    ).toMatchObject({
       algorithm: 'first',
       decision: { validity: 'unknown', cause: 'time' },
     });
@@ -59,16 +63,16 @@ describe('the portfolio', () => {
     ['with something else', [0, 1, 2], 'first gave a wrong order: row 2 is not in the subhistory'],
   ])('rejects an order that is wrong: %s', (_, order, message) => {
     const wrong = saying('first', { validity: 'valid', order, configurations: 0 });
-    expect(() => judge(good, limits, [wrong])).toThrow(message);
+    expect(() => decideKey(good, limits, [wrong])).toThrow(message);
   });
 
   it('uses the linear algorithm for unique writes, and others for repeated values and for models without moves', () => {
     const again = subhistory('0 invoke write 1\n0 ok write 1\n0 invoke write 1\n0 ok write 1');
     const silent = casRegister();
     delete silent.move;
-    expect(judge(good, limits).algorithm).toBe('unique-writes');
-    expect(judge(again, limits).algorithm).not.toBe('unique-writes');
-    expect(judge(subhistoryOf(silent, good.operations()), limits).algorithm).not.toBe('unique-writes');
+    expect(decideKey(good, limits).algorithm).toBe('unique-writes');
+    expect(decideKey(again, limits).algorithm).not.toBe('unique-writes');
+    expect(decideKey(subhistoryOf(silent, good.operations()), limits).algorithm).not.toBe('unique-writes');
   });
 });
 
@@ -92,9 +96,9 @@ describe('a crashed write that was never observed', () => {
     0 fail cas [0,2] found absent`;
 
   it('can be left out if a failed cas reported the value it found, and matters if it did not', () => {
-    expect(judge(subhistory(script), limits).decision.validity).toBe('invalid');
-    expect(judge(subhistory(script, secretive), limits).decision.validity).toBe('valid');
+    expect(decideKey(subhistory(script), limits).decision.validity).toBe('invalid');
+    expect(decideKey(subhistory(script, secretive), limits).decision.validity).toBe('valid');
     const without = script.replaceAll(/1 (?:invoke|info) write 1/gu, '');
-    expect(judge(subhistory(without, secretive), limits).decision.validity).toBe('invalid');
+    expect(decideKey(subhistory(without, secretive), limits).decision.validity).toBe('invalid');
   });
 });

@@ -1,4 +1,4 @@
-// The algorithms that judge a subhistory, the cheapest first. `judge` selects one and verifies its order.
+// The algorithms that check a subhistory, the cheapest first. `check` selects one and verifies its order.
 
 import type { Model } from '../model.ts';
 import type { Algorithm, KeyDecision, Limits, Undecided } from './algorithm.ts';
@@ -7,7 +7,7 @@ import { type Subhistory, subhistoryOf } from './subhistory.ts';
 import { uniqueWrites } from './unique-writes.ts';
 import { findOrderError } from './verify.ts';
 
-/** Judges the alternative models of a model in its place; see `Model.instead`. */
+/** Checks the alternative models of a model in its place; see `Model.instead`. */
 const alternatives: Algorithm = {
   name: 'each-start',
   applies: ({ model }) => model.instead !== undefined,
@@ -16,8 +16,8 @@ const alternatives: Algorithm = {
     let configurations = 0;
     let undecided: Undecided | undefined;
     for (const model of subhistory.model.instead?.(operations) ?? []) {
-      const { decision, ...judged } = judge(subhistoryOf(model, operations), limits);
-      configurations += judged.configurations;
+      const { decision, ...checked } = decideKey(subhistoryOf(model, operations), limits);
+      configurations += checked.configurations;
       if (decision.validity === 'valid') return { ...decision, configurations };
       if (decision.validity === 'unknown' && (undecided?.cause ?? 'limit') === 'limit') undecided = decision;
     }
@@ -34,25 +34,25 @@ export function algorithmsFor({ type }: Pick<Model<unknown>, 'type'>): readonly 
  * The decision of the first algorithm that applies and does not reach its configuration limit. The order behind a
  * valid decision is verified; an illegal order is a bug in the algorithm and throws.
  */
-export function judge<State>(
+export function decideKey<State>(
   subhistory: Subhistory<State>,
   limits: Limits,
   algorithms: readonly Algorithm[] = algorithmsFor(subhistory.model),
 ): KeyDecision {
-  let judgement: KeyDecision | undefined;
+  let keyResult: KeyDecision | undefined;
   for (const algorithm of algorithms) {
     if (!algorithm.applies(subhistory)) continue;
     const decision = algorithm.decide(subhistory, limits);
-    const configurations = (judgement?.configurations ?? 0) + decision.configurations;
-    judgement = { decision, algorithm: algorithm.name, configurations };
+    const configurations = (keyResult?.configurations ?? 0) + decision.configurations;
+    keyResult = { decision, algorithm: algorithm.name, configurations };
     if (decision.validity === 'unknown' && decision.cause === 'limit') continue;
     break;
   }
-  if (judgement === undefined) throw new Error('no algorithm applies');
-  if (judgement.decision.validity === 'valid') {
-    const { order } = judgement.decision;
+  if (keyResult === undefined) throw new Error('no algorithm applies');
+  if (keyResult.decision.validity === 'valid') {
+    const { order } = keyResult.decision;
     const fault = findOrderError(subhistory, order);
-    if (fault !== undefined) throw new Error(`${judgement.algorithm} gave a wrong order: ${fault}`);
+    if (fault !== undefined) throw new Error(`${keyResult.algorithm} gave a wrong order: ${fault}`);
   }
-  return judgement;
+  return keyResult;
 }

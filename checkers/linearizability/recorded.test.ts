@@ -14,7 +14,7 @@ const present = existsSync(new URL('expected.csv', folder));
 
 /**
  * Parses lines `INFO  jepsen.util - PROCESS :TYPE :F VALUE` of Jepsen logs. A failed cas does not report the value it
- * found there. The known verdicts are from a model that judges such failures. A history that is invalid without this
+ * found there. The known verdicts are from a model that checks such failures. A history that is invalid without this
  * rule is also invalid with it.
  */
 function parseLog(text: string): History {
@@ -50,7 +50,7 @@ it.skipIf(!present)(present ? title : skipped, { timeout: 60_000 }, async () => 
     rows.map((row) => row.split(',')).map((cells) => [cells[0] as string, cells.at(-1) as string]),
   );
   const wrong: string[] = [];
-  let judged = 0;
+  let checked = 0;
   for (const file of readdirSync(new URL('etcd/', folder)).sort()) {
     const history = parseLog(readFileSync(new URL(`etcd/${file}`, folder), 'utf8'));
     const verdict = expected.get(`etcd/${file}`) === 'linearizable' ? 'valid' : 'invalid';
@@ -58,8 +58,8 @@ it.skipIf(!present)(present ? title : skipped, { timeout: 60_000 }, async () => 
       const { validity } = await check(history, model, budget({ timeMs: 10_000 }));
       if (validity !== verdict) wrong.push(`${file}: ${model.name}: ${validity}, known to be ${verdict}`);
     }
-    judged++;
+    checked++;
   }
   expect(wrong).toEqual([]);
-  expect(judged).toBe(rows.filter((row) => row.startsWith('etcd/')).length);
+  expect(checked).toBe(rows.filter((row) => row.startsWith('etcd/')).length);
 });

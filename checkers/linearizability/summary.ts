@@ -11,22 +11,22 @@ import {
 } from '../checker.ts';
 import type { Counterexample } from '../counterexample.ts';
 import type { Json } from '../json.ts';
+import type { SubhistoryResult } from './check-subhistory.ts';
 import { counted, list } from './explain/describe-operation.ts';
-import type { SubhistoryJudgement } from './judge-subhistory.ts';
 import type { Partition } from './partition.ts';
 import type { Subhistory } from './subhistory.ts';
 
-export type KeyVerdict = SubhistoryJudgement & {
+export type KeyVerdict = SubhistoryResult & {
   readonly subhistory: Pick<Subhistory<unknown>, 'key' | 'size'>;
 };
 
-export interface Judged extends Pick<Partition<unknown>, 'operations' | 'succeeded'> {
+export interface Checked extends Pick<Partition<unknown>, 'operations' | 'succeeded'> {
   readonly model: string;
   /** Only keys on which an operation completed. */
   readonly verdicts: readonly KeyVerdict[];
   readonly counterexamples: readonly Counterexample[];
   readonly ms: number;
-  /** Number of worker threads used; 0: everything was judged in the calling thread. */
+  /** Number of worker threads used; 0: everything was checked in the calling thread. */
   readonly threads: number;
   readonly budget: Budget;
 }
@@ -34,33 +34,33 @@ export interface Judged extends Pick<Partition<unknown>, 'operations' | 'succeed
 /** Maximum number of keys listed in a sentence. */
 const NAMED = 5;
 
-export function summarize(judged: Judged): CheckResult {
-  const { verdicts, counterexamples, succeeded } = judged;
+export function summarize(checked: Checked): CheckResult {
+  const { verdicts, counterexamples, succeeded } = checked;
   const decided = worst(verdicts.map(({ decision }) => decision.validity));
   const validity = decided === 'valid' && !succeeded ? 'unknown' : decided;
-  const lacks = validity === 'unknown' ? lacksOf(judged) : [];
+  const lacks = validity === 'unknown' ? lacksOf(checked) : [];
   return {
     validity,
-    summary: sentence(validity, judged),
-    details: details(judged),
+    summary: sentence(validity, checked),
+    details: details(checked),
     ...(lacks.length > 0 ? { lacks } : {}),
     ...(counterexamples.length > 0 ? { counterexamples } : {}),
   };
 }
 
-function sentence(validity: Validity, judged: Judged): string {
-  const { verdicts, operations, counterexamples, succeeded } = judged;
+function sentence(validity: Validity, checked: Checked): string {
+  const { verdicts, operations, counterexamples, succeeded } = checked;
   const bad = verdicts.filter(({ decision }) => decision.validity === 'invalid');
   switch (validity) {
     case 'valid': {
       const isKeyed = verdicts.some(({ subhistory }) => subhistory.key !== undefined);
       const keys = isKeyed ? `${counted(verdicts.length, 'key')}, ` : '';
-      return `linearizable: ${keys}${counted(operations, 'operation')} judged`;
+      return `linearizable: ${keys}${counted(operations, 'operation')} checked`;
     }
     case 'unknown':
       return succeeded || verdicts.some(({ decision }) => decision.validity === 'unknown')
-        ? undecided(verdicts, judged.budget)
-        : 'nothing to judge: no operation succeeded';
+        ? undecided(verdicts, checked.budget)
+        : 'nothing to check: no operation succeeded';
     case 'invalid': {
       const [first] = counterexamples;
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;
@@ -95,7 +95,7 @@ function undecided(verdicts: readonly KeyVerdict[], budget: Budget): string {
 }
 
 /** Each reason once, even if it applies to several keys. */
-function lacksOf({ verdicts, budget }: Judged): UnknownReason[] {
+function lacksOf({ verdicts, budget }: Checked): UnknownReason[] {
   // The text of the allowance mentions the heap if the limit comes from Node.js and not from the budget.
   const isHeapLimited = budget.allowance?.('memory')?.includes('heap') === true;
   const kinds = verdicts.flatMap(({ decision, why }) => {
@@ -129,7 +129,7 @@ function ranOut(cause: GaveUp, verdicts: readonly KeyVerdict[], budget: Budget):
  * - `statesSearched`: the configurations of all keys. `perKey`: worst verdict first, then slowest first.
  * - `bytes`: the maximum number of bytes in the search of a key. `threads`: the number of worker threads used.
  */
-function details({ model, verdicts, operations, ms, threads }: Judged): Json {
+function details({ model, verdicts, operations, ms, threads }: Checked): Json {
   const total = (validity: Validity): number =>
     verdicts.filter(({ decision }) => decision.validity === validity).length;
   const sorted = [...verdicts].sort(

@@ -1,4 +1,4 @@
-// Judges registers whose written values are unique, in linear time plus a sort. Crashed operations add no cost.
+// Checks registers whose written values are unique, in linear time plus a sort. Crashed operations add no cost.
 //
 // Based on Gibbons and Korach ("Testing shared memories", 1997, section 4.1: known read-mapping) and Golab, Li and
 // Shah ("Analyzing consistency properties for fun and profit", 2011: zones), extended by cas and crashed operations.

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { budget } from '../checker.ts';
 import type { Operation } from '../history/operation.ts';
 import { partitionOperations } from '../linearizability/partition.ts';
-import { judge } from '../linearizability/portfolio.ts';
+import { decideKey } from '../linearizability/portfolio.ts';
 import { subhistoryOf } from '../linearizability/subhistory.ts';
 import { everyOrder } from '../linearizability/testing/brute-force.fixture.ts';
 import { everySubset } from '../linearizability/testing/every-subset.fixture.ts';
@@ -65,7 +65,7 @@ describe.each(models.map(({ name, make }) => [name, make()] as const))(
   (name, model) => {
     it('the portfolio agrees with every order', { timeout }, () => {
       const seen = agreement(name, model, histories, (operations) => {
-        const { validity } = judge(subhistoryOf(model, operations), limits).decision;
+        const { validity } = decideKey(subhistoryOf(model, operations), limits).decision;
         if (validity === 'unknown') throw new Error('undecided');
         return validity === 'valid';
       });
@@ -84,7 +84,7 @@ describe.each(models.map(({ name, make }) => [name, make()] as const))(
         if (object === undefined) throw new Error(name);
         const shape = { operations: 20, processes: 4, crashed: 0.03, wrong: 0 };
         const operations = randomModelHistory(object, dice, shape);
-        const { decision } = judge(subhistoryOf(model, operations), limits);
+        const { decision } = decideKey(subhistoryOf(model, operations), limits);
         if (decision.validity !== 'valid') throw failure(seed, decision.validity, operations);
       }
     });

@@ -33,7 +33,7 @@ function history(calls: readonly Call[], processOf = (i: number) => i): History 
   return History.of(ops.sort((a, b) => a.time - b.time));
 }
 
-const judge = (
+const check = (
   checker: ObjectCheckerName,
   calls: readonly Call[],
   allow?: string[],
@@ -196,13 +196,13 @@ describe('violations', () => {
       ],
     ],
   ])('%s: %s', async (checker, sentence, calls) => {
-    const result = await judge(checker, calls);
+    const result = await check(checker, calls);
     expect(result).toMatchObject({ validity: 'invalid', summary: sentence });
     expect(result.counterexamples?.[0]?.operations.length).toBeGreaterThan(0);
   });
 
   it('a second record at an offset is one too many, not a missing one', async () => {
-    const result = await judge('log', [
+    const result = await check('log', [
       [0, 5, 'send', 'a', 0],
       [10, 15, 'poll', 0, [[0, 'zzz']]],
     ]);
@@ -216,7 +216,7 @@ describe('violations', () => {
     const byOne = (i: number) => Math.min(i, 3);
     const polls = async (...results: Json[]) =>
       (
-        await judge(
+        await check(
           'log',
           [
             ...sends,
@@ -322,7 +322,7 @@ describe('valid histories', () => {
       ],
     ],
   ])('%s', async (_, checker, calls) => {
-    expect(await judge(checker, calls)).toMatchObject({ validity: 'valid' });
+    expect(await check(checker, calls)).toMatchObject({ validity: 'valid' });
   });
 
   it('counts what is allowed, and measures how long elements were missing', async () => {
@@ -331,7 +331,7 @@ describe('valid histories', () => {
       [105, 110, 'read', undefined, []],
       [200, 210, 'read', undefined, [1]],
     ];
-    expect(await judge('set', calls, ['stale'])).toMatchObject({
+    expect(await check('set', calls, ['stale'])).toMatchObject({
       validity: 'valid',
       summary: 'only allowed anomalies (1 stale): 3 operations checked',
       details: { stale: 1, lost: 0, untilVisibleMs: { max: 100 } },
@@ -343,9 +343,9 @@ describe('valid histories', () => {
     ['queue', [[0, 5, 'enqueue', 1]], 'no dequeue succeeded'],
     ['ids', [[0, 5, 'generate', undefined, fail]], 'no id was generated'],
   ])('%s: a history without observations is not valid', async (checker, calls, why) => {
-    expect(await judge(checker, calls)).toMatchObject({
+    expect(await check(checker, calls)).toMatchObject({
       validity: 'unknown',
-      summary: `nothing to judge: ${why}`,
+      summary: `nothing to check: ${why}`,
     });
   });
 });

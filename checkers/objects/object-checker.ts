@@ -87,7 +87,7 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   readonly counts: readonly string[];
   /** Why a call, or the form of its result, is unknown; undefined if it is not. */
   readonly refuses: Refuses;
-  /** Returns why nothing could be judged, such as "no read succeeded". */
+  /** Returns why nothing could be checked, such as "no read succeeded". */
   analyse(object: Operations, found: Anomalies): string | undefined;
   /** Why a history without violations still does not show the guarantee; undefined if it does. */
   readonly inconclusive?: (total: Total, allow: readonly string[]) => Inconclusive | undefined;
@@ -122,7 +122,7 @@ export function objectChecker(
       const refused = refusedOperation(history, analysis.refuses);
       if (refused !== undefined) {
         const { id, f, why } = refused;
-        return { validity: 'unknown', summary: `cannot be judged: operation ${id} is ${f}, but ${why}` };
+        return { validity: 'unknown', summary: `cannot be checked: operation ${id} is ${f}, but ${why}` };
       }
       const all: Analysed[] = [];
       for (const [key, object] of analysis.split?.(history) ??
@@ -161,16 +161,16 @@ function resultOf(
   end?: { readonly stopped: GaveUp; readonly budget: Budget },
 ): CheckResult {
   const operations = countCalls(all.flatMap(({ object }) => object.operations));
-  // Zeros would look like a judgement.
-  const judged = all.filter(({ found, undecided }) => undecided === undefined || found.first.size > 0);
+  // Zeros would look like a check.
+  const examined = all.filter(({ found, undecided }) => undecided === undefined || found.first.size > 0);
   const total = (what: string): number =>
     all.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
-  const untilVisible = judged.flatMap(({ found }) => found.untilVisible ?? []);
+  const untilVisible = examined.flatMap(({ found }) => found.untilVisible ?? []);
   const details = {
     objects: all.length,
     operations,
-    ...(judged.length > 0 && Object.fromEntries([...counts, ...kinds].map((what) => [what, total(what)]))),
-    ...(judged.some(({ found }) => found.untilVisible) && { untilVisibleMs: inMilliseconds(untilVisible) }),
+    ...(examined.length > 0 && Object.fromEntries([...counts, ...kinds].map((what) => [what, total(what)]))),
+    ...(examined.some(({ found }) => found.untilVisible) && { untilVisibleMs: inMilliseconds(untilVisible) }),
   };
   const counted = kinds
     .filter((kind) => total(kind) > 0)
@@ -207,7 +207,7 @@ function resultOf(
   if (all.every(({ undecided }) => undecided !== undefined)) {
     const reasons = new Set(all.flatMap(({ undecided }) => undecided ?? []));
     const why = all.length === 0 ? 'there are no operations' : list([...reasons]);
-    return unknown(`nothing to judge: ${why}`, [{ of: 'success' }]);
+    return unknown(`nothing to check: ${why}`, [{ of: 'success' }]);
   }
   const open = inconclusive?.(total, allow);
   if (open !== undefined) return unknown(open.summary, [open.lack]);

@@ -1,4 +1,4 @@
-// Finds calls and results in a form that an object does not have. They must never be judged as if they were understood.
+// Finds calls and results in a form that an object does not have. They must never be checked as if they were understood.
 
 import type { History } from '../history/history.ts';
 import type { Model } from '../model.ts';

@@ -2,7 +2,7 @@
 
 import type { Json } from '../json.ts';
 import { fromAnyState } from '../linearizability/any-state.ts';
-import { algorithmNames } from '../linearizability/judge-subhistory.ts';
+import { algorithmNames } from '../linearizability/check-subhistory.ts';
 import type { Model } from '../model.ts';
 import { counter } from './counter/counter-model.ts';
 import { list } from './list/list-model.ts';
@@ -45,7 +45,7 @@ export const models: readonly ModelEntry[] = [
   },
   {
     name: 'strict-cas-register',
-    description: 'a cas-register that also judges failed cas without a reported value: it was not from',
+    description: 'a cas-register that also checks failed cas without a reported value: it was not from',
     make: strictCasRegister,
   },
   {

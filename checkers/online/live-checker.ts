@@ -4,7 +4,7 @@ import type { Op } from '../history/operation.ts';
 
 export interface OnlineVerdict {
   readonly validity: 'valid so far' | 'invalid' | 'unknown';
-  /** The key of the violation, or one that is no longer judged; absent if the model has no keys. */
+  /** The key of the violation, or one that is no longer checked; absent if the model has no keys. */
   readonly key?: string;
   /** The index of the invocation of the operation whose completion made the violation certain. */
   readonly operation?: number;
@@ -15,7 +15,7 @@ export interface OnlineVerdict {
 export interface LiveChecker {
   /** Throws for ops that break the rules of a history. After a violation, ops are ignored. */
   append(op: Op): void;
-  /** The last ops may not have been judged yet. */
+  /** The last ops may not have been checked yet. */
   verdict(): OnlineVerdict;
   /** The verdict on all ops so far; more may follow. */
   finish(): OnlineVerdict;

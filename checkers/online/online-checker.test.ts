@@ -20,7 +20,7 @@ const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 50_000_000);
 const histories = process.env['FAULTLINE_LONG'] === '1' ? 10_000 : 100;
 
 /** The verdict, and the number of ops appended when a violation was reported. */
-function judged(model: (typeof models)[number], history: History, options: OnlineOptions = {}) {
+function checked(model: (typeof models)[number], history: History, options: OnlineOptions = {}) {
   const checker = new OnlineChecker(model.make(), options);
   for (const op of history) {
     checker.append(op);
@@ -58,7 +58,7 @@ describe.each(models.map((entry) => [entry.name, entry] as const))('a %s', (name
     let invalid = 0;
     for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
       const history = drawn(seed, 6, 0.2);
-      const { verdict, ops } = judged(entry, history, { sweepAlways: true });
+      const { verdict, ops } = checked(entry, history, { sweepAlways: true });
       const isInvalid = verdict.validity === 'invalid';
       expect({ seed, isInvalid }).toEqual({ seed, isInvalid: !isGood([...history]) });
       if (!isInvalid) continue;
@@ -71,7 +71,7 @@ describe.each(models.map((entry) => [entry.name, entry] as const))('a %s', (name
 
   it('is never invalid for a correct history, however few ops are kept', { timeout: 600_000 }, () => {
     for (let seed = firstSeed; seed < firstSeed + 20; seed++) {
-      const { verdict } = judged(entry, drawn(seed, 60, 0), { kept: 20 });
+      const { verdict } = checked(entry, drawn(seed, 60, 0), { kept: 20 });
       expect(verdict.validity, `seed ${seed}: ${verdict.sentence}`).not.toBe('invalid');
     }
   });

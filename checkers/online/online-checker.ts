@@ -7,7 +7,7 @@ import type { Op } from '../history/operation.ts';
 import { fromAnyState } from '../linearizability/any-state.ts';
 import { explain } from '../linearizability/explain/explain.ts';
 import { partition } from '../linearizability/partition.ts';
-import { judge } from '../linearizability/portfolio.ts';
+import { decideKey } from '../linearizability/portfolio.ts';
 import { isBadWithin, shrink } from '../linearizability/shrink/shrink.ts';
 import { suffix } from '../linearizability/shrink/subhistories.ts';
 import type { Model } from '../model.ts';
@@ -16,13 +16,13 @@ import type { LiveChecker, OnlineVerdict } from './live-checker.ts';
 export type { OnlineVerdict } from './live-checker.ts';
 
 export interface OnlineOptions {
-  /** The number of configurations that each judgement of a key may visit; 10,000 by default. */
+  /** The number of configurations that each check of a key may visit; 10,000 by default. */
   readonly configurations?: number;
   /** The number of ops kept for all keys together; 50,000 by default. Beyond it, the older half is dropped. */
   readonly kept?: number;
   /** Without effect. Accepted for compatibility with earlier versions. */
   readonly keptOfKey?: number;
-  /** Judge at every completion, for tests. */
+  /** Check at every completion, for tests. */
   readonly sweepAlways?: boolean;
 }
 
@@ -34,14 +34,14 @@ interface Watched {
    * Set after older ops were dropped: the number of ops at the beginning that belong to operations which may still take effect.
    */
   cut: number | undefined;
-  /** The number of completions that have not been judged. */
-  unjudged: number;
+  /** The number of completions that have not been checked. */
+  unchecked: number;
 }
 
-/** A key with up to this many ops is judged at each completion. A larger one is judged when a third of its ops are completions that were not judged. */
+/** A key with up to this many ops is checked at each completion. A larger one is checked when a third of its ops are completions that were not checked. */
 const FEW = 16;
 /**
- * Keys that were not judged by this rule are judged every second of the history, within a limit of ops for all keys, so that
+ * Keys that were not checked by this rule are checked every second of the history, within a limit of ops for all keys, so that
  * checking does not slow down the run.
  */
 const SECOND = 1e9;
@@ -49,14 +49,14 @@ const OPS_A_SECOND = 100_000;
 const SHRINK_MS = 1_000;
 
 /**
- * Takes the ops in the order of the history and ignores those of the nemesis. Each judgement of a key covers all of its kept
+ * Takes the ops in the order of the history and ignores those of the nemesis. Each check of a key covers all of its kept
  * ops, and treats open operations as unknown.
  */
 export class OnlineChecker<State> implements LiveChecker {
   readonly #model: Model<State>;
   readonly #options: Required<Omit<OnlineOptions, 'keptOfKey'>>;
   readonly #keys = new Map<string | undefined, Watched>();
-  readonly #unjudged = new Set<Watched>();
+  readonly #unchecked = new Set<Watched>();
   #verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no violation so far' };
   #size = 0;
   #allowed = 0;
@@ -78,32 +78,32 @@ export class OnlineChecker<State> implements LiveChecker {
     if (op.process === 'nemesis' || this.#isOver) return;
     const why = op.type === 'invoke' ? this.#model.refuses?.(op) : undefined;
     if (why !== undefined) {
-      return this.#end('unknown', `cannot be judged: operation ${op.index} is ${op.f}, but ${why}`);
+      return this.#end('unknown', `cannot be checked: operation ${op.index} is ${op.f}, but ${why}`);
     }
     const watched = this.#watched(this.#model.keyed ? op.key : undefined);
     watched.ops.push(op);
     if (++this.#size > this.#options.kept) this.#forget();
     if (op.type !== 'invoke') {
-      this.#unjudged.add(watched);
-      const isDue = ++watched.unjudged * 3 >= watched.ops.length - FEW;
-      if (isDue || this.#options.sweepAlways) this.#judge(watched);
+      this.#unchecked.add(watched);
+      const isDue = ++watched.unchecked * 3 >= watched.ops.length - FEW;
+      if (isDue || this.#options.sweepAlways) this.#decideKey(watched);
     }
     if (op.time >= this.#next) {
       this.#next = op.time + SECOND;
       this.#allowed = Math.min(this.#allowed, this.#options.kept) + OPS_A_SECOND;
-      this.#judgeOthers();
+      this.#checkOthers();
     }
   }
 
   /** The verdict on all ops so far; more may follow. */
   finish(): OnlineVerdict {
     this.#allowed = Infinity;
-    this.#judgeOthers();
+    this.#checkOthers();
     this.#allowed = 0;
     return this.#verdict;
   }
 
-  /** The last ops of a key may not have been judged yet. */
+  /** The last ops of a key may not have been checked yet. */
   verdict(): OnlineVerdict {
     return this.#verdict;
   }
@@ -111,23 +111,23 @@ export class OnlineChecker<State> implements LiveChecker {
   #watched(key: string | undefined): Watched {
     let watched = this.#keys.get(key);
     if (watched === undefined) {
-      watched = { key, ops: [], cut: undefined, unjudged: 0 };
+      watched = { key, ops: [], cut: undefined, unchecked: 0 };
       this.#keys.set(key, watched);
     }
     return watched;
   }
 
-  #judgeOthers(): void {
-    for (const watched of this.#unjudged) {
+  #checkOthers(): void {
+    for (const watched of this.#unchecked) {
       this.#allowed -= watched.ops.length;
       if (this.#allowed < 0 || this.#isOver) return;
-      this.#judge(watched);
+      this.#decideKey(watched);
     }
   }
 
-  #judge(watched: Watched): void {
-    watched.unjudged = 0;
-    this.#unjudged.delete(watched);
+  #decideKey(watched: Watched): void {
+    watched.unchecked = 0;
+    this.#unchecked.delete(watched);
     const { key, ops, cut } = watched;
     const history = History.of(ops).readingFailures(this.#model);
     const limits = { budget: budget({}), configurations: this.#options.configurations };
@@ -139,9 +139,9 @@ export class OnlineChecker<State> implements LiveChecker {
     }
     const whole = partition(history, this.#model);
     for (const subhistory of 'refusal' in whole ? [] : whole.subhistories) {
-      const { decision } = judge(subhistory, limits);
+      const { decision } = decideKey(subhistory, limits);
       if (decision.validity === 'unknown')
-        this.#verdict = verdictOf('unknown', `judging${on(key)} takes too long while the run goes on`, key);
+        this.#verdict = verdictOf('unknown', `checking${on(key)} takes too long while the run goes on`, key);
       if (decision.validity !== 'invalid') continue;
       const shrunk = shrink(subhistory, decision, budget({ timeMs: SHRINK_MS }));
       const { model, size } = subhistory;
@@ -152,7 +152,7 @@ export class OnlineChecker<State> implements LiveChecker {
   }
 
   /**
-   * Drops the older half of each key, except for operations that may still take effect. The rest is then judged from any state.
+   * Drops the older half of each key, except for operations that may still take effect. The rest is then checked from any state.
    */
   #forget(): void {
     const { kept } = this.#options;
@@ -175,14 +175,14 @@ export class OnlineChecker<State> implements LiveChecker {
       }
     }
     if (this.#size > 10 * kept)
-      this.#end('unknown', 'too many operations to be judged while the run goes on');
+      this.#end('unknown', 'too many operations to be checked while the run goes on');
   }
 
   #end(...verdict: Parameters<typeof verdictOf>): void {
     this.#verdict = verdictOf(...verdict);
     this.#isOver = true;
     this.#keys.clear();
-    this.#unjudged.clear();
+    this.#unchecked.clear();
     this.#size = 0;
   }
 }

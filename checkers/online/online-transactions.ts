@@ -1,23 +1,23 @@
-// Judges transactions while they are recorded: all of them again whenever the history has grown by a quarter.
+// Checks transactions while they are recorded: all of them again whenever the history has grown by a quarter.
 
 import { budget } from '../checker.ts';
 import { HistoryBuilder } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import type { Level } from '../transactions/levels.ts';
 import { tableOfHistory } from '../transactions/table-of-history.ts';
-import { isBroken, judgeTransactions, resultOf } from '../transactions/transactional.ts';
+import { checkTransactions, isBroken, resultOf } from '../transactions/transactional.ts';
 import type { LiveChecker, OnlineVerdict } from './live-checker.ts';
 
-/** Judging more ops would slow down the run. */
+/** Checking more ops would slow down the run. */
 const maxOps = 500_000;
-const judgementMs = 200;
+const checkMs = 200;
 const explanationMs = 5_000;
 
 export class OnlineTransactions implements LiveChecker {
   readonly #level: Level;
   readonly #history = new HistoryBuilder();
   #size = 0;
-  #judged = 0;
+  #checked = 0;
   #verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no violation so far' };
 
   constructor(level: Level = 'strict-serializable') {
@@ -28,7 +28,7 @@ export class OnlineTransactions implements LiveChecker {
     if (op.process === 'nemesis' || this.#verdict.validity !== 'valid so far') return;
     this.#history.append(op);
     this.#size++;
-    if (op.type !== 'invoke' && this.#size > this.#judged * 1.25 + 20) this.#judge();
+    if (op.type !== 'invoke' && this.#size > this.#checked * 1.25 + 20) this.#check();
   }
 
   verdict(): OnlineVerdict {
@@ -36,22 +36,22 @@ export class OnlineTransactions implements LiveChecker {
   }
 
   finish(): OnlineVerdict {
-    if (this.#size > this.#judged && this.#verdict.validity === 'valid so far') this.#judge();
+    if (this.#size > this.#checked && this.#verdict.validity === 'valid so far') this.#check();
     return this.#verdict;
   }
 
-  #judge(): void {
-    this.#judged = this.#size;
+  #check(): void {
+    this.#checked = this.#size;
     if (this.#size > maxOps) {
-      const sentence = 'too many transactions to be judged while the run goes on';
+      const sentence = 'too many transactions to be checked while the run goes on';
       this.#verdict = { validity: 'unknown', sentence };
       return;
     }
     const history = this.#history.build();
-    if (!isBroken(tableOfHistory(history), this.#level, budget({ timeMs: judgementMs }))) return;
+    if (!isBroken(tableOfHistory(history), this.#level, budget({ timeMs: checkMs }))) return;
     const { summary } = resultOf(
       history,
-      judgeTransactions(tableOfHistory(history), this.#level, budget({ timeMs: explanationMs })),
+      checkTransactions(tableOfHistory(history), this.#level, budget({ timeMs: explanationMs })),
       { consistency: this.#level },
     );
     this.#verdict = { validity: 'invalid', sentence: summary };

@@ -11,7 +11,7 @@ export interface MicroOperation {
   readonly value: Json;
 }
 
-/** A transaction that cannot be judged. */
+/** A transaction that cannot be checked. */
 export class TransactionError extends Error {
   override name = 'TransactionError';
   /** The index of its event in the history. */

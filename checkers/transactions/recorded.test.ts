@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { readFileForConversion } from '../formats/read-history-file.ts';
 import type { Level } from './levels.ts';
 import { tableOfHistory } from './table-of-history.ts';
-import { judgeTransactions } from './transactional.ts';
+import { checkTransactions } from './transactional.ts';
 
 const folder = new URL('../../../shared/histories/transactions/', import.meta.url);
 const present = existsSync(new URL('expected.csv', folder));
@@ -60,7 +60,7 @@ it.runIf(present).each(['append', 'register'])(`${title}: %s`, async (kind) => {
   expect(expected.length).toBeGreaterThan(50);
   for (const { file, levels } of expected) {
     const { history } = await readFileForConversion(fileURLToPath(new URL(file, folder)));
-    const { verdicts } = judgeTransactions(tableOfHistory(history));
+    const { verdicts } = checkTransactions(tableOfHistory(history));
     const found = Object.fromEntries(
       Object.keys(levels).map((level) => [level, verdicts.get(level as Level)]),
     );

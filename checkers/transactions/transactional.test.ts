@@ -6,14 +6,14 @@ import type { Json } from '../json.ts';
 import type { Level } from './levels.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import {
-  judgeTransactions,
-  judgeWithoutClients,
+  checkTransactions,
+  checkWithoutClients,
   type TransactionOptions,
   transactional,
 } from './transactional.ts';
 
 /** Transactions of different processes, one after the other, or all at once with `concurrent`. */
-async function judge(
+async function check(
   transactions: readonly Json[],
   { concurrent = false, ...options }: TransactionOptions & { readonly concurrent?: boolean } = {},
 ): Promise<CheckResult> {
@@ -40,7 +40,7 @@ const writeSkew = [
 ];
 
 it('names the strongest level that holds and the weakest that is broken', async () => {
-  const result = await judge(writeSkew, { concurrent: true });
+  const result = await check(writeSkew, { concurrent: true });
   expect(result).toMatchObject({
     validity: 'invalid',
     details: { strongest: ['strong-snapshot-isolation'], weakestBroken: ['repeatable-read'] },
@@ -71,16 +71,16 @@ it('names the key of a lost update', async () => {
     ['r', 'balance', null],
     ['w', 'balance', value],
   ]);
-  expect((await judge(transactions, { concurrent: true })).summary).toContain(
+  expect((await check(transactions, { concurrent: true })).summary).toContain(
     'lost update (G2-item), in which T1 changed balance without having seen the change of T2',
   );
 });
 
-it('judges the requested level', async () => {
-  expect(await judge(writeSkew, { concurrent: true, consistency: 'snapshot-isolation' })).toMatchObject({
+it('checks the requested level', async () => {
+  expect(await check(writeSkew, { concurrent: true, consistency: 'snapshot-isolation' })).toMatchObject({
     validity: 'valid',
   });
-  expect(await judge(writeSkew, { concurrent: true, consistency: 'serializable' })).toMatchObject({
+  expect(await check(writeSkew, { concurrent: true, consistency: 'serializable' })).toMatchObject({
     validity: 'invalid',
   });
 });
@@ -142,7 +142,7 @@ it.each<[string, readonly Json[], string]>([
     'read-atomic',
   ],
 ])('finds %s', async (anomaly, transactions, level) => {
-  const { counterexamples = [], details } = await judge(transactions);
+  const { counterexamples = [], details } = await check(transactions);
   expect(counterexamples.map(({ evidence }) => (evidence as { anomaly: string }).anomaly)).toContain(anomaly);
   expect((details as { weakestBroken: string[] }).weakestBroken).toContain(level);
 });
@@ -152,7 +152,7 @@ it('decides long histories of registers with stale reads', async () => {
     const version = (i >> 1) + 1;
     return i % 2 === 0 ? [['w', 'x', version]] : [['r', 'x', version % 50 === 0 ? version - 1 : version]];
   });
-  expect(await judge(transactions)).toMatchObject({
+  expect(await check(transactions)).toMatchObject({
     validity: 'invalid',
     details: { strongest: ['strong-session-serializable'], weakestBroken: ['strong-snapshot-isolation'] },
   });
@@ -162,7 +162,7 @@ it('looks at the time while a search makes progress', () => {
   let looks = 0;
   const time: Budget = { giveUp: () => (++looks > 1 ? 'time' : undefined) };
   const table = simulatedTransactions({ dataType: 'registers', transactions: 50_000, clients: 10 }, 1);
-  const { verdicts, isOutOfTime } = judgeTransactions(table, 'strict-serializable', time);
+  const { verdicts, isOutOfTime } = checkTransactions(table, 'strict-serializable', time);
   expect(verdicts.get('strict-serializable')).toBe('unknown');
   expect(isOutOfTime).toBe(true);
 });
@@ -175,8 +175,8 @@ it('takes the initial value of registers', async () => {
     ],
     [['r', 'x', 1]],
   ];
-  expect(await judge(transactions)).toMatchObject({ validity: 'invalid' });
-  expect(await judge(transactions, { initial: 0 })).toMatchObject({ validity: 'valid' });
+  expect(await check(transactions)).toMatchObject({ validity: 'invalid' });
+  expect(await check(transactions, { initial: 0 })).toMatchObject({ validity: 'valid' });
 });
 
 it('claims nothing about sessions if the clients are unknown', () => {
@@ -184,21 +184,21 @@ it('claims nothing about sessions if the clients are unknown', () => {
     { type: 'invoke', process: 0, f: 'txn', value, time: 2 * i },
     { type: 'ok', process: 0, f: 'txn', value, time: 2 * i + 1 },
   ]);
-  const { verdicts } = judgeWithoutClients(tableOfHistory(History.of(ops)));
+  const { verdicts } = checkWithoutClients(tableOfHistory(History.of(ops)));
   expect(
     ['serializable', 'causal', 'strict-serializable'].map((level) => verdicts.get(level as Level)),
   ).toEqual(['holds', 'unknown', 'broken']);
-  const { verdicts: others } = judgeWithoutClients(tableOfHistory(History.of(ops.slice(0, 2))));
+  const { verdicts: others } = checkWithoutClients(tableOfHistory(History.of(ops.slice(0, 2))));
   expect(others.get('causal')).toBe('holds');
 });
 
 it('leaves out keys to which a value was written twice', async () => {
   const twice = [[['append', 'x', 1]], [['append', 'x', 1]]];
-  const result = await judge(twice);
+  const result = await check(twice);
   expect(result.validity).toBe('unknown');
   expect(result.summary).toContain('operations 1 and 2 both write 1 to x');
   expect(
-    await judge([
+    await check([
       ...twice,
       ...writeSkew.map((each) => each.map(([f, key, value]) => [f, `${key as string}2`, value] as Json)),
     ]),

@@ -9,12 +9,12 @@ import { counterexamplesOf, withReaders } from './explain/counterexamples.ts';
 import { witnessesOf } from './explain/explain-edge.ts';
 import { transactionOf } from './explain/transaction-of.ts';
 import { keyName, keyText } from './explain/value-text.ts';
-import type { IsolationAnalysis } from './judgement.ts';
+import type { IsolationAnalysis } from './isolation-analysis.ts';
 import { type Level, LevelVerdicts, levels } from './levels.ts';
-import { judgeLists } from './lists/judge-lists.ts';
+import { checkLists } from './lists/check-lists.ts';
 import { listVersions } from './lists/list-versions.ts';
 import { TransactionError } from './micro-operation.ts';
-import { isOverIn, judgeLevelOfRegisters, judgeRegisters } from './registers/judge-registers.ts';
+import { checkLevelOfRegisters, checkRegisters, isOverIn } from './registers/check-registers.ts';
 import { registerReads } from './registers/register-reads.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import type { TransactionTable } from './transaction-table.ts';
@@ -35,71 +35,71 @@ export interface TransactionOptions {
 export function transactional(options: TransactionOptions = {}): Checker {
   return {
     name: transactionChecker,
-    check: async (history, budget) => judgeHistory(history, options, budget),
+    check: async (history, budget) => checkHistory(history, options, budget),
   };
 }
 
-function judgeHistory(history: History, options: TransactionOptions, budget: Budget): CheckResult {
+function checkHistory(history: History, options: TransactionOptions, budget: Budget): CheckResult {
   try {
     const table = tableOfHistory(history, options.initial);
-    return resultOf(history, judgeTransactions(table, options.consistency, budget), options);
+    return resultOf(history, checkTransactions(table, options.consistency, budget), options);
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
-    return { validity: 'unknown', summary: cannotBeJudged(history, error) };
+    return { validity: 'unknown', summary: cannotBeChecked(history, error) };
   }
 }
 
 const unlimited: Budget = { giveUp: () => undefined };
 
 /** `wanted` is decided first. Without a budget it takes as long as it needs. */
-export function judgeTransactions(
+export function checkTransactions(
   table: TransactionTable,
   wanted = strongestLevel(table),
   budget = unlimited,
 ): IsolationAnalysis {
-  const judgement = judgeEvents(table, wanted, budget);
-  return table.hasRealTime ? judgement : withoutRealTime(judgement);
+  const analysis = checkEvents(table, wanted, budget);
+  return table.hasRealTime ? analysis : withoutRealTime(analysis);
 }
 
 /** Takes the order of events for that of real time. */
-function judgeEvents(table: TransactionTable, wanted: Level, budget: Budget): IsolationAnalysis {
+function checkEvents(table: TransactionTable, wanted: Level, budget: Budget): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
     return table.dataType === 'lists'
-      ? judgeLists(table, listVersions(table, writers), isOverIn(budget))
-      : judgeRegisters(table, registerReads(table, writers), wanted, budget);
+      ? checkLists(table, listVersions(table, writers), isOverIn(budget))
+      : checkRegisters(table, registerReads(table, writers), wanted, budget);
   }
-  const judgement = judgeEvents(
+  const analysis = checkEvents(
     withoutKeys(table, new Set(writers.repeated.map((op) => table.opKey[op]!))),
     wanted,
     budget,
   );
   // What the other keys violate is certain, but what they keep is not.
   const verdicts = new LevelVerdicts();
-  for (const level of judgement.verdicts.weakestBroken) verdicts.set(level, 'broken');
-  return { ...judgement, verdicts, reason: repeatedWriteText(table, writers, repeated) };
+  for (const level of analysis.verdicts.weakestBroken) verdicts.set(level, 'broken');
+  return { ...analysis, verdicts, reason: repeatedWriteText(table, writers, repeated) };
 }
 
 /**
  * The same for a recording that does not name the clients. What needs the order of their transactions is broken or unknown, unless
  * a level holds that implies it.
  */
-export function judgeWithoutClients(
+export function checkWithoutClients(
   table: TransactionTable,
   wanted: Level = 'strict-serializable',
   budget = unlimited,
 ): IsolationAnalysis {
   for (let t = 0; t < table.size; t++) table.process[t] = t;
-  const judgement = judgeTransactions(table, wanted, budget);
+  const analysis = checkTransactions(table, wanted, budget);
   const verdicts = new LevelVerdicts();
   for (const level of levels) {
-    const verdict = judgement.verdicts.get(level);
+    const verdict = analysis.verdicts.get(level);
     if (verdict === 'broken' || !needsSessions.includes(level)) verdicts.set(level, verdict);
   }
-  const isLost = verdicts.isOpen(wanted) && !judgement.verdicts.isOpen(wanted);
+  const isLost = verdicts.isOpen(wanted) && !analysis.verdicts.isOpen(wanted);
   return {
-    ...judgement,
+    ...analysis,
     verdicts,
     ...(isLost ? { reason: 'the recording does not name the clients (in a column process)' } : {}),
   };
@@ -113,19 +113,19 @@ const needsSessions: readonly Level[] = [
 ];
 
 /** Counts operations from 1, as reports do. */
-export function cannotBeJudged(history: History, { event, message }: TransactionError): string {
+export function cannotBeChecked(history: History, { event, message }: TransactionError): string {
   const invocation = history.type(event) === 'invoke' ? event : history.partner(event);
   let number = 0;
   for (let index = 0; index <= invocation; index++) {
     if (history.type(index) === 'invoke' && !history.isNemesis(index)) number++;
   }
-  return `operation ${number} cannot be judged: ${message}`;
+  return `operation ${number} cannot be checked: ${message}`;
 }
 
-/** Whether the transactions certainly violate the level. For registers this is cheaper than a whole judgement. */
+/** Whether the transactions certainly violate the level. For registers this is cheaper than a whole check. */
 export function isBroken(table: TransactionTable, level: Level, budget: Budget): boolean {
-  if (table.dataType === 'lists') return judgeTransactions(table).verdicts.get(level) === 'broken';
-  return judgeLevelOfRegisters(table, registerReads(table), level, isOverIn(budget)) === 'broken';
+  if (table.dataType === 'lists') return checkTransactions(table).verdicts.get(level) === 'broken';
+  return checkLevelOfRegisters(table, registerReads(table), level, isOverIn(budget)) === 'broken';
 }
 
 function repeatedWriteText(table: TransactionTable, writers: Writers, write: number): string {
@@ -143,8 +143,8 @@ function repeatedWriteText(table: TransactionTable, writers: Writers, write: num
 }
 
 /** The transactions that counterexamples show. */
-export function violatingTransactions(judgement: IsolationAnalysis): Set<number> {
-  const { table, cycles, anomalies } = judgement;
+export function violatingTransactions(analysis: IsolationAnalysis): Set<number> {
+  const { table, cycles, anomalies } = analysis;
   const edges = cycles.flatMap((cycle) => cycle.edges);
   const examples = anomalies.names.flatMap((name) => anomalies.examples(name));
   const operations = examples.flatMap((example) => {
@@ -152,7 +152,7 @@ export function violatingTransactions(judgement: IsolationAnalysis): Set<number>
     return [read, write, other].filter((op) => op !== undefined);
   });
   return new Set([
-    ...edges.flatMap((edge) => [edge.from, ...witnessesOf(judgement, edge)]),
+    ...edges.flatMap((edge) => [edge.from, ...witnessesOf(analysis, edge)]),
     ...operations.map((op) => transactionOf(table, op)),
   ]);
 }
@@ -160,10 +160,10 @@ export function violatingTransactions(judgement: IsolationAnalysis): Set<number>
 /** `history`: for the operations of the counterexamples. */
 export function resultOf(
   history: History,
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   { consistency }: TransactionOptions,
 ): CheckResult {
-  const { table, verdicts, reason } = judgement;
+  const { table, verdicts, reason } = analysis;
   const level = consistency ?? strongestLevel(table);
   const verdict = verdicts.get(level);
   const details = {
@@ -186,10 +186,10 @@ export function resultOf(
       validity: 'unknown',
       summary: `whether the transactions are ${adjectives[level]} is not decided${reason === undefined ? '' : `: ${reason}`}${inBrackets(others)}`,
       details,
-      ...(judgement.isOutOfTime === true && { lacks: [{ of: 'time' }] }),
+      ...(analysis.isOutOfTime === true && { lacks: [{ of: 'time' }] }),
     };
   }
-  const counterexamples = counterexamplesOf(history, judgement, level);
+  const counterexamples = counterexamplesOf(history, analysis, level);
   // What happened comes first: it needs no name of a level.
   const sentences = [
     counterexamples[0]?.sentence,

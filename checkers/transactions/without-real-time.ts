@@ -2,7 +2,7 @@
 
 import { marks } from '../formats/rules/imported-operation.ts';
 import type { History } from '../history/history.ts';
-import type { IsolationAnalysis } from './judgement.ts';
+import type { IsolationAnalysis } from './isolation-analysis.ts';
 import { type Level, LevelVerdicts, levels } from './levels.ts';
 import type { TransactionTable } from './transaction-table.ts';
 
@@ -21,9 +21,9 @@ export function strongestLevel({ hasRealTime }: TransactionTable): Level {
 }
 
 /** Levels with real time are then broken only if a weaker one is. */
-export function withoutRealTime(judgement: IsolationAnalysis): IsolationAnalysis {
+export function withoutRealTime(analysis: IsolationAnalysis): IsolationAnalysis {
   const verdicts = new LevelVerdicts();
-  for (const level of levels) if (!timedLevels.has(level)) verdicts.set(level, judgement.verdicts.get(level));
+  for (const level of levels) if (!timedLevels.has(level)) verdicts.set(level, analysis.verdicts.get(level));
   const reason = 'the history has the order of each session, but not that of real time';
-  return { ...judgement, verdicts, reason: judgement.reason ?? reason };
+  return { ...analysis, verdicts, reason: analysis.reason ?? reason };
 }

@@ -1,4 +1,4 @@
-// A value that was written twice to a key does not identify its writer. Such keys cannot be judged, but all others can.
+// A value that was written twice to a key does not identify its writer. Such keys cannot be checked, but all others can.
 
 import { NIL, TransactionTable } from './transaction-table.ts';
 

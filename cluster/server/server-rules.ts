@@ -9,7 +9,7 @@ import type { CommandResult, StateMachine } from '../register/state-machine.ts';
 import { correctShardingRules, type ShardingRules } from '../sharding/sharding-rules.ts';
 import type { ServerErrorCode } from './client-errors.ts';
 import type { Host, HostClock } from './host.ts';
-import { judgeIdentity } from './peers/known-peers.ts';
+import { checkIdentity } from './peers/known-peers.ts';
 import { snapshotText } from './storage/snapshot-text.ts';
 import { correctStorageRules, type StorageRules } from './storage/storage-rules.ts';
 
@@ -74,7 +74,7 @@ export const correctServerRules = {
   /** §5.2, figure 2: a node that had data must not start without them. */
   mayBeginAnew: (hasHadData: boolean): boolean => !hasHadData,
   /** §5.2, figure 2: peers refuse a node that has lost its data. */
-  judgeIdentity,
+  checkIdentity,
 };
 
 export type ServerRules = Readonly<typeof correctServerRules>;

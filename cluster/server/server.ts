@@ -169,7 +169,7 @@ export class Server {
     );
     const { storage, incarnation, hardState, snapshot, entries, tornBytes } = recovered;
     const knownPeers = await KnownPeers.open(host.disk, dataDirectory, (...met) =>
-      serverRules.judgeIdentity(...met),
+      serverRules.checkIdentity(...met),
     );
     if (tornBytes > 0) host.log(`cut ${tornBytes} bytes of an interrupted write off the log`);
     const membership = snapshot?.membership ?? this.#firstMembership();

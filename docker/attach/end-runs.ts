@@ -31,7 +31,7 @@ async function endOwner(engine: Engine, run: string, owner: ProcessIdentity): Pr
     return !(await heldRuns(engine)).some((one) => one.run === run);
   };
   if (!(await eventually(isOver, endTimeoutMs))) return false;
-  // A test goes on to judge what it has recorded.
+  // A test goes on to check what it has recorded.
   await eventually(() => stateOf(owner) === 'dead', goodbyeMs);
   return true;
 }

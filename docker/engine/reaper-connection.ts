@@ -7,7 +7,7 @@ interface ReaperJob {
   /** Variables that select the engine. */
   readonly engine: Readonly<Record<string, string>>;
   readonly run: string;
-  /** The run folder with the ledger. */
+  /** The run directory with the ledger. */
   readonly directory: string;
   readonly logFile: string;
 }

@@ -1,5 +1,5 @@
-// Measures how many operations the harness itself makes, records and judges: its clients call a store in their own process, which
-// answers at once, while faults stop the store's node. Per second of processor time, because other load slows the clock. Then it measures
+// Measures how many operations the harness itself makes, records and checks: its clients call a store in their own process, which
+// answers at once, while faults stop the store's node. Per second of CPU time, because other load slows the clock. Then it measures
 // what --fail-fast costs at the usual rate.
 //   npm run bench:harness -- --runs 3 --seconds 10
 
@@ -36,7 +36,7 @@ interface Speed {
 }
 
 async function speedOf(seed: number, seconds: number, concurrency: number, out: string): Promise<Speed> {
-  /** Processor time in microseconds at the beginning of each stage. */
+  /** CPU time in microseconds at the beginning of each stage. */
   const begun: [stage: string, used: number][] = [];
   const stage = (name: string): void => {
     const { user, system } = process.cpuUsage();
@@ -68,12 +68,12 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
   };
 }
 
-/** The share of a core that judging takes while a run of a minute goes on. */
-async function judgingShare(workload: string, out: string): Promise<number> {
+/** The share of a core that checking takes while a run of a minute goes on. */
+async function checkingShare(workload: string, out: string): Promise<number> {
   const config = { workload, environment: 'sim', nemesis: ['partition'], timeLimitMs: 60_000, seed: 1, out };
   const { run } = await runTest(planTest(config));
   const checker = planTest({ ...config, failFast: true }).failFast;
-  if (checker === undefined) throw new Error(`${workload} is not judged during a run`);
+  if (checker === undefined) throw new Error(`${workload} is not checked during a run`);
   const ops = [...run.history];
   const begun = process.cpuUsage();
   for (const op of ops) checker.append(op);
@@ -92,11 +92,11 @@ await sayMisuse(async () => {
       const [used, clock] = [perProcessorSecond, perSecond].map((rate) =>
         Math.round(rate).toLocaleString('en-US'),
       );
-      process.stdout.write(`${used} operations per second of processor time, ${clock} by the clock\n`);
+      process.stdout.write(`${used} operations per second of CPU time, ${clock} by the clock\n`);
     }
     for (const workload of ['register', 'append']) {
-      const percent = (100 * (await judgingShare(workload, out))).toFixed(1);
-      process.stdout.write(`judging ${workload} during a run: ${percent} % of a core\n`);
+      const percent = (100 * (await checkingShare(workload, out))).toFixed(1);
+      process.stdout.write(`checking ${workload} during a run: ${percent} % of a core\n`);
     }
   } finally {
     await rm(out, { recursive: true, force: true });

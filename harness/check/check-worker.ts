@@ -1,12 +1,12 @@
 // The worker process that checks one of many files for each task.
 
 import { serveTasks } from '../core/workers/serve-tasks.ts';
-import { judgeFile } from './judge-file.ts';
-import type { JudgeOptions } from './judge-options.ts';
+import { checkFile } from './check-file.ts';
+import type { CheckFileOptions } from './check-file-options.ts';
 
 export interface CheckTask {
   readonly path: string;
-  readonly options: JudgeOptions;
+  readonly options: CheckFileOptions;
   readonly json: boolean;
 }
 
@@ -14,4 +14,4 @@ export interface CheckTask {
 const parent = process.ppid;
 const isOrphaned = (): boolean => process.ppid !== parent;
 
-serveTasks(({ path, options, json }: CheckTask) => judgeFile(path, options, json, isOrphaned));
+serveTasks(({ path, options, json }: CheckTask) => checkFile(path, options, json, isOrphaned));

@@ -1,4 +1,4 @@
-// Histories as other tools write them: each form is judged rightly, or refused with its line. A form that is judged without being
+// Histories as other tools write them: each form is checked rightly, or refused with its line. A form that is checked without being
 // understood would give a wrong verdict.
 
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ObjectCheckerName } from '../../checkers/registry.ts';
-import { judgeRecording } from './judge-recording.ts';
+import { checkRecording } from './check-recording.ts';
 
 let folder = '';
 beforeAll(async () => {
@@ -27,16 +27,16 @@ function ednOf(calls: readonly string[]): string {
     .join('\n');
 }
 
-type Judge = `model ${string}` | `workload ${ObjectCheckerName}`;
+type Check = `model ${string}` | `workload ${ObjectCheckerName}`;
 
 /** The verdict with its sentence, or why the file is refused. */
-async function judged(text: string, judge: Judge): Promise<string> {
+async function checked(text: string, check: Check): Promise<string> {
   const path = join(folder, 'h');
   await writeFile(path, text);
-  const [kind, name = ''] = judge.split(' ');
+  const [kind, name = ''] = check.split(' ');
   const by = kind === 'model' ? { model: name } : { spec: { checker: name as ObjectCheckerName } };
   try {
-    const { result } = await judgeRecording(path, { ...limits, ...by }, { note() {} });
+    const { result } = await checkRecording(path, { ...limits, ...by }, { note() {} });
     return `${result.validity}: ${result.summary}`;
   } catch (error) {
     return `refused: ${(error as Error).message.replace(path, 'h')}`;
@@ -128,7 +128,7 @@ describe('Kafka, as Jepsen and Maelstrom record it', () => {
       'valid',
     ],
     [
-      'a call that is not judged',
+      'a call that is not checked',
       [...sends, '1 commit_offsets {7 2} => nil', poll('[0 1]')],
       'refused: h:3: operation 2 is commit_offsets',
     ],
@@ -138,11 +138,11 @@ describe('Kafka, as Jepsen and Maelstrom record it', () => {
       'refused: h:2: operation 1 is send',
     ],
   ])('%s', async (_, calls, verdict) => {
-    expect(await judged(ednOf(calls), 'workload log')).toContain(verdict);
+    expect(await checked(ednOf(calls), 'workload log')).toContain(verdict);
   });
 });
 
-describe.each<[Judge, [string, string[], string][]]>([
+describe.each<[Check, [string, string[], string][]]>([
   [
     'workload bank',
     [
@@ -315,20 +315,20 @@ describe.each<[Judge, [string, string[], string][]]>([
       ],
     ],
   ],
-])('%s', (judge, histories) => {
+])('%s', (check, histories) => {
   it.each(histories)('%s', async (_, calls, verdict) => {
-    expect(await judged(ednOf(calls), judge)).toContain(verdict);
+    expect(await checked(ednOf(calls), check)).toContain(verdict);
   });
 });
 
 it('a refusal names what knows all calls of the file', async () => {
   const drained = ednOf(['0 enqueue 1 => 1', '1 drain nil => [1]']);
-  expect(await judged(drained, 'model queue')).toBe(
+  expect(await checked(drained, 'model queue')).toBe(
     'refused: h:3: operation 2 is drain, but a queue has enqueue and dequeue only; allowed: --workload queue',
   );
 });
 
-it.each<[string, string, Judge, string]>([
+it.each<[string, string, Check, string]>([
   [
     'put and get in a table',
     'client,op,value,start_ms,end_ms\na,put,1,0,1\nb,get,1,2,3',
@@ -347,6 +347,6 @@ it.each<[string, string, Judge, string]>([
     'model counter',
     'refused: h:3: operation 2',
   ],
-])('%s', async (_, text, judge, verdict) => {
-  expect(await judged(text, judge)).toContain(verdict);
+])('%s', async (_, text, check, verdict) => {
+  expect(await checked(text, check)).toContain(verdict);
 });

@@ -1,4 +1,4 @@
-// Reads the messages of a run folder that its report shows.
+// Reads the messages of a run directory that its report shows.
 
 import { existsSync } from 'node:fs';
 import { parseJson } from '../../checkers/json.ts';

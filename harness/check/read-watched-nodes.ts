@@ -1,4 +1,4 @@
-// Data about nodes in a run folder besides the history, for the reports: leadership claims, and the nodes' logs
+// Data about nodes in a run directory besides the history, for the reports: leadership claims, and the nodes' logs
 // around violations. Files that cannot be read are left out and named.
 
 import { readdir } from 'node:fs/promises';

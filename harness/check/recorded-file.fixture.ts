@@ -4,10 +4,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
+import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
-import { judgeOptionsOf } from '../cli/arguments/judge-argument.ts';
 import { parseArgs } from '../plan/parse-args.ts';
-import { judgeRecording } from './judge-recording.ts';
+import { checkRecording } from './check-recording.ts';
 
 /** Returns the path of the file, in a directory that is removed after the test. */
 export async function temporaryFile(name: string, text: string): Promise<string> {
@@ -22,7 +22,7 @@ export async function checkPath(path: string, flags = ''): Promise<string> {
   const notes: string[] = [];
   try {
     const args = parseArgs(checkSyntax, [path, ...flags.split(' ').filter((word) => word !== '')]);
-    const { verdict } = await judgeRecording(path, await judgeOptionsOf(args), {
+    const { verdict } = await checkRecording(path, await checkOptionsOf(args), {
       note: (text) => void notes.push(text),
     });
     return [verdict.sentence, ...notes].join('\n');

@@ -7,7 +7,7 @@ import { type ModelEntry, modelNamed, models } from '../../checkers/objects/regi
 import { InitialValueError } from '../../checkers/objects/unsupported-input.ts';
 import { UsageError } from '../core/errors.ts';
 import { entryNamed } from '../core/unknown-name.ts';
-import type { JudgeOptions } from './judge-options.ts';
+import type { CheckFileOptions } from './check-file-options.ts';
 
 /** Throws UsageError for an unknown name. */
 export function modelOf(name: string): ModelEntry {
@@ -24,7 +24,7 @@ export async function requestedModel(name: string): Promise<ModelEntry> {
 }
 
 /** The model with the requested initial value. Throws UsageError where it cannot start from it. */
-export function startOf(model: ModelEntry, initial: JudgeOptions['initial']): Model<unknown> {
+export function startOf(model: ModelEntry, initial: CheckFileOptions['initial']): Model<unknown> {
   if (initial === 'unknown') {
     if (model.makeFromUnknown !== undefined) return model.makeFromUnknown();
     const able = models.filter(({ makeFromUnknown }) => makeFromUnknown !== undefined);
@@ -37,7 +37,7 @@ export function startOf(model: ModelEntry, initial: JudgeOptions['initial']): Mo
 }
 
 /** The bank's checker with the requested balances. Throws UsageError for another value. */
-export function bankFrom(initial: NonNullable<JudgeOptions['initial']>): ObjectAnalysis {
+export function bankFrom(initial: NonNullable<CheckFileOptions['initial']>): ObjectAnalysis {
   return initial === 'unknown' ? bankTotal : withInitialFlag(() => bankTotalFrom(initial.value));
 }
 

@@ -1,4 +1,4 @@
-// What can judge a history, for messages about a model or workload that cannot.
+// What can check a history, for messages about a model or workload that cannot.
 
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -13,7 +13,7 @@ import { type BuiltInChecker, objectCheckers, refusalsOf } from '../../checkers/
 import { operationNumber } from '../../reports/model/operation-numbers.ts';
 import { inputName } from '../plan/input-name.ts';
 
-/** Throws a HistoryFileError if a call, or the form of its result, is unknown to what judges the history. */
+/** Throws a HistoryFileError if a call, or the form of its result, is unknown to what checks the history. */
 export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {
   const { history, lineOf } = loaded;
   const refuses = refusalsOf(spec);
@@ -23,16 +23,16 @@ export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
   throw new HistoryFileError(
     inputName(path),
     lineOf?.(isAnswer ? history.partner(id) : id),
-    `operation ${operationNumber(history, id)} is ${f}, but ${why}; allowed: ${judgesOf(loaded)}`,
+    `operation ${operationNumber(history, id)} is ${f}, but ${why}; allowed: ${checkersOf(loaded)}`,
   );
 }
 
-/** The simplest model of a register that knows every call, since most histories are of registers; otherwise the only judge that does. */
+/** The simplest model of a register that knows every call, since most histories are of registers; otherwise the only check that does. */
 export function defaultModel(loaded: LoadedHistory): string | undefined {
   const register = ['register', 'cas-register'].find((model) =>
     knowsCalls(loaded, { checker: 'linearizable', model }),
   );
-  const [only, ...others] = register === undefined ? fittingJudges(loaded) : [register];
+  const [only, ...others] = register === undefined ? fittingCheckers(loaded) : [register];
   return others.length === 0 && modelNamed(only ?? '') !== undefined ? only : undefined;
 }
 
@@ -67,7 +67,7 @@ function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
 }
 
 /** Models by name, and workloads as a flag. */
-function fittingJudges(loaded: LoadedHistory): readonly string[] {
+function fittingCheckers(loaded: LoadedHistory): readonly string[] {
   const names = models
     .map(({ name }) => name)
     .filter((name) => knowsCalls(loaded, { checker: 'linearizable', model: name }));
@@ -78,8 +78,8 @@ function fittingJudges(loaded: LoadedHistory): readonly string[] {
 }
 
 /** The models and workloads that know every call of the history, or why there is none. */
-export function judgesOf(loaded: LoadedHistory): string {
-  const fitting = fittingJudges(loaded);
+export function checkersOf(loaded: LoadedHistory): string {
+  const fitting = fittingCheckers(loaded);
   if (fitting.length > 0) return fitting.join(', ');
   return hasTransactions(loaded.history)
     ? 'none, because it has transactions; omit --model, or use --consistency'

@@ -2,13 +2,13 @@
 
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
-import type { JudgeListener, JudgeOptions } from './judge-options.ts';
+import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 
 /** Notes the options of the linearizability search if `spec` has none. Throws UsageError for `--orders`, which would be empty. */
 export function reportSearchOptions(
   spec: CheckerSpec,
-  { algorithm, threads }: JudgeOptions,
-  listener: JudgeListener,
+  { algorithm, threads }: CheckFileOptions,
+  listener: CheckListener,
 ): void {
   if (spec.checker !== 'consistency' && 'model' in spec) return;
   const reason = `the ${spec.checker} checker does not search for a linearization`;
@@ -21,9 +21,9 @@ export function reportSearchOptions(
 /** Reports unused options for reading a history file. Throws UsageError if the verdict would ignore an initial value. */
 export function reportReadOptions(
   spec: CheckerSpec,
-  { initial, nilReads }: JudgeOptions,
+  { initial, nilReads }: CheckFileOptions,
   hasReads: boolean,
-  listener: JudgeListener,
+  listener: CheckListener,
 ): void {
   if (spec.checker === 'custom') {
     for (const [flag, value] of Object.entries({ initial, 'nil-reads': nilReads })) {

@@ -1,8 +1,8 @@
-// `faultline check`: recorded histories, or whole run folders, judged without any cluster.
+// `faultline check`: recorded histories, or whole run directories, checked without any cluster.
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import type { JudgeOptions } from '../check/judge-options.ts';
+import type { CheckFileOptions } from '../check/check-file-options.ts';
 import { pageFile, writePage } from '../check/write-page.ts';
 import { UsageError } from '../core/errors.ts';
 import { standardStream } from '../plan/input-name.ts';
@@ -10,29 +10,32 @@ import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
 import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { checkOptionsOf, checkWithProgress } from './arguments/check-argument.ts';
 import type { CheckArguments } from './arguments/check-arguments.ts';
-import { judgeOptionsOf, judgeShown } from './arguments/judge-argument.ts';
 
 export async function checkCommand(args: CheckArguments): Promise<number> {
   if (args.paths.includes(''))
-    throw new UsageError('a path is empty; allowed: a run folder, a history file, or - for standard input');
+    throw new UsageError(
+      'a path is empty; allowed: a run directory, a history file, or - for standard input',
+    );
   if (args.paths.filter((path) => path === standardStream).length > 1)
     throw new UsageError('-: given twice; standard input can only be read once');
-  const options = await judgeOptionsOf(args);
+  const options = await checkOptionsOf(args);
   const [only, ...others] = args.paths;
-  if (only === undefined) throw new UsageError('check: the path of a run folder or history file is missing');
+  if (only === undefined)
+    throw new UsageError('check: the path of a run directory or history file is missing');
   if (others.length > 0) {
     for (const flag of ['orders', 'report'] as const) {
       if (args[flag] !== undefined) throw new UsageError(`--${flag}: only with a single path`);
     }
-    const { judgeFiles } = await import('../check/judge-files.ts');
-    return judgeFiles(args.paths, options, args.json);
+    const { checkFiles } = await import('../check/check-files.ts');
+    return checkFiles(args.paths, options, args.json);
   }
   const folder = (await isRunFolder(only)) ? only : undefined;
   const page = args.report === undefined ? undefined : pageFile(args.report);
   if (page !== undefined && folder !== undefined)
     throw new UsageError(`--report: only for history files; for a run use: faultline report ${only}`);
-  const run = await judgedWithOrders(only, options, args.orders);
+  const run = await checkedWithOrders(only, options, args.orders);
   // The verdict is printed even if the page cannot be written.
   if (args.json) {
     const { resultsJson } = await import('../../reports/files/results-json.ts');
@@ -48,15 +51,15 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
   return exitCodeOf(run.verdict.conclusion);
 }
 
-async function judgedWithOrders(
+async function checkedWithOrders(
   path: string,
-  options: JudgeOptions,
+  options: CheckFileOptions,
   orderFile: string | undefined,
 ): Promise<TestRun> {
-  if (orderFile === undefined) return judgeShown(path, options);
+  if (orderFile === undefined) return checkWithProgress(path, options);
   if (existsSync(orderFile)) throw new UsageError(`--orders: ${orderFile} already exists`);
   const orders: string[] = [];
-  const run = await judgeShown(path, options, (key, order) => {
+  const run = await checkWithProgress(path, options, (key, order) => {
     orders.push(`${JSON.stringify({ key: key ?? null, order: Array.from(order) })}\n`);
   });
   await writeFile(orderFile, orders, { flag: 'wx' }).catch(({ message }: Error) => {

@@ -7,13 +7,13 @@ import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
 import { withLeaders } from '../run/run-folder/read-leaders.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
+import { checkArgument } from './arguments/check-argument.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
-import { judgeArgument } from './arguments/judge-argument.ts';
-import type { JudgeArguments } from './arguments/run-arguments.ts';
+import type { CheckedRunArguments } from './arguments/run-arguments.ts';
 
-export async function explainCommand(args: JudgeArguments): Promise<number> {
+export async function explainCommand(args: CheckedRunArguments): Promise<number> {
   const path = await chosenRun(args);
-  const checked = await judgeArgument(path, args);
+  const checked = await checkArgument(path, args);
   const run = (await isRunFolder(path)) ? await withLeaders(checked, path) : checked;
   print(wrappedText(explanationText(run), outputWidth()));
   return exitCodeOf(run.verdict.conclusion);

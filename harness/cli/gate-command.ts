@@ -59,7 +59,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     verdict = await runGate(gate, folder, {
       ...settings,
       signal: interruption.signal,
-      onCell: (judged, done, all) => progress.cell(judged, done, all),
+      onCell: (checked, done, all) => progress.cell(checked, done, all),
     });
   } finally {
     progress.end();

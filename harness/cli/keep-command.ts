@@ -14,7 +14,7 @@ import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { TestRunner } from '../campaigns/runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
-import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
+import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
 import { isSameKind } from '../campaigns/why/same-kind.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
@@ -66,15 +66,15 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
 
 /** The smallest one that "faultline why" has found, or that of the run itself. */
 async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
-  const judged = await readJudgedRun(run);
-  if (judged.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
-  const config = withoutSchedule(await trustedConfig(run, testOfRun(run, judged.plan), system));
+  const checked = await readCheckedRun(run);
+  if (checked.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
+  const config = withoutSchedule(await trustedConfig(run, testOfRun(run, checked.plan), system));
   if (isOfRunningNodes(config.environment))
     throw new UsageError(
       `${run}: was found in a running cluster, into which a gate must not inject faults by itself; find it with --env local, docker or sim to keep it`,
     );
   const file = join(run, causeFile);
-  if (!existsSync(file)) return findingOfRun(judged, faultsOfViolation(judged), config);
+  if (!existsSync(file)) return findingOfRun(checked, faultsOfViolation(checked), config);
   const cause = parseFinding(await readFile(file, 'utf8'), file);
   // Only the run's config was checked for foreign code. The cause's test differs from it in the load, which `why` may have reduced.
   const { concurrency, rate } = configOfFinding(cause);

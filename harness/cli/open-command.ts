@@ -12,10 +12,10 @@ import type { OpenArguments } from './arguments/run-arguments.ts';
 export async function openCommand(args: OpenArguments): Promise<number> {
   const folder = await chosenReport(args);
   const report = resolve(join(folder, 'report.html'));
-  if (!existsSync(folder)) throw new UsageError(`${folder}: does not exist; give a run folder`);
+  if (!existsSync(folder)) throw new UsageError(`${folder}: does not exist; give a run directory`);
   if (!statSync(folder).isDirectory()) {
     const page = shellWords(['faultline', 'check', folder, '--report', 'page.html']);
-    throw new UsageError(`${folder}: is not a run folder; for the report of a history file, run: ${page}`);
+    throw new UsageError(`${folder}: is not a run directory; for the report of a history file, run: ${page}`);
   }
   await access(report, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
     const why =

@@ -1,7 +1,7 @@
-// `faultline replay`: repeats a trial of the fuzzer or a simulated run, with a run folder and reports.
+// `faultline replay`: repeats a trial of the fuzzer or a simulated run, with a run directory and reports.
 
 import { isRunPath, readTrial } from '../campaigns/fuzz/corpus.ts';
-import { judgedByRules, rulesPrefix } from '../campaigns/fuzz/trial/judged-rules.ts';
+import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/trial/checked-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
 import { replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
@@ -18,7 +18,7 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
   const { run, folder } = await runTest({
     ...plan,
     summary: { ...plan.summary, command: `faultline replay ${path}` },
-    checker: isSeenInside ? judgedByRules(plan.checker, broken) : plan.checker,
+    checker: isSeenInside ? checkedByRules(plan.checker, broken) : plan.checker,
   });
   const { findings: all, digest } = resultOf(kept.trial, watched, run);
   // Broken rules are in the report's verdict, and a separate kind of finding here.

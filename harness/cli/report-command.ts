@@ -7,18 +7,18 @@ import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
 import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
 import { openRunFolder } from '../run/run-folder/run-folder.ts';
+import { checkArgument } from './arguments/check-argument.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
-import { judgeArgument } from './arguments/judge-argument.ts';
-import type { JudgeArguments } from './arguments/run-arguments.ts';
+import type { CheckedRunArguments } from './arguments/run-arguments.ts';
 
-export async function reportCommand(args: JudgeArguments): Promise<number> {
+export async function reportCommand(args: CheckedRunArguments): Promise<number> {
   const path = await chosenRun(args);
-  if (!existsSync(path)) throw new UsageError(`${path}: does not exist; give a run folder`);
+  if (!existsSync(path)) throw new UsageError(`${path}: does not exist; give a run directory`);
   if (!(await isRunFolder(path)))
     throw new UsageError(
-      `${path}: not a run folder; for a history file use faultline check FILE --report page.html`,
+      `${path}: not a run directory; for a history file use faultline check FILE --report page.html`,
     );
-  const run = await judgeArgument(path, args);
+  const run = await checkArgument(path, args);
   const missing = await writeReports(run, openRunFolder(path), (text) => {
     process.stderr.write(`${singleLine(text)}\n`);
   });

@@ -84,7 +84,7 @@ export async function testCommand(
       },
     });
     display.end();
-    // The recording is judged outside.
+    // The recording is checked outside.
     if (inside !== undefined) return exitCodeOf(run.verdict.conclusion);
     await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
     if (args.json) process.stdout.write(resultsJson(run));

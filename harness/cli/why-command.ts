@@ -5,7 +5,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
-import { readJudgedRun } from '../campaigns/why/read-judged-run.ts';
+import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
 import { saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
@@ -39,7 +39,7 @@ export async function whyCommand(
   const timeoutMs = durationMs('time-budget', args['time-budget']);
   const counted = wholeNumber('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
-  const run = await readJudgedRun(path);
+  const run = await readCheckedRun(path);
   if (run.verdict.conclusion !== 'violation')
     throw new UsageError(`${path}: has no violation to look into: ${singleLine(run.verdict.sentence)}`);
   const config = await trustedConfig(path, testOfRun(path, run.plan), args.system);
@@ -69,7 +69,7 @@ export async function whyCommand(
     counted,
     isExact: traitsOf(run.plan.environment).isDeterministic,
     signal,
-    readRun: readJudgedRun,
+    readRun: readCheckedRun,
     onStep: (text) => status.print(`${clock()}  ${text}`),
   });
   if (cause === undefined) return notSeenAgain(run, trials.runs, interruption.by() !== undefined);

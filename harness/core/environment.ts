@@ -75,7 +75,7 @@ export interface EnvironmentProvider {
   /** Why a capability is missing, as far as that is known before anything starts; undefined: it may be there. `software` is as for `up`. */
   never?(capability: Capability, software?: string | NodeSoftware): string | undefined;
   /**
-   * Brings the machines up, nothing running on them yet. `directory` is the run folder: each node's files go below
+   * Brings the machines up, nothing running on them yet. `directory` is the run directory: each node's files go below
    * `nodes/<name>/`; empty for a run that is kept in memory alone, which only a simulated one can be. Throws
    * EnvironmentError; what was brought up until then is brought down again.
    */

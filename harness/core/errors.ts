@@ -6,7 +6,7 @@ export class UsageError extends Error {
   override name = 'UsageError';
 }
 
-/** A failure of the environment: what was attempted, where, and the answer. Exit code 3; the recorded part is still judged. */
+/** A failure of the environment: what was attempted, where, and the answer. Exit code 3; the recorded part is still checked. */
 export class EnvironmentError extends Error {
   override name = 'EnvironmentError';
   readonly node: string | undefined;

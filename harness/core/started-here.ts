@@ -1,4 +1,4 @@
-// Remembers which files and plans this user has started on this machine. The record is kept outside of the run folders, because such a
+// Remembers which files and plans this user has started on this machine. The record is kept outside of the run directories, because such a
 // folder can come from elsewhere and name any code, with the right digest.
 
 import { createHash, createHmac, randomBytes } from 'node:crypto';

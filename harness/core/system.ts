@@ -56,7 +56,7 @@ export interface System {
   readonly logs?: {
     /** Lines that must never be logged, such as a panic, a failed assertion or a data race: one is a violation. */
     readonly never?: readonly RegExp[];
-    /** Log files that its programs write on a node, to be kept in the run folder. */
+    /** Log files that its programs write on a node, to be kept in the run directory. */
     readonly files?: (node: Node) => readonly string[];
   };
   /**

@@ -8,7 +8,7 @@ import { capabilityFixes, engineFindings } from './engine-checks.ts';
 import { type Abilities, tryEnvironment } from './environment-trial.ts';
 import type { FaultNeeds } from './faults-by-environment.ts';
 import { assumedTrial, faultTable, needsOf } from './faults-by-environment.ts';
-import { judgeMachine, type MachineFacts, openFilesOf, readMachine } from './machine-checks.ts';
+import { checkMachine, type MachineFacts, openFilesOf, readMachine } from './machine-checks.ts';
 
 const signal = new AbortController().signal;
 const note = () => undefined;
@@ -26,7 +26,7 @@ const fit: MachineFacts = {
 
 describe('the machine', () => {
   it('has no fixes if everything is ok', () => {
-    for (const { state, fix, name } of judgeMachine(fit))
+    for (const { state, fix, name } of checkMachine(fit))
       expect([name, state, fix]).toEqual([name, 'ok', undefined]);
   });
 
@@ -34,7 +34,7 @@ describe('the machine', () => {
     ['Node', { nodeVersion: '20.18.3' }, 'missing', /20\.19/],
     ['Node', { nodeVersion: '18.20.1' }, 'missing', /20\.19/],
     ['Node', { nodeVersion: '22.1.0' }, 'missing', /22\.1/],
-    ['run folders', { canWriteRuns: false }, 'missing', /--out/],
+    ['run directories', { canWriteRuns: false }, 'missing', /--out/],
     ['cores', { cores: 1 }, 'degraded', /--rate/],
     ['memory', { memoryBytes: { total: 2 ** 31, available: 2 ** 29 } }, 'degraded', /--memory-budget/],
     ['free disk', { freeDiskBytes: 500 * 2 ** 20 }, 'degraded', /--out/],
@@ -43,7 +43,7 @@ describe('the machine', () => {
     ['clock', { driftPpm: 50_000 }, 'degraded', /time service/],
     ['open files', { openFiles: 1024 }, 'degraded', /ulimit/],
   ])('%s: %j is %s', (name, change, state, fix) => {
-    const found = judgeMachine({ ...fit, ...change }).filter((one) => one.state !== 'ok');
+    const found = checkMachine({ ...fit, ...change }).filter((one) => one.state !== 'ok');
     expect(found).toMatchObject([{ name, state }]);
     expect(found[0]?.fix).toMatch(fix);
   });

@@ -11,7 +11,7 @@ import {
   faultTable,
   needsOf,
 } from './faults-by-environment.ts';
-import { judgeMachine, readMachine } from './machine-checks.ts';
+import { checkMachine, readMachine } from './machine-checks.ts';
 
 export interface Diagnosis {
   readonly sections: readonly { readonly title: string; readonly findings: readonly DoctorCheck[] }[];
@@ -38,7 +38,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   const needs = needsOf(faults);
   // A slow or missing engine answers while the other environments are tried.
   const opening = openEngine();
-  const machine = judgeMachine(await readMachine(directory));
+  const machine = checkMachine(await readMachine(directory));
   const trials = new Map<string, Abilities>();
   for (const provider of environments.toSorted((a) => (a.name === 'docker' ? 1 : 0))) {
     signal.throwIfAborted();

@@ -14,7 +14,7 @@ export interface MachineFacts {
   readonly cores: number;
   readonly memoryBytes: { readonly total: number; readonly available: number };
   readonly freeDiskBytes: number;
-  /** Whether this user may create run folders. */
+  /** Whether this user may create run directories. */
   readonly canWriteRuns: boolean;
   /** Undefined if unknown. */
   readonly clockSource: string | undefined;
@@ -45,7 +45,7 @@ export async function readMachine(directory: string): Promise<MachineFacts> {
   };
 }
 
-export function judgeMachine(facts: MachineFacts): readonly DoctorCheck[] {
+export function checkMachine(facts: MachineFacts): readonly DoctorCheck[] {
   const { nodeVersion, cores, memoryBytes, freeDiskBytes, canWriteRuns, clockSource, driftPpm, openFiles } =
     facts;
   return [
@@ -69,7 +69,7 @@ export function judgeMachine(facts: MachineFacts): readonly DoctorCheck[] {
       seen: inGiB(freeDiskBytes),
       fix: 'make room, or write elsewhere with --out',
     }),
-    finding('run folders', 'what a run leaves', {
+    finding('run directories', 'what a run leaves', {
       state: canWriteRuns ? 'ok' : 'missing',
       seen: canWriteRuns ? 'can be made' : 'this user may not write there',
       fix: 'name another folder with --out',

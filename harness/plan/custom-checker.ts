@@ -20,7 +20,7 @@ export async function loadChecker(file: string): Promise<Checker> {
   );
 }
 
-/** Loaded when the first history is judged. */
+/** Loaded when the first history is checked. */
 export function customChecker(file: string): Checker {
   return {
     name: 'custom',
@@ -28,7 +28,7 @@ export function customChecker(file: string): Checker {
   };
 }
 
-/** With all that a later judgement needs to run the same file. Throws UsageError where it cannot be read. */
+/** With all that a later check needs to run the same file. Throws UsageError where it cannot be read. */
 export function pinned({ file }: CustomChecker): CustomChecker {
   const sha256 = sha256Of(file);
   if (sha256 === undefined) throw new UsageError(`the checker ${file} cannot be read`);
@@ -37,7 +37,7 @@ export function pinned({ file }: CustomChecker): CustomChecker {
   return { checker: 'custom', file: path, sha256 };
 }
 
-/** Why the checker that a run folder names must not run; undefined where a run of this machine has used the same file. */
+/** Why the checker that a run directory names must not run; undefined where a run of this machine has used the same file. */
 export function whyNotRunAgain({ file, sha256 }: CustomChecker): string | undefined {
   const now = sha256Of(file);
   if (now === undefined) return `${file} cannot be read`;

@@ -7,7 +7,7 @@ import { runTest } from '../run/run-test.ts';
 import { planTest } from './plan-test.ts';
 import { requireLevel } from './require-level.ts';
 
-it('judges the workload by the guarantee, also when its run folder is read again', async () => {
+it('checks the workload by the guarantee, also when its run directory is read again', async () => {
   const out = await mkdtemp(join(tmpdir(), 'faultline-level-'));
   try {
     const plan = planTest({

@@ -7,7 +7,7 @@ import {
   type RequiredGuarantee,
   requiredGuarantees,
 } from '../../checkers/consistency/guarantees.ts';
-import { judgedModels } from '../../checkers/consistency/object-kind.ts';
+import { supportedModels } from '../../checkers/consistency/object-kind.ts';
 import type { BuiltInChecker, CheckerSpec } from '../../checkers/registry.ts';
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { UsageError } from '../core/errors.ts';
@@ -33,9 +33,9 @@ export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel
       `--consistency: eventual is for a ${Object.keys(convergedObjects).join(' and a ')}${model === undefined ? '' : `, not for a ${model}`}`,
     );
   }
-  if (model === undefined || !judgedModels.includes(model))
+  if (model === undefined || !supportedModels.includes(model))
     throw new UsageError(
-      `--consistency: only for transactions and the models ${judgedModels.join(', ')}${model === undefined ? '' : `, not ${model}`}`,
+      `--consistency: only for transactions and the models ${supportedModels.join(', ')}${model === undefined ? '' : `, not ${model}`}`,
     );
   if (isIn(guarantees, level)) return { checker: 'consistency', model, level };
   throw new UsageError(

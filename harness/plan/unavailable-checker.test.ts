@@ -9,7 +9,7 @@ import type { Checker, Validity } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../../checkers/objects/register/cas-register-model.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
-import { judgeRecording } from '../check/judge-recording.ts';
+import { checkRecording } from '../check/check-recording.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { run } from '../library.ts';
 import type { TestRun } from '../run/finished-run.ts';
@@ -49,8 +49,8 @@ async function made(checker: Checker | CheckerSpec, model = 'cas-register'): Pro
   return folder;
 }
 
-function judged(folder: string): Promise<TestRun> {
-  return judgeRecording(folder, { read: {}, timeMs: 60_000, memoryBytes: 2 ** 28 }, { note: () => {} });
+function checked(folder: string): Promise<TestRun> {
+  return checkRecording(folder, { read: {}, timeMs: 60_000, memoryBytes: 2 ** 28 }, { note: () => {} });
 }
 
 async function edit(file: string, change: (text: string) => string): Promise<void> {
@@ -70,15 +70,15 @@ describe('a run with a checker that cannot be rebuilt', () => {
     async (validity, start, said) => {
       const folder = await made(noLostWrites(validity));
       for (let round = 0; round < 2; round++) {
-        const again = await judged(folder);
+        const again = await checked(folder);
         expect(again.verdict).toMatchObject({
           conclusion: 'unknown',
           sentence: expect.stringContaining(
             `${start}the run's own checker "no-lost-writes" was not run again, since it is part of the program that made ` +
-              `the run${said}; judged again: linearizability (model cas-register), crashes, coverage`,
+              `the run${said}; checked again: linearizability (model cas-register), crashes, coverage`,
           ),
           advice: [
-            `judging the history alone (faultline check ${folder}/history.jsonl --model cas-register)`,
+            `checking the history alone (faultline check ${folder}/history.jsonl --model cas-register)`,
           ],
         });
         await writeReports(again, openRunFolder(folder), () => {});
@@ -91,7 +91,7 @@ describe('a run with a checker that cannot be rebuilt', () => {
     await edit(join(folder, 'history.jsonl'), (text) =>
       text.replace(/("type":"ok".*"f":"read".*"value":)\d+/u, '$1999'),
     );
-    const { verdict } = await judged(folder);
+    const { verdict } = await checked(folder);
     expect([verdict.conclusion, verdict.sentence]).toEqual(['violation', expect.stringContaining('999')]);
   });
 });
@@ -99,9 +99,9 @@ describe('a run with a checker that cannot be rebuilt', () => {
 describe('a run with built-in checkers', () => {
   it('is valid again, even if its run.json does not name the checker', async () => {
     const folder = await made(linearizable({ model: casRegister() }));
-    expect((await judged(folder)).verdict.conclusion).toBe('valid');
+    expect((await checked(folder)).verdict.conclusion).toBe('valid');
     await edit(join(folder, 'run.json'), (text) => text.replace('"checker": "linearizable",', ''));
-    expect((await judged(folder)).verdict.conclusion).toBe('valid');
+    expect((await checked(folder)).verdict.conclusion).toBe('valid');
   });
 });
 
@@ -112,10 +112,10 @@ it('a checker from a file is run again unless the file has changed', async () =>
     "export default { check: async () => ({ validity: 'invalid', summary: 'seen by mine' }) };",
   );
   const folder = await made({ checker: 'custom', file });
-  expect((await judged(folder)).verdict.sentence).toContain('seen by mine');
+  expect((await checked(folder)).verdict.sentence).toContain('seen by mine');
   // The same folder on a machine where no run has used this file.
   vi.stubEnv('XDG_STATE_HOME', join(out, 'another-machine'));
-  expect((await judged(folder)).verdict).toMatchObject({
+  expect((await checked(folder)).verdict).toMatchObject({
     conclusion: 'unknown',
     sentence: expect.stringContaining(`no run of this machine has used ${file}`),
     advice: expect.arrayContaining([
@@ -124,7 +124,7 @@ it('a checker from a file is run again unless the file has changed', async () =>
   });
   vi.unstubAllEnvs();
   await edit(file, (text) => `${text}// changed`);
-  expect((await judged(folder)).verdict).toMatchObject({
+  expect((await checked(folder)).verdict).toMatchObject({
     conclusion: 'unknown',
     sentence: expect.stringContaining(`${file} has changed since`),
   });

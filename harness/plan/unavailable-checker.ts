@@ -1,4 +1,4 @@
-// The checker that judged a run, built again from what the run saved. A checker that only the program of the run can make is
+// The checker that checked a run, built again from what the run saved. A checker that only the program of the run can make is
 // not built again: then the recorded result is kept, and the run is not called valid without it.
 
 import { readFile } from 'node:fs/promises';
@@ -44,13 +44,13 @@ export async function unavailableCheckerOf(
   return isKnown ? undefined : { name, ...(said === undefined ? {} : { said }) };
 }
 
-export function whyNotJudged({ name, refusal }: UnavailableChecker): string {
+export function whyNotChecked({ name, refusal }: UnavailableChecker): string {
   const why = refusal ?? 'it is part of the program that made the run';
   return `the run's own checker "${name}" was not run again, since ${why}`;
 }
 
-/** A placeholder with an unknown verdict. `judged` names the checks that were repeated. */
-export function placeholderChecker(own: UnavailableChecker, judged: string): Checker {
+/** A placeholder with an unknown verdict. `checked` names the checks that were repeated. */
+export function placeholderChecker(own: UnavailableChecker, checked: string): Checker {
   const { name, said } = own;
   // A recorded violation is in the verdict anyway.
   const isTold = said === undefined || said.validity === 'invalid';
@@ -59,13 +59,13 @@ export function placeholderChecker(own: UnavailableChecker, judged: string): Che
     name: name === 'linearizable' ? 'own checker' : name,
     check: async () => ({
       validity: 'unknown',
-      summary: `${whyNotJudged(own)}${then}; judged again: ${judged}`,
+      summary: `${whyNotChecked(own)}${then}; checked again: ${checked}`,
       ...(said === undefined ? {} : { details: { recorded: said } }),
     }),
   };
 }
 
-/** The verdict with the commands that run the code of its checker, and that judge the history by a model. */
+/** The verdict with the commands that run the code of its checker, and that check the history by a model. */
 export function withOtherChecks(
   verdict: Verdict,
   folder: string,
@@ -80,7 +80,7 @@ export function withOtherChecks(
     advice: [
       ...(verdict.advice ?? []),
       ...(file === undefined ? [] : [`running the code of its checker (${checkerCommand(folder, file)})`]),
-      `judging the history alone (${command})`,
+      `checking the history alone (${command})`,
     ],
   };
 }

@@ -1,4 +1,4 @@
-// The checker of a workload, and the data from which a later judgement builds it again.
+// The checker of a workload, and the data from which a later check builds it again.
 
 import type { Checker } from '../../checkers/checker.ts';
 import { models } from '../../checkers/objects/registry.ts';
@@ -32,7 +32,7 @@ export function workloadSpec(name: string, allow: string | undefined): BuiltInCh
   return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
 }
 
-/** Judges while the run goes on. Throws UsageError if the checker of the workload needs the whole history. */
+/** Checks while the run goes on. Throws UsageError if the checker of the workload needs the whole history. */
 export function liveCheckerOf({ name, model = '' }: Workload, spec: CheckerSpec | undefined): LiveChecker {
   const found = makeLiveChecker(spec ?? { checker: 'linearizable', model });
   if (found !== undefined) return found;

@@ -35,7 +35,7 @@ export async function workloadFromFile(path: string): Promise<(size: WorkloadSiz
       name: basename(path, extname(path)),
       required: [],
       ...made,
-      // By its file, so that `faultline check` can judge the run again.
+      // By its file, so that `faultline check` can check the run again.
       checker: isOwn ? { checker: 'custom', file: path } : checker,
     };
   };

@@ -23,7 +23,7 @@ function historyOf(...ended: [f: string, type: 'ok' | 'fail'][]): History {
   return History.of(ops);
 }
 
-async function judged(cause: GaveUp, allowance: string, algorithm?: string): Promise<CheckResult> {
+async function checked(cause: GaveUp, allowance: string, algorithm?: string): Promise<CheckResult> {
   const checker = linearizable({ model: casRegister(), threads: 0, algorithm });
   const spent = { giveUp: () => (algorithm === undefined ? cause : undefined), allowance: () => allowance };
   return compose({ checker, stats: stats() }).check(historyOf(['write', 'ok']), spent);
@@ -40,7 +40,7 @@ describe('advice on an unknown verdict', () => {
       /: NODE_OPTIONS=--max-old-space-size=256 faultline check r$/,
     ],
   ] as const)('names the exhausted budget: %s, %s', async (cause, allowance, change, repeated) => {
-    const result = await judged(cause, allowance);
+    const result = await checked(cause, allowance);
     expect(result.validity).toBe('unknown');
     expect(adviceFor({ result, partial: false })).toEqual([change]);
     const repetition = { command: 'faultline check r', timeMs: 1000, memoryBytes: 64 * 2 ** 20 };
@@ -51,7 +51,7 @@ describe('advice on an unknown verdict', () => {
   });
 
   it('names the algorithm that was selected by --algorithm', async () => {
-    const result = await judged('time', '', 'unique-queue');
+    const result = await checked('time', '', 'unique-queue');
     expect(result.summary).toContain('no algorithm unique-queue for a cas-register');
     expect(adviceFor({ result, partial: false })).toEqual([
       'leave out --algorithm, so that others can decide',

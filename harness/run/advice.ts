@@ -7,9 +7,9 @@ import { shellWords } from '../core/process/shell-words.ts';
 import type { Ending, PlanSummary, Repetition } from './finished-run.ts';
 import { announcedAddressAdvice } from './formation-failure.ts';
 
-type Judged = Pick<Ending, 'result' | 'partial' | 'endedEarly' | 'plan' | 'repetition'>;
+type Checked = Pick<Ending, 'result' | 'partial' | 'endedEarly' | 'plan' | 'repetition'>;
 
-export function adviceFor({ result, partial, endedEarly, plan, repetition }: Judged): readonly string[] {
+export function adviceFor({ result, partial, endedEarly, plan, repetition }: Checked): readonly string[] {
   const all = Object.values(result.parts ?? { whole: result }).flatMap((part) => part.lacks ?? []);
   // A cluster that did not recover explains why later calls did not succeed.
   const isStalled = all.some(({ of }) => of === 'recovery');
@@ -46,13 +46,13 @@ function adviceOn(
     case 'success':
       return plan === undefined
         ? 'record a history in which at least one operation succeeds'
-        : "look at the nodes' logs in the run folder (nodes/) for the reason";
+        : "look at the nodes' logs in the run directory (nodes/) for the reason";
     case 'final-polls':
       return plan === undefined
         ? 'poll again at the end of the history until all records have arrived, or accept them with --allow unseen'
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'recovery':
-      return "look at the nodes' logs in the run folder (nodes/); if the store needs longer, raise --recovery-timeout";
+      return "look at the nodes' logs in the run directory (nodes/); if the store needs longer, raise --recovery-timeout";
     case 'fault':
       return lack.tries === 0
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'

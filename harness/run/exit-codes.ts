@@ -45,7 +45,7 @@ export function exitCodeOf(conclusion: Conclusion, signal?: NodeJS.Signals): num
   return conclusion === 'interrupted' && signal === 'SIGTERM' ? exitCodes.terminated : codes[conclusion];
 }
 
-/** The code for several runs: a violation outranks input that could not be judged, then 3 > 130 > 2 > 0. */
+/** The code for several runs: a violation outranks input that could not be checked, then 3 > 130 > 2 > 0. */
 export function worstExitCode(codes: readonly number[]): number {
   const ranks = [
     exitCodes.violation,

@@ -35,7 +35,7 @@ it('continues a run that it cannot check, with one note', () => {
   const { failFast, notes } = watched(register(), ops(['append', 1], ['append', 2]));
   expect(failFast.signal.aborted).toBe(false);
   expect(notes).toHaveLength(1);
-  expect(notes[0]).toContain('cannot be judged');
+  expect(notes[0]).toContain('cannot be checked');
 });
 
 it('continues the run if its checker fails', () => {

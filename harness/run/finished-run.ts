@@ -1,4 +1,4 @@
-// What is left after a run: plain data that reports render and that `faultline check` rebuilds from the run folder.
+// What is left after a run: plain data that reports render and that `faultline check` rebuilds from the run directory.
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -16,7 +16,7 @@ export interface PlanSummary {
   readonly workload: string;
   /** The name of the model, or of a checker that has none. */
   readonly model: string;
-  /** What judged it, to judge it again; absent where the checker was an object of the program that made the run. */
+  /** What checked it, to check it again; absent where the checker was an object of the program that made the run. */
   readonly checker?: CheckerSpec;
   /** The functions that have to succeed before, during and after faults. */
   readonly required: readonly string[];

@@ -8,7 +8,7 @@ import type { Checker } from '../../checkers/checker.ts';
 
 export interface ForbiddenLine {
   readonly node: string;
-  /** Below the run folder. */
+  /** Below the run directory. */
   readonly file: string;
   /** Its number in the file, from 1. */
   readonly line: number;

@@ -1,4 +1,4 @@
-// Copies files of the nodes to the run folder: logs that programs write themselves, and the data of programs that ended by themselves.
+// Copies files of the nodes to the run directory: logs that programs write themselves, and the data of programs that ended by themselves.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';

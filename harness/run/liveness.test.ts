@@ -6,7 +6,7 @@ import type { Call } from '../../checkers/history/operation.ts';
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
 import { registerSystem } from '../../cluster/systems/register/register-system.ts';
 import { kindsOfRun } from '../campaigns/why/finding-of-run.ts';
-import { judgeRunFolder } from '../check/judge-run-folder.ts';
+import { checkRunFolder } from '../check/check-run-folder.ts';
 import type { System } from '../core/system.ts';
 import { planTest } from '../plan/plan-test.ts';
 import type { TestConfig } from '../plan/test-config.ts';
@@ -58,7 +58,7 @@ it('a cluster that stops committing is a violation, although it answers reads', 
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
   const again = (allow: string[]) =>
-    judgeRunFolder(
+    checkRunFolder(
       folder.path,
       { read: {}, allow, timeMs: 60_000, memoryBytes: 2 ** 30 },
       { note: () => {} },

@@ -15,7 +15,7 @@ import { ifStalled } from './progress-tracker.ts';
 import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
 
-/** Phases are marked in the history, so that it can be judged without the plan. */
+/** Phases are marked in the history, so that it can be checked without the plan. */
 export type Phase = 'warm-up' | 'main' | 'recovery' | 'final';
 
 export interface ScheduleOptions {

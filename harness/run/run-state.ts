@@ -28,7 +28,7 @@ const isLate = /did not answer|no answer|in time|within \d|no result after|time[
 
 export interface RunOptions {
   readonly observer?: RunObserver;
-  /** Aborting heals, stops, judges what was recorded, and concludes "interrupted" unless a violation was found. */
+  /** Aborting heals, stops, checks what was recorded, and concludes "interrupted" unless a violation was found. */
   readonly signal?: AbortSignal;
   /** Uncaught errors of the run and its reports; see {@link survivingErrors}. */
   readonly uncaught?: UncaughtErrors;
@@ -154,7 +154,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.observer.note?.(`${stage}: ${message}`);
   }
 
-  /** Ends operations because of a failure of the environment; the recorded part is judged. */
+  /** Ends operations because of a failure of the environment; the recorded part is checked. */
   endFor(error: EnvironmentError): void {
     if (this.isAborted) return;
     this.problem('environment', error);
@@ -239,7 +239,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     };
     this.#write({
       completed: !partial,
-      // Why it ended early, for later judgements.
+      // Why it ended early, for later checks.
       ...(interrupted && { interrupted }),
       ...(endedEarly !== undefined && { endedEarly }),
       ...ended,

@@ -1,12 +1,12 @@
 // The steps of a run, in order: environment up, system up, operations under faults, faults repaired, everything down,
-// judged. Failures on the way are kept as problems, and the recorded part is judged in any case.
+// checked. Failures on the way are kept as problems, and the recorded part is checked in any case.
 
 import { budget } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
+import { checkRun } from './check-run.ts';
 import { faultProblems } from './fault-problems.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
 import { findForbiddenLines } from './forbidden-lines.ts';
-import { judge } from './judge-run.ts';
 import { leaderNote } from './leader-note.ts';
 import { damagedNodes } from './nemesis/files/damaged-nodes.ts';
 import { recordHistory } from './record-history.ts';
@@ -17,7 +17,7 @@ import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { withoutTimings } from './without-timings.ts';
 
-/** The most time for judging an interrupted run. */
+/** The most time for checking an interrupted run. */
 const INTERRUPTED_CHECK_MS = 30_000;
 
 interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
@@ -25,7 +25,7 @@ interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
   readonly folder: Keeper;
 }
 
-/** Throws UsageError for a plan that cannot be run, EnvironmentError when the run folder cannot be made. */
+/** Throws UsageError for a plan that cannot be run, EnvironmentError when the run directory cannot be made. */
 export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<FinishedRun> {
   const { directory, summary, environment } = plan;
   // The data of nodes are in this folder, and the path of a Unix socket among them has at most 107 bytes.
@@ -68,7 +68,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
-  const judgement = {
+  const decision = {
     ...summary,
     ...state.seen,
     statusLines: state.folder.path === undefined ? undefined : await readStatusLines(state.folder.path),
@@ -82,8 +82,10 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   };
   // After Ctrl-C the user is waiting.
   const timeMs = state.signal.aborted ? Math.min(INTERRUPTED_CHECK_MS, checkTimeoutMs) : checkTimeoutMs;
-  const judged = await state.stage('check', () => judge(history, judgement, budget({ timeMs, memoryBytes })));
-  const result = plan.environment.epochMs === undefined ? judged : withoutTimings(judged);
+  const checked = await state.stage('check', () =>
+    checkRun(history, decision, budget({ timeMs, memoryBytes })),
+  );
+  const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
   const leaders = state.folder.path === undefined ? [] : await readLeaders(state.folder.path);
   const note = result.validity === 'invalid' ? undefined : leaderNote(plan.summary, history, leaders);
   const run = state.finish(history, result, measures, note === undefined ? [] : [note]);

@@ -48,13 +48,13 @@ export interface TestPlan {
   readonly cutClients: boolean;
   /** Clients of a paused node call it only just before it resumes. */
   readonly waitForResume?: boolean;
-  /** With --fail-fast: judges operations during the run. */
+  /** With --fail-fast: checks operations during the run. */
   readonly failFast?: LiveChecker;
   /** A crash of a node ends the run. */
   readonly stopOnCrash?: boolean;
   readonly checkTimeoutMs: number;
   readonly checkMemoryBytes: number;
-  /** Root of the run folders. */
+  /** Root of the run directories. */
   readonly directory: string;
 }
 

@@ -8,7 +8,7 @@ import { clientCode } from '../core/client-code.ts';
 import { placesOf, type SourceLine } from '../core/error-place.ts';
 import { errorText } from '../core/error-text.ts';
 
-/** The most time for repairing, judging and reporting after an error in Faultline's own code. */
+/** The most time for repairing, checking and reporting after an error in Faultline's own code. */
 const cleanUpMs = 60_000;
 const shownPlaces = 10;
 /** Exit codes that are verdicts on the store. */

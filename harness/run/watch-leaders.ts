@@ -1,6 +1,6 @@
 // Records which nodes claim to lead during a run, for reports and never for a verdict. Each node is asked twice a second, unless the
 // environment sees the claims itself.
-// leaders.jsonl in the run folder has a line for each change, with its wall-clock time and
+// leaders.jsonl in the run directory has a line for each change, with its wall-clock time and
 // its time in the history, so that logs of nodes can be aligned with the history.
 
 import { setMaxListeners } from 'node:events';

@@ -26,7 +26,7 @@ export interface SeenMessage {
 /** Parts of a node's log, in its order. */
 export interface NodeLog {
   readonly node: string;
-  /** Below the run folder. */
+  /** Below the run directory. */
   readonly file: string;
   readonly lines: readonly LogLine[];
   /** Lines of the chosen parts that were left out because there were too many. */

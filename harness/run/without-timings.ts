@@ -8,11 +8,11 @@ const fleeting: ReadonlySet<string> = new Set(['ms', 'threads']);
 
 export function withoutTimings(result: CheckResult): CheckResult {
   const { details, parts } = result;
-  const judged = Object.entries(parts ?? {}).map(([name, part]) => [name, withoutTimings(part)] as const);
+  const checked = Object.entries(parts ?? {}).map(([name, part]) => [name, withoutTimings(part)] as const);
   return {
     ...result,
     ...(details !== undefined && { details: lasting(details) }),
-    ...(parts && { parts: Object.fromEntries(judged) }),
+    ...(parts && { parts: Object.fromEntries(checked) }),
   };
 }
 

@@ -1,5 +1,5 @@
 // Serves the runs of one folder over HTTP on 127.0.0.1, read-only, and nothing but
-// run folders. Requests with another host name are refused, so that foreign web pages cannot read them.
+// run directories. Requests with another host name are refused, so that foreign web pages cannot read them.
 
 import { constants, createReadStream } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
@@ -26,7 +26,7 @@ import { fitsIntoZip, zippedRun } from './zipped-run.ts';
 
 const liveIntervalMs = 1_000;
 
-/** A page in a run folder can come from anywhere. Its scripts run, but get an origin of their own, which reads no other run. */
+/** A page in a run directory can come from anywhere. Its scripts run, but get an origin of their own, which reads no other run. */
 const fileSandbox = 'sandbox allow-scripts allow-downloads';
 
 const contentTypes: Readonly<Record<string, string>> = {

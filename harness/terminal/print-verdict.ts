@@ -8,7 +8,7 @@ import { print } from './runnable-commands.ts';
 import { isLive, outputWidth } from './terminal.ts';
 
 export interface PrintOptions {
-  /** The run folder, if there is one. */
+  /** The run directory, if there is one. */
   readonly folder: string | undefined;
   /** Whether commands find the run without its name. */
   readonly isLatest?: boolean;

@@ -59,7 +59,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     say,
     note: say,
     folder(path) {
-      if (!isInside) say(`run folder ${path}`);
+      if (!isInside) say(`run directory ${path}`);
     },
     stage(name) {
       if (isVerbose) say(name);

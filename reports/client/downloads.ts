@@ -14,7 +14,7 @@ export function downloads(host: HTMLElement, operations: Operations): void {
   const note =
     leftOut === 0
       ? 'Times in these files are rounded down to microseconds.'
-      : `${leftOut.toLocaleString('en')} operations are missing in these files; all of them are in history.jsonl of the run folder.`;
+      : `${leftOut.toLocaleString('en')} operations are missing in these files; all of them are in history.jsonl of the run directory.`;
   host.append(
     make(
       'p',

@@ -14,8 +14,8 @@ describe('the parts of a sentence', () => {
       'n4 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier',
     ],
     [
-      'VALID: linearizable: 21 keys, 3,799 operations judged (4,679 operations recorded, 5 nodes, no faults, seed 7)',
-      'linearizable: 21 keys, 3,799 operations judged',
+      'VALID: linearizable: 21 keys, 3,799 operations checked (4,679 operations recorded, 5 nodes, no faults, seed 7)',
+      'linearizable: 21 keys, 3,799 operations checked',
       '',
     ],
     [

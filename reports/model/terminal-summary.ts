@@ -13,7 +13,7 @@ import { diagramOf } from './verdict-text.ts';
 
 export interface TerminalInput {
   readonly columns: number;
-  /** The run folder, relative to the working directory; absent for a history file. */
+  /** The run directory, relative to the working directory; absent for a history file. */
   readonly folder?: string;
   /** Whether commands find the run without its name. */
   readonly isLatest: boolean;
@@ -65,7 +65,7 @@ function fittingDiagram(run: TestRun, columns: number): string[] {
   return fits ? [...lines, ''] : [];
 }
 
-/** What else a user needs to judge the verdict. */
+/** What else a user needs to check the verdict. */
 function contextOf(run: TestRun): string[] {
   const { result, problems, verdict } = run;
   const [found] = result.counterexamples ?? [];

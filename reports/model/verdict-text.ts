@@ -21,7 +21,7 @@ import {
 
 const listed = 10;
 
-/** Several lines without a final newline. `folder` is the run folder, if there is one. Never throws. */
+/** Several lines without a final newline. `folder` is the run directory, if there is one. Never throws. */
 export function verdictText(run: TestRun, folder?: string): string {
   const [first] = run.result.counterexamples ?? [];
   return joined([
@@ -89,7 +89,7 @@ function summaryLines(run: TestRun): string[] {
 }
 
 function furtherLines(run: TestRun, shown: number): string[] {
-  // An imported history has no run folder with reports.
+  // An imported history has no run directory with reports.
   const where = isImported(run) ? 'the output of --report and --json' : 'report.html and results.json';
   const lines = furtherViolations(run.result, shown, where);
   return lines.length === 0 ? [] : ['', ...lines];

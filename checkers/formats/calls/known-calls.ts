@@ -88,7 +88,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens],
 };
 
-/** `name` stands for the file, and `object` for what judges it. Throws a HistoryFileError. */
+/** `name` stands for the file, and `object` for what checks it. Throws a HistoryFileError. */
 export function withKnownCalls(
   loaded: LoadedHistory,
   name: string,

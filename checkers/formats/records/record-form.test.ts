@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { tableOfHistory } from '../../transactions/table-of-history.ts';
-import { judgeTransactions } from '../../transactions/transactional.ts';
+import { checkTransactions } from '../../transactions/transactional.ts';
 import { type LoadedHistory, parseHistory } from '../read-history-file.ts';
 import { nameTransactions } from './name-transactions.ts';
 
@@ -70,7 +70,7 @@ describe('an object for each operation', () => {
 describe('transactions', () => {
   const levels = (text: string) => {
     const { history } = parseHistory(text, 'h');
-    return judgeTransactions(tableOfHistory(nameTransactions(history))).verdicts;
+    return checkTransactions(tableOfHistory(nameTransactions(history))).verdicts;
   };
 
   it('may have no function', () => {

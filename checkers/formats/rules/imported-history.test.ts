@@ -176,7 +176,7 @@ describe('pairs of key and value', () => {
     expect(values(line, true)).toEqual([['invoke', 0, 'write', 'a', 3, undefined]]);
   });
 
-  it('are never judged if nil may be a version or an absent key', () => {
+  it('are never checked if nil may be a version or an absent key', () => {
     const cas = '{:type :invoke, :process 0, :f :cas, :value [nil [3 4]]}';
     expect(complaint(cas)).toContain('h:1:1: cas has the value [null,[3,4]], in which nil');
     const versions = '{:type :invoke, :process 0, :f :read, :value [1 [nil nil]]}';

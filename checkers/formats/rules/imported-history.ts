@@ -1,5 +1,5 @@
 // The rules for histories of other tools, the same for every format. Missing or unusual but unambiguous data are accepted with a note,
-// contradictions are errors with their place, and a history that cannot be judged gets an `ambiguity`.
+// contradictions are errors with their place, and a history that cannot be checked gets an `ambiguity`.
 
 import { INVOKE, NEMESIS } from '../../history/columns.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';
@@ -227,7 +227,7 @@ export class ImportedHistory {
     }
   }
 
-  /** Nil alone is an absent value. Within a pair its meaning is unknown, so the history cannot be judged. */
+  /** Nil alone is an absent value. Within a pair its meaning is unknown, so the history cannot be checked. */
   #ambiguousNil(history: History): HistoryFileError | undefined {
     const { dictionary } = history.raw;
     const nothing = dictionary.intern(null);
@@ -255,7 +255,7 @@ export class ImportedHistory {
     const { missing, back } = this.#times;
     if (this.hasSessionsOnly) {
       notes.push(
-        'the order of each session is known, but not that of real time, so no level with real time is judged',
+        'the order of each session is known, but not that of real time, so no level with real time is checked',
       );
     } else if (missing > 0) {
       const some = missing === 1 ? '1 op has no time' : `${missing} ops have no time`;

@@ -95,7 +95,7 @@ function textOf(operations: readonly Operation[], line: Line): string {
     .join('\n')}\n`;
 }
 
-const judged = async (text: string, options: ReadOptions): Promise<string> => {
+const checked = async (text: string, options: ReadOptions): Promise<string> => {
   const { history } = parseHistory(text, 'h', options);
   return (await check(history, versionedRegister(), budget({}), { threads: 0 })).validity;
 };
@@ -120,11 +120,11 @@ describe.each(lines)('values with versions in %s', (_, line) => {
       const text = textOf(operations, line);
       seen[due]++;
       expect(
-        await judged(text, { versioned: true, keyed: line === lines[1]?.[1] }),
+        await checked(text, { versioned: true, keyed: line === lines[1]?.[1] }),
         `seed ${seed}\n${text}`,
       ).toBe(due);
       try {
-        expect(await judged(text, { versioned: 'detect' }), `seed ${seed}, as it looks\n${text}`).toBe(due);
+        expect(await checked(text, { versioned: 'detect' }), `seed ${seed}, as it looks\n${text}`).toBe(due);
       } catch (error) {
         if (!(error instanceof HistoryFileError)) throw error;
         expect(error.message, `seed ${seed}\n${text}`).toMatch(/allowed: --(?:versioned|keyed) or --no-/u);
@@ -167,8 +167,8 @@ describe('the detection of versions', () => {
   it('accepts every form of a read before the first write', async () => {
     for (const nothing of [[0, null], [null, null], undefined]) {
       const text = call('read', undefined, nothing) + call('write', 7, [1, 7]);
-      expect(await judged(text, { versioned: 'detect' })).toBe('valid');
-      expect(await judged(text + call('read', undefined, nothing), { versioned: 'detect' })).toBe('invalid');
+      expect(await checked(text, { versioned: 'detect' })).toBe('valid');
+      expect(await checked(text + call('read', undefined, nothing), { versioned: 'detect' })).toBe('invalid');
     }
   });
 

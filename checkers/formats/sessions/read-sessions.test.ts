@@ -3,13 +3,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Level } from '../../transactions/levels.ts';
 import { tableOfHistory } from '../../transactions/table-of-history.ts';
-import { judgeTransactions } from '../../transactions/transactional.ts';
+import { checkTransactions } from '../../transactions/transactional.ts';
 import { parseHistory } from '../read-history-file.ts';
 
 function strongest(text: string): readonly Level[] {
   const loaded = parseHistory(text, 'h');
   expect(loaded.format).toBe('sessions');
-  return judgeTransactions(tableOfHistory(loaded.history)).verdicts.strongest;
+  return checkTransactions(tableOfHistory(loaded.history)).verdicts.strongest;
 }
 
 function complaint(text: string): string {
@@ -111,7 +111,7 @@ describe('what an aborted transaction wrote', () => {
     ],
     ['an exclamation mark', '[x:=5]!\n---\n[x==5]'],
   ])('must not be read: %s', (_, text) => {
-    const { anomalies } = judgeTransactions(tableOfHistory(parseHistory(text, 'h').history));
+    const { anomalies } = checkTransactions(tableOfHistory(parseHistory(text, 'h').history));
     expect(anomalies.names).toEqual(['G1a']);
   });
 });

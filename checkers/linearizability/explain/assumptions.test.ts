@@ -76,9 +76,9 @@ it('verdicts match brute force for both meanings of a nil read, and suggested as
   for (let seed = firstSeed; seed < firstSeed + 600; seed++) {
     const { operations, initial } = randomCase(seed);
     const known = operations.filter((operation) => !isNilRead(operation));
-    for (const [nilReads, judged] of [['absent', operations] as const, ['unknown', known] as const]) {
-      if (judged.every(({ result }) => result === undefined || result.mismatch === true)) continue;
-      const truth = everyOrder(casRegister(initial), judged).linearizable ? 'valid' : 'invalid';
+    for (const [nilReads, checked] of [['absent', operations] as const, ['unknown', known] as const]) {
+      if (checked.every(({ result }) => result === undefined || result.mismatch === true)) continue;
+      const truth = everyOrder(casRegister(initial), checked).linearizable ? 'valid' : 'invalid';
       const options = { threads: 0, nilReads, assumptions: true };
       const result = await check(historyOf(operations), casRegister(initial), budget({}), options);
       expect({ seed, nilReads, validity: result.validity }).toEqual({ seed, nilReads, validity: truth });
@@ -88,7 +88,7 @@ it('verdicts match brute force for both meanings of a nil read, and suggested as
       seen[validIf.of]++;
       const isValid =
         validIf.of === 'initial'
-          ? everyOrder(casRegister(validIf.value), judged).linearizable
+          ? everyOrder(casRegister(validIf.value), checked).linearizable
           : everyOrder(casRegister(initial), known).linearizable;
       expect({ seed, nilReads, validIf, isValid }).toEqual({ seed, nilReads, validIf, isValid: true });
     }

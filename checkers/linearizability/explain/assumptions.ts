@@ -1,5 +1,5 @@
 // Recordings made by other programs may omit the initial content of the object, and may record nil for a read whose
-// result is unknown. An invalid key is judged again under such an assumption, so that the report can name the
+// result is unknown. An invalid key is checked again under such an assumption, so that the report can name the
 // matching option.
 
 import { type Budget, withDeadline } from '../../checker.ts';
@@ -7,7 +7,7 @@ import type { Assumption } from '../../counterexample.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import type { Model } from '../../model.ts';
-import { judge } from '../portfolio.ts';
+import { decideKey } from '../portfolio.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { isNilRead, isRead } from './nil-reads.ts';
 
@@ -17,7 +17,7 @@ const MAX_MS = 1_000;
 
 /**
  * The assumption under which the key is linearizable; undefined if there is none or the limits are reached. `model`
- * is the model of the whole history; the key may have been judged with a simpler one.
+ * is the model of the whole history; the key may have been checked with a simpler one.
  */
 export function assumptionFor<State>(
   subhistory: Subhistory<State>,
@@ -28,7 +28,7 @@ export function assumptionFor<State>(
   if (subhistory.size > MAX_OPERATIONS) return undefined;
   const limits = { budget: withDeadline(MAX_MS, budget), configurations: MAX_CONFIGURATIONS };
   const isValid = (started: Model<unknown>, some: readonly Operation[]): boolean =>
-    judge(subhistoryOf(started, some), limits).decision.validity === 'valid';
+    decideKey(subhistoryOf(started, some), limits).decision.validity === 'valid';
   const operations = subhistory.operations();
   for (const value of initialValues(model, operations, culprit)) {
     const started = startingWith(model, value);
@@ -41,7 +41,7 @@ export function assumptionFor<State>(
   return { of: 'nil-reads' };
 }
 
-/** `register`, `set`. Models with composed names judge the content of a key. */
+/** `register`, `set`. Models with composed names check the content of a key. */
 function objectOf(model: Model<unknown>): string {
   if (model.move !== undefined) return 'register';
   return model.name.includes('-') ? 'key' : model.name;

@@ -19,7 +19,7 @@ import { longestOrders } from './longest-orders.ts';
 import { type OldRead, oldestRead } from './oldest-read.ts';
 
 const EXPLAINED = 5;
-/** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on judging it. */
+/** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
 const SHRINK_MS = 3000;
 const SHRINK_TIMES = 4;
 /** A violation is explained for this long even if the time is up. */

@@ -13,7 +13,7 @@ import { timelineOf } from './timeline.ts';
 /** Initial beam width: the number of configurations kept in each layer. */
 const WIDTH = 6;
 /**
- * Where the search is stuck, the operations just before that position are judged separately: their numbers, and the
+ * Where the search is stuck, the operations just before that position are checked separately: their numbers, and the
  * configuration limit for each.
  */
 const STRETCHES = [8, 32, 128, 512];

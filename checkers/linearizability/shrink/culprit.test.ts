@@ -55,7 +55,7 @@ it.each(models.map(({ name, make }) => ({ name, make })))('$name', { timeout: 60
         `seed ${seed}`,
       ).toContain(culprit);
     }
-    // Reads the whole history in the same way as the checker, even if the checker only judges a part of it.
+    // Reads the whole history in the same way as the checker, even if the checker only checks a part of it.
     const all = withoutRepetitions(model, history.readingFailures(model).operations());
     const ends = counterexamples.map(({ culprit }) => all.find(({ id }) => id === culprit)?.completedAt ?? 0);
     expect(isGood(model, until(all, Math.min(...ends) - 1)), `seed ${seed}`).toBe(true);

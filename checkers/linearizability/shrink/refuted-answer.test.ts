@@ -6,7 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import { models } from '../../objects/registry.ts';
 import { explain } from '../explain/explain.ts';
-import { judge } from '../portfolio.ts';
+import { decideKey } from '../portfolio.ts';
 import { subhistoryOf } from '../subhistory.ts';
 import { everyOrder } from '../testing/brute-force.fixture.ts';
 import { historyOf } from '../testing/history-script.fixture.ts';
@@ -88,7 +88,7 @@ function shrunkOf(name: string, processes: number, isFit: (history: readonly Ope
     const shape = { operations: 300, processes, crashed: 0, wrong: 1 / 150 };
     const operations = randomModelHistory(object(dice), dice, shape);
     if (!isFit(operations)) continue;
-    const { decision } = judge(subhistoryOf(model, operations), limits);
+    const { decision } = decideKey(subhistoryOf(model, operations), limits);
     if (decision.validity !== 'invalid') continue;
     const shrunk = shrink(subhistoryOf(model, operations), decision, limits.budget);
     if (shrunk.refusals !== undefined) return { model, operations, shrunk, seed };
@@ -111,7 +111,7 @@ describe('a violation that takes too many operations to prove', () => {
     );
     expect(found.among?.length, `seed ${seed}`).toBeGreaterThan(8);
     const among = operations.filter(({ id }) => found.among?.includes(id));
-    expect(judge(subhistoryOf(model, among), limits).decision.validity, `seed ${seed}`).toBe('invalid');
+    expect(decideKey(subhistoryOf(model, among), limits).decision.validity, `seed ${seed}`).toBe('invalid');
   });
 
   it('names the value that was first for a queue with repeated values', { timeout: 60_000 }, () => {

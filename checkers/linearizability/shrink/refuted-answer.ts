@@ -4,7 +4,7 @@
 import type { Call, Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import type { Limits } from '../algorithm.ts';
-import { judge } from '../portfolio.ts';
+import { decideKey } from '../portfolio.ts';
 import { subhistoryOf } from '../subhistory.ts';
 
 export interface Refusal {
@@ -34,7 +34,7 @@ export function refusalsOf<State>(
   const found = new Map<string, Refusal>();
   const open = operations.map((one) => (one.id === culprit.id ? { ...one, call: any } : one));
   while (found.size <= MOST && limits.budget.giveUp(0) === undefined) {
-    const { decision } = judge(subhistoryOf(acceptingOther(model, culprit, found), open), limits);
+    const { decision } = decideKey(subhistoryOf(acceptingOther(model, culprit, found), open), limits);
     if (decision.validity === 'unknown') return undefined;
     if (decision.validity === 'invalid') return found.size === 0 ? undefined : [...found.values()];
     const order = Array.from(decision.order, (row) => operations[row] as Operation);

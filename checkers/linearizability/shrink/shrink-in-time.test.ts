@@ -6,7 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import { casRegister } from '../../objects/register/cas-register-model.ts';
 import type { Invalid } from '../algorithm.ts';
 import { explain } from '../explain/explain.ts';
-import { judge } from '../portfolio.ts';
+import { decideKey } from '../portfolio.ts';
 import { subhistoryOf } from '../subhistory.ts';
 import { historyOf } from '../testing/history-script.fixture.ts';
 import { randomHistory } from '../testing/random-history.fixture.ts';
@@ -30,7 +30,7 @@ function badHistories(count: number): { seed: number; operations: Operation[]; d
   const found = [];
   for (let seed = firstSeed; found.length < count; seed++) {
     const operations = randomHistory(seed, shape);
-    const { decision } = judge(subhistoryOf(model, operations), { budget: budget({}) });
+    const { decision } = decideKey(subhistoryOf(model, operations), { budget: budget({}) });
     if (decision.validity === 'invalid') found.push({ seed, operations, decision });
   }
   return found;
@@ -59,7 +59,7 @@ describe.each([0, 10, 100])('with time for %i budget checks', (questions) => {
       const shrunk = shrink(subhistoryOf(model, operations), decision, time);
       expect(time.inVain(), `seed ${seed}`).toBeLessThan(100);
       const left = subhistoryOf(model, proven(operations, shrunk));
-      expect(judge(left, { budget: budget({}) }).decision.validity, `seed ${seed}`).toBe('invalid');
+      expect(decideKey(left, { budget: budget({}) }).decision.validity, `seed ${seed}`).toBe('invalid');
     }
   });
 
@@ -87,7 +87,7 @@ it('a value that was never written is found even in a hard history with little t
     const row = operations.findIndex(({ id, call, result }) => id > 1000 && call.f === 'read' && result);
     const culprit = { ...(operations[row] as Operation), result: { value: 'never written' } };
     operations[row] = culprit;
-    const { decision } = judge(subhistoryOf(model, operations), { budget: budget({}) });
+    const { decision } = decideKey(subhistoryOf(model, operations), { budget: budget({}) });
     if (decision.validity !== 'invalid') throw new Error(`seed ${seed}: ${decision.validity}`);
     const shrunk = shrink(subhistoryOf(model, operations), decision, timeFor(0));
     expect(shrunk, `seed ${seed}`).toMatchObject({ shape: 'never-written', operations: [culprit] });

@@ -8,7 +8,7 @@ import type { Model } from '../../model.ts';
 import { queue } from '../../objects/queue/queue-model.ts';
 import { set } from '../../objects/set/set-model.ts';
 import { stack } from '../../objects/stack/stack-model.ts';
-import { judge } from '../portfolio.ts';
+import { decideKey } from '../portfolio.ts';
 import { subhistoryOf } from '../subhistory.ts';
 import { everyOrder } from '../testing/brute-force.fixture.ts';
 import { randomNumbers } from '../testing/random-history.fixture.ts';
@@ -56,7 +56,7 @@ describe('a wrong answer in a long history', () => {
     { timeout: 60_000 },
     (name, model, calls, isLast) => {
       const subhistory = subhistoryOf(model, longHistory(2_000, calls, isLast));
-      const { decision } = judge(subhistory, { budget: budget({}), configurations: 1_000_000 });
+      const { decision } = decideKey(subhistory, { budget: budget({}), configurations: 1_000_000 });
       if (decision.validity !== 'invalid') throw new Error(`${name} is ${decision.validity}`);
       const { operations, culprit } = shrink(subhistory, decision, budget({}));
       expect(operations).toContain(culprit);

@@ -8,7 +8,7 @@ import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 import type { Invalid, Limits, Start } from '../algorithm.ts';
 import { fromAnyState } from '../any-state.ts';
-import { algorithmsFor, judge } from '../portfolio.ts';
+import { algorithmsFor, decideKey } from '../portfolio.ts';
 import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { directContradiction } from './direct-contradiction.ts';
 import { type Refusal, refusalsOf } from './refuted-answer.ts';
@@ -29,7 +29,7 @@ export interface Shrunk {
   readonly refusals?: readonly Refusal[];
 }
 
-/** Configuration limit of one judgement while shrinking. An undecided subset counts as linearizable. */
+/** Configuration limit of one check while shrinking. An undecided subset counts as linearizable. */
 const CONFIGURATIONS = 200_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
 const READABLE = 8;
@@ -88,7 +88,7 @@ export function isBadWithin<State>(model: Model<State>, limits: Limits): IsBad {
     if (limits.budget.giveUp(0) !== undefined) return false;
     const from = start === 'any' ? fromAnyState(model) : model;
     if (from === undefined) return false;
-    return judge(subhistoryOf<unknown>(from, some), limits).decision.validity === 'invalid';
+    return decideKey(subhistoryOf<unknown>(from, some), limits).decision.validity === 'invalid';
   };
 }
 

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 
 export const compiled = new URL('../../../dist/checkers/', import.meta.url).href;
 export const isCompiled = existsSync(
-  fileURLToPath(new URL('linearizability/threads/judge-thread.js', compiled)),
+  fileURLToPath(new URL('linearizability/threads/check-thread.js', compiled)),
 );
 const run = promisify(execFile);
 

@@ -1,4 +1,4 @@
-// If a worker thread dies, the key that it was judging is unknown, never valid, and the check still ends.
+// If a worker thread dies, the key that it was checking is unknown, never valid, and the check still ends.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ const timeout = 240_000;
 const folder = mkdtempSync(join(tmpdir(), 'faultline-threads-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Returns a flag that makes each worker thread run `deed` while it judges, in a call of `performance.now`. */
+/** Returns a flag that makes each worker thread run `deed` while it checks, in a call of `performance.now`. */
 function inEachThread(name: string, deed: string): string {
   const file = join(folder, `${name}.cjs`);
   const text = `
@@ -24,7 +24,7 @@ function inEachThread(name: string, deed: string): string {
   return `--require=${file}`;
 }
 
-const judged = `
+const checked = `
   const { validity, summary, details } = await check(history, modelNamed('stack').make(), budget({ timeMs: 60_000 }),
     { threads: 2, algorithm: 'search' });
   tell({ validity, summary, threads: details?.threads });`;
@@ -40,7 +40,7 @@ describe.skipIf(!isCompiled)('a worker thread', () => {
     ],
   ])('that %s leaves its key unknown', { timeout }, async (name, deed, why) => {
     const env = { NODE_OPTIONS: inEachThread(name.replaceAll(' ', '-'), deed) };
-    const told = (await inProcessWith(env, hardKeys + judged, '--max-old-space-size=200')) as {
+    const told = (await inProcessWith(env, hardKeys + checked, '--max-old-space-size=200')) as {
       validity: string;
       summary: string;
     };
@@ -52,7 +52,7 @@ describe.skipIf(!isCompiled)('a worker thread', () => {
     const told = await inProcess(`${hardKeys}
       let started = 0;
       process.on('worker', (worker) => { if (started++ === 0) setTimeout(() => worker.terminate(), 20); });
-      ${judged}`);
+      ${checked}`);
     expect(told).toMatchObject({
       validity: 'unknown',
       summary: expect.stringMatching(/its thread ended unexpectedly/u),
@@ -63,7 +63,7 @@ describe.skipIf(!isCompiled)('a worker thread', () => {
     const told = await inProcess(`${hardKeys}
       // A message that makes no sense comes after the first key: its answer may be lost, or the second key is in hand.
       process.on('worker', (worker) => worker.postMessage({ kind: 'open', history: {} }));
-      ${judged.replace('threads: 2', 'threads: 1')}`);
+      ${checked.replace('threads: 2', 'threads: 1')}`);
     expect(told).toMatchObject({
       validity: 'unknown',
       summary: expect.stringMatching(/its thread ended unexpectedly/u),

@@ -8,14 +8,14 @@ export const MAX_THREADS = 16;
 /** Each thread has its own heap. That is only worthwhile if its search can use at least this much memory. */
 const BYTES_PER_THREAD = 64 * 2 ** 20;
 
-/** The number of threads for a requested number `wanted` and a memory limit; 0: judge in the calling thread. */
+/** The number of threads for a requested number `wanted` and a memory limit; 0: check in the calling thread. */
 export function threadsFor(wanted: number | undefined, memoryBytes = Infinity): number {
   const affordable = Math.max(1, Math.floor(memoryBytes / BYTES_PER_THREAD));
   return Math.min(wanted ?? availableParallelism(), affordable, MAX_THREADS);
 }
 
 /**
- * Whether a worker thread can recreate the model. Functions cannot be sent to a thread, so custom models are judged
+ * Whether a worker thread can recreate the model. Functions cannot be sent to a thread, so custom models are checked
  * in the calling thread. The same applies to uncompiled sources, because Node 20 cannot run TypeScript.
  */
 export function fitsInThread<State>({ type }: Model<State>): boolean {

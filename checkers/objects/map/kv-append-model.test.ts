@@ -33,7 +33,7 @@ it('only starts from a string', () => {
   expect(() => kvAppend(3)).toThrow('a kv-append cannot start from 3; allowed: a string');
 });
 
-it('explains why it cannot judge a call', () => {
+it('explains why it cannot check a call', () => {
   expect(model.refuses?.({ f: 'cas', value: [1, 2] })).toBe('a kv-append has get, put and append only');
   expect(model.refuses?.({ f: 'append', value: 3 })).toBe('an append needs a string');
   expect(model.refuses?.({ f: 'put' })).toBe('a put needs a string');

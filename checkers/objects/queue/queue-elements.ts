@@ -1,5 +1,5 @@
 // Compares what was put into a queue with what was taken out: nothing lost, nothing invented, nothing delivered twice. The
-// order is not judged; the model `queue` does that.
+// order is not checked; the model `queue` does that.
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import type { Operation } from '../../history/operation.ts';
-import { judge } from '../../linearizability/portfolio.ts';
+import { decideKey } from '../../linearizability/portfolio.ts';
 import { shrink } from '../../linearizability/shrink/shrink.ts';
 import { subhistoryOf } from '../../linearizability/subhistory.ts';
 import { queue } from './queue-model.ts';
@@ -18,7 +18,7 @@ it('an order is found for long simulated histories, and none after two results w
   for (let seed = firstSeed; seed < firstSeed + 30; seed++) {
     const shape = { operations: 2_000, processes: 1 + (seed % 30), puts: 0.5, crashed: (seed % 3) * 0.02 };
     const operations = simulatedQueue(seed, shape);
-    expect(judge(subhistoryOf(model, operations), { budget: unlimited }), `seed ${seed}`).toMatchObject({
+    expect(decideKey(subhistoryOf(model, operations), { budget: unlimited }), `seed ${seed}`).toMatchObject({
       algorithm: 'unique-queue',
       decision: { validity: 'valid' },
     });
@@ -31,7 +31,7 @@ it('an order is found for long simulated histories, and none after two results w
         return operation === b ? { ...b, result: a.result ?? {} } : operation;
       }),
     );
-    const { decision } = judge(exchanged, { budget: unlimited });
+    const { decision } = decideKey(exchanged, { budget: unlimited });
     if (decision.validity !== 'invalid') throw new Error(`seed ${seed}: ${decision.validity}`);
     // The value was returned long before it was enqueued.
     const { culprit, operations: few } = shrink(exchanged, decision, unlimited);

@@ -71,7 +71,7 @@ interface KeyOperations {
   readonly leaves: Int32Array;
 }
 
-/** Sorts operations by key. Accessing the columns of the history by key would take longer than judging. */
+/** Sorts operations by key. Accessing the columns of the history by key would take longer than checking. */
 function groupByKey({ raw: { columns, dictionary } }: History, isKeyed: boolean) {
   const { type, process, key } = columns;
   /** By number of the key + 1: its group + 1. */
@@ -121,7 +121,7 @@ function hasCompleted({ rows }: { readonly rows: KeyOperations }): boolean {
   return rows.completed.some((end) => end !== NEVER);
 }
 
-/** A class, because with many small keys, creating closures for each key would take longer than judging it. */
+/** A class, because with many small keys, creating closures for each key would take longer than checking it. */
 class RegisterSubhistory<State> implements Subhistory<State> {
   readonly model: Model<State>;
   readonly key: string | undefined;

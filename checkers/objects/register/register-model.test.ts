@@ -81,7 +81,7 @@ describe.each(registers)('the model $name', ({ make }) => {
     expect(make(7).step(make(7).init(), { f: 'read' }, { value: 7 }).ok).toBe(true);
   });
 
-  it('explains why it cannot judge an unsupported call', () => {
+  it('explains why it cannot check an unsupported call', () => {
     expect(model.refuses?.({ f: 'append', value: 1 })).toMatch(/has read/u);
     expect(model.refuses?.({ f: 'write' })).toBe('a write needs a value');
     expect(model.refuses?.({ f: 'read' })).toBeUndefined();
@@ -94,7 +94,7 @@ it('a cas from a value to itself and a write of the current value are legal', ()
   expect(model.step(1, { f: 'write', value: 1 }, {})).toEqual({ ok: true, state: 1 });
 });
 
-it('a cas with a mismatch is judged as a read of the value that it found', () => {
+it('a cas with a mismatch is checked as a read of the value that it found', () => {
   const model = casRegister();
   const cas = { f: 'cas', value: [1, 2] };
   expect(model.step(3, cas, { value: 3, mismatch: true })).toEqual({ ok: true, state: 3 });

@@ -1,4 +1,4 @@
-// Tests the model that judges failed cas without a reported value, and compares all algorithms that apply to it with
+// Tests the model that checks failed cas without a reported value, and compares all algorithms that apply to it with
 // every order.
 
 import { describe, expect, it } from 'vitest';
@@ -7,7 +7,7 @@ import type { Counterexample } from '../../counterexample.ts';
 import { readHistory } from '../../formats/read-history-file.ts';
 import { fromAnyState } from '../../linearizability/any-state.ts';
 import { check } from '../../linearizability/check.ts';
-import { judge } from '../../linearizability/portfolio.ts';
+import { decideKey } from '../../linearizability/portfolio.ts';
 import { shrink } from '../../linearizability/shrink/shrink.ts';
 import { removable } from '../../linearizability/shrink/subhistories.ts';
 import { subhistoryOf } from '../../linearizability/subhistory.ts';
@@ -22,12 +22,12 @@ import { failingCas, isFailed, strict } from './failing-cas.fixture.ts';
 const firstSeed = Number(process.env['FAULTLINE_TEST_SEED'] ?? 130_000_000);
 const unlimited = budget({});
 
-async function judged(script: string, initial?: number): Promise<CheckResult> {
+async function checked(script: string, initial?: number): Promise<CheckResult> {
   return check(scripted(script), strictCasRegister(initial), unlimited);
 }
 
 async function counterexample(script: string, initial?: number): Promise<Counterexample> {
-  const { validity, counterexamples } = await judged(script, initial);
+  const { validity, counterexamples } = await checked(script, initial);
   expect(validity).toBe('invalid');
   return counterexamples?.[0] as Counterexample;
 }
@@ -50,7 +50,7 @@ describe('a failed cas without a reported value', () => {
 
   it('is explained by an absent key, by an open write, and by a write with an unknown outcome', async () => {
     expect(
-      (await judged('0 invoke cas [0,1]\n0 fail cas [0,1] unmatched\n0 invoke write 0\n0 ok write 0'))
+      (await checked('0 invoke cas [0,1]\n0 fail cas [0,1] unmatched\n0 invoke write 0\n0 ok write 0'))
         .validity,
     ).toBe('valid');
     const open = `
@@ -62,7 +62,7 @@ describe('a failed cas without a reported value', () => {
       1 ok write 5
       3 invoke read
       3 ok read 5`;
-    expect((await judged(open)).validity).toBe('valid');
+    expect((await checked(open)).validity).toBe('valid');
     // The write was never observed, but without it there is no legal order.
     const crashed = `
       0 invoke read
@@ -71,7 +71,7 @@ describe('a failed cas without a reported value', () => {
       1 info write 5
       2 invoke cas [0,1]
       2 fail cas [0,1] unmatched`;
-    expect((await judged(crashed, 0)).validity).toBe('valid');
+    expect((await checked(crashed, 0)).validity).toBe('valid');
   });
 
   it('is not explained by a write that took effect later, as the next read shows', async () => {
@@ -104,14 +104,14 @@ describe('a failed cas without a reported value', () => {
   });
 
   it('makes the verdict unknown if its value is not a pair', async () => {
-    const found = await judged('0 invoke write 0\n0 ok write 0\n0 invoke cas 5\n0 fail cas 5 unmatched');
+    const found = await checked('0 invoke write 0\n0 ok write 0\n0 invoke cas 5\n0 fail cas 5 unmatched');
     expect(found).toMatchObject({
       validity: 'unknown',
-      summary: 'cannot be judged: operation 2 is cas, but a cas needs a value [from, to]',
+      summary: 'cannot be checked: operation 2 is cas, but a cas needs a value [from, to]',
     });
   });
 
-  it('is judged in worker threads too', async () => {
+  it('is checked in worker threads too', async () => {
     const operations = failingCas(firstSeed + 3, 600, 12);
     const history = historyOf(operations);
     const here = await check(history, strict, unlimited, { threads: 0 });
@@ -120,7 +120,7 @@ describe('a failed cas without a reported value', () => {
   });
 
   it('only counts if it failed because of the value', async () => {
-    expect((await judged(golden.replace('unmatched', ''), 0)).validity).toBe('valid');
+    expect((await checked(golden.replace('unmatched', ''), 0)).validity).toBe('valid');
   });
 });
 
@@ -130,7 +130,7 @@ describe('on random small histories with failed cas without a reported value', (
     for (let seed = firstSeed; seed < firstSeed + 3_000; seed++) {
       const operations = failingCas(seed, 3 + (seed % 5));
       const any = subhistoryOf(fromAnyState(strict) as Model<unknown>, operations);
-      if (judge(any, { budget: unlimited }).decision.validity !== 'invalid') continue;
+      if (decideKey(any, { budget: unlimited }).decision.validity !== 'invalid') continue;
       invalid++;
       if (everyOrder(strict, operations, everyInitial(strict, operations)).linearizable) {
         throw failure(seed, 'invalid from any state, but it is not', operations);
@@ -163,7 +163,7 @@ describe('on random small histories with failed cas without a reported value', (
     for (let seed = firstSeed; seed < firstSeed + 200; seed++) {
       const operations = failingCas(seed, 25);
       const subhistory = subhistoryOf(strict, operations);
-      const { decision } = judge(subhistory, { budget: unlimited });
+      const { decision } = decideKey(subhistory, { budget: unlimited });
       if (decision.validity !== 'invalid') continue;
       const shrunk = shrink(subhistory, decision, unlimited);
       const initials = shrunk.start === 'any' ? everyInitial(strict, shrunk.operations) : [strict.init()];

@@ -3,7 +3,7 @@ import { budget } from '../../checker.ts';
 import type { Operation } from '../../history/operation.ts';
 import { fromAnyState } from '../../linearizability/any-state.ts';
 import { check } from '../../linearizability/check.ts';
-import { algorithmsFor, judge } from '../../linearizability/portfolio.ts';
+import { algorithmsFor, decideKey } from '../../linearizability/portfolio.ts';
 import { subhistoryOf } from '../../linearizability/subhistory.ts';
 import { everyInitial, everyOrder } from '../../linearizability/testing/brute-force.fixture.ts';
 import { historyOf, scripted } from '../../linearizability/testing/history-script.fixture.ts';
@@ -83,7 +83,7 @@ describe('a register with an unknown initial value', () => {
       const subhistory = subhistoryOf(unknown, operations);
       const search = algorithmsFor({}).filter(({ name }) => name === 'search');
       for (const algorithms of [undefined, search]) {
-        const { decision } = judge(subhistory, { budget: unlimited }, algorithms);
+        const { decision } = decideKey(subhistory, { budget: unlimited }, algorithms);
         expect({ seed, validity: decision.validity }).toEqual({ seed, validity: truth });
       }
       const { counterexamples = [] } = await check(historyOf(operations), unknown, unlimited, { threads: 0 });
@@ -98,7 +98,7 @@ describe('a register with an unknown initial value', () => {
     expect(Math.min(seen.valid, seen.invalid)).toBeGreaterThan(500);
   });
 
-  it('is judged by the fast algorithms for known initial values', async () => {
+  it('is checked by the fast algorithms for known initial values', async () => {
     const lines = Array.from({ length: 2_000 }, (_, i) => `0 invoke write ${i}\n0 ok write ${i}`);
     const history = scripted(['1 invoke read', '1 ok read 5000', ...lines].join('\n'));
     const result = await check(history, unknown, unlimited, { threads: 0 });

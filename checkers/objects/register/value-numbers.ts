@@ -1,4 +1,4 @@
-// Numbers the different values of a key from 0. A Map would take most of the time of judging many small keys.
+// Numbers the different values of a key from 0. A Map would take most of the time of checking many small keys.
 
 /** Larger tables are not kept for the next key. */
 const MAX_KEPT = 1 << 20;

@@ -64,7 +64,7 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
   const reads: Operation[] = [];
   for (const operation of operations) {
     const { call, result } = operation;
-    if (call.f === 'remove') return 'elements are removed; the model set can judge that';
+    if (call.f === 'remove') return 'elements are removed; the model set can check that';
     if (call.f === 'read' && result !== undefined) reads.push(operation);
     if (call.f !== 'add' || call.value === undefined || elements.has(registerKey(call.value))) continue;
     elements.set(registerKey(call.value), {

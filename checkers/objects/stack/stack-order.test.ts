@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../checker.ts';
 import type { Operation, Result } from '../../history/operation.ts';
-import { judge } from '../../linearizability/portfolio.ts';
+import { decideKey } from '../../linearizability/portfolio.ts';
 import { subhistoryOf } from '../../linearizability/subhistory.ts';
 import { stacks } from './random-stack.fixture.ts';
 import { stack } from './stack-model.ts';
@@ -26,15 +26,15 @@ describe('stacks with unique values', () => {
     }
   });
 
-  it('are judged in long histories with crashed pops, and two exchanged results are detected', {
+  it('are checked in long histories with crashed pops, and two exchanged results are detected', {
     timeout,
   }, () => {
-    const judged = (operations: readonly Operation[]) =>
-      judge(subhistoryOf(stack(), operations), { budget: unlimited });
+    const checked = (operations: readonly Operation[]) =>
+      decideKey(subhistoryOf(stack(), operations), { budget: unlimited });
     for (const crashed of [0, 0.02]) {
       const shape = { operations: 10_000, processes: 10, crashed, wrong: 0 };
       const { operations } = stacks.large(7, shape);
-      expect(judged(operations)).toMatchObject({
+      expect(checked(operations)).toMatchObject({
         algorithm: 'unique-stack',
         decision: { validity: 'valid' },
       });
@@ -44,7 +44,7 @@ describe('stacks with unique values', () => {
         const other = operation === first ? second : operation === second ? first : undefined;
         return other?.result === undefined ? operation : { ...operation, result: other.result };
       });
-      const { algorithm, decision } = judged(swapped);
+      const { algorithm, decision } = checked(swapped);
       expect(algorithm).toBe('unique-stack');
       expect(decision.validity).toBe('invalid');
     }

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import type { Level } from '../levels.ts';
 import { tableOfHistory } from '../table-of-history.ts';
 import type { DataType } from '../transaction-table.ts';
-import { judgeTransactions } from '../transactional.ts';
+import { checkTransactions } from '../transactional.ts';
 import { isSerializable, isSnapshotIsolated, type TimeRule } from './every-execution.fixture.ts';
 import { randomTransactions } from './random-transactions.fixture.ts';
 import { historyOf } from './scripted-transactions.fixture.ts';
@@ -26,7 +26,7 @@ describe.each<DataType>(['lists', 'registers'])('%s', (dataType) => {
   it(`has the verdicts of every execution, for ${count} histories from seed ${firstSeed}`, () => {
     for (let seed = firstSeed; seed < firstSeed + count; seed++) {
       const transactions = randomTransactions(seed, dataType, 4);
-      const { verdicts } = judgeTransactions(tableOfHistory(historyOf(transactions, dataType)));
+      const { verdicts } = checkTransactions(tableOfHistory(historyOf(transactions, dataType)));
       const expected = rules.map(([level, holds, rule]) => [
         level,
         holds(transactions, rule) ? 'holds' : 'broken',

@@ -6,7 +6,7 @@ import { list } from '../../linearizability/explain/describe-operation.ts';
 import { type DirectAnomaly, weakestBrokenBy } from '../anomalies.ts';
 import { RW, WR } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { AssumedCycle, IsolationAnalysis, LevelCycle } from '../judgement.ts';
+import type { AssumedCycle, IsolationAnalysis, LevelCycle } from '../isolation-analysis.ts';
 import { impliedBy, type Level, levels } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { commonName, cycleName } from './cycle-name.ts';
@@ -19,19 +19,19 @@ import { keyName } from './value-text.ts';
 /** The violations of `level` and of all that it implies. */
 export function counterexamplesOf(
   history: History,
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   level: Level,
 ): Counterexample[] {
-  const { anomalies, cycles } = judgement;
+  const { anomalies, cycles } = analysis;
   const ofCycles = cycles
     .filter((cycle) => impliedBy[level].has(cycle.level))
-    .map((cycle) => ({ weakest: cycle.level, counterexample: explainCycle(history, judgement, cycle) }));
+    .map((cycle) => ({ weakest: cycle.level, counterexample: explainCycle(history, analysis, cycle) }));
   const direct = anomalies.names.flatMap((name) => {
     // A cycle of the same level says more.
     const weakest = weakestBrokenBy[name].findLast((each) => impliedBy[level].has(each));
     const [example] = anomalies.examples(name);
     if (weakest === undefined || example === undefined) return [];
-    return [{ weakest, counterexample: explainDirectly(history, judgement, example) }];
+    return [{ weakest, counterexample: explainDirectly(history, analysis, example) }];
   });
   // The same transactions may violate several levels in the same way.
   const seen = new Set<string>();
@@ -47,50 +47,50 @@ export function counterexamplesOf(
 
 function explainCycle(
   history: History,
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   { edges, cases = [] }: LevelCycle,
 ): Counterexample {
   const names = new TransactionNames([
     ...edges.map(({ from }) => from),
-    ...edges.flatMap((edge) => witnessesOf(judgement, edge)),
+    ...edges.flatMap((edge) => witnessesOf(analysis, edge)),
   ]);
   const [first] = cases;
   if (first !== undefined) {
     const [because, brief] = [false, true].map((isBrief) =>
-      cases.map((each) => explainCase(judgement, each, names, isBrief)),
+      cases.map((each) => explainCase(analysis, each, names, isBrief)),
     ) as [string[], string[]];
     const evidence = { kind: 'cycle', anomaly: cycleName(first.edges), steps: [] } as const;
     const sentence = `no order of writes is possible: ${brief.join('; ')}`;
-    return { ...counterexample(history, judgement, names, sentence, evidence), because };
+    return { ...counterexample(history, analysis, names, sentence, evidence), because };
   }
-  const { table, writeOf } = judgement;
+  const { table, writeOf } = analysis;
   const steps = edges.map((edge) => ({
     from: table.invoked[edge.from]!,
     to: table.invoked[edge.to]!,
-    because: explainEdge(judgement, edge, names),
+    because: explainEdge(analysis, edge, names),
   }));
   const anomaly = cycleName(edges);
-  const common = commonName(judgement, edges, anomaly);
+  const common = commonName(analysis, edges, anomaly);
   const write = writeOf(edges[0]!);
   const key = write === undefined ? 'a key' : keyName(table.keyName(table.opKey[write]!));
   const meaning = meaningOf(common, edges, names, key);
   const title = `${common === undefined ? anomaly : `${common} (${anomaly})`}${meaning}`;
-  const clauses = edges.map((edge) => explainEdge(judgement, edge, names, true));
+  const clauses = edges.map((edge) => explainEdge(analysis, edge, names, true));
   const sentence =
     steps.length <= 3
       ? `${title}: ${[clauses.slice(0, -1).join(', and '), clauses.at(-1)].join(', but ')}`
       : `${title}: a cycle of ${steps.length} transactions`;
-  return counterexample(history, judgement, names, sentence, { kind: 'cycle', anomaly, steps });
+  return counterexample(history, analysis, names, sentence, { kind: 'cycle', anomaly, steps });
 }
 
 /** `if T1 wrote c before T2: T2 read a as 1, without the 2 that T1 wrote`. */
 function explainCase(
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   { assumed, edges }: AssumedCycle,
   names: TransactionNames,
   isBrief: boolean,
 ): string {
-  const { table, writeOf } = judgement;
+  const { table, writeOf } = analysis;
   const orders = assumed.map((edge) => {
     const key = keyName(table.keyName(table.opKey[writeOf(edge)!]!));
     return `${names.of(edge.from)} wrote ${key} before ${names.of(edge.to)}`;
@@ -98,7 +98,7 @@ function explainCase(
   const isAssumed = ({ from, to, kind }: CycleEdge): boolean =>
     assumed.some((edge) => edge.kind === kind && edge.from === from && edge.to === to);
   const clauses = edges.filter((edge) => !isAssumed(edge));
-  return `if ${list(orders)}, ${list(clauses.map((edge) => explainEdge(judgement, edge, names, isBrief)))}`;
+  return `if ${list(orders)}, ${list(clauses.map((edge) => explainEdge(analysis, edge, names, isBrief)))}`;
 }
 
 /** Says in plain words what two transactions did, as a relative clause. */
@@ -119,10 +119,10 @@ function meaningOf(
 
 function explainDirectly(
   history: History,
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   anomaly: DirectAnomaly,
 ): Counterexample {
-  const { table } = judgement;
+  const { table } = analysis;
   const complete = withReaders(table, anomaly);
   const { write, other, read } = complete;
   const operations = [write, other, read].filter((op) => op !== undefined);
@@ -133,7 +133,7 @@ function explainDirectly(
   );
   return counterexample(
     history,
-    judgement,
+    analysis,
     names,
     `${directAnomalyTitles[anomaly.name]}: ${seen}, but ${but}`,
     {

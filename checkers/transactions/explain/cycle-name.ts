@@ -2,7 +2,7 @@
 
 import { PROCESS, REALTIME, RW, WR, WW_UNLESS_LOST, WW_UNREAD } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { IsolationAnalysis } from '../judgement.ts';
+import type { IsolationAnalysis } from '../isolation-analysis.ts';
 import { transactionOf } from './transaction-of.ts';
 
 /** Such as `G-single-realtime`. */
@@ -26,13 +26,12 @@ function dataName(edges: readonly CycleEdge[]): string {
 
 /** A common name that says more, if there is one. */
 export function commonName(
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   edges: readonly CycleEdge[],
   name: string,
 ): string | undefined {
-  if (isLostUpdate(judgement, edges)) return 'lost update';
-  if (isLostWrite(judgement, edges))
-    return judgement.table.dataType === 'lists' ? 'lost append' : 'lost write';
+  if (isLostUpdate(analysis, edges)) return 'lost update';
+  if (isLostWrite(analysis, edges)) return analysis.table.dataType === 'lists' ? 'lost append' : 'lost write';
   return commonNames[name];
 }
 

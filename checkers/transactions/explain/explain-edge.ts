@@ -3,7 +3,7 @@
 import { list } from '../../linearizability/explain/describe-operation.ts';
 import { PROCESS, REALTIME, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { IsolationAnalysis } from '../judgement.ts';
+import type { IsolationAnalysis } from '../isolation-analysis.ts';
 import { NIL, type TransactionTable } from '../transaction-table.ts';
 import { transactionOf } from './transaction-of.ts';
 import { keyName, keyText } from './value-text.ts';
@@ -23,12 +23,12 @@ export class TransactionNames {
 
 /** `isBrief`: without the reasons for an inferred order of writes. */
 export function explainEdge(
-  judgement: IsolationAnalysis,
+  analysis: IsolationAnalysis,
   edge: CycleEdge,
   names: TransactionNames,
   isBrief = false,
 ): string {
-  const { table, writeOf } = judgement;
+  const { table, writeOf } = analysis;
   const { kind, from, to, inferredFrom = [] } = edge;
   const write = writeOf(edge);
   const [a, b] = [names.of(from), names.of(to)];
@@ -37,7 +37,7 @@ export function explainEdge(
   const key = keyName(table.keyName(table.opKey[write]!));
   const value = keyText(table.codes.valueOf(table.opValue[write]!));
   const isList = table.dataType === 'lists';
-  const reasons = inferredFrom.map((each) => explainEdge(judgement, each, names));
+  const reasons = inferredFrom.map((each) => explainEdge(analysis, each, names));
   const inBrackets = isBrief || reasons.length === 0 ? '' : ` (${list(reasons)})`;
   switch (kind) {
     case WR:
@@ -67,12 +67,12 @@ export function explainEdge(
 }
 
 /** The transactions that an explanation names besides the two. */
-export function witnessesOf(judgement: IsolationAnalysis, edge: CycleEdge): readonly number[] {
-  const reader = readerOfOrder(judgement.table, edge, judgement.writeOf(edge));
+export function witnessesOf(analysis: IsolationAnalysis, edge: CycleEdge): readonly number[] {
+  const reader = readerOfOrder(analysis.table, edge, analysis.writeOf(edge));
   const others = (edge.inferredFrom ?? []).flatMap((each) => [
     each.from,
     each.to,
-    ...witnessesOf(judgement, each),
+    ...witnessesOf(analysis, each),
   ]);
   return reader === undefined ? others : [reader, ...others];
 }

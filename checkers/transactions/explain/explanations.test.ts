@@ -11,7 +11,7 @@ import { type Level, levels } from '../levels.ts';
 import { transactional } from '../transactional.ts';
 
 /** `[invoked, completed, value]` of transactions of different processes. */
-async function judge(
+async function check(
   transactions: readonly (readonly [number, number, Json])[],
   consistency?: Level,
 ): Promise<CheckResult> {
@@ -23,7 +23,7 @@ async function judge(
 }
 
 it('shows the read that misses an acknowledged append', async () => {
-  const { summary, counterexamples } = await judge([
+  const { summary, counterexamples } = await check([
     [0, 1, [['append', 'x', 1]]],
     [2, 3, [['append', 'x', 2]]],
     [4, 5, [['append', 'x', 3]]],
@@ -41,7 +41,7 @@ it.each([
   ['lost write', 'w', 1, 1],
   ['stale read', 'w', 1, 2],
 ] as const)('begins with a %s (%s): reads of %j and then %j', async (name, f, first, second) => {
-  const { summary } = await judge([
+  const { summary } = await check([
     [0, 1, [[f, 'x', 1]]],
     [2, 3, [[f, 'x', 2]]],
     [4, 5, [['r', 'x', first]]],
@@ -52,7 +52,7 @@ it.each([
 
 it('tries both orders of two writers if only that shows the contradiction', async () => {
   const both = (value: Json): readonly [number, number, Json] => [1, 2, value];
-  const { counterexamples } = await judge(
+  const { counterexamples } = await check(
     [
       [
         0,
@@ -82,7 +82,7 @@ it('tries both orders of two writers if only that shows the contradiction', asyn
 });
 
 it('names the other read of an incompatible order', async () => {
-  const { counterexamples } = await judge([
+  const { counterexamples } = await check([
     [0, 1, [['append', 'x', 1]]],
     [2, 3, [['append', 'x', 2]]],
     [4, 5, [['r', 'x', [1, 2]]]],

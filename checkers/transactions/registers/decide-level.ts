@@ -20,7 +20,7 @@ const patience = 20_000;
 /** The step limit for levels whose other searches are slower: a second or two. */
 const maxStepsOfSlowLevels = 200_000;
 
-/** Whether the time for the whole judgement has passed. */
+/** Whether the time for the whole check has passed. */
 export type IsOver = () => boolean;
 
 type SearchedLevel = Exclude<Level, 'read-uncommitted' | WeakLevel>;

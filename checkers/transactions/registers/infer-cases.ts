@@ -2,7 +2,7 @@
 
 import { WW } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { AssumedCycle } from '../judgement.ts';
+import type { AssumedCycle } from '../isolation-analysis.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { type CycleRules, inferCycle } from './infer-cycle.ts';
 import { type RegisterReads, SKIP } from './register-reads.ts';

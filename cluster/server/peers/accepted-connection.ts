@@ -8,7 +8,7 @@ import { type Hello, helloOf, type PeerFrame } from './peer-frame.ts';
 
 interface AcceptedConnectionEvents {
   /** Throws FrameError if the hello is not valid here. False closes the connection without a log line. */
-  judge(hello: Hello): boolean | Promise<boolean>;
+  checkPeer(hello: Hello): boolean | Promise<boolean>;
   /** Throws FrameError if this peer must not send the frame. */
   onFrame(from: NodeId, frame: PeerFrame): void;
   onClose(): void;
@@ -53,7 +53,7 @@ export class AcceptedConnection implements ConnectionEvents {
     if (this.hello !== undefined && !this.#isAccepted) return;
     try {
       for (const payload of payloads) {
-        if (this.hello === undefined) this.#judge(helloOf(payload));
+        if (this.hello === undefined) this.#checkPeer(helloOf(payload));
         else this.#events.onFrame(this.hello.from, payload as PeerFrame);
         if (!this.#isAccepted || this.#isClosed) return;
       }
@@ -64,11 +64,11 @@ export class AcceptedConnection implements ConnectionEvents {
     }
   }
 
-  #judge(hello: Hello): void {
-    const judged = this.#events.judge(hello);
+  #checkPeer(hello: Hello): void {
+    const checked = this.#events.checkPeer(hello);
     this.hello = hello;
-    if (typeof judged === 'boolean') {
-      this.#conclude(judged);
+    if (typeof checked === 'boolean') {
+      this.#conclude(checked);
       return;
     }
     const later = (isAccepted: boolean): void => {
@@ -76,7 +76,7 @@ export class AcceptedConnection implements ConnectionEvents {
       if (!this.#isClosed) this.#take(this.#decoder.frames());
     };
     // A rejected check has already stopped the node.
-    judged.then(later).catch(() => {});
+    checked.then(later).catch(() => {});
   }
 
   #conclude(isAccepted: boolean): void {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { PowerLossDisk } from '../real-host/power-loss-disk.ts';
 import { MemoryDisk } from '../storage/memory-disk.fixture.ts';
 import { directory, flipped } from '../storage/storage.fixture.ts';
-import { judgeIdentity, KnownPeers, type MembershipEntry, type NodeIdentity } from './known-peers.ts';
+import { checkIdentity, KnownPeers, type MembershipEntry, type NodeIdentity } from './known-peers.ts';
 
 const [first, second] = ['00000000000000aa', '00000000000000bb'] as const;
 const identity = (incarnation: string, join = 0): NodeIdentity => ({ incarnation, join });
@@ -73,9 +73,9 @@ describe('a member with another data directory', () => {
     ],
     ['was added a third time', identity(second, 7), identity(first, 9), member(9), identity(first, 9)],
   ])('%s', (_, known, said, place, expected) => {
-    const judgement = judgeIdentity(known, said, place);
-    if (typeof expected === 'string') expect(judgement).toBe(expected);
-    else expect(judgement).toEqual({ known: expected ?? undefined });
+    const decision = checkIdentity(known, said, place);
+    if (typeof expected === 'string') expect(decision).toBe(expected);
+    else expect(decision).toEqual({ known: expected ?? undefined });
   });
 });
 

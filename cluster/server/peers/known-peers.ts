@@ -40,7 +40,7 @@ export interface Unsure {
  * node may arrive after a new node was added under its name. Only a running node can be told the number of that join and
  * repeat it.
  */
-export function judgeIdentity(
+export function checkIdentity(
   known: NodeIdentity | undefined,
   claimed: NodeIdentity,
   { isMember, join }: MembershipEntry,
@@ -93,7 +93,7 @@ const fileShape = v.object({ format: v.literal(format), peers: v.array(peer), ch
 export class KnownPeers {
   readonly #disk: Disk;
   readonly #path: string;
-  readonly #judge: typeof judgeIdentity;
+  readonly #checkPeer: typeof checkIdentity;
   #identities: ReadonlyMap<NodeId, NodeIdentity>;
   #written: Promise<void> = Promise.resolve();
 
@@ -101,19 +101,19 @@ export class KnownPeers {
     disk: Disk,
     path: string,
     identities: ReadonlyMap<NodeId, NodeIdentity>,
-    judge: typeof judgeIdentity,
+    checkPeer: typeof checkIdentity,
   ) {
     this.#disk = disk;
-    this.#judge = judge;
+    this.#checkPeer = checkPeer;
     this.#path = path;
     this.#identities = identities;
   }
 
   /** Rejects with StorageError if the file is damaged. A missing file means that no member was seen yet. */
-  static async open(disk: Disk, directory: string, judge = judgeIdentity): Promise<KnownPeers> {
+  static async open(disk: Disk, directory: string, checkPeer = checkIdentity): Promise<KnownPeers> {
     const path = pathOf(directory, fileName);
-    if (!(await disk.exists(path))) return new KnownPeers(disk, path, new Map(), judge);
-    return new KnownPeers(disk, path, identitiesOf(path, await readText(disk, path)), judge);
+    if (!(await disk.exists(path))) return new KnownPeers(disk, path, new Map(), checkPeer);
+    return new KnownPeers(disk, path, identitiesOf(path, await readText(disk, path)), checkPeer);
   }
 
   /**
@@ -122,11 +122,11 @@ export class KnownPeers {
    */
   admit(node: NodeId, claimed: NodeIdentity, place: MembershipEntry): boolean | Unsure | Promise<true> {
     const known = this.#identities.get(node);
-    const judgement = this.#judge(known, claimed, place);
-    if (judgement === 'lost') return false;
-    if (judgement === 'unsure') return { joined: place.join };
-    if (judgement.known === undefined || isSame(judgement.known, known)) return true;
-    this.#identities = new Map(this.#identities).set(node, judgement.known);
+    const decision = this.#checkPeer(known, claimed, place);
+    if (decision === 'lost') return false;
+    if (decision === 'unsure') return { joined: place.join };
+    if (decision.known === undefined || isSame(decision.known, known)) return true;
+    this.#identities = new Map(this.#identities).set(node, decision.known);
     return this.#write().then(() => true);
   }
 

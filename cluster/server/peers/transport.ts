@@ -86,7 +86,7 @@ export class Transport {
 
   #accept(connection: Connection): ConnectionEvents {
     const accepted = new AcceptedConnection(connection, {
-      judge: (hello) => this.#judge(hello),
+      checkPeer: (hello) => this.#checkPeer(hello),
       onFrame: (from, frame) => {
         const link = this.#links.get(from);
         if (link === undefined) throw new FrameError('it is no peer any more');
@@ -101,7 +101,7 @@ export class Transport {
     return accepted;
   }
 
-  #judge(hello: Hello): boolean | Promise<boolean> {
+  #checkPeer(hello: Hello): boolean | Promise<boolean> {
     const { cluster, id, admit } = this.#options;
     if (hello.cluster !== cluster) {
       throw new FrameError(`a hello for cluster ${excerpt(hello.cluster)}, this is ${excerpt(cluster)}`);

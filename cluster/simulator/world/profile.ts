@@ -55,7 +55,7 @@ export interface Profile {
   readonly network: NetworkProfile;
   readonly disk: DiskProfile;
   readonly clock: ClockProfile;
-  /** The processor time of each event of a program; later events wait. Absent: none. */
+  /** The CPU time of each event of a program; later events wait. Absent: none. */
   readonly eventUs?: number;
 }
 

@@ -91,7 +91,7 @@ export interface Store<Connection = StoreNode> {
   /** Lines that must never be in a node's log, such as `/panic|assertion failed|DATA RACE/`: one is a violation. */
   readonly neverLogged?: readonly (string | RegExp)[];
 
-  /** Log files that the program writes besides its output, to be kept in the run folder. */
+  /** Log files that the program writes besides its output, to be kept in the run directory. */
   logFiles?(node: StoreNode): readonly string[];
   /** Files to write into the folder `data` before the first start, by their names. */
   files?(node: StoreNode): Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-// Each service keeps its promise, and shows in some runs that it promises no more: judged by the checkers for stores.
+// Each service keeps its promise, and shows in some runs that it promises no more: checked by the checkers for stores.
 
 import { expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';

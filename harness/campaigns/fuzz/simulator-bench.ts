@@ -28,7 +28,7 @@ const trial: Omit<Trial, 'seed' | keyof (typeof sizes)[number]> = {
   world: 'rough',
 };
 
-/** Simulated seconds, and events, per second of processor time. */
+/** Simulated seconds, and events, per second of CPU time. */
 async function speedOf(seed: number, size: (typeof sizes)[number]): Promise<readonly [number, number]> {
   const before = process.cpuUsage();
   const { simulatedMs, events, findings } = await runTrial({ ...trial, ...size, seed });

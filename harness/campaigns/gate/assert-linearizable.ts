@@ -6,18 +6,18 @@ import { type CheckResult, gravity, type Validity } from '../../../checkers/chec
 import type { TestRun } from '../../run/finished-run.ts';
 
 /** What `run()` or `check()` resolves to. */
-export type Judged = { readonly run: Pick<TestRun, 'verdict'>; readonly folder: string } | CheckResult;
+export type Checked = { readonly run: Pick<TestRun, 'verdict'>; readonly folder: string } | CheckResult;
 
 /** Throws an AssertionError with the verdict and the path of the report. An unknown verdict does not pass. */
-export function assertLinearizable(judged: Judged): void {
-  const { validity, message } = verdictOf(judged);
+export function assertLinearizable(checked: Checked): void {
+  const { validity, message } = verdictOf(checked);
   if (validity !== 'valid') throw new AssertionError({ message, operator: 'assertLinearizable' });
 }
 
 /** A harness failure or an interruption counts as unknown. Throws TypeError for anything that is not a result. */
-export function verdictOf(judged: Judged): { readonly validity: Validity; readonly message: string } {
-  const { then, run, folder, validity, summary } = Object(judged) as Partial<
-    Extract<Judged, { folder: string }> & CheckResult & PromiseLike<unknown>
+export function verdictOf(checked: Checked): { readonly validity: Validity; readonly message: string } {
+  const { then, run, folder, validity, summary } = Object(checked) as Partial<
+    Extract<Checked, { folder: string }> & CheckResult & PromiseLike<unknown>
   >;
   if (typeof then === 'function')
     throw new TypeError('received a Promise instead of its result: add await, as in `await run(config)`');
@@ -29,6 +29,6 @@ export function verdictOf(judged: Judged): { readonly validity: Validity; readon
   if (validity !== undefined && Object.hasOwn(gravity, validity))
     return { validity, message: `${validity}: ${summary}` };
   throw new TypeError(
-    `expected the result of run() or check(), but received ${inspect(judged, { depth: 0 })}`,
+    `expected the result of run() or check(), but received ${inspect(checked, { depth: 0 })}`,
   );
 }

@@ -109,7 +109,7 @@ describe('the policy of a gate', () => {
 
 describe('an expected violation', () => {
   const entry = { workload: 'register', reason: 'ticket 123', until: '2026-05-01' };
-  const judged = (found: readonly string[], ...expectedViolations: readonly object[]) => {
+  const checked = (found: readonly string[], ...expectedViolations: readonly object[]) => {
     const violations = found.map((shape) => ({ shape, sentence: shape }));
     const gate = gateOf([[cell('c0'), attempt('violation', { violations })]], {
       policy: { expectedViolations } as Policy,
@@ -126,16 +126,16 @@ describe('an expected violation', () => {
     [['stale-read'], 'violation', { ...entry, kind: 'lost-element' }],
     [['stale-read', 'lost-element'], 'violation', { ...entry, kind: 'lost-element' }],
   ] as const)('%j is %s for %j', (found, state, known) => {
-    expect(judged(found, known)?.state).toBe(state);
+    expect(checked(found, known)?.state).toBe(state);
   });
 
   it('of several kinds needs an entry for each', () => {
     const [stale, lost] = ['stale-read', 'lost-element'].map((kind) => ({ ...entry, kind }));
-    expect(judged(['stale-read', 'lost-element'], stale as object, lost as object)?.state).toBe('expected');
+    expect(checked(['stale-read', 'lost-element'], stale as object, lost as object)?.state).toBe('expected');
   });
 
   it('of another kind comes with the entry that would accept it', () => {
-    expect(judged(['stale-read', 'lost-element'], entry)).toMatchObject({
+    expect(checked(['stale-read', 'lost-element'], entry)).toMatchObject({
       note: 'expected was "ticket 123", which does not accept the kind lost-element',
       entries: [{ ...entry, kind: 'lost-element' }],
     });

@@ -11,7 +11,7 @@ import type { Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
 /** `missed-limit`: valid, but below a limit of the policy. `expected`: a violation that the policy accepts. */
 export type CellState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
 
-export interface JudgedCell {
+export interface CellOutcome {
   readonly cell: Cell;
   readonly state: CellState;
   /** What decided the state; absent if the cell was not run. */
@@ -29,7 +29,7 @@ export interface GateVerdict {
   /** `part 1 of 2`, if other machines run the rest of the cells. */
   readonly part?: string;
   readonly sentence: string;
-  readonly cells: readonly JudgedCell[];
+  readonly cells: readonly CellOutcome[];
   /** What the policy requires and the gate did not do. */
   readonly missing: readonly string[];
   /** What became of the kept findings, a line each. */
@@ -40,14 +40,14 @@ export interface GateVerdict {
 
 /** `today` is an ISO date. The cells of other shards are left out. */
 export function concludeGate(gate: Gate, today: string): GateVerdict {
-  const judged = shardOf(gate).map((cell) => judgeCell(cell, gate, today));
+  const checked = shardOf(gate).map((cell) => cellOutcome(cell, gate, today));
   const failed = new Set(
-    judged.flatMap(({ cell, attempt }) =>
+    checked.flatMap(({ cell, attempt }) =>
       attempt?.conclusion === 'violation' ? (cell.finding?.name ?? []) : [],
     ),
   );
   // One failure of a finding is enough, and its other tries are left out.
-  const cells = judged.filter(
+  const cells = checked.filter(
     ({ cell, state }) => state !== 'not-run' || !failed.has(cell.finding?.name ?? ''),
   );
   const missing = [
@@ -82,27 +82,27 @@ export function shardOf({ cells, shard }: Gate): readonly Cell[] {
   return cells.filter((_, i) => (i + Math.floor(i / count)) % count === index - 1);
 }
 
-export function judgeCell(cell: Cell, { results, policy }: Gate, today: string): JudgedCell {
+export function cellOutcome(cell: Cell, { results, policy }: Gate, today: string): CellOutcome {
   const attempts = results[cell.name]?.attempts ?? [];
   const attempt = attempts.find(({ conclusion }) => conclusion === 'violation') ?? attempts.at(-1);
   if (attempt === undefined) return { cell, state: 'not-run', retries: 0 };
-  const judged = { cell, attempt, retries: attempts.length - 1 };
+  const checked = { cell, attempt, retries: attempts.length - 1 };
   if (attempt.conclusion === 'violation') {
     const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, cell));
     const { isAccepted, ...why } = acceptanceOf(attempt, known, today);
-    return { ...judged, state: isAccepted ? 'expected' : 'violation', ...why };
+    return { ...checked, state: isAccepted ? 'expected' : 'violation', ...why };
   }
-  if (attempt.conclusion !== 'valid') return { ...judged, state: attempt.conclusion };
+  if (attempt.conclusion !== 'valid') return { ...checked, state: attempt.conclusion };
   // Its faults are a large part of its time.
-  if (cell.finding !== undefined) return { ...judged, state: 'valid' };
+  if (cell.finding !== undefined) return { ...checked, state: 'valid' };
   const missed = missedLimit(attempt, policy);
-  return missed === undefined ? { ...judged, state: 'valid' } : { ...judged, ...missed };
+  return missed === undefined ? { ...checked, state: 'valid' } : { ...checked, ...missed };
 }
 
 function missedLimit(
   { availability, recoveryMs }: Attempt,
   { leastAvailability, longestRecoveryMs }: Policy,
-): Pick<JudgedCell, 'state' | 'note'> | undefined {
+): Pick<CellOutcome, 'state' | 'note'> | undefined {
   if (leastAvailability !== undefined && (availability ?? 0) < leastAvailability) {
     const answered = `${((availability ?? 0) * 100).toFixed(1)} % of the operations were answered`;
     return { state: 'missed-limit', note: `${answered}, required are ${leastAvailability * 100} %` };
@@ -125,7 +125,7 @@ function isAbout(known: ExpectedViolation, cell: Cell): boolean {
 }
 
 /** Cells that a budget or `--until-failure` left out are no reason to fail, unless nothing ran. */
-function isIncomplete(cells: readonly JudgedCell[], { ended }: Gate): boolean {
+function isIncomplete(cells: readonly CellOutcome[], { ended }: Gate): boolean {
   const absent = cells.filter(({ state }) => state === 'not-run').length;
   return absent === cells.length || (absent > 0 && ended === undefined);
 }
@@ -134,7 +134,7 @@ function isIncomplete(cells: readonly JudgedCell[], { ended }: Gate): boolean {
 function missingNames(
   what: string,
   required: readonly string[] = [],
-  cells: readonly JudgedCell[],
+  cells: readonly CellOutcome[],
   namesOf: (cell: Cell) => readonly string[],
 ): readonly string[] {
   const covered = new Set(
@@ -146,11 +146,11 @@ function missingNames(
 }
 
 /** The Docker images that were tested, with their IDs. */
-export function imagesOf(cells: readonly JudgedCell[]): readonly string[] {
+export function imagesOf(cells: readonly CellOutcome[]): readonly string[] {
   return [...new Set(cells.flatMap(({ attempt }) => attempt?.image ?? []))];
 }
 
-function missingImage(released: string | undefined, cells: readonly JudgedCell[]): readonly string[] {
+function missingImage(released: string | undefined, cells: readonly CellOutcome[]): readonly string[] {
   if (released === undefined) return [];
   const tested = imagesOf(cells);
   const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
@@ -192,14 +192,14 @@ const stateNames: Readonly<Record<CellState, string>> = {
 const gravity: readonly CellState[] = Object.keys(stateNames) as CellState[];
 
 /** The cells that did not simply pass, the worst first. */
-export function troubledCells(cells: readonly JudgedCell[]): readonly JudgedCell[] {
+export function troubledCells(cells: readonly CellOutcome[]): readonly CellOutcome[] {
   return cells
     .filter(({ state }) => state !== 'valid' && state !== 'not-run')
     .sort((a, b) => gravity.indexOf(a.state) - gravity.indexOf(b.state));
 }
 
 /** `1 invalid, 11 valid`. */
-export function countsText(cells: readonly JudgedCell[]): string {
+export function countsText(cells: readonly CellOutcome[]): string {
   return Object.entries(stateNames)
     .map(([state, name]) => [cells.filter((each) => each.state === state).length, name] as const)
     .filter(([count]) => count > 0)
@@ -208,7 +208,7 @@ export function countsText(cells: readonly JudgedCell[]): string {
 }
 
 function unexpectedPasses(
-  cells: readonly JudgedCell[],
+  cells: readonly CellOutcome[],
   { expectedViolations = [] }: Policy,
   today: string,
 ): readonly string[] {

@@ -3,7 +3,7 @@
 import { plural } from '../../../reports/text/safe-text.ts';
 import { durationText } from '../../plan/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import type { JudgedCell } from './conclude-gate.ts';
+import type { CellOutcome } from './conclude-gate.ts';
 import { cellName } from './reports/cell-groups.ts';
 
 export function gateProgress(cells: number, folder: string) {
@@ -17,7 +17,7 @@ export function gateProgress(cells: number, folder: string) {
   }, 1000);
   return {
     say: (text: string) => line.print(text),
-    cell({ cell, state, attempt }: JudgedCell, done: number, all: number) {
+    cell({ cell, state, attempt }: CellOutcome, done: number, all: number) {
       finished++;
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       line.print(

@@ -1,4 +1,4 @@
-// Joins the gates of several machines to one, with copies of their run folders.
+// Joins the gates of several machines to one, with copies of their run directories.
 
 import type { Dirent } from 'node:fs';
 import { cp, readdir, stat } from 'node:fs/promises';
@@ -74,7 +74,7 @@ function isShardMissing(gates: readonly (readonly [string, Gate])[]): boolean {
   return new Set(shards.map(({ index }) => index)).size < count && shards.length === gates.length;
 }
 
-/** Copies the run folders of the gates, which have different names unless a cell was run twice. */
+/** Copies the run directories of the gates, which have different names unless a cell was run twice. */
 export async function copyCells(from: readonly string[], to: string): Promise<void> {
   for (const folder of from) {
     for (const entry of await readdir(folder, { withFileTypes: true })) {

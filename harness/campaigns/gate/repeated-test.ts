@@ -4,7 +4,7 @@ import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import { type JudgedCell, troubledCells } from './conclude-gate.ts';
+import { type CellOutcome, troubledCells } from './conclude-gate.ts';
 import type { Cell } from './gate.ts';
 
 /** `words` are its command without `faultline` and without a seed. */
@@ -34,7 +34,7 @@ export function seedOfRound(
 }
 
 /** `Violation in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */
-export function repetitionSummary(cells: readonly JudgedCell[]): string {
+export function repetitionSummary(cells: readonly CellOutcome[]): string {
   const ran = cells.filter(({ state }) => state !== 'not-run');
   const kinds = new Map<string, number>();
   for (const { state, attempt } of ran) {
@@ -59,8 +59,8 @@ export function repetitionSummary(cells: readonly JudgedCell[]): string {
 }
 
 function countOf(
-  cells: readonly JudgedCell[],
-  wanted: JudgedCell['state'],
+  cells: readonly CellOutcome[],
+  wanted: CellOutcome['state'],
   words: string,
 ): readonly string[] {
   const count = cells.filter(({ state }) => state === wanted).length;

@@ -2,7 +2,7 @@
 
 import { type Attempt } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
-import { concludeGate, type GateVerdict, type JudgedCell, judgeCell, shardOf } from './conclude-gate.ts';
+import { type CellOutcome, cellOutcome, concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
 import type { CellResult, Gate } from './gate.ts';
 import { writeGate } from './gate-folder.ts';
 import { runCells, type Schedule } from './run-cells.ts';
@@ -14,7 +14,7 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   /** End at the first cell that does not pass. */
   readonly untilFailure: boolean;
   /** After each cell: how many of how many have a result. */
-  readonly onCell: (judged: JudgedCell, done: number, all: number) => void;
+  readonly onCell: (checked: CellOutcome, done: number, all: number) => void;
 }
 
 export function today(): string {
@@ -53,9 +53,9 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
       onResult(cell, result) {
         results[cell.name] = { attempts: [...earlier(cell.name), ...result.attempts] };
         writeGate(folder, gate());
-        const judged = judgeCell(cell, gate(), today());
-        run.onCell(judged, Object.keys(results).length, cells.length);
-        return run.untilFailure && judged.state !== 'valid' && judged.state !== 'expected';
+        const checked = cellOutcome(cell, gate(), today());
+        run.onCell(checked, Object.keys(results).length, cells.length);
+        return run.untilFailure && checked.state !== 'valid' && checked.state !== 'expected';
       },
     },
   );

@@ -1,7 +1,7 @@
 // The entry `faultline/vitest`: adds `expect(await run(config)).toBeLinearizable()` to Vitest.
 
 import { expect } from 'vitest';
-import { type Judged, verdictOf } from './assert-linearizable.ts';
+import { type Checked, verdictOf } from './assert-linearizable.ts';
 
 declare module 'vitest' {
   // oxlint-disable-next-line typescript/no-explicit-any -- the declaration has to agree with that of Vitest
@@ -12,8 +12,8 @@ declare module 'vitest' {
 }
 
 expect.extend({
-  toBeLinearizable(judged: Judged) {
-    const { validity, message } = verdictOf(judged);
+  toBeLinearizable(checked: Checked) {
+    const { validity, message } = verdictOf(checked);
     // Vitest inverts `pass` for `.not`.
     if (this.isNot)
       return { pass: validity !== 'invalid', message: () => `expected a violation, but got ${message}` };

@@ -30,7 +30,7 @@ async function made(out: string, more: readonly string[]): Promise<string> {
   return (await runTest(plan)).folder.path;
 }
 
-describe('a run folder', () => {
+describe('a run directory', () => {
   it('contains the config that repeats its run byte for byte', { timeout: 120_000 }, async () => {
     const out = await folder();
     const first = await made(out, ['--seed=3', '--ops-per-key=20']);

@@ -47,7 +47,7 @@ interface Results {
 
 const MAX_VIOLATIONS = 200;
 
-/** `folder` is the run folder, relative to the campaign's directory. */
+/** `folder` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
   const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
   const images = [versions.image, versions['base image']].filter((image) => image !== undefined);

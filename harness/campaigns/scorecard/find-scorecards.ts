@@ -6,7 +6,7 @@ import { UsageError } from '../../core/errors.ts';
 import { readScorecard } from './run-scorecard.ts';
 import type { Scorecard } from './scorecard.ts';
 
-/** Throws UsageError. `out` is the root of the run folders. */
+/** Throws UsageError. `out` is the root of the run directories. */
 export async function findScorecard(wanted: string, out: string): Promise<Scorecard> {
   const kind = await stat(wanted).catch(() => undefined);
   const isFolder = kind?.isDirectory() === true;

@@ -46,7 +46,7 @@ it('a store that serves again only after a second restart has not recovered from
   const rounds = measureRounds(history, { nodes: ['n3'], bands, leaders: [] });
   expect(rounds.map(({ repair }) => repair.allServedMs)).toEqual([undefined, 1_100]);
   const result = { name: 'recovery-kill', conclusion: 'valid', sentence: '', rounds } as const;
-  const { standing, plot } = recovery.judge([result]);
+  const { standing, plot } = recovery.assess([result]);
   expect(standing).toBe('broken');
   // The worst value, not a missing one.
   expect(plot?.groups).toMatchObject([{ values: [7_000, 1_100] }]);

@@ -62,11 +62,11 @@ function rowOf(
   experiments: readonly Experiment[],
   known: ReadonlyMap<string, ExperimentResult>,
 ): Row {
-  const { name, title, judge } = type;
+  const { name, title, assess } = type;
   const results = experiments.flatMap((experiment) => known.get(experiment.name) ?? []);
   const missing = experiments.length - results.length;
-  const judgement = judge(results);
-  if (missing === 0 || judgement.standing === 'broken') return { name, title, ...judgement, results };
+  const assessment = assess(results);
+  if (missing === 0 || assessment.standing === 'broken') return { name, title, ...assessment, results };
   const sentence = `${missing} of ${experiments.length} experiments were not made`;
   return { name, title, standing: 'not-shown', sentence, results };
 }

@@ -102,7 +102,7 @@ function measuredValues(row: Row, isSimulated: boolean): Html | undefined {
 ${valuesPicture(plot, isSimulated)}`;
 }
 
-/** Each run once, although several promises may be judged by it. Those that show a problem come first. */
+/** Each run once, although several promises may be checked by it. Those that show a problem come first. */
 function runTable(rows: readonly Row[]): Html | undefined {
   const results = [
     ...new Map(rows.flatMap((row) => row.results).map((result) => [result.name, result])).values(),
@@ -124,7 +124,7 @@ function runTable(rows: readonly Row[]): Html | undefined {
   );
 }
 
-/** A run without a violation may be undecided in its own report, where a planned outage left nothing to judge. */
+/** A run without a violation may be undecided in its own report, where a planned outage left nothing to check. */
 function runLook(conclusion: ExperimentResult['conclusion']): Look {
   if (conclusion === 'refused') return { mark: 'dash', word: 'not possible', tone: 'plain' };
   return conclusion === 'valid'

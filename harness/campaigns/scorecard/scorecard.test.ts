@@ -16,13 +16,13 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-function judge(promise: string, result: ExperimentResult) {
-  return promises.find(({ name }) => promise.startsWith(name))?.judge([result]);
+function assess(promise: string, result: ExperimentResult) {
+  return promises.find(({ name }) => promise.startsWith(name))?.assess([result]);
 }
 
-/** The judgement by one experiment, of which only the rounds or phases at these places are made. */
-async function judged(...experiment: Parameters<typeof resultOf>) {
-  return judge(experiment[0], await resultOf(...experiment));
+/** The check by one experiment, of which only the rounds or phases at these places are made. */
+async function checked(...experiment: Parameters<typeof resultOf>) {
+  return assess(experiment[0], await resultOf(...experiment));
 }
 
 async function resultOf(
@@ -57,7 +57,7 @@ describe('a promise', { timeout: 300_000 }, () => {
     // With reads at all nodes and at each one.
     ['scaling-clients', [0, 4, 6, 8, 9, 10, 11, 12]],
   ] as const)('is held by the register: %s', async (experiment, places) => {
-    expect(await judged(experiment, places)).toMatchObject({ standing: 'held' });
+    expect(await checked(experiment, places)).toMatchObject({ standing: 'held' });
   });
 
   it.each([
@@ -71,7 +71,7 @@ describe('a promise', { timeout: 300_000 }, () => {
     ['slow-minority-slow', [0, 1, 2], { nodes: 2 }],
     ['slow-minority-slow', [0, 1, 2], { nodes: 2, seed: 2 }],
   ] as const)('is broken: %s, %j, %j', async (experiment, places, cluster) => {
-    expect(await judged(experiment, places, cluster)).toMatchObject({ standing: 'broken' });
+    expect(await checked(experiment, places, cluster)).toMatchObject({ standing: 'broken' });
   });
 
   it.each([
@@ -83,8 +83,8 @@ describe('a promise', { timeout: 300_000 }, () => {
     'on safety alone is broken by a violation: %s, %j, %j',
     async (experiment, places, cluster, own) => {
       const result = await resultOf(experiment, places, cluster);
-      expect(judge('safety', result)).toMatchObject({ standing: 'broken' });
-      expect(judge(experiment, result)).toMatchObject({ standing: own });
+      expect(assess('safety', result)).toMatchObject({ standing: 'broken' });
+      expect(assess(experiment, result)).toMatchObject({ standing: own });
     },
   );
 
@@ -95,7 +95,7 @@ describe('a promise', { timeout: 300_000 }, () => {
 
   it('is broken: with slow processors, heartbeats wait behind the requests of many clients', async () => {
     const environment = simEnvironment({ seed: 1, profile: { ...calmProfile, eventUs: 1_000 } });
-    const judgement = await judged('scaling-clients', [0, 4, 6, 8], {}, { environment });
-    expect(judgement).toMatchObject({ standing: 'broken' });
+    const assessment = await checked('scaling-clients', [0, 4, 6, 8], {}, { environment });
+    expect(assessment).toMatchObject({ standing: 'broken' });
   });
 });

@@ -16,7 +16,7 @@ export interface PromiseType {
   readonly name: string;
   readonly title: string;
   /** Pure: everything that was measured is in the results. */
-  readonly judge: (results: readonly ExperimentResult[]) => Assessment;
+  readonly assess: (results: readonly ExperimentResult[]) => Assessment;
   readonly experiments: (isShort: boolean, setting: Setting) => readonly Experiment[];
   /** What `--short` leaves out. */
   readonly leftOut?: (setting: Setting) => string | undefined;

@@ -29,14 +29,14 @@ describe('the test of a seed', () => {
     expect(words[words.indexOf('--nodes') + 1]).toBe('1');
   });
 
-  it('ends at the first violation if the workload can be judged meanwhile', () => {
+  it('ends at the first violation if the workload can be checked meanwhile', () => {
     expect(
       configFromArgv(drawTest({ ...search, workloads: [{ name: 'queue', endsEarly: true }] }, 1)).failFast,
     ).toBe(true);
     expect(configFromArgv(drawTest(search, 1)).failFast).toBeUndefined();
   });
 
-  it('is judged by what the store promises', () => {
+  it('is checked by what the store promises', () => {
     const words = drawTest({ ...search, promise: ['--allow', 'duplicated'] }, 1);
     expect(configFromArgv(words).allow).toEqual(['duplicated']);
   });

@@ -95,7 +95,7 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     nodes: size,
     nemesis: drawn.length === 0 ? 'none' : drawn.join(','),
     'nemesis-interval': oneOf('interval', intervalsFor(drawn)),
-    // A start takes as much processor time as ten simulated seconds.
+    // A start takes as much CPU time as ten simulated seconds.
     'time-limit': '20s',
     'warm-up': '500ms',
     rate: '80',

@@ -13,7 +13,7 @@ import { StatusLine } from '../../terminal/status-line.ts';
 import { containerAdvice } from './container-advice.ts';
 import { changedInputs } from './input-files.ts';
 import { firstDifference } from './saved-calls.ts';
-import { judgeSimulation, simulateStore } from './simulate-store.ts';
+import { checkSimulation, simulateStore } from './simulate-store.ts';
 
 export async function replayStore(recorded: string, plan: TestPlan): Promise<number> {
   // The new run takes over the link `latest`.
@@ -40,7 +40,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
     status.clear();
     const { folder } = again;
     if (folder === undefined) return again.exitCode;
-    const run = await judgeSimulation(folder, plan);
+    const run = await checkSimulation(folder, plan);
     await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
     const isSame = facts !== undefined && facts.hash === again.facts?.hash;
     say(run.verdict.sentence);

@@ -1,8 +1,8 @@
-// One run of a store in the simulation of machines: recorded inside, judged outside.
+// One run of a store in the simulation of machines: recorded inside, checked outside.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { judgeRecording } from '../../check/judge-recording.ts';
+import { checkRecording } from '../../check/check-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { rememberStart } from '../../core/started-here.ts';
 import {
@@ -27,12 +27,12 @@ import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.
 export interface StoreSimulation
   extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
-  /** Root of the run folders. */
+  /** Root of the run directories. */
   readonly out: string;
 }
 
 export interface RecordedSimulation extends EndedSimulation {
-  /** The run folder; undefined if the run ended before it had one. */
+  /** The run directory; undefined if the run ended before it had one. */
   readonly folder?: string;
 }
 
@@ -99,12 +99,12 @@ function loopNote(machine: string): string {
 }
 
 /** Checks a recorded simulation within the budgets of its plan. */
-export function judgeSimulation(
+export function checkSimulation(
   folder: string,
   { checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes }: TestPlan,
 ): Promise<TestRun> {
   const note = (text: string): void => void process.stderr.write(`${folder}: ${text}\n`);
-  return judgeRecording(folder, { read: {}, timeMs, memoryBytes }, { note });
+  return checkRecording(folder, { read: {}, timeMs, memoryBytes }, { note });
 }
 
 /** The variables of this environment that the store's file names. Others would change the run without need. */

@@ -17,7 +17,7 @@ import { printVerdict } from '../../terminal/print-verdict.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { containerAdvice } from './container-advice.ts';
 import { saveCalls } from './saved-calls.ts';
-import { changeRun, judgeSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
+import { changeRun, checkSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
 /** How often a violation is repeated before it is said to repeat. */
 const repetitions = 3;
@@ -49,7 +49,7 @@ export async function simulatedTest(
     const { folder, facts, exitCode } = await simulate(plan.directory, (text) => status.show(text));
     status.clear();
     if (folder === undefined) return exitCode;
-    let run = await judgeSimulation(folder, plan);
+    let run = await checkSimulation(folder, plan);
     if (
       repeats &&
       run.verdict.conclusion === 'violation' &&

@@ -1,4 +1,4 @@
-// The store that a simulated run names. The run folder can come from elsewhere, so its file runs again only where this machine has run it.
+// The store that a simulated run names. The run directory can come from elsewhere, so its file runs again only where this machine has run it.
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';

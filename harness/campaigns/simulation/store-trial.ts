@@ -15,7 +15,7 @@ import type { TrialLine } from '../fuzz/tally.ts';
 import { CpuLimit, defaultCpuTimeoutMs } from './cpu-limit.ts';
 import type { SeededTest } from './kept-seeds.ts';
 import { saveCalls } from './saved-calls.ts';
-import { judgeSimulation, type StoreSimulation, simulateStore } from './simulate-store.ts';
+import { checkSimulation, type StoreSimulation, simulateStore } from './simulate-store.ts';
 import { planOf } from './store-search.ts';
 
 interface TrialOptions {
@@ -76,7 +76,7 @@ export class StoreTrials {
     if (exitCode === exitCodes.valid || isUnknown || signal.aborted) return line;
     if (first.folder === undefined) throw new EnvironmentError(`exit code ${exitCode}`);
     const kept = await copyRun(first.folder, makeRunFolder(corpus, plan.summary.name, new Date()));
-    const run = await judgeSimulation(kept, plan);
+    const run = await checkSimulation(kept, plan);
     const kinds = kindsOf(run).map((kind) => `${plan.summary.workload} ${kind}`);
     const isKnown = kinds.length > 0 && kinds.every((kind) => this.#repeated.has(kind));
     let remark = `not repeated: ${isOverLimit ? limitText : 'a violation of this kind has repeated'}`;

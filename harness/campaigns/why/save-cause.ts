@@ -1,4 +1,4 @@
-// Writes the cause into the run folder that shows it: a note in its reports, and the file that `faultline keep` copies.
+// Writes the cause into the run directory that shows it: a note in its reports, and the file that `faultline keep` copies.
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -10,7 +10,7 @@ import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
 import { messagesOfRun } from './messages-of-run.ts';
-import { readJudgedRun } from './read-judged-run.ts';
+import { readCheckedRun } from './read-checked-run.ts';
 
 export const causeFile = 'cause.json';
 
@@ -24,7 +24,7 @@ export interface SavedCause {
 /** `config`: the test with the workload's clients, without its faults and seed. */
 export async function saveCause(cause: Cause, config: SavedConfig, signal: AbortSignal): Promise<SavedCause> {
   const { shown, times, tries, usual } = cause;
-  const run = await readJudgedRun(shown.folder);
+  const run = await readCheckedRun(shown.folder);
   const [found] = run.result.counterexamples ?? [];
   const messages = found === undefined ? [] : await messagesOfRun(shown.folder, run, found, signal);
   const what = violationSentence(run, true);

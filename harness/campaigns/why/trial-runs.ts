@@ -20,7 +20,7 @@ export interface Variant {
 }
 
 export interface Shown {
-  /** The run folder. */
+  /** The run directory. */
   readonly folder: string;
   readonly seed: number;
   /** The verdict. */

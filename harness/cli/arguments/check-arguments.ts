@@ -4,19 +4,19 @@ import { writtenFormats } from '../../../checkers/formats/registry.ts';
 import { choice, list, needed, text, toggle } from '../../plan/flag.ts';
 import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { testOptions } from '../../plan/test-options.ts';
-import { judgeFlags, readFlags } from './judge-flags.ts';
+import { checkerFlags, readFlags } from './checker-flags.ts';
 
 export const checkSyntax = {
   name: 'check',
   about: 'check recorded histories, or check runs again',
   places: {
     paths: list(
-      'run folders or history files; - for standard input',
-      'the path of a run folder or history file is missing',
+      'run directories or history files; - for standard input',
+      'the path of a run directory or history file is missing',
     ),
   },
   flags: {
-    ...judgeFlags,
+    ...checkerFlags,
     orders: text('file to write the order found for each key to, as ids of operations'),
     report: text('report (.html) to write for a history file'),
     json: testOptions.json,

@@ -38,7 +38,7 @@ async function chosenResult({ run, out }: Choice): Promise<string> {
   const root = out ?? defaults.out;
   if (run === undefined) return latestResult(root);
   if (run === '')
-    throw new UsageError('run: the name is empty; allowed: a run folder, or nothing for the latest');
+    throw new UsageError('run: the name is empty; allowed: a run directory, or nothing for the latest');
   const listed = join(root, run);
   if (out === undefined) return !existsSync(run) && existsSync(listed) ? listed : run;
   if (existsSync(listed)) return listed;

@@ -3,7 +3,7 @@
 import { choice, needed, number, text, toggle } from '../../plan/flag.ts';
 import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { defaults, testOptions } from '../../plan/test-options.ts';
-import { judgeFlags } from './judge-flags.ts';
+import { checkerFlags } from './checker-flags.ts';
 
 const places = { run: text('run or gate: its folder, or its name in "faultline runs" [the newest]') };
 
@@ -23,13 +23,13 @@ export const explainSyntax = {
   name: 'explain',
   about: 'explain a violation in words and as a diagram',
   places,
-  flags: { out, ...judgeFlags },
+  flags: { out, ...checkerFlags },
 };
 
 export const reportSyntax = { ...explainSyntax, name: 'report', about: 'regenerate the reports of a run' };
 
 export type OpenArguments = ArgumentsOf<typeof openSyntax>;
-export type JudgeArguments = ArgumentsOf<typeof explainSyntax>;
+export type CheckedRunArguments = ArgumentsOf<typeof explainSyntax>;
 
 export const whySyntax = {
   name: 'why',

@@ -82,7 +82,7 @@ describe('invalid arguments print one line, exit with 254 and change no files', 
     [['test', 'register', '--env', 'dockr'], "did you mean 'docker'? Allowed: local"],
     [['test', 'register', '--mutant', 'stale-reed'], "did you mean 'stale-read'?"],
     [['test', 'register', '--values', 'big'], 'unique'],
-    [['check'], 'the path of a run folder or history file is missing'],
+    [['check'], 'the path of a run directory or history file is missing'],
     [['check', 'missing.jsonl', '--model', 'register'], 'missing.jsonl'],
     [['check', 'missing.jsonl', '--model', 'registr'], "did you mean 'register'?"],
   ])('faultline %j', async (argv, expected) => {
@@ -259,13 +259,13 @@ describe('check', () => {
   });
 
   it('writes a report page for an external history and replaces only report pages', async () => {
-    const judged = ['check', 'valid.jsonl', '--model', 'cas-register', '--report'];
-    const { stdout, exitCode } = await place.start(...judged, 'page.html');
+    const checked = ['check', 'valid.jsonl', '--model', 'cas-register', '--report'];
+    const { stdout, exitCode } = await place.start(...checked, 'page.html');
     expect([stdout.split('\n').at(-1), exitCode]).toEqual(['Report:  page.html', exitCodes.valid]);
     const page = await readFile(join(place.path, 'page.html'), 'utf8');
     const has = ['model cas-register', 'note broken', 'Faults applied'].map((text) => page.includes(text));
     expect(has).toEqual([true, false, false]);
-    expect(await complaint(...judged, 'valid.jsonl')).toContain('valid.jsonl is no name of a page');
+    expect(await complaint(...checked, 'valid.jsonl')).toContain('valid.jsonl is no name of a page');
   });
 
   it('checks with a single algorithm, saves the linearization, and rejects unknown algorithms', async () => {
@@ -331,7 +331,7 @@ describe('check', () => {
       ['queue.jsonl', 'queue'],
     ] as const) {
       const { stdout, stderr, exitCode } = await place.start('check', path);
-      expect(stderr).toContain(`${path}: is judged as a ${model}; --model for another object`);
+      expect(stderr).toContain(`${path}: is checked as a ${model}; --model for another object`);
       expect(stdout).toContain(`faultline check ${path} --model ${model}`);
       expect(exitCode).toBe(0);
     }
@@ -340,7 +340,7 @@ describe('check', () => {
     );
   });
 
-  it('rejects a folder that is not a run folder', async () => {
+  it('rejects a folder that is not a run directory', async () => {
     await mkdir(join(place.path, 'folder'), { recursive: true });
     expect(await complaint('check', 'folder')).toContain('run.json');
     expect(await complaint('open', 'valid.jsonl')).toContain(
@@ -422,11 +422,11 @@ describe('the process of the tool', () => {
     expect(await readdir(join(place.path, 'unread', 'latest'))).toContain('report.html');
   });
 
-  it.runIf(process.platform === 'linux')('fails if the run folder cannot be created', async () => {
+  it.runIf(process.platform === 'linux')('fails if the run directory cannot be created', async () => {
     const words = ['test', 'register', '--env', 'sim', '--time-limit', '2s', '--out', '/proc/runs'];
     const { stderr, exitCode } = await place.start(...words);
     expect(stderr).toMatch(
-      /^faultline: cannot make the run folder \/proc\/runs\/register\/\S+ \(ENOENT\); --out names another/m,
+      /^faultline: cannot make the run directory \/proc\/runs\/register\/\S+ \(ENOENT\); --out names another/m,
     );
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });

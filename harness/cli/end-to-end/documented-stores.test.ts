@@ -23,7 +23,7 @@ const lacking = [
 if (lacking.length > 0) process.stderr.write(`skipped: documented stores need ${lacking.join(' and ')}\n`);
 
 test.skipIf(lacking.length > 0).each([
-  ['docs/your-own-store.md', 'redis-store.mjs'],
+  ['docs/adapters.md', 'redis-store.mjs'],
   ['docs/tls-and-passwords.md', 'redis-tls.mjs'],
 ])(
   '%s: %s connects a store',

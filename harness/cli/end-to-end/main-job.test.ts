@@ -24,7 +24,7 @@ async function latest(): Promise<string> {
 }
 
 describe('a run from the command line', { timeout: 400_000 }, () => {
-  it('exits 0 on a correct cluster with a complete run folder that check confirms', async () => {
+  it('exits 0 on a correct cluster with a complete run directory that check confirms', async () => {
     const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '15s', '--seed', '11'];
     const { stdout, stderr, exitCode } = await decided(() =>
       place.start('test', 'register', ...quick, ...faults),

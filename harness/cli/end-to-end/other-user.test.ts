@@ -1,4 +1,4 @@
-// Tests run folders of another user: commands skip them with a note or reject them in one line, and other folders still work.
+// Tests run directories of another user: commands skip them with a note or reject them in one line, and other folders still work.
 
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -47,7 +47,7 @@ const canTry =
     cwd: '/',
   }).then(({ exitCode }) => exitCode === 0));
 
-describe.skipIf(!canTry)("another user's run folders", () => {
+describe.skipIf(!canTry)("another user's run directories", () => {
   const note = /^skipped runs\/closed and 1 more: not accessible to this user \(EACCES\)$/mu;
 
   it('are skipped by clean and test, with a note', async () => {
@@ -87,7 +87,7 @@ describe.skipIf(!canTry)("another user's run folders", () => {
     expect([exitCode, stderr.split('\n').at(-1)]).toEqual([
       3,
       expect.stringMatching(
-        /^faultline: cannot make the run folder .* \(EACCES\); --out names another place$/u,
+        /^faultline: cannot make the run directory .* \(EACCES\); --out names another place$/u,
       ),
     ]);
   });

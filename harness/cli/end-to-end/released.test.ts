@@ -1,4 +1,4 @@
-// Tests compatibility with the released version b569b00: exports, commands, flags, and a run folder that it created.
+// Tests compatibility with the released version b569b00: exports, commands, flags, and a run directory that it created.
 
 import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
@@ -57,7 +57,7 @@ it.each(Object.entries(flags))('%s still accepts every flag', async (command, na
   expect(words(stdout.replaceAll(',', ' '))).toEqual(expect.arrayContaining([command, ...words(names)]));
 });
 
-describe('a run folder', () => {
+describe('a run directory', () => {
   const archive = fileURLToPath(new URL('testdata/run-format-1.tar.gz', import.meta.url));
   const violation = /INVALID: .*stale read/;
 

@@ -1,4 +1,4 @@
-// End-to-end tests of the commands that work on existing run folders.
+// End-to-end tests of the commands that work on existing run directories.
 
 import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ interface Made {
   readonly problems?: readonly object[];
 }
 
-/** A complete run folder with one acknowledged write and one read after it. */
+/** A complete run directory with one acknowledged write and one read after it. */
 async function makeRun({
   name = 'register',
   day,
@@ -127,7 +127,7 @@ describe('faultline explain', () => {
     for (const command of ['explain', 'check']) {
       expect(await place.start(command, 'nowhere')).toMatchObject({
         exitCode: exitCodes.usage,
-        stderr: 'faultline: nowhere: does not exist; give a run folder or a history file',
+        stderr: 'faultline: nowhere: does not exist; give a run directory or a history file',
       });
     }
   });

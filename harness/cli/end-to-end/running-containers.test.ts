@@ -59,7 +59,7 @@ await describeDocker('containers that run already', (engine) => {
 
   const state = () => Promise.all(names.map((name) => stateOf(engine, nameOf(name))));
 
-  it('is judged under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
+  it('is checked under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
     await using folder = await workplace();
     const before = await state();
     const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '25s', '--yes'];

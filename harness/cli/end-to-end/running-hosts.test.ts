@@ -27,7 +27,7 @@ describe.skipIf(!isPossible)('machines that run already', () => {
       forceKillAfterDelay: false,
     });
 
-  it('hosts are judged under faults, which end with the controller', { timeout: 600_000 }, async () => {
+  it('hosts are checked under faults, which end with the controller', { timeout: 600_000 }, async () => {
     await using folder = await workplace();
     const hosts = ['--env', 'ssh', '--nodes', 'db1,db2,db3', '--ssh-config', '/run/lab/ssh_config'];
     const program = ['--process', 'keeper', '--start-command', '/run/lab/keeper /run/lab/start'];
@@ -64,7 +64,7 @@ describe.skipIf(!isPossible)('machines that run already', () => {
     expect(killed.stdout, killed.stderr).toMatch(/in force: .*DROP[^]*afterwards: $/);
   });
 
-  it('pods are judged under faults, and come back in another place', { timeout: 600_000 }, async () => {
+  it('pods are checked under faults, and come back in another place', { timeout: 600_000 }, async () => {
     await using folder = await workplace();
     const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'partition,power'];
     const { stdout, stderr, exitCode } = await decided(() =>

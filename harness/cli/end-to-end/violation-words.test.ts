@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Json } from '../../../checkers/json.ts';
-import { type JudgeOptions } from '../../check/judge-options.ts';
-import { judgeRecording } from '../../check/judge-recording.ts';
+import { type CheckFileOptions } from '../../check/check-file-options.ts';
+import { checkRecording } from '../../check/check-recording.ts';
 
 let folder = '';
 beforeAll(async () => {
@@ -17,7 +17,7 @@ afterAll(() => rm(folder, { recursive: true }));
 type Call = readonly [process: number, f: string, value: Json, returned: Json, key?: string];
 
 /** Sequential operations; null means no value. */
-async function sentenceOf(model: string, calls: readonly Call[], wishes: Partial<JudgeOptions> = {}) {
+async function sentenceOf(model: string, calls: readonly Call[], wishes: Partial<CheckFileOptions> = {}) {
   const lines = calls.flatMap(([process, f, value, returned, key]) => {
     const shared = { process, f, ...(key === undefined ? {} : { key }) };
     return [
@@ -25,21 +25,21 @@ async function sentenceOf(model: string, calls: readonly Call[], wishes: Partial
       { ...shared, type: 'ok', ...(returned === null ? {} : { value: returned }) },
     ];
   });
-  return judged(
+  return checked(
     'history.jsonl',
     lines.map((line, index) => JSON.stringify({ ...line, time: index * 1e6 })),
     { model, ...wishes },
   );
 }
 
-async function judged(
+async function checked(
   name: string,
   lines: readonly string[],
-  wishes: Partial<JudgeOptions>,
+  wishes: Partial<CheckFileOptions>,
 ): Promise<string> {
   const path = join(folder, name);
   await writeFile(path, `${lines.join('\n')}\n`);
-  const run = await judgeRecording(
+  const run = await checkRecording(
     path,
     { read: {}, timeMs: 60_000, memoryBytes: 1e9, ...wishes },
     { note() {} },
@@ -181,7 +181,7 @@ describe('a set', () => {
       '{:process 0, :type :invoke, :f :read, :value nil}',
       '{:process 0, :type :ok, :f :read, :value #{1}}',
     ];
-    const sentence = await judged('set.edn', lines, { model: 'set' });
+    const sentence = await checked('set.edn', lines, { model: 'set' });
     expect(sentence).toContain('process 0 read {1} and missed the add of 2');
     expect(sentence).not.toContain('got');
   });

@@ -10,7 +10,7 @@ processes and machines fail. To begin:
   # find a planted bug in a simulation
   faultline test register --env sim --mutant stale-read \\
     --nemesis partition --seed 3
-  # judge a recorded history
+  # check a recorded history
   faultline check FILE --model register
   # show the report of the last run
   faultline open

@@ -22,7 +22,7 @@ import {
 } from './ledger.ts';
 
 export interface CleanReport {
-  /** All run folders that have a ledger. */
+  /** All run directories that have a ledger. */
   readonly runs: readonly CleanedRun[];
 }
 
@@ -47,7 +47,7 @@ export type Undoer = (undo: ForeignUndo) => Promise<string | undefined>;
 
 const killTimeoutMs = 5_000;
 
-/** Depth of run folders below the folder of runs: `<name>/<timestamp>/`. */
+/** Depth of run directories below the folder of runs: `<name>/<timestamp>/`. */
 const maxDepth = 2;
 
 export interface CleanOptions {

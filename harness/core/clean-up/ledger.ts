@@ -114,7 +114,7 @@ export class Ledger implements Disposable {
 }
 
 /**
- * The entries of a run folder that are not settled, oldest first. Lines that are not valid entries are skipped, so that a
+ * The entries of a run directory that are not settled, oldest first. Lines that are not valid entries are skipped, so that a
  * line cut off by a crash does not prevent the clean-up.
  */
 export function unsettledEntries(directory: string): readonly LedgerEntry[] {
@@ -128,7 +128,7 @@ export function unsettledEntries(directory: string): readonly LedgerEntry[] {
   return [...open.values()];
 }
 
-/** Whether this user has made the change from this machine. A run folder can come from elsewhere, and name any program and host. */
+/** Whether this user has made the change from this machine. A run directory can come from elsewhere, and name any program and host. */
 export function isOwn({ undo, host, seal }: LedgerEntry): boolean {
   return (
     host === hostIdentity() && (!isForeign(undo) || (seal !== undefined && seal === sealOf(wordsOf(undo))))

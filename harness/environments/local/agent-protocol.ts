@@ -45,7 +45,7 @@ export interface AgentProtocol {
     ask: {
       readonly nodes: readonly NodeName[];
       readonly ports: readonly PortName[];
-      /** The run folder, absolute. */
+      /** The run directory, absolute. */
       readonly directory: string;
       readonly owner: ProcessIdentity;
       /** Default: ports that the operating system does not use for outgoing connections. */

@@ -22,7 +22,7 @@ import { missingLocally } from './missing-capabilities.ts';
 
 export interface LocalParts {
   readonly names: readonly string[];
-  /** The run folder, absolute. */
+  /** The run directory, absolute. */
   readonly directory: string;
   readonly places: Places;
   readonly agent: AgentConnection;

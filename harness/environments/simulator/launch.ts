@@ -1,4 +1,4 @@
-// Starts Faultline in the simulation of machines, and copies its run folder out.
+// Starts Faultline in the simulation of machines, and copies its run directory out.
 
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -16,7 +16,7 @@ export interface Simulation {
   readonly words: readonly string[];
   readonly directory: string;
   readonly seed: number;
-  /** An existing folder that gets the content of the run folder. */
+  /** An existing folder that gets the content of the run directory. */
   readonly folder: string;
   /** Variables that programs need besides the usual ones. */
   readonly variables: Readonly<Record<string, string>>;

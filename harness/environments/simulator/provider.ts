@@ -78,7 +78,7 @@ async function up({
 }
 
 const streams = 'the simulator carries streams of bytes, not packets; --env docker can';
-const processor = 'simulated programs use no processor time; --env docker can limit it';
+const processor = 'simulated programs use no CPU time; --env docker can limit it';
 const disk = 'simulated disks are never full; --env docker can';
 
 const reasons: Readonly<Partial<Record<Capability, string>>> = {

@@ -33,7 +33,7 @@ const cluster = {
     type: type.keyword('NAME=VALUE'),
     defaultText: 'the first value of each',
     help: 'values for the settings that the adapter lists, such as snapshotEntries=10,sync=false',
-    link: 'your-own-store.md#settings',
+    link: 'adapters.md#settings',
     usedBy: [scope.rejectedOutside('adapters that list settings')],
   },
   bin: {
@@ -237,7 +237,7 @@ const clients = {
     flag: 'follow-leader',
     type: type.boolean,
     help: 'retry a call that a node rejects on the other nodes (adapters)',
-    link: 'your-own-store.md',
+    link: 'adapters.md',
     usedBy: [scope.rejectedOutside('adapters')],
   },
   opTimeoutMs: {
@@ -252,7 +252,7 @@ const clients = {
     type: type.duration,
     default: 60_000,
     help: 'time from the last heal until a write must succeed',
-    link: 'judging-and-budgets.md#liveness',
+    link: 'verdicts.md#liveness',
     usedBy: [scope.livenessWorkloads],
   },
   finalTimeoutMs: {
@@ -314,7 +314,7 @@ const rerun = {
   faults: {
     flag: 'faults',
     type: type.external('RUN'),
-    help: 'run folder whose faults are repeated, at the same times and on the same nodes',
+    help: 'run directory whose faults are repeated, at the same times and on the same nodes',
     link: 'running-clusters.md#the-same-faults-again',
     usedBy: [scope.allTests],
   },
@@ -339,7 +339,7 @@ const checkAndOutput = {
     type: type.oneOf(requiredLevels),
     defaultText: 'strict-serializable for transactions, otherwise linearizability',
     help: 'required isolation level of transactions, or consistency model of registers, sets and lists',
-    link: 'judging-and-budgets.md#what-still-holds',
+    link: 'verdicts.md#what-still-holds',
     usedBy: [scope.rejectedOutside('transactions, registers, sets, lists')],
   },
   allow: {

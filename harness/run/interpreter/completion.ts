@@ -86,7 +86,7 @@ function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion
 
 /**
  * A read completes with the value that the client saw. A call that has a value (write, cas, add) completes with the same
- * value, and what the store returned goes to `ext`, unless the workload judges it. Other calls, such as a dequeue, complete with
+ * value, and what the store returned goes to `ext`, unless the workload checks it. Other calls, such as a dequeue, complete with
  * what they returned, and so does a txn: its operations with the values that were read.
  */
 function succeeded(

@@ -60,7 +60,7 @@ describe('recorded ops', () => {
     expect(completionOf(await interpreted({ plan: once(write) }))).not.toHaveProperty('ext');
   });
 
-  test('a call whose result is judged completes with it', async () => {
+  test('a call whose result is checked completes with it', async () => {
     const run = await interpreted({
       plan: once({ f: 'acquire', value: 'me' }),
       invoke: answer({ type: 'ok', value: 7 }),

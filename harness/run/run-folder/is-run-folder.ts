@@ -1,4 +1,4 @@
-// Tells run folders from history files and from Jepsen's folders.
+// Tells run directories from history files and from Jepsen's folders.
 
 import { stat } from 'node:fs/promises';
 import { historyOfJepsen } from './jepsen-folder.ts';

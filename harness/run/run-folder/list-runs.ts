@@ -15,7 +15,7 @@ export interface RunListing {
   readonly id: string;
   /** ISO 8601; empty if unknown. */
   readonly startedAt: string;
-  /** `unfinished`: still running, or killed before it was judged. `unreadable`: its run.json is damaged. */
+  /** `unfinished`: still running, or killed before it was checked. `unreadable`: its run.json is damaged. */
   readonly conclusion: Conclusion | 'unfinished' | 'unreadable';
   readonly sentence: string;
   readonly workload: string;
@@ -58,7 +58,9 @@ export async function latestRun(root: string): Promise<string> {
   if (linked !== undefined) return linked;
   const [latest] = await listRuns(root);
   if (latest !== undefined) return latest.path;
-  throw new UsageError(`${root}: no run is there yet; give a run folder, or the folder of runs with --out`);
+  throw new UsageError(
+    `${root}: no run is there yet; give a run directory, or the folder of runs with --out`,
+  );
 }
 
 async function runFolders(root: string): Promise<string[]> {
@@ -98,14 +100,14 @@ export async function runListing(root: string, path: string): Promise<RunListing
   }
   try {
     const listing = listingOf(path, id, JSON.parse(text) as unknown);
-    return listing.conclusion === 'unfinished' ? await judgedLater(listing) : listing;
+    return listing.conclusion === 'unfinished' ? await checkedLater(listing) : listing;
   } catch (error) {
     return unreadable(path, id, (error as Error).message);
   }
 }
 
-/** An interrupted run has no verdict in run.json, but may have one in its results if it was judged later. */
-async function judgedLater(listing: RunListing): Promise<RunListing> {
+/** An interrupted run has no verdict in run.json, but may have one in its results if it was checked later. */
+async function checkedLater(listing: RunListing): Promise<RunListing> {
   try {
     const results = members(
       JSON.parse(await readFile(join(listing.path, 'results.json'), 'utf8')) as unknown,

@@ -48,7 +48,7 @@ export class LiveRun {
       faults,
       nemesis: calls,
       leaders: liveClaims(await readLeaders(this.#folder)),
-      verdict: this.#broken ?? this.#checker?.finish().sentence ?? 'judged at the end of the run',
+      verdict: this.#broken ?? this.#checker?.finish().sentence ?? 'checked at the end of the run',
     };
   }
 

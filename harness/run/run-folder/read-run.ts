@@ -1,4 +1,4 @@
-// Reads a run from its folder, so that it can be judged again.
+// Reads a run from its folder, so that it can be checked again.
 
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
@@ -86,19 +86,19 @@ const runSchema = v.object({
   measures: v.exactOptional(v.custom<HarnessMeasures>((given) => typeof given === 'object')),
 });
 
-/** Reads only the plan. Throws UsageError if this is not a run folder. */
+/** Reads only the plan. Throws UsageError if this is not a run directory. */
 export async function readSavedPlan(path: string): Promise<PlanSummary> {
   return (await readRunJson(path)).plan as unknown as PlanSummary;
 }
 
-/** Reads only the assertions. Throws UsageError if this is not a run folder. */
+/** Reads only the assertions. Throws UsageError if this is not a run directory. */
 export async function readSavedAssertions(path: string): Promise<readonly Assertion[]> {
   return (await readRunJson(path)).assertions ?? [];
 }
 
 export type SavedRun = Awaited<ReturnType<typeof readSavedRun>>;
 
-/** Throws UsageError if this is not a run folder, HistoryFileError if its history is malformed. */
+/** Throws UsageError if this is not a run directory, HistoryFileError if its history is malformed. */
 export async function readSavedRun(path: string) {
   const { verdict, completed, interrupted, ...run } = await readRunJson(path);
   const { history, truncated } = await readRecorded(await fileInFolder(path, 'history.jsonl'));
@@ -110,9 +110,9 @@ export async function readSavedRun(path: string) {
     history,
     /** The run did not complete, or the last line of its history is incomplete. */
     partial: completed !== true || truncated !== undefined,
-    /** The user stopped the run. It was judged nevertheless. Earlier versions recorded it only in the verdict. */
+    /** The user stopped the run. It was checked nevertheless. Earlier versions recorded it only in the verdict. */
     interrupted: interrupted ?? verdict?.conclusion === 'interrupted',
-    /** The run was not judged: it is still in progress, or its controller was killed. */
+    /** The run was not checked: it is still in progress, or its controller was killed. */
     cutOff: completed !== true && verdict === undefined,
   };
 }
@@ -128,8 +128,8 @@ async function readRunJson(folder: string): Promise<v.InferOutput<typeof runSche
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT')
       throw new UsageError(`${folder}: its run.json cannot be read (${error.code})`);
-    const found = existsSync(folder) ? 'has no run.json, so it is not a run folder' : 'does not exist';
-    throw new UsageError(`${folder}: ${found}; give a run folder or a history file`);
+    const found = existsSync(folder) ? 'has no run.json, so it is not a run directory' : 'does not exist';
+    throw new UsageError(`${folder}: ${found}; give a run directory or a history file`);
   });
   let json: unknown;
   try {

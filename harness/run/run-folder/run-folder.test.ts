@@ -23,7 +23,7 @@ afterEach(async () => {
   rmSync(disk, { recursive: true, force: true });
 });
 
-describe('the run folder', () => {
+describe('the run directory', () => {
   it('reports a full disk, keeps the history in memory, and writes it when there is space', (context) => {
     if (!isMounted) {
       process.stderr.write('NOT TESTED: a disk that fills up: only root can mount a small one\n');

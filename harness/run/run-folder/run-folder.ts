@@ -1,4 +1,4 @@
-// Writes the run folder: the plan first, the history as it grows, and the results last. After a `kill -9` of the controller everything up to the
+// Writes the run directory: the plan first, the history as it grows, and the results last. After a `kill -9` of the controller everything up to the
 // last flush is kept.
 
 import { appendFileSync, closeSync, mkdirSync, openSync, statSync, writeSync } from 'node:fs';
@@ -112,9 +112,12 @@ export function makeRunFolder(root: string, name: string, startedAt: Date): stri
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === 'EEXIST' && attempt < 100) continue;
       const why = (error as NodeJS.ErrnoException).code ?? (error as Error).message;
-      throw new EnvironmentError(`cannot make the run folder ${path} (${why}); --out names another place`, {
-        cause: error,
-      });
+      throw new EnvironmentError(
+        `cannot make the run directory ${path} (${why}); --out names another place`,
+        {
+          cause: error,
+        },
+      );
     }
   }
 }
@@ -128,7 +131,7 @@ export interface ReportFolder {
   write(path: string, content: ReportContent): Promise<void>;
 }
 
-/** An existing run folder. Its history is not changed. */
+/** An existing run directory. Its history is not changed. */
 export function openRunFolder(path: string): ReportFolder {
   const folder = resolve(path);
   return {
@@ -136,7 +139,7 @@ export function openRunFolder(path: string): ReportFolder {
     async write(file, content) {
       const target = resolve(folder, file);
       if (!target.startsWith(folder + sep))
-        throw new Error(`a report wants to write outside its run folder: ${file}`);
+        throw new Error(`a report wants to write outside its run directory: ${file}`);
       await mkdir(dirname(target), { recursive: true });
       // Renamed when complete, so that an incomplete page does not replace another.
       try {

@@ -9,7 +9,7 @@ import { exitCodes } from '../exit-codes.ts';
 
 const shared = workerData as Int32Array;
 const ownFiles = new URL('../../../', import.meta.url).href;
-const advice = '`faultline check` with its run folder judges what was recorded';
+const advice = '`faultline check` with its run directory checks what was recorded';
 let seen = -1;
 let stuckSeconds = 0;
 

@@ -6,7 +6,7 @@ import { numbers, table } from '../table.ts';
 import { browsePage } from './browse-page.ts';
 
 export interface FoundFile {
-  /** The path relative to the run folder, with slashes. */
+  /** The path relative to the run directory, with slashes. */
   readonly path: string;
   readonly bytes: number;
 }

@@ -7,7 +7,7 @@ import { browsePage } from './browse-page.ts';
 
 /** The content of one message of the stream, as JSON. */
 export type LiveFigures = Awaited<ReturnType<LiveRun['figures']>> & {
-  /** Since the last write to the run folder. */
+  /** Since the last write to the run directory. */
   readonly quietSeconds: number;
   /** The run has ended, and no message follows. */
   readonly ended: boolean;

@@ -19,7 +19,7 @@ import { type Content, type Html, html, prose } from '../escape.ts';
 import { badge, validityLooks } from '../icons.ts';
 import { table } from '../table.ts';
 
-/** Undefined if there was no such violation, or nothing could be judged. */
+/** Undefined if there was no such violation, or nothing could be checked. */
 export function consistencySection({ consistency }: CheckResult, history: History): Html | undefined {
   if (consistency?.guarantees === undefined) return undefined;
   const { staleReads, convergence } = consistency;
@@ -38,8 +38,8 @@ function guaranteeTable(verdicts: GuaranteeVerdicts): Html {
       const { verdict, reason } = verdicts[each];
       return [
         capitalized(guaranteeNames[each]),
-        badge({ ...looks[verdict], word: verdict === 'unknown' ? 'not judged' : verdict }),
-        html`${guaranteeMeanings[each]}${reason === undefined ? undefined : html` <span class="quiet">Not judged, because ${prose(reason)}.</span>`}`,
+        badge({ ...looks[verdict], word: verdict === 'unknown' ? 'not checked' : verdict }),
+        html`${guaranteeMeanings[each]}${reason === undefined ? undefined : html` <span class="quiet">Not checked, because ${prose(reason)}.</span>`}`,
       ];
     }),
     { stacked: true, captioned: false },
@@ -70,8 +70,8 @@ ${table(
 )}`;
 }
 
-function convergenceText({ judged, apart }: Convergence, history: History): string {
-  const objects = plural(judged, 'object');
+function convergenceText({ judged: checked, apart }: Convergence, history: History): string {
+  const objects = plural(checked, 'object');
   if (apart.length === 0)
     return `After the last write and the last fault, all nodes returned the same for ${objects}.`;
   const names = apart.slice(0, 10).map(({ key, reads }) => {

@@ -37,7 +37,7 @@ export function reproduceSection({ run }: RunView): Html {
   const check = (file: string) => `faultline check ${file} --model ${model}`;
   const ofRun = {
     'Run the test again': plan.command,
-    'Check the recorded history again, in the run folder': 'faultline check .',
+    'Check the recorded history again, in the run directory': 'faultline check .',
     'With this file only: save history.jsonl and check it': check('history.jsonl'),
     'Check only the operations of the violation': result.counterexamples ? check('counterexample.jsonl') : '',
   };

@@ -72,7 +72,7 @@ export interface WatchedPlan {
 }
 
 export interface TrialOptions extends Pick<FaultContext, 'happened' | 'step'> {
-  /** Root of run folders. */
+  /** Root of run directories. */
   readonly out?: string;
   /** Replaces the calls and faults that the trial draws. */
   readonly scenario?: Scenario | undefined;

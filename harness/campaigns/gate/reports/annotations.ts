@@ -2,7 +2,7 @@
 // last one of each says how many there are.
 
 import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
-import type { GateVerdict, JudgedCell } from '../conclude-gate.ts';
+import type { CellOutcome, GateVerdict } from '../conclude-gate.ts';
 import { cellName, explanationOf } from './cell-groups.ts';
 
 const maxAnnotations = 10;
@@ -11,7 +11,7 @@ type Level = 'error' | 'warning' | 'notice';
 
 /** Lines for the standard output of the step. */
 export function annotations({ cells, notes, conclusion, part, sentence }: GateVerdict): readonly string[] {
-  const about = (level: Level, ...states: readonly JudgedCell['state'][]): readonly string[] =>
+  const about = (level: Level, ...states: readonly CellOutcome['state'][]): readonly string[] =>
     cells
       .filter(({ state }) => states.includes(state))
       .map((each) => annotation(level, cellName(each.cell), explanationOf(each).join('\n')));

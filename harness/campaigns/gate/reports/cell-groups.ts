@@ -4,24 +4,24 @@ import { plural } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { faultsText } from '../../../run/nemesis/process/version-pair.ts';
-import { countsText, type JudgedCell } from '../conclude-gate.ts';
+import { type CellOutcome, countsText } from '../conclude-gate.ts';
 import type { Cell } from '../gate.ts';
 
 /** Cells that differ only in their seed, for tables with a row for each combination. */
 export interface CellGroup {
   /** Such as `register on etcd`, its environment, its faults, and how many of its cells had which result. */
   readonly texts: readonly [title: string, environment: string, faults: string, results: string];
-  readonly cells: readonly JudgedCell[];
+  readonly cells: readonly CellOutcome[];
 }
 
-export function cellGroups(cells: readonly JudgedCell[]): readonly CellGroup[] {
+export function cellGroups(cells: readonly CellOutcome[]): readonly CellGroup[] {
   // Cells with other minor flags are another group.
   const groups = groupBy(cells, ({ cell: { test, workload, system, environment, faults, words } }) => {
     const flags = words.filter((_, i) => words[i - 1] !== '--seed');
     return JSON.stringify([test, workload, system, environment, faults, flags]);
   });
   return [...groups.values()].map((group) => {
-    const { cell } = group[0] as JudgedCell;
+    const { cell } = group[0] as CellOutcome;
     return { texts: [titleOf(cell), cell.environment, faultsOf(cell), countsText(group)], cells: group };
   });
 }
@@ -41,7 +41,7 @@ export function cellName(cell: Cell): string {
 }
 
 /** The sentence of the run, and what else explains the state of the cell. */
-export function explanationOf({ attempt, state, note, retries }: JudgedCell): readonly string[] {
+export function explanationOf({ attempt, state, note, retries }: CellOutcome): readonly string[] {
   return [
     attempt?.sentence ?? state,
     ...(note === undefined ? [] : [note]),

@@ -2,7 +2,7 @@
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
 import { defined } from '../../../core/defined.ts';
-import type { GateVerdict, JudgedCell } from '../conclude-gate.ts';
+import type { CellOutcome, GateVerdict } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
 import { commandOf, explanationOf } from './cell-groups.ts';
@@ -14,10 +14,10 @@ export function gateJunit(gate: Gate, { cells, part }: GateVerdict): string {
   );
 }
 
-function caseOf(judged: JudgedCell, { startedAt, results, ended }: Gate): RunCase {
-  const { cell, attempt } = judged;
+function caseOf(checked: CellOutcome, { startedAt, results, ended }: Gate): RunCase {
+  const { cell, attempt } = checked;
   const attempts = results[cell.name]?.attempts ?? [];
-  const trouble = troubleOf(judged, ended);
+  const trouble = troubleOf(checked, ended);
   return {
     ...cell,
     startedAt,
@@ -29,14 +29,14 @@ function caseOf(judged: JudgedCell, { startedAt, results, ended }: Gate): RunCas
       report: attempt?.folder === undefined ? undefined : `${attempt.folder}/report.html`,
       image: attempt?.image,
     }),
-    output: explanationOf(judged).slice(1).join('\n'),
+    output: explanationOf(checked).slice(1).join('\n'),
   };
 }
 
 const kinds = { violation: 'failure', 'missed-limit': 'failure', expected: 'skipped' } as const;
 
-function troubleOf(judged: JudgedCell, ended: Gate['ended']): RunCase['trouble'] {
-  const { cell, state, attempt, note } = judged;
+function troubleOf(checked: CellOutcome, ended: Gate['ended']): RunCase['trouble'] {
+  const { cell, state, attempt, note } = checked;
   if (state === 'valid') return undefined;
   if (attempt === undefined) {
     const isOnPurpose = ended === 'budget' || ended === 'failure';
@@ -44,13 +44,13 @@ function troubleOf(judged: JudgedCell, ended: Gate['ended']): RunCase['trouble']
     return { kind: isOnPurpose ? 'skipped' : 'error', message, text: message };
   }
   const text = [
-    ...explanationOf(judged),
+    ...explanationOf(checked),
     ...attempt.violations.map(
       ({ key, sentence }) => `- ${key === undefined ? '' : `key ${key}: `}${sentence}`,
     ),
     ...(attempt.folder === undefined ? [] : [`Report: ${attempt.folder}/report.html`]),
     `Repeat: ${commandOf(cell)}`,
-    ...entryLines(judged.entries).map((line) => `To accept it, add to expectedViolations: ${line}`),
+    ...entryLines(checked.entries).map((line) => `To accept it, add to expectedViolations: ${line}`),
   ].join('\n');
   const message = state === 'violation' ? attempt.sentence : (note ?? attempt.sentence);
   return { kind: kinds[state as keyof typeof kinds] ?? 'error', message, text };

@@ -11,10 +11,10 @@ import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { durationText } from '../../../plan/duration.ts';
 import {
+  type CellOutcome,
   type CellState,
   type GateVerdict,
   imagesOf,
-  type JudgedCell,
   troubledCells,
 } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
@@ -85,7 +85,7 @@ function unitsOf({ isRepetition }: Gate): string {
   return isRepetition === true ? 'Runs' : 'Cells';
 }
 
-function cellTable(cells: readonly JudgedCell[]): Html {
+function cellTable(cells: readonly CellOutcome[]): Html {
   return table(
     'Runs by combination',
     ['Test', 'Environment', 'Faults', 'Result', 'Runs'].map((title) => ({ title })),
@@ -98,7 +98,7 @@ function cellTable(cells: readonly JudgedCell[]): Html {
   );
 }
 
-function cellLink({ cell, state, attempt }: JudgedCell): Html {
+function cellLink({ cell, state, attempt }: CellOutcome): Html {
   const look = looks[state];
   const word = `seed ${cell.seed}${state === 'valid' ? '' : `: ${look.word}`}`;
   const shown = badge({ ...look, word });
@@ -112,12 +112,12 @@ function reportOf(folder: string): string {
   return `${folder.split('/').map(encodeURIComponent).join('/')}/report.html`;
 }
 
-function troubleOf(judged: JudgedCell): Html {
-  const { cell, state, attempt } = judged;
+function troubleOf(checked: CellOutcome): Html {
+  const { cell, state, attempt } = checked;
   return html`<h3>${badge(looks[state])} ${prose(cellName(cell))}</h3>
-${explanationOf(judged).map((line) => html`<p>${prose(shortened(line, 2_000))}</p>`)}
+${explanationOf(checked).map((line) => html`<p>${prose(shortened(line, 2_000))}</p>`)}
 ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Report of this run</a></p>`}
-${commandBlock(commandOf(cell))}${entryLines(judged.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}`;
+${commandBlock(commandOf(cell))}${entryLines(checked.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}`;
 }
 
 function policyTable({ policy }: Gate): Html | undefined {

@@ -7,7 +7,7 @@ import {
   verdictIcons,
 } from '../../../../reports/files/markdown-text.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
-import { type GateVerdict, imagesOf, type JudgedCell, troubledCells } from '../conclude-gate.ts';
+import { type CellOutcome, type GateVerdict, imagesOf, troubledCells } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
 
@@ -30,13 +30,13 @@ export function gateSummary({ conclusion, sentence, cells, findings, notes }: Ga
   ]);
 }
 
-function cellParts(judged: JudgedCell): readonly string[] {
+function cellParts(checked: CellOutcome): readonly string[] {
   const icon = { violation: '❌', 'missed-limit': '❌', expected: '✅' } as const;
   return [
-    `### ${icon[judged.state as keyof typeof icon] ?? '❔'} ${escapedMarkdown(cellName(judged.cell))}`,
-    ...explanationOf(judged).map((line) => escapedMarkdown(shortened(line, 2_000))),
-    `Repeat: ${inCode(commandOf(judged.cell))}`,
-    ...entryLines(judged.entries).map(
+    `### ${icon[checked.state as keyof typeof icon] ?? '❔'} ${escapedMarkdown(cellName(checked.cell))}`,
+    ...explanationOf(checked).map((line) => escapedMarkdown(shortened(line, 2_000))),
+    `Repeat: ${inCode(commandOf(checked.cell))}`,
+    ...entryLines(checked.entries).map(
       (line) => `To accept it, add to \`expectedViolations\`: ${inCode(line)}`,
     ),
   ];

@@ -3,7 +3,7 @@
 
 import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import { type GateVerdict, type JudgedCell, troubledCells } from '../conclude-gate.ts';
+import { type CellOutcome, type GateVerdict, troubledCells } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
 
@@ -27,7 +27,7 @@ export function gateText(verdict: GateVerdict, folder: string): string {
 }
 
 /** A row that is too long for the line continues on the next one. */
-function tableLines(cells: readonly JudgedCell[]): readonly string[] {
+function tableLines(cells: readonly CellOutcome[]): readonly string[] {
   const rows = cellGroups(cells).map(({ texts }) => texts);
   const widths = [0, 1, 2].map((i) => Math.min(30, Math.max(...rows.map((row) => row[i]?.length ?? 0))));
   return rows.flatMap((row) => {
@@ -38,13 +38,13 @@ function tableLines(cells: readonly JudgedCell[]): readonly string[] {
   });
 }
 
-function cellLines(judged: JudgedCell, folder: string): readonly string[] {
-  const { cell, attempt } = judged;
+function cellLines(checked: CellOutcome, folder: string): readonly string[] {
+  const { cell, attempt } = checked;
   return [
     wrappedText(`${cellName(cell)}:`, width),
-    ...explanationOf(judged).map((line) => wrappedText(`  ${safeLine(shortened(line, 400))}`, width)),
+    ...explanationOf(checked).map((line) => wrappedText(`  ${safeLine(shortened(line, 400))}`, width)),
     ...(attempt?.folder === undefined ? [] : [`  Report: ${folder}/${attempt.folder}/report.html`]),
     `  Repeat: ${commandOf(cell)}`,
-    ...entryLines(judged.entries).map((line) => `  To accept it, add to expectedViolations: ${line}`),
+    ...entryLines(checked.entries).map((line) => `  To accept it, add to expectedViolations: ${line}`),
   ];
 }

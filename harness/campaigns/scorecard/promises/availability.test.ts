@@ -30,7 +30,7 @@ it.each([
   ['broken', 'the rate did not come back', 'valid', [round, stuck, outage]],
 ] as const)('is %s if %s', (standing, _reason, conclusion, rounds) => {
   const result: ExperimentResult = { name: 'availability-kill', conclusion, sentence: '', rounds };
-  expect(availability.judge([result]).standing).toBe(standing);
+  expect(availability.assess([result]).standing).toBe(standing);
 });
 
 it('shows nothing about a bound that an overloaded machine has broken', () => {
@@ -41,7 +41,7 @@ it('shows nothing about a bound that an overloaded machine has broken', () => {
     rounds: [stuck, outage],
     overload: 'this machine is overloaded',
   };
-  expect(measured(availability).judge([result])).toMatchObject({
+  expect(measured(availability).assess([result])).toMatchObject({
     standing: 'not-shown',
     sentence: expect.stringMatching(/^this machine is overloaded, and in 1 of 1 round/),
   });

@@ -37,7 +37,7 @@ export const availability: PromiseType = {
     ...randomSchedules('availability', ['liveness'], isShort, setting),
     ...(hasFewRounds(isShort, setting) ? [inOneRun] : faults.map(inItsOwnRun)),
   ],
-  judge: judgeRounds,
+  assess: assessRounds,
 };
 
 const inOneRun: Experiment = {
@@ -65,7 +65,7 @@ function withoutMajority(fault: FaultName, nodes: readonly string[]): readonly F
   return roundsOf(fault, [fault === 'partition' ? nodes.map((node) => [node]) : 'majority'], majority);
 }
 
-function judgeRounds(results: readonly ExperimentResult[]): Assessment {
+function assessRounds(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds);
   const [kept, lost] = [
     rounds.filter((round) => round.hasMajority),
@@ -90,7 +90,7 @@ function judgeRounds(results: readonly ExperimentResult[]): Assessment {
     };
   const progress = lost.reduce((sum, { withoutMajority }) => sum + withoutMajority, 0);
   if (progress > 0) {
-    // Progress is no lack of availability. Whether it was safe is judged by the history.
+    // Progress is no lack of availability. Whether it was safe is checked by the history.
     const sentence = `${plural(progress, 'operation')} succeeded without a majority`;
     return { standing: 'not-shown', sentence, plot };
   }

@@ -3,7 +3,7 @@
 import { plural } from '../../../../reports/text/safe-text.ts';
 import type { Assessment, ExperimentResult, PromiseType } from '../scorecard.ts';
 
-/** The judgement where a run found a violation or came to no verdict; undefined: all are valid. */
+/** The check where a run found a violation or came to no verdict; undefined: all are valid. */
 export function troubleIn(results: readonly ExperimentResult[]): Assessment | undefined {
   const violations = results.filter(({ conclusion }) => conclusion === 'violation');
   const [first] = violations;
@@ -26,7 +26,7 @@ export function unmeasuredIn(results: readonly ExperimentResult[]): Assessment |
   );
 }
 
-/** A fault that cannot be asked for is named, and the promise is judged by the others. */
+/** A fault that cannot be asked for is named, and the promise is checked by the others. */
 export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
   const made = results.filter(({ conclusion }) => conclusion !== 'refused');
@@ -40,8 +40,8 @@ export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
 
 /** For promises that runs with a violation cannot show: the violation itself counts as one of safety alone. */
 export function shownIfSafe(results: readonly ExperimentResult[]): Assessment {
-  const judgement = safeUnderAll(results);
-  if (judgement.standing !== 'broken') return judgement;
+  const assessment = safeUnderAll(results);
+  if (assessment.standing !== 'broken') return assessment;
   return { standing: 'not-shown', sentence: 'a run is not safe, see the promise on safety' };
 }
 
@@ -64,11 +64,11 @@ function reasons(results: readonly ExperimentResult[]): string {
 export function measured(promise: PromiseType): PromiseType {
   return {
     ...promise,
-    judge(results) {
-      const judgement = promise.judge(results);
+    assess(results) {
+      const assessment = promise.assess(results);
       const { overload } = results.find((result) => result.overload !== undefined) ?? {};
-      if (judgement.standing !== 'broken' || overload === undefined) return judgement;
-      return { ...judgement, standing: 'not-shown', sentence: `${overload}, and ${judgement.sentence}` };
+      if (assessment.standing !== 'broken' || overload === undefined) return assessment;
+      return { ...assessment, standing: 'not-shown', sentence: `${overload}, and ${assessment.sentence}` };
     },
   };
 }

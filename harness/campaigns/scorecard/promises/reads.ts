@@ -46,7 +46,7 @@ export const reads: PromiseType = {
       ...(others.length === 0 ? [] : [speed([system, ...others], setting)]),
     ];
   },
-  judge: judgeReads,
+  assess: assessReads,
 };
 
 /** All at the same time, each on nodes of its own. */
@@ -66,9 +66,9 @@ function speed(names: readonly string[], { system, environment, seed }: Setting)
   };
 }
 
-function judgeReads([first, ...others]: readonly ExperimentResult[]): Assessment {
-  const judgement = shownIfSafe(first === undefined ? [] : [first]);
-  if (judgement.standing === 'not-shown') return judgement;
+function assessReads([first, ...others]: readonly ExperimentResult[]): Assessment {
+  const assessment = shownIfSafe(first === undefined ? [] : [first]);
+  if (assessment.standing === 'not-shown') return assessment;
   const loads = others.flatMap(({ conclusion, loads: all = [] }) => (hasVerdict(conclusion) ? all : []));
   const weak = others.filter(({ name }) => name !== 'reads-speed');
   const rates = (group: number) =>

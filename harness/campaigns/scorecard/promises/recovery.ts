@@ -28,7 +28,7 @@ export const recovery: PromiseType = {
           experiment('snapshot', () => ['all', 'all', 'all', 'all', 'all']),
           experiment('membership', () => ['primaries', 'one', 'one', 'primaries', 'one']),
         ],
-  judge: judgeRecovery,
+  assess: assessRecovery,
 };
 
 /** The rolling restart comes last: each node replays what it has missed. */
@@ -67,7 +67,7 @@ const labelsOfAll: Readonly<Record<string, string>> = {
   kill: 'all nodes killed, log replayed',
 };
 
-function judgeRecovery(results: readonly ExperimentResult[]): Assessment {
+function assessRecovery(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds);
   const plot: Plot = {
     title: 'Time from the restart until every node served again, by round',
@@ -83,8 +83,8 @@ function judgeRecovery(results: readonly ExperimentResult[]): Assessment {
     const sentence = `not every node served again within ${msText(down.healthyMs)} after ${stuck.fault} (${stuck.target})`;
     return { standing: 'broken', sentence, plot };
   }
-  const judgement = shownIfSafe(results);
-  if (judgement.standing === 'not-shown') return judgement;
+  const assessment = shownIfSafe(results);
+  if (assessment.standing === 'not-shown') return assessment;
   const whole = rounds
     .filter(({ hasMajority }) => !hasMajority)
     .flatMap(({ repair }) => repair.firstMs ?? []);

@@ -21,7 +21,7 @@ const ofTransactions = { transactions: 'append', locks: 'lock' };
 
 const name = 'safety';
 
-/** Judges the runs of the other promises too: a violation counts here, whatever the run measures. */
+/** Checks the runs of the other promises too: a violation counts here, whatever the run measures. */
 export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
   name,
   title: 'Safe under every fault',
@@ -42,7 +42,7 @@ export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
       ),
   ],
   // The other promises report why their runs came to no verdict.
-  judge: (results) =>
+  assess: (results) =>
     safeUnderAll(
       results.filter(
         (each) => each.name.startsWith(name) || ['valid', 'violation'].includes(each.conclusion),

@@ -31,5 +31,5 @@ it.each([
     rounds: [],
     loads,
   };
-  expect(scaling.judge([result]).standing).toBe(standing);
+  expect(scaling.assess([result]).standing).toBe(standing);
 });

@@ -31,7 +31,7 @@ const MIN_KEPT = 0.8;
 const MIN_GROWTH = 2;
 /** The rate when all nodes serve, compared with that of one. */
 const MIN_GAIN = 1.2;
-/** The share of processor time from which on the machine is the limit. */
+/** The share of CPU time from which on the machine is the limit. */
 const BUSY = 0.9;
 
 export const scaling: PromiseType = {
@@ -64,7 +64,7 @@ export const scaling: PromiseType = {
         : []),
     ]).flat();
   },
-  judge: judgeScaling,
+  assess: assessScaling,
 };
 
 function experiment(
@@ -111,7 +111,7 @@ function reading(ms: number, nodes: number): readonly LoadPhase[] {
   ];
 }
 
-function judgeScaling(results: readonly ExperimentResult[]): Assessment {
+function assessScaling(results: readonly ExperimentResult[]): Assessment {
   const main = results.filter(({ name }) => name.startsWith('scaling-clients'));
   const trouble = unmeasuredIn(main.length === 0 ? [] : [...main, ...results.filter(isMade)]);
   if (trouble !== undefined) return trouble;

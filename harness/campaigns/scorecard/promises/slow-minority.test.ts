@@ -3,14 +3,14 @@ import type { ExperimentResult, Round } from '../scorecard.ts';
 import { slowMinority } from './slow-minority.ts';
 
 /** Ratios of the median latency and of the 99th percentile in each round. */
-function judged(medians: readonly number[], percentiles: readonly number[]) {
+function checked(medians: readonly number[], percentiles: readonly number[]) {
   const healthy = { perSecond: 1_000, p50Ms: 1, p99Ms: 1 };
   const rounds = medians.map((p50Ms, i) => {
     const faulty = { perSecond: 1_000, p50Ms, p99Ms: percentiles[i] };
     return { fault: 'slow', hitLeader: false, healthy, faulty } as unknown as Round;
   });
   const result: ExperimentResult = { name: 'slow-minority-slow', conclusion: 'valid', sentence: '', rounds };
-  return slowMinority.judge([result]).standing;
+  return slowMinority.assess([result]).standing;
 }
 
 const calm = [1, 1.1, 1, 1.1, 1];
@@ -21,7 +21,7 @@ it.each([
   ['not-shown', calm, [2, 1.6, 1.5, 1.3, 1.9]],
   ['broken', calm, [4, 4.4, 5.3, 4.8, 4.5]],
 ])('is %s with these ratios: %j, %j', (standing, medians, percentiles) => {
-  expect(judged(medians, percentiles)).toBe(standing);
+  expect(checked(medians, percentiles)).toBe(standing);
 });
 
 it.each([
@@ -37,7 +37,7 @@ it.each([
     faulty: i === 0 ? steady : { perSecond: 0 },
   })) as unknown as readonly Round[];
   const result: ExperimentResult = { name: 'slow-minority-slow', conclusion: 'valid', sentence: '', rounds };
-  expect(slowMinority.judge([result]).standing).toBe('broken');
+  expect(slowMinority.assess([result]).standing).toBe('broken');
 });
 
 it('is broken if one of several faults slows the rest', () => {
@@ -52,5 +52,5 @@ it('is broken if one of several faults slows the rest', () => {
     } as const;
   };
   const results = [resultWith('slow-cpu', speed, 7), resultWith('slow', { ...speed, perSecond: 500 }, 3)];
-  expect(slowMinority.judge(results).standing).toBe('broken');
+  expect(slowMinority.assess(results).standing).toBe('broken');
 });

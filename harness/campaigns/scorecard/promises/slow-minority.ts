@@ -35,7 +35,7 @@ export const slowMinority: PromiseType = {
           brief,
         ),
     })),
-  judge: judgeSpeed,
+  assess: assessSpeed,
 };
 
 /** A round without a success counts as one operation that lasted as long as the fault. */
@@ -44,7 +44,7 @@ function speedUnderFault({ faulty, interruptionMs }: Round): Speed {
   return { perSecond: 1_000 / interruptionMs, p50Ms: interruptionMs, p99Ms: interruptionMs };
 }
 
-function judgeSpeed(results: readonly ExperimentResult[]): Assessment {
+function assessSpeed(results: readonly ExperimentResult[]): Assessment {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
   const trouble = unmeasuredIn(
     refused.length === results.length ? refused : results.filter((each) => !refused.includes(each)),
@@ -52,10 +52,10 @@ function judgeSpeed(results: readonly ExperimentResult[]): Assessment {
   if (trouble !== undefined) return trouble;
   // A leader is no part of the rest.
   const followers = results.map(({ rounds }) => rounds.filter(({ hitLeader }) => !hitLeader));
-  // Each fault is judged alone: one without an effect must not hide that of another.
-  const judged = followers.filter((rounds) => rounds.length >= MIN_ROUNDS).map(compareRounds);
+  // Each fault is checked alone: one without an effect must not hide that of another.
+  const checked = followers.filter((rounds) => rounds.length >= MIN_ROUNDS).map(compareRounds);
   const worst = (['broken', 'not-shown', 'held'] as const)
-    .map((standing) => judged.find((each) => each.standing === standing))
+    .map((standing) => checked.find((each) => each.standing === standing))
     .find((each) => each !== undefined);
   if (worst === undefined)
     return { standing: 'not-shown', sentence: 'the slow node was the leader in most rounds' };
@@ -63,7 +63,7 @@ function judgeSpeed(results: readonly ExperimentResult[]): Assessment {
   const unsure = worst.standing === 'not-shown' ? '. The rounds differ too much to tell' : '';
   const groups = measures.map(({ label }) => ({
     label,
-    values: judged.flatMap((each) => each.groups.find((group) => group.label === label)?.values ?? []),
+    values: checked.flatMap((each) => each.groups.find((group) => group.label === label)?.values ?? []),
   }));
   return {
     standing: worst.standing,

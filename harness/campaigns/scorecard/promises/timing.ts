@@ -44,10 +44,10 @@ export const timing: PromiseType = {
         ),
     },
   ],
-  judge: judgeTiming,
+  assess: assessTiming,
 };
 
-function judgeTiming(results: readonly ExperimentResult[]): Assessment {
+function assessTiming(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds).filter(({ fault }) => fault !== 'partition');
   const plot: Plot = {
     title: 'Longest time without a success while the fault was in force, by round',

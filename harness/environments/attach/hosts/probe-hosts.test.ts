@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Expectation } from '../../../../docker/links/link-evidence.ts';
-import { type HostProbe, judgeHostProbe } from './probe-hosts.ts';
+import { checkHostProbe, type HostProbe } from './probe-hosts.ts';
 
 const seen = (outcome: HostProbe['greeting']['outcome'], hit = 0, arrived = 0): HostProbe => ({
   greeting: { outcome, ms: 7 },
@@ -17,6 +17,6 @@ test.each<[Expectation['kind'], HostProbe, HostProbe]>([
   ['pass', seen('silent', 0, 2), seen('silent')],
   ['pass both ways', seen('answered'), seen('silent', 0, 2)],
 ])('%s is confirmed by what was seen, and not without it', (kind, confirming, other) => {
-  expect(judgeHostProbe({ kind } as Expectation, confirming).isExpected).toBe(true);
-  expect(judgeHostProbe({ kind } as Expectation, other).isExpected).toBe(false);
+  expect(checkHostProbe({ kind } as Expectation, confirming).isExpected).toBe(true);
+  expect(checkHostProbe({ kind } as Expectation, other).isExpected).toBe(false);
 });

@@ -47,7 +47,7 @@ export function probeHosts(
           hit: rise(linkName(link)),
           arrived: rise(probesOf(trafficName(link))),
         } satisfies HostProbe;
-        return [linkName(link), judgeHostProbe(expected, seen)];
+        return [linkName(link), checkHostProbe(expected, seen)];
       }),
     );
   };
@@ -61,7 +61,7 @@ export interface HostProbe {
   readonly arrived: number;
 }
 
-export function judgeHostProbe(expected: Expectation, { greeting, hit, arrived }: HostProbe): ProbeVerdict {
+export function checkHostProbe(expected: Expectation, { greeting, hit, arrived }: HostProbe): ProbeVerdict {
   const { outcome, ms } = greeting;
   const words = {
     answered: `answered in ${ms} ms`,

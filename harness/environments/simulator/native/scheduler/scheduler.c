@@ -28,7 +28,7 @@
 enum {
   SYSCALL_STOP = SIGTRAP | 0x80,
   CALLS_BETWEEN_MESSAGES = 64,
-  TICKS_PER_SECOND = 100, // of processor time in /proc
+  TICKS_PER_SECOND = 100, // of CPU time in /proc
   PAUSE = 250,            // milliseconds between looks at the running thread
   SHORT_PAUSE = 20,
   MAX_KERNEL_WAIT = 10000,
@@ -85,7 +85,7 @@ static bool isPatient(const Thread *thread) {
   return interruptions == 0 || isController(thread);
 }
 
-/** Processor time counts, not the clock: a busy machine must not change the run. */
+/** CPU time counts, not the clock: a busy machine must not change the run. */
 static bool isTooLong(const Thread *thread, const Watch *watch) {
   return watch->spent > (isPatient(thread) ? (unsigned long)maxLoopSeconds * TICKS_PER_SECOND : 0);
 }

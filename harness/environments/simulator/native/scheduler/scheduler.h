@@ -19,7 +19,7 @@ extern Thread *pinned;
 extern int interruptions;
 extern const Machine *firstInterrupted;
 extern bool wasSignalledFromOutside;
-/** Seconds of processor time after which such a loop is interrupted. */
+/** Seconds of CPU time after which such a loop is interrupted. */
 extern int maxLoopSeconds;
 
 /** Ends the run if the controller has not waited for so long. Other programs may hang, which a test is to find. */

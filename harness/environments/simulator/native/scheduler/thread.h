@@ -96,7 +96,7 @@ struct Thread {
   int signal; // is delivered when it goes on
   bool yields, mayEnd;
   Pace pace;
-  unsigned long loopTime; // processor time of its interrupted turns since its last call
+  unsigned long loopTime; // CPU time of its interrupted turns since its last call
   u64 clearTid;           // an address that the kernel clears, and whose waiters wake, when the thread ends
 };
 

@@ -1,11 +1,11 @@
-// Judges transactions of lists at all isolation levels.
+// Checks transactions of lists at all isolation levels.
 
 import { weakestBrokenBy } from '../anomalies.ts';
 import { components, type Graph, PROCESS, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';
 import { canSeparate } from '../graph/separate-writers.ts';
 import { type CycleEdge, shortestCycle } from '../graph/shortest-cycle.ts';
 import { withoutAdjacentRw } from '../graph/without-adjacent-rw.ts';
-import type { IsolationAnalysis, LevelCycle } from '../judgement.ts';
+import type { IsolationAnalysis, LevelCycle } from '../isolation-analysis.ts';
 import { type Level, LevelVerdicts } from '../levels.ts';
 import { keepsWeakLevel } from '../registers/keeps-weak-level.ts';
 import type { TransactionTable } from '../transaction-table.ts';
@@ -24,15 +24,15 @@ const dependencies = writes | WR | RW;
 /** More transactions are not searched for an order of their blind writes where the replay finds none. */
 const maxForSeparation = 50_000;
 
-export function judgeLists(
+export function checkLists(
   table: TransactionTable,
   versions: ListVersions = listVersions(table),
   isOver = (): boolean => false,
 ): IsolationAnalysis {
-  return new ListJudge(table, versions).judge(isOver);
+  return new ListChecker(table, versions).check(isOver);
 }
 
-class ListJudge {
+class ListChecker {
   readonly #table: TransactionTable;
   readonly #versions: ListVersions;
   readonly #verdicts = new LevelVerdicts();
@@ -46,40 +46,40 @@ class ListJudge {
   }
 
   /** `isOver` is polled between passes over the table. */
-  judge(isOver: () => boolean): IsolationAnalysis {
+  check(isOver: () => boolean): IsolationAnalysis {
     const { anomalies } = this.#versions;
     for (const name of anomalies.names) {
       for (const level of weakestBrokenBy[name]) this.#verdicts.set(level, 'broken');
     }
-    const judgement = {
+    const analysis = {
       table: this.#table,
       verdicts: this.#verdicts,
       anomalies,
       cycles: this.#cycles,
       writeOf: (edge: CycleEdge) => this.#writeOf(edge),
     };
-    const late = { ...judgement, isOutOfTime: true, reason: 'the time for the check ended' };
+    const late = { ...analysis, isOutOfTime: true, reason: 'the time for the check ended' };
     if (isOver()) return late;
     if (isProof(this.#serial, true) && anomalies.names.length === 0) {
       this.#verdicts.set('strict-serializable', 'holds');
-      return { ...judgement, order: this.#serial.order };
+      return { ...analysis, order: this.#serial.order };
     }
     const passes = [
-      () => this.#judgeUntimed(),
-      () => this.#judgeTimed('strong-session-snapshot-isolation', { snapshots: true, sessions: true }),
-      () => this.#judgeTimed('strong-snapshot-isolation', { snapshots: true }, true),
-      () => this.#judgeTimed('strong-session-serializable', { sessions: true }),
+      () => this.#checkUntimed(),
+      () => this.#checkTimed('strong-session-snapshot-isolation', { snapshots: true, sessions: true }),
+      () => this.#checkTimed('strong-snapshot-isolation', { snapshots: true }, true),
+      () => this.#checkTimed('strong-session-serializable', { sessions: true }),
       () => {
         if (!this.#verdicts.isOpen('strict-serializable')) return;
         this.#breakLevel('strict-serializable', this.#timedCycle(this.#serial, false, { realTime: true }));
       },
-      () => this.#judgeWeak(),
+      () => this.#checkWeak(),
     ];
     for (const pass of passes) {
       if (isOver()) return late;
       pass();
     }
-    return judgement;
+    return analysis;
   }
 
   /** A write to the same key of the transaction that wrote the version, or that appended an unread element. */
@@ -100,7 +100,7 @@ class ListJudge {
   }
 
   /** The levels that promise nothing about time. All their cycles are among the transactions that the replay could not run. */
-  #judgeUntimed(): void {
+  #checkUntimed(): void {
     if (this.#serial.done === this.#serial.order.length) {
       this.#verdicts.set('serializable', 'holds');
       return;
@@ -129,7 +129,7 @@ class ListJudge {
     if (this.#verdicts.isOpen('snapshot-isolation')) this.#separateBlindWriters('snapshot-isolation', graph);
   }
 
-  #judgeWeak(): void {
+  #checkWeak(): void {
     if (!this.#verdicts.isOpen('read-atomic') && !this.#verdicts.isOpen('causal')) return;
     const { reads, known } = readsOfLists(this.#table, this.#versions);
     for (const level of ['read-atomic', 'causal'] as const) {
@@ -152,7 +152,7 @@ class ListJudge {
     return cycleIn(graph, writes | WR | PROCESS);
   }
 
-  #judgeTimed(level: Level, rules: ReplayRules, realTime = false): void {
+  #checkTimed(level: Level, rules: ReplayRules, realTime = false): void {
     if (!this.#verdicts.isOpen(level)) return;
     const run = replay(this.#table, this.#versions, rules);
     if (isProof(run, realTime)) {

@@ -1,4 +1,4 @@
-// Judges many histories in a few processes.
+// Checks many histories in a few processes.
 
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,17 +9,17 @@ import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.t
 import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
 import { inputName, standardStream } from '../plan/input-name.ts';
 import { exitCodes, worstExitCode } from '../run/exit-codes.ts';
+import { checkFile, type FileVerdict } from './check-file.ts';
+import type { CheckFileOptions } from './check-file-options.ts';
 import type { CheckTask } from './check-worker.ts';
-import { type FileVerdict, judgeFile } from './judge-file.ts';
-import type { JudgeOptions } from './judge-options.ts';
 
-/** Below this total size, starting processes takes longer than judging. */
+/** Below this total size, starting processes takes longer than checking. */
 const WORTH_PROCESSES_BYTES = 2 ** 20;
 
-/** Judges every file and prints a line for each; files that could not be judged come last. */
-export async function judgeFiles(
+/** Checks every file and prints a line for each; files that could not be checked come last. */
+export async function checkFiles(
   paths: readonly string[],
-  options: JudgeOptions,
+  options: CheckFileOptions,
   json: boolean,
 ): Promise<number> {
   const results: object[] = [];
@@ -66,12 +66,12 @@ export async function judgeFiles(
 /** The verdicts in the order of the paths, each as soon as it and all before it are known. */
 async function* inOrder(
   paths: readonly string[],
-  options: JudgeOptions,
+  options: CheckFileOptions,
   json: boolean,
 ): AsyncGenerator<[path: string, verdict: FileVerdict]> {
   const count = (await totalBytes(paths)) < WORTH_PROCESSES_BYTES ? 0 : jobsForAllCores();
   if (count === 0) {
-    for (const path of paths) yield [path, await judgeFile(path, options, json)];
+    for (const path of paths) yield [path, await checkFile(path, options, json)];
     return;
   }
   // The memory budget is shared.
@@ -79,7 +79,7 @@ async function* inOrder(
   await using pool = new WorkerPool<CheckTask, FileVerdict>(programPath('bundle/check-worker.js'));
   yield* mapConcurrently(paths, count, async (path): Promise<[string, FileVerdict]> => {
     // Workers have no standard input.
-    if (path === standardStream) return [path, await judgeFile(path, share, json)];
+    if (path === standardStream) return [path, await checkFile(path, share, json)];
     const outcome = await pool.run({ path, options: share, json });
     return [
       path,
@@ -99,7 +99,7 @@ function crashReason({ isOutOfMemory, signal, exit }: WorkerCrash): string {
   return `its process ended unexpectedly (${signal ?? exit})`;
 }
 
-/** For a run folder, the size of its history counts. */
+/** For a run directory, the size of its history counts. */
 async function totalBytes(paths: readonly string[]): Promise<number> {
   const files = paths.flatMap((path) => [path, join(path, 'history.jsonl')]);
   const sizes = await Promise.all(

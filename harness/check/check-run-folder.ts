@@ -1,4 +1,4 @@
-// Judges a run folder again, by all checks of a run.
+// Checks a run directory again, by all checks of a run.
 
 import type { Checker } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';
@@ -15,32 +15,32 @@ import {
   placeholderChecker,
   type UnavailableChecker,
   unavailableCheckerOf,
-  whyNotJudged,
+  whyNotChecked,
   withOtherChecks,
 } from '../plan/unavailable-checker.ts';
+import { checkRun } from '../run/check-run.ts';
 import { conclude } from '../run/conclude.ts';
 import { faultProblems } from '../run/fault-problems.ts';
 import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.ts';
-import { judge } from '../run/judge-run.ts';
 import { readSavedRun, type SavedRun } from '../run/run-folder/read-run.ts';
 import { countInvocations } from '../run/run-state.ts';
 import { readStatusLines } from '../run/status/status-file.ts';
-import { checkerFlags } from './judge-loaded-history.ts';
-import { budgetOf, type JudgeListener, type JudgeOptions, repetitionOf } from './judge-options.ts';
+import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
+import { checkerFlags } from './check-loaded-history.ts';
 import { modelOf, requestedModel } from './requested-model.ts';
 import { reportSearchOptions } from './unused-options.ts';
 
-export async function judgeRunFolder(
+export async function checkRunFolder(
   path: string,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const saved = await readSavedRun(path);
   const { history, forbiddenLines, messageCounts, notes, measures } = saved;
   const checker = requiredChecker(saved.plan, options);
   const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
   const own = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
-  const result = await judge(
+  const result = await checkRun(
     history,
     {
       ...(await checkersOf(own, plan, options, listener)),
@@ -78,7 +78,7 @@ export async function judgeRunFolder(
   // An unknown verdict says it itself.
   if (own !== undefined && verdict.conclusion === 'violation') {
     const remedy = own.file === undefined ? '' : `; to run its code: ${checkerCommand(path, own.file)}`;
-    listener.note(`${whyNotJudged(own)}${remedy}`);
+    listener.note(`${whyNotChecked(own)}${remedy}`);
   }
   return {
     plan,
@@ -96,7 +96,7 @@ export async function judgeRunFolder(
 /** The checker of the run with what the options require or allow. Throws UsageError. */
 function requiredChecker(
   { checker }: PlanSummary,
-  { model, checker: file, consistency, allow, transactions }: JudgeOptions,
+  { model, checker: file, consistency, allow, transactions }: CheckFileOptions,
 ): CheckerSpec | undefined {
   if (transactions === true && checker?.checker !== 'transactions') return { checker: 'transactions' };
   const spec = consistency === undefined ? checker : requireLevel(checker, consistency);
@@ -110,8 +110,8 @@ function requiredChecker(
 async function checkersOf(
   own: UnavailableChecker | undefined,
   { model: planned, checker: spec }: PlanSummary,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
   const { model: requested, checker: file, algorithm, threads } = options;
   const search = { algorithm, threads, orders: listener.orders };
@@ -127,8 +127,8 @@ async function checkersOf(
   const model = requested === undefined ? modelOf(planned) : await requestedModel(requested);
   const checker = linearizable({ ...search, model: model.make() });
   if (own === undefined) return { checker };
-  const judged = `linearizability (model ${name}), crashes, coverage`;
-  return { checker: placeholderChecker(own, judged), besides: [checker] };
+  const checked = `linearizability (model ${name}), crashes, coverage`;
+  return { checker: placeholderChecker(own, checked), besides: [checker] };
 }
 
 /** The violation found at the end of the run, without the verdict's first word and circumstances. */

@@ -1,13 +1,13 @@
-// A run from its folder, judged again, with the leaders that were seen.
+// A run from its folder, checked again, with the leaders that were seen.
 
-import { judgeRecording } from '../../check/judge-recording.ts';
+import { checkRecording } from '../../check/check-recording.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 
-export async function readJudgedRun(folder: string): Promise<TestRun> {
+export async function readCheckedRun(folder: string): Promise<TestRun> {
   const timeMs = settings.checkTimeoutMs.default;
   const memoryBytes = settings.checkMemoryMiB.default * 2 ** 20;
-  const run = await judgeRecording(folder, { read: {}, timeMs, memoryBytes }, { note: () => {} });
+  const run = await checkRecording(folder, { read: {}, timeMs, memoryBytes }, { note: () => {} });
   return { ...run, watched: await readWatchedNodes(run, folder, () => {}) };
 }

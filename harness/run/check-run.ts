@@ -50,9 +50,9 @@ function partName({ name }: Checker): string {
   return standardParts.includes(name) ? `custom ${name}` : name;
 }
 
-export async function judge(history: History, judgement: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = judgement;
-  const stall = livenessResult(history, judgement.allow?.includes(liveness) === true);
+export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
+  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = checks;
+  const stall = livenessResult(history, checks.allow?.includes(liveness) === true);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
     crashes: crashes(exits),
@@ -61,10 +61,10 @@ export async function judge(history: History, judgement: RunChecks, budget: Budg
     ...(statusLines && { [invariants]: invariantChecker(statusLines) }),
     ...(assertions && { [assertionsPart]: assertionChecker(assertions) }),
     stats: stats(),
-    coverage: coverage(judgement),
+    coverage: coverage(checks),
   }).check(history, budget);
-  const result = withCosts(checked, history, judgement);
-  return judgement.isBrief === true ? result : withConsistency(result, history, judgement, budget);
+  const result = withCosts(checked, history, checks);
+  return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
 }
 
 /** A program that ended by itself is a violation. */

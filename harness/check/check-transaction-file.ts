@@ -1,20 +1,20 @@
-// Judges histories of transactions, which need no model.
+// Checks histories of transactions, which need no model.
 
 import type { Checker } from '../../checkers/checker.ts';
 import { readTransactionLines } from '../../checkers/formats/read-transaction-lines.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { type Json, sameValue } from '../../checkers/json.ts';
-import type { IsolationAnalysis } from '../../checkers/transactions/judgement.ts';
+import type { IsolationAnalysis } from '../../checkers/transactions/isolation-analysis.ts';
 import { type Level, levels } from '../../checkers/transactions/levels.ts';
 import { TransactionError } from '../../checkers/transactions/micro-operation.ts';
 import { historyOfEvents } from '../../checkers/transactions/reader/event-columns.ts';
 import { setInitial, tableOfHistory } from '../../checkers/transactions/table-of-history.ts';
 import type { TransactionTable } from '../../checkers/transactions/transaction-table.ts';
 import {
-  cannotBeJudged,
-  judgeTransactions,
-  judgeWithoutClients,
+  cannotBeChecked,
+  checkTransactions,
+  checkWithoutClients,
   resultOf,
   transactionChecker,
   violatingTransactions,
@@ -22,57 +22,57 @@ import {
 import { UsageError } from '../core/errors.ts';
 import { inputName } from '../plan/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { judgeLoadedHistory } from './judge-loaded-history.ts';
-import { budgetOf, type JudgeListener, type JudgeOptions } from './judge-options.ts';
+import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
+import { checkLoadedHistory } from './check-loaded-history.ts';
 
-/** Judges a long file in JSON lines without its history as a whole; undefined if it has no transactions. */
-export async function judgeTransactionLines(
+/** Checks a long file in JSON lines without its history as a whole; undefined if it has no transactions. */
+export async function checkTransactionLines(
   path: string,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun | undefined> {
   const lines = await readTransactionLines(path);
   if (lines === undefined) return undefined;
   const { table, events, cutLine } = lines;
   setInitial(table, initialOf(options, listener));
   refuseInitialList(table, options);
-  const judgement = judgeTransactions(table, isolationLevel(options), budgetOf(options, listener));
-  const history = historyOfEvents(events, table, violatingTransactions(judgement));
+  const analysis = checkTransactions(table, isolationLevel(options), budgetOf(options, listener));
+  const history = historyOfEvents(events, table, violatingTransactions(analysis));
   const truncated = cutLine === undefined ? {} : { truncated: { line: cutLine, text: '' } };
   const loaded: LoadedHistory = { history, format: 'jsonl', notes: [], ...truncated };
-  return report(path, loaded, judgement, options, listener);
+  return report(path, loaded, analysis, options, listener);
 }
 
-export function judgeLoadedTransactions(
+export function checkLoadedTransactions(
   path: string,
   loaded: LoadedHistory,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const table = tableOf(path, loaded, initialOf(options, listener));
   refuseInitialList(table, options);
-  const judge = loaded.areClientsUnknown === true ? judgeWithoutClients : judgeTransactions;
-  const judgement = judge(table, isolationLevel(options), budgetOf(options, listener));
-  return report(path, loaded, judgement, options, listener);
+  const runCheck = loaded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
+  const analysis = runCheck(table, isolationLevel(options), budgetOf(options, listener));
+  return report(path, loaded, analysis, options, listener);
 }
 
 async function report(
   path: string,
   loaded: LoadedHistory,
-  judgement: IsolationAnalysis,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  analysis: IsolationAnalysis,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const consistency = isolationLevel(options);
   const checker: Checker = {
     name: transactionChecker,
-    check: async (history) => resultOf(history, judgement, { consistency }),
+    check: async (history) => resultOf(history, analysis, { consistency }),
   };
-  return judgeLoadedHistory(path, loaded, checker, transactionChecker, options, listener);
+  return checkLoadedHistory(path, loaded, checker, transactionChecker, options, listener);
 }
 
 /** Throws a UsageError for a guarantee that only other objects have. */
-function isolationLevel({ consistency }: JudgeOptions): Level | undefined {
+function isolationLevel({ consistency }: CheckFileOptions): Level | undefined {
   const level = levels.find((each) => each === consistency);
   if (level !== undefined || consistency === undefined) return level;
   throw new UsageError(
@@ -81,7 +81,10 @@ function isolationLevel({ consistency }: JudgeOptions): Level | undefined {
 }
 
 /** Throws a UsageError for options that only models have. */
-function initialOf({ initial, nilReads, algorithm, threads }: JudgeOptions, { orders }: JudgeListener): Json {
+function initialOf(
+  { initial, nilReads, algorithm, threads }: CheckFileOptions,
+  { orders }: CheckListener,
+): Json {
   const unused = Object.entries({ 'nil-reads': nilReads, algorithm, threads, orders }).find(
     ([, value]) => value !== undefined,
   );
@@ -90,7 +93,7 @@ function initialOf({ initial, nilReads, algorithm, threads }: JudgeOptions, { or
   return initial?.value ?? null;
 }
 
-function refuseInitialList({ dataType }: TransactionTable, { initial }: JudgeOptions): void {
+function refuseInitialList({ dataType }: TransactionTable, { initial }: CheckFileOptions): void {
   const value = typeof initial === 'object' ? initial.value : null;
   if (dataType === 'lists' && value !== null && !sameValue(value, []))
     throw new UsageError('--initial: lists in transactions always start empty; leave it out');
@@ -101,7 +104,7 @@ function tableOf(path: string, { history, lineOf }: LoadedHistory, initial: Json
     return tableOfHistory(history, initial);
   } catch (error) {
     if (!(error instanceof TransactionError)) throw error;
-    const message = cannotBeJudged(history, error);
+    const message = cannotBeChecked(history, error);
     throw new HistoryFileError(inputName(path), lineOf?.(error.event), message, { cause: error });
   }
 }

@@ -1,4 +1,4 @@
-// Judges which guarantees weaker than linearizability the operations keep.
+// Checks which guarantees weaker than linearizability the operations keep.
 
 import type { Budget } from '../checker.ts';
 import {
@@ -14,39 +14,39 @@ import type { Objects } from './objects.ts';
 import { decideSequential } from './sequential.ts';
 
 /** `isPartial`: the history ends early, so that nothing is known to hold. */
-export function judgeGuarantees(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
+export function checkGuarantees(objects: Objects, isPartial: boolean, budget: Budget): GuaranteeVerdicts {
   // A value from nowhere has no place in any order of the writes.
   const verdicts =
     objects.reads.anomalies.names.length > 0
       ? everyVerdict({ verdict: 'broken' })
-      : judgeFromAnyStart(objects, budget);
+      : checkFromAnyStart(objects, budget);
   const reason = objects.doubt ?? (isPartial ? 'the history is partial' : undefined);
   // What is broken in a part of the history is broken in all of it. What holds there may not hold elsewhere.
   return reason === undefined ? verdicts : without('holds', verdicts, reason);
 }
 
-function judgeFromAnyStart(objects: Objects, budget: Budget): GuaranteeVerdicts {
-  const verdicts = judgeReads(objects, budget);
+function checkFromAnyStart(objects: Objects, budget: Budget): GuaranteeVerdicts {
+  const verdicts = checkReads(objects, budget);
   if (objects.anyStart === undefined || objects.anyStart.size === 0) return verdicts;
   return without('broken', verdicts, 'a value may have been there before the history');
 }
 
-function judgeReads({ table, reads, inOrder, kind }: Objects, budget: Budget): GuaranteeVerdicts {
+function checkReads({ table, reads, inOrder, kind }: Objects, budget: Budget): GuaranteeVerdicts {
   const isOver = (): boolean => budget.giveUp(0) !== undefined;
-  const judge = (some: readonly SessionGuarantee[]): GuaranteeVerdict => {
+  const check = (some: readonly SessionGuarantee[]): GuaranteeVerdict => {
     const isKept = keepsGuarantees(table, reads, some, inOrder, isOver);
     if (isKept === undefined) return { verdict: 'unknown', reason: 'the time was up' };
     return { verdict: isKept ? 'holds' : 'broken' };
   };
-  const causal = judge(sessionGuarantees);
+  const causal = check(sessionGuarantees);
   if (causal.verdict === 'holds') {
     return { ...everyVerdict(causal), sequential: decideSequential({ table, inOrder }, reads, isOver) };
   }
-  // Each is judged together with those before it that hold, so that all that hold do so at once.
+  // Each is checked together with those before it that hold, so that all that hold do so at once.
   const kept: SessionGuarantee[] = [];
   const verdicts: Partial<Record<Guarantee, GuaranteeVerdict>> = {};
   for (const each of sessionGuarantees) {
-    const found = judge([...kept, each]);
+    const found = check([...kept, each]);
     const needsOrder = each === 'monotonic-writes' || each === 'writes-follow-reads';
     const isHidden = needsOrder && kind === 'register' && !kept.includes('monotonic-reads');
     verdicts[each] = found.verdict === 'holds' && isHidden ? hidden : found;

@@ -1,15 +1,15 @@
-// Judges one subhistory in one round of effort and measures the cost. The calling thread and worker threads both use
+// Checks one subhistory in one round of effort and measures the cost. The calling thread and worker threads both use
 // it.
 
 import { isTooLarge } from '../budget/heap-limit.ts';
 import type { Budget, GaveUp } from '../checker.ts';
 import type { Model } from '../model.ts';
 import type { KeyDecision, Limits } from './algorithm.ts';
-import { algorithmsFor, judge } from './portfolio.ts';
+import { algorithmsFor, decideKey } from './portfolio.ts';
 import { generalSearch } from './search/general-search.ts';
 import type { Subhistory } from './subhistory.ts';
 
-export interface SubhistoryJudgement extends KeyDecision {
+export interface SubhistoryResult extends KeyDecision {
   readonly ms: number;
   /** The maximum number of bytes that the search reported to the budget. */
   readonly bytes: number;
@@ -50,7 +50,7 @@ export function algorithmNames(model: Pick<Model<unknown>, 'type'>): string[] {
 }
 
 /** Throws if the model throws, or if an algorithm returns an illegal order. Running out of memory is a decision. */
-export function judgeSubhistory<State>(subhistory: Subhistory<State>, effort: Effort): SubhistoryJudgement {
+export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Effort): SubhistoryResult {
   const { configurations, algorithm } = effort;
   const started = performance.now();
   let bytes = 0;
@@ -60,18 +60,18 @@ export function judgeSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
       return effort.budget.giveUp(held);
     },
   };
-  // No object spread in code that runs for each subhistory: it takes longer than judging a few operations.
-  const judged = (judgement: KeyDecision, why?: string): SubhistoryJudgement => ({
-    decision: judgement.decision,
-    algorithm: judgement.algorithm,
-    configurations: judgement.configurations,
+  // No object spread in code that runs for each subhistory: it takes longer than checking a few operations.
+  const checked = (keyResult: KeyDecision, why?: string): SubhistoryResult => ({
+    decision: keyResult.decision,
+    algorithm: keyResult.algorithm,
+    configurations: keyResult.configurations,
     bytes,
     ms: performance.now() - started,
     why,
   });
-  const undecided = (cause: GaveUp | 'limit', why?: string): SubhistoryJudgement => {
+  const undecided = (cause: GaveUp | 'limit', why?: string): SubhistoryResult => {
     const decision = { validity: 'unknown', cause, bytes, configurations: 0 } as const;
-    return judged({ decision, algorithm: algorithm ?? 'none', configurations: 0 }, why);
+    return checked({ decision, algorithm: algorithm ?? 'none', configurations: 0 }, why);
   };
   const cause = budget.giveUp(0);
   if (cause !== undefined) return undecided(cause);
@@ -80,7 +80,7 @@ export function judgeSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
     algorithm === undefined ? all : all.filter((one) => one.name === algorithm && one.applies(subhistory));
   if (chosen.length === 0) return undecided('limit', `${algorithm} does not apply`);
   try {
-    return judged(judge(subhistory, { budget, configurations }, chosen));
+    return checked(decideKey(subhistory, { budget, configurations }, chosen));
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     return undecided('memory', `ran into a limit of memory (${(error as Error).message})`);

@@ -1,14 +1,14 @@
-// The program of a worker thread, which judges one subhistory at a time.
+// The program of a worker thread, which checks one subhistory at a time.
 
 import { parentPort } from 'node:worker_threads';
 import { budget } from '../../checker.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import type { Model } from '../../model.ts';
-import { judgeSubhistory, type SubhistoryJudgement } from '../judge-subhistory.ts';
+import { checkSubhistory, type SubhistoryResult } from '../check-subhistory.ts';
 import { subhistoryOf } from '../subhistory.ts';
 
-/** A subhistory to judge, in a form that can be sent as a message. */
+/** A subhistory to check, in a form that can be sent as a message. */
 export interface Task {
   /** `name` is an export of the module that takes the initial value. */
   readonly model: { readonly module: string; readonly name: string; readonly initial: Json | undefined };
@@ -18,9 +18,9 @@ export interface Task {
   readonly memoryBytes: number | undefined;
 }
 
-/** The judgement, or the error thrown by the model or an algorithm. `isLast`: the thread has ended. */
+/** The check, or the error thrown by the model or an algorithm. `isLast`: the thread has ended. */
 export type Answer =
-  | { readonly judgement: SubhistoryJudgement; readonly isLast?: true }
+  | { readonly keyResult: SubhistoryResult; readonly isLast?: true }
   | { readonly thrown: unknown };
 
 async function answer({ model: { module, name, initial }, ...task }: Task): Promise<Answer> {
@@ -30,16 +30,16 @@ async function answer({ model: { module, name, initial }, ...task }: Task): Prom
     if (model === undefined) throw new Error(`${module} does not export ${name}`);
     const { operations, configurations, algorithm, memoryBytes } = task;
     const limits = budget(memoryBytes === undefined ? {} : { memoryBytes });
-    const judgement = judgeSubhistory(subhistoryOf(model, operations), {
+    const keyResult = checkSubhistory(subhistoryOf(model, operations), {
       budget: limits,
       configurations,
       algorithm,
     });
     // The heap limit applies to this thread, and the caller's budget does not know it.
     const heap = limits.allowance?.('memory');
-    const isFull = judgement.decision.validity === 'unknown' && judgement.decision.cause === 'memory';
-    if (!isFull || heap?.includes('heap') !== true) return { judgement };
-    return { judgement: { ...judgement, why: `ran out of memory (${heap})` } };
+    const isFull = keyResult.decision.validity === 'unknown' && keyResult.decision.cause === 'memory';
+    if (!isFull || heap?.includes('heap') !== true) return { keyResult };
+    return { keyResult: { ...keyResult, why: `ran out of memory (${heap})` } };
   } catch (error) {
     return { thrown: error };
   }

@@ -5,7 +5,7 @@ import { budget } from '../../checker.ts';
 import { historyOf, type ScriptedTransaction } from '../differential/scripted-transactions.fixture.ts';
 import type { LevelVerdicts } from '../levels.ts';
 import { tableOfHistory } from '../table-of-history.ts';
-import { judgeTransactions, transactional } from '../transactional.ts';
+import { checkTransactions, transactional } from '../transactional.ts';
 
 /** Appends a number to the list of a key, or reads the list. */
 type Step = readonly [key: number, step: number | readonly number[]];
@@ -22,7 +22,7 @@ function transaction(
 }
 
 function verdictsOf(...transactions: readonly ScriptedTransaction[]): LevelVerdicts {
-  return judgeTransactions(tableOfHistory(historyOf(transactions, 'lists'))).verdicts;
+  return checkTransactions(tableOfHistory(historyOf(transactions, 'lists'))).verdicts;
 }
 
 async function sentencesOf(...transactions: readonly ScriptedTransaction[]): Promise<string> {

@@ -1,4 +1,4 @@
-// The result of judging transactions: a verdict for each level, and what proves the broken ones.
+// The result of checking transactions: a verdict for each level, and what proves the broken ones.
 
 import type { AnomalyList } from './anomalies.ts';
 import type { CycleEdge } from './graph/shortest-cycle.ts';
@@ -20,7 +20,7 @@ export interface AssumedCycle {
 }
 
 export interface IsolationAnalysis {
-  /** What was judged, with the same rows as the whole table. */
+  /** What was checked, with the same rows as the whole table. */
   readonly table: TransactionTable;
   readonly verdicts: LevelVerdicts;
   readonly anomalies: AnomalyList;

@@ -2,12 +2,12 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type JudgeOptions } from './judge-options.ts';
-import { judgeRecording } from './judge-recording.ts';
+import { type CheckFileOptions } from './check-file-options.ts';
+import { checkRecording } from './check-recording.ts';
 
 let folder = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-judge-'));
+  folder = await mkdtemp(join(tmpdir(), 'faultline-check-'));
 });
 afterAll(() => rm(folder, { recursive: true }));
 
@@ -17,7 +17,7 @@ const read = [
   { type: 'ok', process: 0, f: 'read', time: 1, value: [3, 'it is'] },
 ];
 
-it.each<[string, Omit<JudgeOptions, keyof typeof usual>]>([
+it.each<[string, Omit<CheckFileOptions, keyof typeof usual>]>([
   ['--model register', { model: 'register', read: {} }],
   [
     `--model register --initial '[3,"it is"]' --format jsonl --no-keyed`,
@@ -26,6 +26,6 @@ it.each<[string, Omit<JudgeOptions, keyof typeof usual>]>([
 ])('the command that repeats a verdict has all options that affect it: %s', async (flags, options) => {
   const path = join(folder, 'a history.jsonl');
   await writeFile(path, read.map((op) => `${JSON.stringify(op)}\n`).join(''));
-  const run = await judgeRecording(path, { ...usual, ...options }, { note() {} });
+  const run = await checkRecording(path, { ...usual, ...options }, { note() {} });
   expect(run.plan.command).toBe(`faultline check '${path}' ${flags}`);
 });

@@ -12,18 +12,18 @@ import { standardStream } from '../plan/input-name.ts';
 import { conclude } from '../run/conclude.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import { countInvocations } from '../run/run-state.ts';
-import { budgetOf, type JudgeListener, type JudgeOptions, repetitionOf } from './judge-options.ts';
+import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
 
 const transactionChecker: TransactionChecker['checker'] = 'transactions';
 
-/** `model`: the name of what judges it. */
-export async function judgeLoadedHistory(
+/** `model`: the name of what checks it. */
+export async function checkLoadedHistory(
   path: string,
   { history: recorded, truncated, notes, areClientsUnknown }: LoadedHistory,
   checker: Checker,
   model: string,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const history = recorded.withTimes();
   const timeless = history !== recorded;
@@ -34,11 +34,11 @@ export async function judgeLoadedHistory(
     listener.note('the last line is cut off and was left out', truncated.line);
   }
   const budget = budgetOf(options, listener);
-  const judged = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget);
+  const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget);
   const { initial, nilReads } = options;
   const settings = { initial, nilReads, areClientsUnknown };
   const objects = { ...settings, model, isPartial: partial, isTimeless: timeless };
-  const result = await withConsistency(judged, history, objects, budget);
+  const result = await withConsistency(checked, history, objects, budget);
   const operations = countInvocations(history);
   const plan = foreignPlan(path, model, options, history);
   const repetition = repetitionOf(plan.command, options);
@@ -55,7 +55,7 @@ export async function judgeLoadedHistory(
 }
 
 /** The plan of a history that was recorded by another tool, as far as reports need it. */
-function foreignPlan(path: string, model: string, options: JudgeOptions, history: History): PlanSummary {
+function foreignPlan(path: string, model: string, options: CheckFileOptions, history: History): PlanSummary {
   const nodes = new Set<string>();
   for (let index = 0; index < history.length; index++) {
     const node = history.node(index);
@@ -81,7 +81,7 @@ function foreignPlan(path: string, model: string, options: JudgeOptions, history
 }
 
 /** The command with every option that the verdict depends on. */
-function repeatCommand(path: string, model: string, options: JudgeOptions): string {
+function repeatCommand(path: string, model: string, options: CheckFileOptions): string {
   const { initial, nilReads, read } = options;
   const { format, keyed, versioned } = read;
   return shellWords([
@@ -99,10 +99,10 @@ function repeatCommand(path: string, model: string, options: JudgeOptions): stri
   ]);
 }
 
-/** `model`: the name of what judges the history; undefined for the checker of a run. */
+/** `model`: the name of what checks the history; undefined for the checker of a run. */
 export function checkerFlags(
   model: string | undefined,
-  { checker, spec, consistency, allow }: JudgeOptions,
+  { checker, spec, consistency, allow }: CheckFileOptions,
 ): readonly string[] {
   if (checker !== undefined) return wordsFor({ checker });
   if (spec?.checker === 'consistency') return wordsFor({ model: spec.model, consistency: spec.level });

@@ -4,26 +4,26 @@ import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import { resultsJson } from '../../reports/files/results-json.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
-import { type JudgeOptions } from './judge-options.ts';
-import { judgeRecording } from './judge-recording.ts';
+import { type CheckFileOptions } from './check-file-options.ts';
+import { checkRecording } from './check-recording.ts';
 
 export type FileVerdict =
   | { readonly code: number; readonly sentence: string; readonly results: string; readonly notes: string[] }
-  /** Why it could not be judged. */
+  /** Why it could not be checked. */
   | { readonly error: string; readonly notes: string[] }
   /** Why there is no verdict, though the file may be right. */
   | { readonly undecided: string; readonly notes: string[] };
 
 /** `results` is empty unless requested. `interrupted` is polled. */
-export async function judgeFile(
+export async function checkFile(
   path: string,
-  options: JudgeOptions,
+  options: CheckFileOptions,
   json: boolean,
   interrupted?: () => boolean,
 ): Promise<FileVerdict> {
   const notes: string[] = [];
   try {
-    const run = await judgeRecording(path, options, {
+    const run = await checkRecording(path, options, {
       note: (text, line) => void notes.push(line === undefined ? text : `line ${line}: ${text}`),
       interrupted,
     });

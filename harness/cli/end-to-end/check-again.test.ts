@@ -1,4 +1,4 @@
-// The same settings give the same verdict in every command that judges a run again.
+// The same settings give the same verdict in every command that checks a run again.
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -32,7 +32,7 @@ it.each([
   expect(verdictOf(await place.start('report', run, ...flags))).toBe(checked);
 });
 
-it('judges a run like its history file where sets were read as null', async () => {
+it('checks a run like its history file where sets were read as null', async () => {
   const file = join(place.path, run, 'history.jsonl');
   const recorded = await readFile(file, 'utf8');
   const emptyRead = /("type":"ok","process":\d+,"f":"read","key":"[^"]*")(?!,"value")/gu;
@@ -47,6 +47,8 @@ it('judges a run like its history file where sets were read as null', async () =
 
 it('refuses --allow without a checker that has findings', async () => {
   const { stderr, exitCode } = await place.start('explain', join(run, 'history.jsonl'), '--allow', 'stale');
-  expect(stderr).toContain('--allow: only with --workload, which names what is judged, or for a run folder');
+  expect(stderr).toContain(
+    '--allow: only with --workload, which names what is checked, or for a run directory',
+  );
   expect(exitCode).toBe(254);
 });

@@ -1,14 +1,14 @@
-// Judges a path from the command line with the given flags.
+// Checks a path from the command line with the given flags.
 
 import { type Json, maxNesting } from '../../../checkers/json.ts';
 import { bare, findFlaw, quoted } from '../../../checkers/json-errors.ts';
-import { currentName } from '../../../checkers/linearizability/judge-subhistory.ts';
+import { currentName } from '../../../checkers/linearizability/check-subhistory.ts';
 import { MAX_THREADS } from '../../../checkers/linearizability/threads/thread-pool.ts';
 import { everyAlgorithm } from '../../../checkers/objects/registry.ts';
 import type { BuiltInChecker, LinearizableChecker, TransactionChecker } from '../../../checkers/registry.ts';
 import { singleLine } from '../../../reports/text/safe-text.ts';
-import type { JudgeOptions, OnOrder } from '../../check/judge-options.ts';
-import { judgeRecording } from '../../check/judge-recording.ts';
+import type { CheckFileOptions, OnOrder } from '../../check/check-file-options.ts';
+import { checkRecording } from '../../check/check-recording.ts';
 import { hasVersions, requestedModel, startOf } from '../../check/requested-model.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -19,15 +19,19 @@ import { inputName } from '../../plan/input-name.ts';
 import { requireLevel } from '../../plan/require-level.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import type { JudgeFlags } from './judge-flags.ts';
+import type { CheckerFlags } from './checker-flags.ts';
 
 /** Throws UsageError and HistoryFileError. */
-export async function judgeArgument(path: string, flags: JudgeFlags): Promise<TestRun> {
-  return judgeShown(path, await judgeOptionsOf(flags));
+export async function checkArgument(path: string, flags: CheckerFlags): Promise<TestRun> {
+  return checkWithProgress(path, await checkOptionsOf(flags));
 }
 
-/** Shows what is judged, and for how long. */
-export async function judgeShown(path: string, options: JudgeOptions, orders?: OnOrder): Promise<TestRun> {
+/** Shows what is checked, and for how long. */
+export async function checkWithProgress(
+  path: string,
+  options: CheckFileOptions,
+  orders?: OnOrder,
+): Promise<TestRun> {
   using status = new StatusLine();
   const begun = performance.now();
   const show = () => {
@@ -35,7 +39,7 @@ export async function judgeShown(path: string, options: JudgeOptions, orders?: O
     status.wait(`checking ${inputName(path)} …${seconds === 0 ? '' : ` ${seconds} s`}`);
   };
   show();
-  return await judgeRecording(path, options, {
+  return await checkRecording(path, options, {
     // The search polls this. It leaves no time for timers.
     interrupted() {
       show();
@@ -48,7 +52,7 @@ export async function judgeShown(path: string, options: JudgeOptions, orders?: O
 }
 
 /** Throws UsageError for mistakes that are visible before anything is read. */
-export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
+export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptions> {
   if (args.checker !== undefined) {
     const { loadChecker } = await import('../../plan/custom-checker.ts');
     await loadChecker(args.checker);
@@ -71,10 +75,10 @@ export async function judgeOptionsOf(args: JudgeFlags): Promise<JudgeOptions> {
     args.consistency === undefined || model === undefined
       ? undefined
       : requireLevel({ checker: 'linearizable', model }, args.consistency);
-  const judgedBy = required ?? spec;
+  const checkedBy = required ?? spec;
   return defined({
     model: required === undefined ? model : undefined,
-    spec: judgedBy === undefined || isGeneral(judgedBy) ? undefined : judgedBy,
+    spec: checkedBy === undefined || isGeneral(checkedBy) ? undefined : checkedBy,
     transactions: spec?.checker === 'transactions' || undefined,
     checker: args.checker,
     consistency: required === undefined ? args.consistency : undefined,
@@ -106,7 +110,7 @@ function threadsOf(text: string): number {
   );
 }
 
-function initialOf(text: string): NonNullable<JudgeOptions['initial']> {
+function initialOf(text: string): NonNullable<CheckFileOptions['initial']> {
   if (text === 'unknown') return text;
   const flaw = findFlaw(text, maxNesting);
   if (flaw === undefined) return { value: JSON.parse(text) as Json };
@@ -117,7 +121,7 @@ function initialOf(text: string): NonNullable<JudgeOptions['initial']> {
 }
 
 /** Throws UsageError for invalid times and sizes. */
-function budgetsOf(flags: Pick<JudgeFlags, 'time-budget' | 'memory-budget'>): {
+function budgetsOf(flags: Pick<CheckerFlags, 'time-budget' | 'memory-budget'>): {
   readonly timeMs: number;
   readonly memoryBytes: number;
 } {

@@ -1,4 +1,4 @@
-// Judges a history file by a model or a checker, or by what its calls are.
+// Checks a history file by a model or a checker, or by what its calls are.
 
 import { existsSync, statSync } from 'node:fs';
 import type { Checker } from '../../checkers/checker.ts';
@@ -6,7 +6,7 @@ import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import { withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
 import {
-  judgeable,
+  checkable,
   type LoadedHistory,
   type ReadOptions,
   readFileForConversion,
@@ -28,14 +28,14 @@ import { UsageError } from '../core/errors.ts';
 import { inputName, standardStream } from '../plan/input-name.ts';
 import { requireLevel } from '../plan/require-level.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { judgeLoadedHistory } from './judge-loaded-history.ts';
-import type { JudgeListener, JudgeOptions } from './judge-options.ts';
+import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
+import { checkLoadedHistory } from './check-loaded-history.ts';
 import { bankFrom, hasVersions, isModelFile, requestedModel, startOf } from './requested-model.ts';
 import {
+  checkersOf,
   defaultModel,
   hasTransactions,
   isKeyValueHistory,
-  judgesOf,
   refuseUnknownCalls,
 } from './suggest-models.ts';
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
@@ -44,18 +44,18 @@ import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
 /** Reports of larger files have values only for the transactions of violations. */
 const largeBytes = 4 * 2 ** 20;
 
-export async function judgeHistoryFile(
+export async function checkHistoryFile(
   path: string,
-  requested: JudgeOptions,
-  listener: JudgeListener,
+  requested: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const { model, checker, spec } = requested;
   if (model !== undefined) await requestedModel(model);
-  else if (checker === undefined && spec === undefined) return judgeByItsCalls(path, requested, listener);
-  return judgeRecorded(path, await readRecorded(path, requested), requested, listener);
+  else if (checker === undefined && spec === undefined) return checkByItsCalls(path, requested, listener);
+  return checkRecorded(path, await readRecorded(path, requested), requested, listener);
 }
 
-async function readRecorded(path: string, { read, checker }: JudgeOptions): Promise<LoadedHistory> {
+async function readRecorded(path: string, { read, checker }: CheckFileOptions): Promise<LoadedHistory> {
   const loaded = await (path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
     : readFileForConversion(path, read));
@@ -64,43 +64,45 @@ async function readRecorded(path: string, { read, checker }: JudgeOptions): Prom
 }
 
 /** Throws a UsageError if several models fit. */
-async function judgeByItsCalls(
+async function checkByItsCalls(
   path: string,
-  options: JudgeOptions,
-  listener: JudgeListener,
+  options: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   if (path !== standardStream && !existsSync(path))
-    throw new UsageError(`${path}: does not exist; give a run folder or a history file`);
+    throw new UsageError(`${path}: does not exist; give a run directory or a history file`);
   const { format, keyed } = options.read;
   if (format === undefined && keyed !== true && path !== standardStream && statSync(path).size > largeBytes) {
-    const { judgeTransactionLines } = await import('./judge-transaction-file.ts');
-    const run = await judgeTransactionLines(path, options, listener);
+    const { checkTransactionLines } = await import('./check-transaction-file.ts');
+    const run = await checkTransactionLines(path, options, listener);
     if (run !== undefined) return run;
   }
   const recorded = await readRecorded(path, options);
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
   if (hasTransactions(loaded.history)) {
-    const { judgeLoadedTransactions } = await import('./judge-transaction-file.ts');
-    return judgeLoadedTransactions(path, loaded, options, listener);
+    const { checkLoadedTransactions } = await import('./check-transaction-file.ts');
+    return checkLoadedTransactions(path, loaded, options, listener);
   }
   if (options.transactions === true)
-    throw new UsageError(`--workload: ${inputName(path)} has no transactions; allowed: ${judgesOf(loaded)}`);
+    throw new UsageError(
+      `--workload: ${inputName(path)} has no transactions; allowed: ${checkersOf(loaded)}`,
+    );
   const { consistency } = options;
   if (consistency === undefined && isKeyValueHistory(loaded)) {
     listener.note('is checked as a key-value store; --model for another object');
-    return judgeRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
+    return checkRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
   }
   const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
   if (model === undefined) throw noTransactions(path, loaded, options);
-  listener.note(`is judged as a ${model}; --model for another object`);
-  if (consistency === undefined) return judgeRecorded(path, recorded, { ...options, model }, listener);
+  listener.note(`is checked as a ${model}; --model for another object`);
+  if (consistency === undefined) return checkRecorded(path, recorded, { ...options, model }, listener);
   const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
-  return judgeRecorded(path, recorded, { ...options, spec }, listener);
+  return checkRecorded(path, recorded, { ...options, spec }, listener);
 }
 
-function noTransactions(path: string, loaded: LoadedHistory, { consistency }: JudgeOptions): UsageError {
+function noTransactions(path: string, loaded: LoadedHistory, { consistency }: CheckFileOptions): UsageError {
   const name = inputName(path);
-  const allowed = judgesOf(loaded);
+  const allowed = checkersOf(loaded);
   return new UsageError(
     consistency === undefined
       ? `--model: ${name} is a history file, which needs one; allowed: ${allowed}`
@@ -108,11 +110,11 @@ function noTransactions(path: string, loaded: LoadedHistory, { consistency }: Ju
   );
 }
 
-async function judgeRecorded(
+async function checkRecorded(
   path: string,
   recorded: LoadedHistory,
-  requested: JudgeOptions,
-  listener: JudgeListener,
+  requested: CheckFileOptions,
+  listener: CheckListener,
 ): Promise<TestRun> {
   const { spec, initial } = requested;
   const model = requested.model === undefined ? undefined : await requestedModel(requested.model);
@@ -122,17 +124,17 @@ async function judgeRecorded(
     nullIsValue:
       (typeof initial === 'object' && initial.value === null) || isModelFile(requested.model ?? ''),
   };
-  const clean = judgeable(recorded, inputName(path), read);
+  const clean = checkable(recorded, inputName(path), read);
   const named = { ...clean, history: nameTransactions(clean.history) };
-  const judgedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
-  const used = judgedBy ?? { checker: 'custom', file: requested.checker ?? '' };
+  const checkedBy = model === undefined ? spec : ({ checker: 'linearizable', model: model.name } as const);
+  const used = checkedBy ?? { checker: 'custom', file: requested.checker ?? '' };
   reportSearchOptions(used, requested, listener);
   reportReadOptions(used, requested, hasReads(named.history), listener);
-  if (judgedBy === undefined) {
+  if (checkedBy === undefined) {
     const checker = (await import('../plan/custom-checker.ts')).customChecker(requested.checker ?? '');
-    return judgeLoadedHistory(path, named, checker, checker.name, requested, listener);
+    return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
   }
-  const object = objectOf(judgedBy);
+  const object = objectOf(checkedBy);
   const loaded = withKnownCalls(named, inputName(path), object, { nilReads: requested.nilReads });
   const options = { ...(loaded.initial && { initial: loaded.initial }), ...requested };
   const { algorithm, threads, nilReads } = options;
@@ -147,12 +149,12 @@ async function judgeRecorded(
       : linearizable({ ...search, model: startOf(model, options.initial), assumptions: true });
   // The weaker checks start from empty objects.
   const checker =
-    judgedBy.checker === 'consistency' || initial !== undefined
+    checkedBy.checker === 'consistency' || initial !== undefined
       ? exact
       : suggestingWeakerCheck(exact, object);
-  const run = await judgeLoadedHistory(path, loaded, checker, model?.name ?? checker.name, options, listener);
+  const run = await checkLoadedHistory(path, loaded, checker, model?.name ?? checker.name, options, listener);
   // In a valid history, every result was understood.
-  if (run.result.validity !== 'valid') refuseUnknownCalls(path, loaded, judgedBy);
+  if (run.result.validity !== 'valid') refuseUnknownCalls(path, loaded, checkedBy);
   return run;
 }
 

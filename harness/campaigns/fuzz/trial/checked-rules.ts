@@ -5,7 +5,7 @@ import type { Checker } from '../../../../checkers/checker.ts';
 export const rulesPrefix = 'a rule of Raft is broken, but not visible to clients yet: ';
 
 /** A violation that clients observed takes precedence and stays unchanged. `broken` is called after the run. */
-export function judgedByRules(
+export function checkedByRules(
   checker: Checker,
   broken: () => { readonly summary: string } | undefined,
 ): Checker {

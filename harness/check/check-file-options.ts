@@ -1,4 +1,4 @@
-// How a recording is judged. The options are plain data, so that another process can get them.
+// How a recording is checked. The options are plain data, so that another process can get them.
 
 import { type Budget, budget } from '../../checkers/checker.ts';
 import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
@@ -7,7 +7,7 @@ import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.
 import type { RequiredLevel } from '../plan/require-level.ts';
 import type { Repetition } from '../run/finished-run.ts';
 
-export interface JudgeOptions {
+export interface CheckFileOptions {
   /** The name of a model, or a JavaScript file with one. */
   readonly model?: string;
   /** The history must consist of transactions. */
@@ -33,7 +33,7 @@ export interface JudgeOptions {
 }
 
 /** Receives notes and orders besides the verdict. */
-export interface JudgeListener {
+export interface CheckListener {
   note(text: string, line?: number): void;
   readonly orders?: OnOrder | undefined;
   /** Whether to stop; polled in the search. */
@@ -43,10 +43,10 @@ export interface JudgeListener {
 /** Gets each key's linearization as ids of operations. */
 export type OnOrder = (key: string | undefined, order: Int32Array) => void;
 
-export function budgetOf({ timeMs, memoryBytes }: JudgeOptions, { interrupted }: JudgeListener): Budget {
+export function budgetOf({ timeMs, memoryBytes }: CheckFileOptions, { interrupted }: CheckListener): Budget {
   return budget({ timeMs, memoryBytes, ...(interrupted === undefined ? {} : { interrupted }) });
 }
 
-export function repetitionOf(command: string, { timeMs, memoryBytes }: JudgeOptions): Repetition {
+export function repetitionOf(command: string, { timeMs, memoryBytes }: CheckFileOptions): Repetition {
   return { command, timeMs, memoryBytes };
 }

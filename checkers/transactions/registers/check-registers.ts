@@ -1,9 +1,9 @@
-// Judges transactions of registers with unique values at all isolation levels.
+// Checks transactions of registers with unique values at all isolation levels.
 
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
 import { weakestBrokenBy } from '../anomalies.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';
-import type { IsolationAnalysis, LevelCycle } from '../judgement.ts';
+import type { IsolationAnalysis, LevelCycle } from '../isolation-analysis.ts';
 import { impliedBy, type Level, type LevelVerdict, LevelVerdicts } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import {
@@ -47,7 +47,7 @@ const neighbours = 1_000;
 const maxToExplain = 600;
 
 /** `wanted` is decided first, and gets all the time of the budget. */
-export function judgeRegisters(
+export function checkRegisters(
   table: TransactionTable,
   reads: RegisterReads,
   wanted: Level,
@@ -108,7 +108,7 @@ export function isOverIn(budget: Budget): IsOver {
 }
 
 /** Decides a single level, which is cheaper. */
-export function judgeLevelOfRegisters(
+export function checkLevelOfRegisters(
   table: TransactionTable,
   reads: RegisterReads,
   level: Level,

@@ -1,4 +1,4 @@
-// The flags that decide a verdict: the same for every command that judges a recording.
+// The flags that decide a verdict: the same for every command that checks a recording.
 
 import { formatNames } from '../../../checkers/formats/registry.ts';
 import { choice, type Flag, text, toggle, type ValuesOf } from '../../plan/flag.ts';
@@ -16,12 +16,12 @@ export const readFlags = {
   ),
 };
 
-export const judgeFlags = {
+export const checkerFlags = {
   model: text(
     'model to check against (see "faultline list models"), or a JavaScript file with one [that of the run, or the one whose calls the history has]',
   ),
   checker: {
-    ...text('a JavaScript file whose default export judges the history, in place of a model'),
+    ...text('a JavaScript file whose default export checks the history, in place of a model'),
     conflicts: ['model'],
   },
   consistency: {
@@ -32,7 +32,7 @@ export const judgeFlags = {
     conflicts: ['checker'],
   },
   workload: {
-    ...text('judge the history like a run of this workload (see "faultline list")'),
+    ...text('check the history like a run of this workload (see "faultline list")'),
     conflicts: ['model', 'checker', 'consistency'],
   },
   initial: text(
@@ -48,4 +48,4 @@ export const judgeFlags = {
   ...checkOptions,
 };
 
-export type JudgeFlags = ValuesOf<typeof judgeFlags>;
+export type CheckerFlags = ValuesOf<typeof checkerFlags>;

@@ -1,12 +1,12 @@
-// Judges keys in worker threads. The calling thread only distributes tasks and collects results. Its event loop stays
+// Checks keys in worker threads. The calling thread only distributes tasks and collects results. Its event loop stays
 // free to handle signals, so that an interrupted budget ends the search.
 
 import { Worker } from 'node:worker_threads';
 import { heapLimitBytes } from '../../budget/heap-limit.ts';
 import type { GaveUp } from '../../checker.ts';
-import type { SubhistoryJudgement } from '../judge-subhistory.ts';
+import type { SubhistoryResult } from '../check-subhistory.ts';
 import type { KeyQueue, Open } from '../key-queue.ts';
-import type { Answer, Task } from './judge-thread.ts';
+import type { Answer, Task } from './check-thread.ts';
 
 /** Milliseconds between two checks of the budget. */
 const LOOK_MS = 20;
@@ -21,7 +21,7 @@ interface Thread {
  * If a thread dies, its key gets the verdict unknown with the reason, and a new thread continues with the rest. Rejects
  * with any error thrown by a model or an algorithm.
  */
-export async function judgeInThreads<State>(queue: KeyQueue<State>, threads: number): Promise<void> {
+export async function checkInThreads<State>(queue: KeyQueue<State>, threads: number): Promise<void> {
   const { budget, algorithm } = queue;
   const memoryBytes = budget.memoryBytes && Math.floor(budget.memoryBytes / threads);
   let cause: GaveUp | undefined;
@@ -29,12 +29,12 @@ export async function judgeInThreads<State>(queue: KeyQueue<State>, threads: num
   const stopped = new Promise<void>((resolve) => {
     stop = resolve;
   });
-  const judgeKeys = async (): Promise<void> => {
+  const checkKeys = async (): Promise<void> => {
     let thread: Thread | undefined;
     try {
       for (let open = queue.next(); open !== undefined; open = queue.next()) {
         if (cause !== undefined) {
-          queue.judged(open, without(cause));
+          queue.checked(open, without(cause));
           continue;
         }
         thread ??= startThread();
@@ -46,7 +46,7 @@ export async function judgeInThreads<State>(queue: KeyQueue<State>, threads: num
         const answer = await Promise.race([answered, death, stopped]);
         if (answer !== undefined && 'thrown' in answer) throw answer.thrown;
         if (answer?.isLast === true) thread = undefined;
-        queue.judged(open, answer?.judgement ?? without(cause ?? 'interrupted'));
+        queue.checked(open, answer?.keyResult ?? without(cause ?? 'interrupted'));
       }
     } finally {
       void thread?.worker.terminate();
@@ -57,7 +57,7 @@ export async function judgeInThreads<State>(queue: KeyQueue<State>, threads: num
     if (cause !== undefined) stop();
   }, LOOK_MS);
   try {
-    await Promise.all(Array.from({ length: threads }, judgeKeys));
+    await Promise.all(Array.from({ length: threads }, checkKeys));
   } finally {
     clearInterval(looks);
     // After an error, this ends the other threads.
@@ -68,14 +68,14 @@ export async function judgeInThreads<State>(queue: KeyQueue<State>, threads: num
 
 function startThread(): Thread {
   const heap = Math.floor(heapLimitBytes() / 2 ** 20);
-  const worker = new Worker(new URL('./judge-thread.js', import.meta.url), {
+  const worker = new Worker(new URL('./check-thread.js', import.meta.url), {
     // Worker threads do not accept all flags of the process.
     execArgv: [],
     // With the larger young generation of Node.js 24, a full heap can end the process in place of the thread.
     resourceLimits: { maxOldGenerationSizeMb: Math.max(16, heap), maxYoungGenerationSizeMb: 48 },
   });
   const death = new Promise<Answer>((resolve) => {
-    const end = (judgement: SubhistoryJudgement): void => resolve({ judgement, isLast: true });
+    const end = (keyResult: SubhistoryResult): void => resolve({ keyResult, isLast: true });
     const die = (reason: string): void =>
       end(without('interrupted', `its thread ended unexpectedly (${reason})`));
     worker.on('error', (error: Error & { readonly code?: string }) => {
@@ -99,7 +99,7 @@ function taskOf<State>(
   return { model, operations: subhistory.operations(), configurations: effort, algorithm, memoryBytes };
 }
 
-function without(cause: GaveUp, why?: string): SubhistoryJudgement {
+function without(cause: GaveUp, why?: string): SubhistoryResult {
   const decision = { validity: 'unknown', cause, bytes: 0, configurations: 0 } as const;
   return { decision, algorithm: 'none', configurations: 0, bytes: 0, ms: 0, why };
 }

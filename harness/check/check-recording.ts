@@ -1,0 +1,36 @@
+// Checks one path: a run directory, or a history file.
+
+import { UsageError } from '../core/errors.ts';
+import type { TestRun } from '../run/finished-run.ts';
+import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
+import { historyOfJepsen } from '../run/run-folder/jepsen-folder.ts';
+import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
+import { checkHistoryFile } from './check-history-file.ts';
+
+/** Throws UsageError and HistoryFileError. */
+export async function checkRecording(
+  path: string,
+  options: CheckFileOptions,
+  listener: CheckListener,
+): Promise<TestRun> {
+  if (!(await isRunFolder(path))) {
+    if (options.allow !== undefined)
+      throw new UsageError(
+        '--allow: only with --workload, which names what is checked, or for a run directory',
+      );
+    const file = historyOfJepsen(path);
+    if (file?.endsWith('.jepsen') === false)
+      listener.note(`is a folder of Jepsen, of which ${file} is checked`);
+    return checkHistoryFile(file ?? path, options, listener);
+  }
+  const { read, initial, nilReads } = options;
+  const flag =
+    (['format', 'keyed', 'versioned'] as const).find((name) => read[name] !== undefined) ??
+    (initial && 'initial') ??
+    (nilReads && 'nil-reads');
+  if (flag === undefined) {
+    const { checkRunFolder } = await import('./check-run-folder.ts');
+    return checkRunFolder(path, options, listener);
+  }
+  throw new UsageError(`${path}: a run directory says itself what it holds; --${flag} is for history files`);
+}
