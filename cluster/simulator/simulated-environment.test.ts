@@ -110,7 +110,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
       },
     });
     expect(run.verdict.conclusion).toBe('violation');
-    expect(run.verdict.sentence).toMatch(/n1 ended by itself with exit code 1: fatal: .*EIO/);
+    expect(run.verdict.sentence).toMatch(/n1 crashed with exit code 1: fatal: .*EIO/);
   });
 
   it('that is interrupted heals its faults, has a partial verdict, and ends', async () => {
@@ -136,7 +136,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
     const programs = { 'cluster/server/main.ts': () => idle };
     const { run } = await recorded(planOf({}, { programs }));
     expect(run.verdict.conclusion).toBe('harness-failure');
-    expect(run.verdict.sentence).toMatch(/system up \((n\d)\): \1 did not serve within 60 s/);
+    expect(run.verdict.sentence).toMatch(/system up \((n\d)\): \1 was not ready within 60 s/);
     expect(run.stages.find(({ stage }) => stage === 'system up')?.ms).toBeGreaterThanOrEqual(60_000);
   });
 });

@@ -48,5 +48,5 @@ it('accepts earlier runs without these files, and reports an invalid line', asyn
   expect(notes).toEqual([]);
   await writeFile(join(folder, 'leaders.jsonl'), 'rubbish\n');
   await readWatchedNodes(run, folder, (text) => notes.push(text));
-  expect(notes).toEqual(['leaders.jsonl:1: not a line of ours, left out']);
+  expect(notes).toEqual(['leaders.jsonl:1: skipped an unrecognized line']);
 });

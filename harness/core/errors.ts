@@ -30,5 +30,5 @@ export class ImpossibleFaultError extends EnvironmentError {
 /** For an environment that is coming up. */
 export function throwIfAborted(signal: AbortSignal): void {
   if (signal.aborted)
-    throw new EnvironmentError('the environment was not brought up: interrupted', { cause: signal.reason });
+    throw new EnvironmentError('interrupted while setting up the environment', { cause: signal.reason });
 }

@@ -25,7 +25,7 @@ describe('the supported versions of Node.js', () => {
     '%s is refused',
     (version) => {
       expect(nodeComplaint(version)).toBe(
-        `this is Node.js ${version}; Faultline needs Node.js 20.19 or newer, but not 21, 22.0 or 22.1`,
+        `this is Node.js ${version}; Faultline needs Node.js 20.19 or newer (except 21, 22.0 and 22.1)`,
       );
     },
   );

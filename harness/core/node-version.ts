@@ -4,7 +4,7 @@
 /** As in `engines` of package.json. */
 export const supportedNodes = '^20.19.0 || >=22.2.0';
 
-export const supportedNodesText = 'Node.js 20.19 or newer, but not 21, 22.0 or 22.1';
+export const supportedNodesText = 'Node.js 20.19 or newer (except 21, 22.0 and 22.1)';
 
 export function isSupportedNode(version: string): boolean {
   const [major = 0, minor = 0] = version.split('.').map(Number);

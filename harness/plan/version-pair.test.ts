@@ -25,10 +25,10 @@ it('a gate tries each version with each newer one', () => {
 
 it.each([
   ['upgrade:1.4..1.9', /^--nemesis: small has no version '1\.9'; /],
-  ['upgrade:1.4', /^--nemesis: upgrade takes two versions, and not '1\.4'; write upgrade:OLD\.\.NEW$/],
+  ['upgrade:1.4', /^--nemesis: upgrade takes two versions, not '1\.4'; use upgrade:OLD\.\.NEW$/],
   ['upgrade:1.4..1.4', /has the same version twice$/],
   ['upgrade:1.4..1.5,upgrade:1.5..2.0', /^--nemesis: upgrade is there with several pairs of versions/],
-  ['upgrade:pairs', /is for faultline gate/],
+  ['upgrade:pairs', /only works with faultline gate/],
 ])('%s is refused', (nemesis, message) => {
   expect(() => planned(nemesis)).toThrow(message);
 });

@@ -39,7 +39,7 @@ export function awaitRecovery(
       fs: [awaitRecoveryCall],
       timeoutMs: timeoutMs + 10_000,
       invoke: (_call, signal) => wait(signal),
-      restore: async () => skipped('waiting has no effect'),
+      restore: async () => skipped('there is nothing to heal'),
     },
   };
 
@@ -50,7 +50,7 @@ export function awaitRecovery(
       if (signal.aborted) return skipped('interrupted');
       if (hasCrashed()) return skipped('a node crashed');
       if (!isStalled(progress) || (ms >= timeoutMs && progress.attempts === 0))
-        return skipped('clients attempted no write');
+        return skipped('the clients attempted no writes');
       if (ms >= timeoutMs) return failed(`no write succeeded within ${timeoutMs} ms`, { ...evidence() });
       await timer.sleep(pollMs, signal);
     }
@@ -60,7 +60,7 @@ export function awaitRecovery(
     // The leader may be a node that no writer calls.
     const untried = nodes.filter(({ name }) => progress.failures[name] === undefined).map(({ name }) => name);
     const reason =
-      excuse ?? (untried.length === 0 ? undefined : `no write was tried at ${untried.join(', ')}`);
+      excuse ?? (untried.length === 0 ? undefined : `no write was attempted on ${untried.join(', ')}`);
     const lastLines = Object.fromEntries(nodes.map(({ name, logFiles }) => [name, lastLinesOf(logFiles[0])]));
     return {
       timeoutMs,

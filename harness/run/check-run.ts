@@ -73,13 +73,13 @@ function crashes(exits: readonly UnexpectedExit[]): Checker {
     name: 'crashes',
     check: async () => {
       const first = exits[0];
-      if (first === undefined) return { validity: 'valid', summary: 'no node ended by itself' };
+      if (first === undefined) return { validity: 'valid', summary: 'no unexpected crashes' };
       const how = first.signal === null ? `exit code ${first.code}` : first.signal;
       const words = errorLine(first.lastWords);
-      const more = exits.length > 1 ? ` (${exits.length} such exits)` : '';
+      const more = exits.length > 1 ? ` (${exits.length} crashes in total)` : '';
       return {
         validity: 'invalid',
-        summary: `${first.node} ended by itself with ${how}${more}${words === '' ? '' : `: ${words.slice(0, 300)}`}`,
+        summary: `${first.node} crashed with ${how}${more}${words === '' ? '' : `: ${words.slice(0, 300)}`}`,
         details: exits.map((exit) => ({ ...exit })),
       };
     },

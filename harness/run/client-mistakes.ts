@@ -32,5 +32,5 @@ export class ClientMistakes {
 }
 
 function noteOn(message: string): string {
-  return `mistake in client code: ${message}`;
+  return `bug in client code: ${message}`;
 }

@@ -39,7 +39,9 @@ it.each<[CostLimits, string]>([
 
 it('takes the time until an element was everywhere, where that is known', () => {
   const untilVisibleMs = { count: 2, p50: 300, max: 700 };
-  expect(costs({ highestMs: 600 }, true, { untilVisibleMs }).summary).toContain('700 ms, and at most 600 ms');
+  expect(costs({ highestMs: 600 }, true, { untilVisibleMs }).summary).toContain(
+    '700 ms, above the limit of 600 ms',
+  );
 });
 
 it('does not pass a limit that was not measured', () => {

@@ -40,17 +40,17 @@ export function withCosts(result: CheckResult, history: History, costed: Costed)
 function costsOf(result: CheckResult, history: History, costed: Costed): CheckResult {
   const { faults, messageCounts, costLimits = {} } = costed;
   const operations = countOperations(history, faults);
-  if (operations.all === 0) return { validity: 'unknown', summary: 'no operation has a cost' };
+  if (operations.all === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
   const latency = elementLatency(result) ?? operationLatency(history);
   const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
   const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
   const messages = sent === undefined ? undefined : sent / operations.all;
   const failed = 1 - operations.ok / operations.all;
   const found: readonly Cost[] = [
-    ['messages for each operation', messages, costLimits.messages, plain],
-    [`the median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
-    [`the highest latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
-    ['operations without success', failed, costLimits.failed, percent],
+    ['messages per operation', messages, costLimits.messages, plain],
+    [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
+    [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
+    ['unsuccessful operations', failed, costLimits.failed, percent],
   ];
   const details = {
     ...(messages !== undefined && { messagesPerOperation: rounded(messages) }),
@@ -63,14 +63,15 @@ function costsOf(result: CheckResult, history: History, costed: Costed): CheckRe
     failed: rounded(failed),
   };
   if (costLimits.messages !== undefined && messages === undefined) {
-    const summary = 'messages for each operation were not counted in this environment';
+    const summary =
+      'messages are not counted in this environment, so messages per operation cannot be checked';
     return { validity: 'unknown', summary, details };
   }
   const tooHigh = found.flatMap(([name, value = 0, limit = Infinity, unit]) =>
-    value > limit ? `${name}: ${unit(value)}, and at most ${unit(limit)} is allowed` : [],
+    value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
   );
   if (tooHigh.length > 0)
-    return { validity: 'invalid', summary: `too costly: ${tooHigh.join('; ')}`, details };
+    return { validity: 'invalid', summary: `threshold exceeded: ${tooHigh.join('; ')}`, details };
   const missing =
     latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
   if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)

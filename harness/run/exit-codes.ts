@@ -15,18 +15,18 @@ export const exitCodes = {
 } as const;
 
 export const exitCodeMeanings: readonly (readonly [code: number, meaning: string])[] = [
-  [exitCodes.valid, 'valid: no violation, and the run met its coverage checks'],
-  [exitCodes.violation, 'violation found (also when something else went wrong)'],
+  [exitCodes.valid, 'valid: no violation was found, and the run met its coverage checks'],
+  [exitCodes.violation, 'invalid: a violation was found (even if something else also went wrong)'],
   [
     exitCodes.unknown,
-    'unknown: a time or memory limit was reached, the coverage was too low, or a mutant was not detected',
+    'unknown: a time or memory limit was reached, coverage was too low, or a mutant was not detected',
   ],
   [
     exitCodes.harnessFailure,
     'the harness or the environment failed, or a fault could not be applied or healed',
   ],
-  [exitCodes.interrupted, 'interrupted by Ctrl-C (143: by SIGTERM), no violation found until then'],
-  [exitCodes.usage, 'wrong arguments or configuration; nothing was started'],
+  [exitCodes.interrupted, 'interrupted by Ctrl-C (143 for SIGTERM) before any violation was found'],
+  [exitCodes.usage, 'invalid arguments or configuration; nothing was started'],
   [exitCodes.bug, 'a bug in Faultline'],
 ];
 

@@ -28,7 +28,7 @@ it('ends the run at the first violation, with one note', () => {
   const { failFast, notes } = watched(register(), [...stale, ...stale]);
   expect(failFast.signal.aborted).toBe(true);
   expect(failFast.found()).toContain('stale read on key a: process 0 read 1 and missed the write of 2');
-  expect(notes).toEqual([`--fail-fast ends the run: ${failFast.found()}`]);
+  expect(notes).toEqual([`--fail-fast is stopping the run: ${failFast.found()}`]);
 });
 
 it('continues a run that it cannot check, with one note', () => {

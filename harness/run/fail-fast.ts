@@ -27,7 +27,7 @@ export function failFast(checker: LiveChecker, note: (text: string) => void): Fa
     }
     if (validity !== 'invalid') return;
     found = sentence;
-    note(`--fail-fast ends the run: ${sentence}`);
+    note(`--fail-fast is stopping the run: ${sentence}`);
     end.abort();
   }
 

@@ -10,6 +10,6 @@ export function faultProblems(history: History): HarnessProblem[] {
     // A system without a leader or progress after the last heal is unavailable, which is not a failure of the harness.
     if (status !== 'failed' || f === 'await-leader' || f === awaitRecoveryCall) return [];
     const at = (history.time(completion) / 1e9).toFixed(1);
-    return [{ stage: `the fault ${f} at ${at} s`, message: reason ?? 'it had no visible effect' }];
+    return [{ stage: `fault ${f} at ${at} s`, message: reason ?? 'it had no visible effect' }];
   });
 }

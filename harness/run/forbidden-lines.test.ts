@@ -27,7 +27,7 @@ it('finds lines that must never be logged, with the lines around them', async ()
     const result = await forbiddenLineChecker(found).check(History.of([]), budget({}));
     expect(result).toMatchObject({
       validity: 'invalid',
-      summary: 'n2 logged what must never appear: panic: index 3 (nodes/n2/log.txt:21)',
+      summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',
     });
   } finally {
     await rm(folder, { recursive: true });

@@ -74,12 +74,12 @@ export function forbiddenLineChecker(lines: readonly ForbiddenLine[]): Checker {
     name: 'logs',
     check: async () => {
       const [first] = lines;
-      if (first === undefined) return { validity: 'valid', summary: 'no forbidden line was logged' };
+      if (first === undefined) return { validity: 'valid', summary: 'no forbidden log lines' };
       const { node, file, line, text } = first;
-      const more = lines.length > 1 ? ` (${lines.length} such lines)` : '';
+      const more = lines.length > 1 ? ` (${lines.length} in total)` : '';
       return {
         validity: 'invalid',
-        summary: `${node} logged what must never appear${more}: ${text.trim().slice(0, 300)} (${file}:${line})`,
+        summary: `${node} logged a forbidden line${more}: ${text.trim().slice(0, 300)} (${file}:${line})`,
         details: lines.map((each) => ({ ...each })),
       };
     },

@@ -49,7 +49,7 @@ export async function keepCrashedData(nodes: readonly Node[], folder: string, no
     if (node.run === undefined || resolve(dataDirectory).startsWith(resolve(folder))) continue;
     const packed = async (run: Run) =>
       Buffer.from(await run({ argv: ['sh', '-c', pack, 'sh', dataDirectory] }, packMs), 'base64');
-    await keep(node, 'its data folder', packed, resolve(folder, 'nodes', name, 'data.tar.gz'), note);
+    await keep(node, 'its data directory', packed, resolve(folder, 'nodes', name, 'data.tar.gz'), note);
   }
 }
 
@@ -68,6 +68,6 @@ async function keep(
     await mkdir(dirname(to), { recursive: true });
     await writeFile(to, content);
   } catch (error) {
-    note(`${node.name}: ${what} was not kept: ${(error as Error).message}`);
+    note(`${node.name}: could not save ${what}: ${(error as Error).message}`);
   }
 }

@@ -30,7 +30,7 @@ function killed(...targets: string[]) {
 
 test('faults of the leader that changed none are noted, with the flag that makes them longer', () => {
   expect(leaderNote(plan, killed('n2'), [claim(0, 'n2', 1)])).toMatch(
-    /^no leader changed during the run, although faults hit n2 for up to 3\.0 s: .*--nemesis-interval/,
+    /^the leader never changed, although faults hit n2 for up to 3\.0 s; .*--nemesis-interval/,
   );
 });
 

@@ -22,5 +22,5 @@ export function leaderNote(
   });
   if (hits.length === 0) return undefined;
   const longest = hits.reduce((most, { from, to }) => Math.max(most, to - from), 0) / 1e9;
-  return `no leader changed during the run, although faults hit ${leader} for up to ${longest.toFixed(1)} s: if a failover takes longer, use a longer --nemesis-interval, which makes faults longer, and a longer --time-limit`;
+  return `the leader never changed, although faults hit ${leader} for up to ${longest.toFixed(1)} s; if failover takes longer than that, raise --nemesis-interval (which lengthens faults) and --time-limit`;
 }

@@ -76,7 +76,7 @@ it.each<[string, Partial<TestConfig>]>([
   ['--allow liveness accepts it', { allow: ['liveness'] }],
   ['not required to recover from the fault clock', { nemesis: ['clock'] }],
   ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
-  ['no write was tried at n1, n3', { concurrency: 2 }],
+  ['no write was attempted on n1, n3', { concurrency: 2 }],
 ])('the verdict is unknown: %s', async (excuse, config) => {
   const { verdict } = (await runOn(stalling(writes), config)).run;
   expect(verdict.sentence).toMatch(/^UNKNOWN: did not recover: /);

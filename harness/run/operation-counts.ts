@@ -72,7 +72,7 @@ function outcomeOf(value: Json | undefined): { readonly status: string; readonly
   const { unused, shape, targets } = evidence ?? {};
   if (reason !== undefined) return { status, subject: `(${reason})` };
   if (unused !== undefined)
-    return { status, subject: `without effect (${typeof unused === 'string' ? unused : 'unused'})` };
+    return { status, subject: `with no effect (${typeof unused === 'string' ? unused : 'unused'})` };
   const words = [shape, ...(Array.isArray(targets) ? (targets as readonly Json[]) : [])];
   return { status, subject: words.filter((word) => typeof word === 'string').join(' ') };
 }

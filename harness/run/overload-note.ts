@@ -14,7 +14,7 @@ export function overload(
   processors: number = availableParallelism(),
 ): string | undefined {
   if (load < max * processors) return undefined;
-  const on = `${processors} processor${processors === 1 ? '' : 's'}`;
+  const on = `${processors} CPU${processors === 1 ? '' : 's'}`;
   return `this machine is overloaded (load ${Math.round(load)} on ${on})`;
 }
 
@@ -24,5 +24,5 @@ export function overloadNote(
   { needsHigherRate = false } = {},
 ): string | undefined {
   const reduce = needsHigherRate ? 'fewer --nodes' : 'fewer --nodes, a lower --rate';
-  return found && `${found}, which may be the cause: stop other processes, or use ${reduce}, or --env sim`;
+  return found && `${found}, which may be the cause; stop other processes, or use ${reduce}, or --env sim`;
 }

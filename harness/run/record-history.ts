@@ -68,7 +68,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
         if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
         else if (error !== undefined) state.endFor(error);
       },
-      onLost: (reason) => state.abort(new EnvironmentError(`the cluster was lost: ${reason}`)),
+      onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),
       onMisuse: (error) => state.abort(error),
     }),
   );
@@ -132,9 +132,9 @@ function refuseMissingCapabilities(plan: TestPlan, environment: Environment): vo
     if (reason !== undefined) throw new EnvironmentError(`${what} is not possible here: ${reason}`);
   };
   for (const fault of plan.faults) {
-    for (const need of needsOfRunning(fault)) refuse(`the fault ${fault}`, need);
+    for (const need of needsOfRunning(fault)) refuse(`the ${fault} fault`, need);
   }
-  if (plan.cutClients) refuse('to cut clients off', 'cut-clients');
+  if (plan.cutClients) refuse('cutting off clients', 'cut-clients');
 }
 
 /** The names of a node's programs are known only now. */
@@ -143,8 +143,8 @@ function refuseUnknownPrograms({ faultTargets = {}, system }: TestPlan): void {
   for (const value of Object.values(faultTargets).flat()) {
     const program = parseProgramTarget(value)?.program;
     if (program === undefined || known.includes(program)) continue;
-    const reason = known.length === 0 ? 'start returns only one program' : allowedInstead(program, known);
-    throw new UsageError(`--nemesis: a node of ${system.name} has no program '${program}'; ${reason}`);
+    const reason = known.length === 0 ? 'start returns only one process' : allowedInstead(program, known);
+    throw new UsageError(`--nemesis: ${system.name} nodes have no process named '${program}'; ${reason}`);
   }
 }
 
@@ -159,7 +159,7 @@ async function setUp({ plan, environment, time, state }: Running, starting: Set<
   if (upgrade !== undefined) for (const node of nodes) system.releases?.choose(node, upgrade.from);
   const timedOut = (node: Node, cause: unknown): EnvironmentError => {
     const last = cause instanceof Error ? cause.message : String(cause);
-    const reason = `${node.name} did not serve within ${plan.setUpMs / 1000} s: ${last}`;
+    const reason = `${node.name} was not ready within ${plan.setUpMs / 1000} s: ${last}`;
     return formationFailure(plan, nodes, { node: node.name, reason, cause });
   };
   await Promise.all(
@@ -177,10 +177,13 @@ async function setUp({ plan, environment, time, state }: Running, starting: Set<
       } catch (error) {
         if (limit.aborted) throw timedOut(node, error);
         const reason = error instanceof Error ? error.message : String(error);
-        throw new EnvironmentError(`${node.name} did not serve: ${reason}${seeLog(node.logFiles[0])}`, {
-          node: node.name,
-          cause: error,
-        });
+        throw new EnvironmentError(
+          `${node.name} did not become ready: ${reason}${seeLog(node.logFiles[0])}`,
+          {
+            node: node.name,
+            cause: error,
+          },
+        );
       }
     }),
   );
@@ -269,7 +272,7 @@ function startSampler({ plan, environment, time, state }: Running, clock: Clock)
 async function readAssertions({ plan, environment, state }: Running): Promise<void> {
   const read = async (node: Node): Promise<readonly [string, string]> => {
     const output = await plan.system.assertionOutput?.(node).catch((error: Error) => {
-      state.warn(`${node.name}: its assertions cannot be read: ${error.message}`);
+      state.warn(`${node.name}: cannot read its assertions: ${error.message}`);
     });
     return [node.name, output ?? ''];
   };
@@ -325,7 +328,7 @@ async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
   const outcome = await nemesis.restore();
   // The reason of an aborted run has been reported already.
   if (outcome.status === 'failed' && !state.isAborted)
-    state.problem('heal', outcome.reason ?? 'a fault was not seen to be healed');
+    state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
 }
 
 /** Gracefully, so that logs are complete; the environment ends what does not stop. */

@@ -168,7 +168,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.endFor(error);
     for (const { node, lastWords } of this.#exits) {
       if (node === error.node) continue;
-      const message = `${node} ended by itself: ${errorLine(lastWords)}`;
+      const message = `${node} crashed: ${errorLine(lastWords)}`;
       this.problems.push({ stage: 'environment', node, message });
     }
   }
@@ -195,7 +195,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   unexpectedExit(exit: UnexpectedExit): void {
     this.#exits.push(exit);
-    this.observer.note?.(`${exit.node} ended by itself (${exit.signal ?? `exit code ${exit.code}`})`);
+    this.observer.note?.(`${exit.node} crashed (${exit.signal ?? `exit code ${exit.code}`})`);
     if (this.#plan.stopOnCrash === true && this.currentStage === 'operations') this.#crash.abort();
   }
 
@@ -284,7 +284,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
         ...more,
       });
     } catch (cause) {
-      this.abort(new EnvironmentError(`run.json cannot be written: ${(cause as Error).message}`, { cause }));
+      this.abort(new EnvironmentError(`cannot write run.json: ${(cause as Error).message}`, { cause }));
     }
   }
 }

@@ -19,7 +19,7 @@ export function startError(
   const words = errorLine(lastWords);
   if (!notRun.includes(code) && !(cannotOpen.test(words) && namesProgram(words, node))) return undefined;
   return new EnvironmentError(
-    `its program could not be started (exit code ${code})${words === '' ? '' : `: ${words}`}`,
+    `its process could not be started (exit code ${code})${words === '' ? '' : `: ${words}`}`,
     { node: name },
   );
 }
@@ -40,8 +40,8 @@ function portIsTaken(
   const words = errorLine(lastWords);
   return new EnvironmentError(
     taken === undefined
-      ? `its program ended because a port was in use: ${words}. Does it listen only on the ports that it was given (${given.join(', ')})?`
-      : `its program ended because another program or connection had its port ${taken}: ${words}. Run the test again`,
+      ? `its process exited because a port was in use: ${words}. Check that it listens only on the ports it was given (${given.join(', ')})`
+      : `its process exited because another process or connection was using port ${taken}: ${words}. Run the test again`,
     { node: name },
   );
 }
@@ -54,9 +54,9 @@ export function neverServed(
   const log = start.length > lastWords.length ? start : lastWords;
   const words = errorLine(log);
   const excerpt = errorExcerpt(log);
-  const hint = code === 0 ? '. If it goes into the background, start it in the foreground' : '';
+  const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : '';
   return new EnvironmentError(
-    `it ended before it served for the first time, with ${signal ?? `exit code ${code}`}${words === '' ? '' : `: ${words}`}${hint}${seeLog(logFile)}`,
+    `it exited during startup with ${signal ?? `exit code ${code}`}${words === '' ? '' : `: ${words}`}${hint}${seeLog(logFile)}`,
     // A single line is in the message.
     { node, ...(excerpt.length > 1 && { log: excerpt }) },
   );

@@ -88,7 +88,7 @@ export class UncaughtErrors implements Disposable {
     const shown = kinds.slice(0, shownPlaces);
     return [
       ...shown.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`)),
-      ...(more > 0 ? [`errors in client code at ${more} more places`] : []),
+      ...(more > 0 ? [`errors in client code at ${more} more locations`] : []),
     ];
   }
 
@@ -131,7 +131,7 @@ function atExit(code: number): void {
   if (!verdictCodes.includes(code)) return;
   process.exitCode = failureCode;
   process.stderr.write(
-    'faultline: process.exit was called while the run went on, so there is no verdict; does client code call it?\n',
+    'faultline: process.exit was called during the run, so there is no verdict; check whether client code calls it\n',
   );
 }
 
@@ -147,7 +147,7 @@ function whereInClientCode(places: readonly SourceLine[], origin: string | undef
   const thrown = own ?? places[0];
   const path = relative(process.cwd(), thrown?.file ?? '');
   const line = thrown && `, ${path.startsWith('..') ? thrown.file : path}:${thrown.line}`;
-  return `${line ?? ''}${own !== undefined || origin === undefined ? '' : `, begun by ${origin}`}`;
+  return `${line ?? ''}${own !== undefined || origin === undefined ? '' : `, started by ${origin}`}`;
 }
 
 function isIn(folders: readonly string[], { file }: SourceLine): boolean {

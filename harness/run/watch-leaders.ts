@@ -102,7 +102,7 @@ export function leaderLines(folder: string, onError: (reason: string) => void): 
       appendFileSync(join(folder, leadersFile), `${JSON.stringify(line)}\n`);
     } catch (error) {
       broken = true;
-      onError(`${leadersFile} cannot be written: ${(error as Error).message}`);
+      onError(`cannot write ${leadersFile}: ${(error as Error).message}`);
     }
   };
 }

@@ -126,13 +126,13 @@ describe('the fault schedule', () => {
     const seen = (evidence: Json): Json => ({ status: 'applied', evidence });
     const history = History.of([
       ...call('kill', 10, 20, 'one', seen({ targets: ['n1'] })),
-      ...call('kill', 30, 40, 'one', seen({ targets: ['n2'], note: 'no node claims to lead' })),
+      ...call('kill', 30, 40, 'one', seen({ targets: ['n2'], note: 'no node claims to be the leader' })),
       ...call('start', 50, 60, null, applied),
-      ...call('start-partition', 70, 80, 'leader', seen({ note: 'the leader n1 is alone' })),
+      ...call('start-partition', 70, 80, 'leader', seen({ note: 'the leader n1 is isolated' })),
     ]);
     expect(shadedSpans(history, bands).map((span) => spanText(span))).toEqual([
       'kill: n1; n2 (0.0 s to 0.0 s)',
-      'partition: the leader n1 is alone (0.0 s to the end, not healed)',
+      'partition: the leader n1 is isolated (0.0 s to the end, not healed)',
     ]);
   });
 });

@@ -95,7 +95,7 @@ describe('the administration of a store', () => {
     const { own: stubborn } = administered({ leave: () => undefined, members: () => ['n1', 'n2', 'n3'] });
     expect(await makeFault('membership', stubborn).nemesis.invoke(shrink, never)).toMatchObject({
       status: 'skipped',
-      reason: 'not done within 15 s: leave returned, but members still names n2',
+      reason: 'timed out after 15 s: leave returned, but members still names n2',
     });
   });
 

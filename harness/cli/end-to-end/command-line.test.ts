@@ -426,7 +426,7 @@ describe('the process of the tool', () => {
     const words = ['test', 'register', '--env', 'sim', '--time-limit', '2s', '--out', '/proc/runs'];
     const { stderr, exitCode } = await place.start(...words);
     expect(stderr).toMatch(
-      /^faultline: cannot make the run directory \/proc\/runs\/register\/\S+ \(ENOENT\); --out names another/m,
+      /^faultline: cannot create the run directory \/proc\/runs\/register\/\S+ \(ENOENT\); choose another location/m,
     );
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });

@@ -87,7 +87,7 @@ describe.skipIf(!canTry)("another user's run directories", () => {
     expect([exitCode, stderr.split('\n').at(-1)]).toEqual([
       3,
       expect.stringMatching(
-        /^faultline: cannot make the run directory .* \(EACCES\); --out names another place$/u,
+        /^faultline: cannot create the run directory .* \(EACCES\); choose another location with --out$/u,
       ),
     ]);
   });

@@ -53,7 +53,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
   it('that does not start fails with the last lines of its log, not with a violation', async () => {
     const { exitCode, stdout } = await changed("'--listen'", "'--lisen'");
     expect(stdout).toMatch(
-      /^HARNESS FAILURE: environment \(n[12]\): it ended before it served .* exit code 1: /,
+      /^HARNESS FAILURE: environment \(n[12]\): it exited during startup with exit code 1: /,
     );
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });

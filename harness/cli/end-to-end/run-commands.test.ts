@@ -181,7 +181,7 @@ describe('faultline report', () => {
     const { exitCode, stdout, stderr } = await place.start('report', folder);
     expect(exitCode).toBe(exitCodes.violation);
     expect(stdout).toMatch(/^INVALID: .*stale read on key k/);
-    expect(stderr).toContain('leaders.jsonl:1: not a line of ours, left out');
+    expect(stderr).toContain('leaders.jsonl:1: skipped an unrecognized line');
     expect(stderr).toMatch(/report\.html could not be written[^]*some reports could not be written$/);
     const results: unknown = JSON.parse(await readFile(join(folder, 'results.json'), 'utf8'));
     expect(results).toMatchObject({ verdict: 'violation', partial: true });

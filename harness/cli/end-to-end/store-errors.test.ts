@@ -66,7 +66,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
       storeText({ read: "read: (at, key) => (++calls % 9 === 0 ? { error: 'no leader' } : data.get(key))," }),
     );
     expect(stdout).toMatch(
-      /\n {2}- Mistake in client code: read returned {"error":"no leader"}; it must return a single value \(store\.mjs:5\) \(\d+ calls without a result\)\.\n/,
+      /\n {2}- Bug in client code: read returned {"error":"no leader"}; it must return a single value \(store\.mjs:5\) \(\d+ calls without a result\)\.\n/,
     );
     expect(exitCode).toBe(exitCodes.valid);
   });
@@ -100,7 +100,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
     const { exitCode, stdout } = await run(
       storeText({ start: parts.start.replace('`require', `\`${program}; require`) }),
     );
-    expect(stdout).toMatch(/^HARNESS FAILURE: environment \(n1\): its program ended because .*EADDRINUSE/);
+    expect(stdout).toMatch(/^HARNESS FAILURE: environment \(n1\): its process exited because .*EADDRINUSE/);
     expect(exitCode).toBe(exitCodes.harnessFailure);
   });
 
@@ -121,7 +121,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
     [
       storeText({ start: "start: () => ['sh', '-c', 'exit 0']," }),
       exitCodes.harnessFailure,
-      /with exit code 0\. If it goes into the background, start it in the foreground; see /,
+      /with exit code 0\. If it daemonizes, run it in the foreground; see /,
     ],
   ])('with an invalid definition is rejected in one line', async (text, code, complaint) => {
     const { exitCode, stdout, stderr } = await run(text);

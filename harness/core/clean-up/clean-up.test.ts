@@ -92,7 +92,7 @@ test('processes without an entry are found by their mark', async () => {
   using ledger = Ledger.open(runFolder('1'), deadOwner);
   await ledger.record('all processes of the run', { kind: 'end-marked', mark });
   expect((await clean(runs)).runs).toMatchObject([
-    { state: 'clean', removed: [`all processes of the run (processes ${left.pid})`] },
+    { state: 'clean', removed: [`all processes of the run (PIDs ${left.pid})`] },
   ]);
   expect(stateOf(left)).toBe('dead');
 });
@@ -164,5 +164,5 @@ test('undoers of an environment run newest entry first, and failures are reporte
 });
 
 test('a missing folder of runs is an error', async () => {
-  await expect(clean(join(runs, 'nowhere'))).rejects.toThrow(/cannot read the folder of runs .*nowhere/);
+  await expect(clean(join(runs, 'nowhere'))).rejects.toThrow(/cannot read the runs directory .*nowhere/);
 });

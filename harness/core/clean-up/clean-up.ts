@@ -83,10 +83,13 @@ async function foldersWithLedger(directory: string, depth: number): Promise<read
   if (depth === maxDepth) return [];
   const entries = await readdir(directory, { withFileTypes: true }).catch((cause: NodeJS.ErrnoException) => {
     const why = cause.code ?? cause.message;
-    if (why === 'ENOTDIR') throw new UsageError(`--out: ${directory} is not a folder`, { cause });
-    throw new EnvironmentError(`cannot read the folder of runs ${directory} (${why}); --out names another`, {
-      cause,
-    });
+    if (why === 'ENOTDIR') throw new UsageError(`--out: ${directory} is not a directory`, { cause });
+    throw new EnvironmentError(
+      `cannot read the runs directory ${directory} (${why}); choose another one with --out`,
+      {
+        cause,
+      },
+    );
   });
   const below: string[] = [];
   // Links are not followed: `latest` points to a run that is also found by its own name.
@@ -149,6 +152,6 @@ async function endMarked(what: string, mark: string, directory: string): Promise
   const { found, areGone } = await killWithVariable(markVariable, mark, killTimeoutMs, directory);
   if (found.length === 0) return undefined;
   const pids = found.map(({ pid }) => pid).join(', ');
-  if (!areGone) throw new EnvironmentError(`some of the processes ${pids} survived SIGKILL`);
-  return `${what} (processes ${pids})`;
+  if (!areGone) throw new EnvironmentError(`some processes survived SIGKILL (PIDs ${pids})`);
+  return `${what} (PIDs ${pids})`;
 }

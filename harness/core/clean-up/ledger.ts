@@ -157,6 +157,6 @@ function parseLine(text: string): v.InferOutput<typeof lineSchema> | undefined {
 
 function ownIdentity(): ProcessIdentity {
   const own = identityOf(process.pid);
-  if (own === undefined) throw new Error(`process ${process.pid} does not find itself in the process table`);
+  if (own === undefined) throw new Error(`process ${process.pid} cannot find itself in the process table`);
   return own;
 }

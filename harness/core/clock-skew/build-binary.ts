@@ -18,7 +18,7 @@ async function build(): Promise<string | undefined> {
   const builtAt = statSync(clockBinary, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   if (files.every((file) => statSync(join(sources, file)).mtimeMs < builtAt)) return undefined;
   const inputs = files.filter((file) => /\.[cS]$/.test(file));
-  let problem = 'there is no C compiler: install gcc, then run `npm run build:clock`';
+  let problem = 'no C compiler found: install gcc, then run `npm run build:clock`';
   for (const [compiler = '', ...linking] of compilers) {
     const { exitCode, all } = await execa(
       compiler,

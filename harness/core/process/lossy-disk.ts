@@ -40,6 +40,6 @@ perl -e '${shutDown}' ${mount}
 umount ${mount}
 while [ -e "/sys/fs/ext4/\${device#/dev/}" ]; do sleep 0.05; done
 mount -o noinit_itable "$device" ${mount}
-[ ! -s ${mount}/.unsynced ] || { echo 'what was not synced is still there'; exit 1; }
+[ ! -s ${mount}/.unsynced ] || { echo 'unsynced data survived the power loss'; exit 1; }
 rm -f ${mount}/.unsynced`;
 }

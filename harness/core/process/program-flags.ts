@@ -21,7 +21,7 @@ export function programFlags<const F extends Flags>(args: readonly string[], fla
 export function wholeFlag(flag: string, text: string, least = 1): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(number) && number >= least) return number;
-  throw new UsageError(`--${flag}: ${text || 'nothing'}; allowed: a whole number from ${least} on`);
+  throw new UsageError(`--${flag} must be an integer of at least ${least}, but got ${text || 'nothing'}`);
 }
 
 /** The usage exit code of harness/run/exit-codes.ts, which this folder may not import. */

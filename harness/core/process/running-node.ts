@@ -45,11 +45,11 @@ export abstract class RunningNode {
   }
 
   argvOf(): never {
-    throw this.error('Faultline’s own programs do not run where other tooling has started the node');
+    throw this.error('Faultline cannot run its own processes on a node that other tooling started');
   }
 
   wipe(): Promise<void> {
-    return Promise.reject(this.error('the data of a running cluster are never deleted'));
+    return Promise.reject(this.error("Faultline never deletes a running cluster's data"));
   }
 
   excuseExits(excused: boolean): void {
@@ -69,8 +69,8 @@ export abstract class RunningNode {
     this.endIsExpected = false;
     if (isExpected) return;
     if (restartPolicy !== undefined) {
-      const how = code === null ? 'by itself' : `with exit code ${code}`;
-      return this.#parts.note(`${this.name} ended ${how}; its restart policy is "${restartPolicy}"`);
+      const how = code === null ? 'unexpectedly' : `with exit code ${code}`;
+      return this.#parts.note(`${this.name} exited ${how}; its restart policy is "${restartPolicy}"`);
     }
     const words = await lastWords();
     if (words !== undefined)

@@ -26,7 +26,7 @@ export class ShellCommands {
     return new Promise<ShellResult>((finish, reject) => {
       const fail = (reason: string) => reject(this.#error(reason));
       if (this.#whyOver !== undefined) return fail(this.#whyOver);
-      timer = setTimeout(() => fail(`a command did not end within ${timeoutMs / 1000} s`), timeoutMs);
+      timer = setTimeout(() => fail(`a command timed out after ${timeoutMs / 1000} s`), timeoutMs);
       this.#running.set(id, { stdout: '', finish, fail });
       send(id);
     }).finally(() => {

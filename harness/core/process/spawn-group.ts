@@ -57,7 +57,7 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
   if (identity === undefined) {
     const reason = await new Promise<string>((resolve) => {
       child.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-        resolve(code === 'ENOENT' ? 'no such program, or its interpreter is missing' : message);
+        resolve(code === 'ENOENT' ? 'command not found, or its interpreter is missing' : message);
       });
     });
     throw cannotStart(reason);

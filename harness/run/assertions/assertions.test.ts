@@ -37,7 +37,7 @@ describe('assertions inside a store', () => {
     ];
     expect(await check(...declared, line('sometimes', false), line('reachability', true))).toMatchObject({
       validity: 'valid',
-      summary: 'no assertion failed; 1 of 2 sometimes and reachable assertions covered',
+      summary: 'no assertion failed; 1 of 2 "sometimes" and "reachable" assertions were covered',
     });
   });
 

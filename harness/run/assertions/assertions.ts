@@ -117,7 +117,7 @@ export function assertionChecker(assertions: readonly Assertion[]): Checker {
       const coverage =
         goals.length === 0
           ? ''
-          : `; ${covered} of ${goals.length} sometimes and reachable assertions covered`;
+          : `; ${covered} of ${goals.length} "sometimes" and "reachable" assertions were covered`;
       return { validity: 'valid', summary: `no assertion failed${coverage}`, details: assertions };
     },
   };

@@ -61,11 +61,11 @@ test('a key receives only its own events, also while calls of the former key are
 test('a number of threads that is not a multiple of the group size is refused', () => {
   const plan = concurrentKeys({ keys: key, threadsPerKey: 4, stream, plan: () => repeat({ f: 'read' }) });
   expect(() => quick(pipe(plan, onClients), { threads: 10 })).toThrow(
-    'concurrency 10 is no multiple of the 4 threads that work on one key together',
+    'concurrency 10 must be a multiple of 4, the number of threads per key',
   );
 });
 
 test('an endless series of keys without calls is an error', () => {
   const plan = concurrentKeys({ keys: key, threadsPerKey: 1, stream, plan: () => none });
-  expect(() => quick(pipe(plan, onClients))).toThrow('had no calls');
+  expect(() => quick(pipe(plan, onClients))).toThrow('produced no calls');
 });

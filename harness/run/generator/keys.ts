@@ -93,7 +93,9 @@ class KeyAssignment {
       this.#assignNextKey(group);
       if (this.generators[group] === undefined) return exhausted;
     }
-    throw new Error(`concurrentKeys: the generators of ${MAX_EMPTY_KEYS} keys in a row had no calls`);
+    throw new Error(
+      `concurrentKeys: the generators for ${MAX_EMPTY_KEYS} consecutive keys produced no calls`,
+    );
   }
 
   #assignNextKey(group: number): void {
@@ -116,7 +118,7 @@ function divide(all: readonly Thread[], threadsPerKey: number): Groups {
   const clients = all.filter((thread) => thread !== 'nemesis');
   if (clients.length === 0 || clients.length % threadsPerKey !== 0) {
     throw new UsageError(
-      `concurrency ${clients.length} is no multiple of the ${threadsPerKey} threads that work on one key together`,
+      `concurrency ${clients.length} must be a multiple of ${threadsPerKey}, the number of threads per key`,
     );
   }
   const groupOf = new Map(clients.map((thread, place) => [thread, Math.floor(place / threadsPerKey)]));

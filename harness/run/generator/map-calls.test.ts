@@ -31,5 +31,5 @@ test('a filter that accepts no call of an endless generator is an error', () => 
         filter(() => false),
       ),
     ),
-  ).toThrow('none of 100000 calls');
+  ).toThrow('rejected 100000 calls');
 });

@@ -26,7 +26,7 @@ export function filter(wanted: (call: Call) => boolean): Wrapper {
         if (next.kind !== 'op' || wanted(next.op.call)) return self.pass(next);
         current = next.rest;
       }
-      throw new Error(`filter: none of ${MAX_SKIPPED} calls in a row was wanted`);
+      throw new Error(`filter: rejected ${MAX_SKIPPED} calls in a row`);
     },
   });
 }

@@ -110,7 +110,7 @@ export function simulate(
     } else if (time > maxTimeMs * nanosPerMs) {
       return false;
     } else if (time === Infinity) {
-      throw new Error(`the generator waits for an event at ${now} ns, but no call is open`);
+      throw new Error(`the generator is waiting for an event at ${now} ns, but no call is in flight`);
     } else {
       now = time;
       if (next.kind === 'op') {

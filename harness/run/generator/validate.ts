@@ -59,7 +59,7 @@ function checkNext(next: Next, context: Context): void {
 
 function checkGenerator(name: string, generator: Partial<OpGenerator> | undefined): void {
   if (typeof generator?.next !== 'function' || typeof generator.update !== 'function')
-    throw new GeneratorError(`${name} must be a generator, with next and update`);
+    throw new GeneratorError(`${name} must be a generator, with the methods next and update`);
 }
 
 function checkOp(op: Planned, context: Context): void {
@@ -68,18 +68,18 @@ function checkOp(op: Planned, context: Context): void {
 }
 
 function findError(op: Planned, context: Context): string | undefined {
-  if (typeof op !== 'object' || op === null) return 'an answer of kind "op" needs an op';
-  if (!Number.isFinite(op.time)) return 'the time of an op must be a finite number of nanoseconds';
+  if (typeof op !== 'object' || op === null) return 'a result of kind "op" must have an op';
+  if (!Number.isFinite(op.time)) return "an op's time must be a finite number of nanoseconds";
   if (!context.free.includes(op.thread)) {
     return context.threads.includes(op.thread)
       ? `thread ${op.thread} is not free (free: ${context.free.join(' ') || 'none'})`
       : `thread ${String(op.thread)} does not exist (threads: ${context.threads.join(' ')})`;
   }
   const call: { f?: unknown; key?: unknown; value?: Json } | undefined = op.call;
-  if (typeof call !== 'object' || call === null) return 'an op needs a call';
-  if (typeof call.f !== 'string' || call.f === '') return 'a call needs f, the name of a function';
-  if (call.key !== undefined && typeof call.key !== 'string') return 'the key of a call must be a string';
-  return call.value === undefined || isJson(call.value) ? undefined : 'the value of a call must be JSON';
+  if (typeof call !== 'object' || call === null) return 'an op must have a call';
+  if (typeof call.f !== 'string' || call.f === '') return 'a call must have f, the function name';
+  if (call.key !== undefined && typeof call.key !== 'string') return "a call's key must be a string";
+  return call.value === undefined || isJson(call.value) ? undefined : "a call's value must be JSON";
 }
 
 export function isJson(value: unknown): boolean {

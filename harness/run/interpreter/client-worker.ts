@@ -75,7 +75,7 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
 }
 
 function whyNotOpen(end: Exclude<AttemptEnd<Client>, { kind: 'done' }>): string {
-  if (end.kind === 'timeout') return 'not connected in time';
+  if (end.kind === 'timeout') return 'the client did not connect in time';
   return end.error instanceof Error ? end.error.message : String(end.error);
 }
 

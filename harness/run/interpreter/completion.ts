@@ -49,7 +49,7 @@ export function completionOf(call: Call, end: CallEnd, rules: ReplyRules = {}): 
 function ofOutcome(call: Call, { answers, findReplyMismatch }: ReplyRules, given: unknown): RecordedCall {
   const wrong = findError(given);
   if (wrong !== undefined) {
-    const message = `the client's outcome ${wrong}: call ${shown(call)} was answered with ${shown(given)}`;
+    const message = `the client's outcome ${wrong}: call ${shown(call)} returned ${shown(given)}`;
     return malformed(call, wrong, message);
   }
   const outcome = given as Outcome;
@@ -115,14 +115,14 @@ function valueOf(call: Call): { readonly value?: Json } {
 }
 
 function findError(outcome: unknown): string | undefined {
-  if (typeof outcome !== 'object' || outcome === null) return 'is no object';
+  if (typeof outcome !== 'object' || outcome === null) return 'is not an object';
   const { type, value, error, found, node } = outcome as Record<string, unknown>;
-  if (type !== 'ok' && type !== 'fail' && type !== 'info') return `has the type ${shown(type)}`;
+  if (type !== 'ok' && type !== 'fail' && type !== 'info') return `has the unknown type ${shown(type)}`;
   if (value !== undefined && !isJson(value)) return 'has a value that is not JSON';
-  if (node !== undefined && typeof node !== 'string') return 'has a node that is no name';
+  if (node !== undefined && typeof node !== 'string') return 'has a node that is not a string';
   if (type === 'fail' && error === undefined) return 'is a failure without an error';
   if (error !== undefined && !isOpError(error)) return 'has an error without a code';
-  if (found !== undefined && !isFound(found)) return 'has a "found" that is no object with a value';
+  if (found !== undefined && !isFound(found)) return 'has a "found" that is not an object with a value';
   return undefined;
 }
 
@@ -143,14 +143,14 @@ export function faultCompletion(end: AttemptEnd<FaultOutcome>): Completion {
 /** The run was ended while the fault was being injected. All faults are healed next, so this is no failure of the harness. */
 export const faultCutShort: Completion = {
   type: 'info',
-  value: { status: 'skipped', reason: 'the run was ended during the injection', evidence: {} },
+  value: { status: 'skipped', reason: 'the run ended while the fault was being injected', evidence: {} },
 };
 
 function faultOutcome(end: AttemptEnd<FaultOutcome>): FaultOutcome {
   if (end.kind === 'timeout') return { status: 'failed', reason: 'timeout', evidence: {} };
   if (end.kind === 'threw') return { status: 'failed', reason: messageOf(end.error), evidence: {} };
   if (isFaultOutcome(end.value)) return end.value;
-  return { status: 'failed', reason: `the nemesis answered with ${shown(end.value)}`, evidence: {} };
+  return { status: 'failed', reason: `the nemesis returned ${shown(end.value)}`, evidence: {} };
 }
 
 function isFaultOutcome(value: unknown): boolean {

@@ -88,7 +88,7 @@ describe('recorded ops', () => {
   test.each<[string, () => Promise<FaultOutcome>, string]>([
     ['throws', () => Promise.reject(new Error('no such node')), 'no such node'],
     ['hangs', () => never, 'timeout'],
-    ['answers nonsense', () => Promise.resolve(3 as never), 'the nemesis answered with 3'],
+    ['answers nonsense', () => Promise.resolve(3 as never), 'the nemesis returned 3'],
   ])('a nemesis that %s has failed', async (_, invoke, reason) => {
     const plan = pipe(repeat({ f: 'kill' }, 1), onNemesis);
     const { ops } = await interpreted({ plan, nemesis: { ...idleNemesis, invoke }, nemesisTimeoutMs: 50 });
@@ -139,7 +139,7 @@ describe('outcomes', () => {
 
   test.each<[string, () => Promise<never>, string]>([
     ['is refused', () => Promise.reject(new Error('ECONNREFUSED')), 'ECONNREFUSED'],
-    ['does not come about', () => never, 'not connected in time'],
+    ['does not come about', () => never, 'the client did not connect in time'],
     [
       'breaks at once',
       () => {
@@ -208,18 +208,18 @@ describe('outcomes', () => {
   });
 
   test.each<[unknown, string]>([
-    [undefined, 'is no object'],
-    [{ type: 'done' }, 'has the type "done"'],
+    [undefined, 'is not an object'],
+    [{ type: 'done' }, 'has the unknown type "done"'],
     [{ type: 'fail' }, 'is a failure without an error'],
     [{ type: 'info', error: 'timeout' }, 'has an error without a code'],
     [{ type: 'ok', value: Number.NaN }, 'has a value that is not JSON'],
     [{ type: 'ok', value: { deep: [() => 1] } }, 'has a value that is not JSON'],
-    [{ type: 'fail', error: { code: 'x' }, found: 3 }, 'has a "found" that is no object'],
+    [{ type: 'fail', error: { code: 'x' }, found: 3 }, 'has a "found" that is not an object'],
   ])('a client that answers %j ends the run with both ends shown', async (outcome, wrong) => {
     const plan = pipe(repeat(cas), onClients);
     const run = await interpreted({ plan, invoke: answer(outcome) });
     expect(String(run.problem)).toContain(wrong);
-    expect(String(run.problem)).toContain('call {"f":"cas","key":"x","value":[1,2]} was answered with');
+    expect(String(run.problem)).toContain('call {"f":"cas","key":"x","value":[1,2]} returned');
     expect(completionOf(run)).toMatchObject({ type: 'info', error: { code: 'malformed-outcome' } });
     expect(run.clients.every((client) => client.isClosed)).toBe(true);
   });
@@ -298,7 +298,7 @@ describe('the end of a run', () => {
       {
         type: 'info',
         time: 110 * nanosPerMs,
-        value: { status: 'skipped', reason: 'the run was ended during the injection' },
+        value: { status: 'skipped', reason: 'the run ended while the fault was being injected' },
       },
     ]);
   });
@@ -323,7 +323,7 @@ describe('the end of a run', () => {
 
   test('a generator that waits for an impossible event is an error', async () => {
     const { problem } = await interpreted({ plan: onClients(repeat(write)), threads: 0 });
-    expect(String(problem)).toContain('no call is open');
+    expect(String(problem)).toContain('no call is in flight');
   });
 
   test('an error in record ends the run, and the clients are closed', async () => {

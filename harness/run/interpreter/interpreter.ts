@@ -193,7 +193,7 @@ class Interpretation {
   #wait(now: number, until: number | undefined): void {
     if (until === Infinity) {
       if (this.#open.size > 0) return;
-      throw new Error('the generator waits for an event, but no call is open');
+      throw new Error('the generator is waiting for an event, but no call is in flight');
     }
     const time = until === undefined || until <= now ? now + POLL_NANOS : until;
     this.#cancelWait = this.#timers.after((time - now) / nanosPerMs, () => {
@@ -245,7 +245,8 @@ class Interpretation {
     const invocation = this.#open.get(thread);
     this.#open.delete(thread);
     try {
-      if (invocation === undefined) throw new Error(`thread ${thread} ends a call that is not open`);
+      if (invocation === undefined)
+        throw new Error(`thread ${thread} completed a call that is not in flight`);
       const { process, f, key } = invocation;
       const { type, value, error, found, ext, node = invocation.node } = completion;
       const completed: Unfinished = { index: this.#index, time, type, process, f };

@@ -79,7 +79,7 @@ describe('waiting for a leader', () => {
     const { nemesis } = awaitLeader({ environment: cluster.environment(), system, timer: cluster.timer });
     expect(await nemesis.invoke({ f: 'await-leader' }, never)).toMatchObject({
       status: 'skipped',
-      reason: 'all nodes serve, and their leader is another one',
+      reason: 'all nodes are serving, and the leader is not one of them',
       evidence: { ms: 400 },
     });
   });

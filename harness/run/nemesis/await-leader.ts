@@ -26,7 +26,7 @@ export function awaitLeader(
       // The limit is checked below, so that the outcome contains the last claims. The last poll may exceed it.
       timeoutMs: limitMs + 10_000,
       invoke: (_call, signal) => poll(signal),
-      restore: async () => skipped('waiting has no effect'),
+      restore: async () => skipped('there is nothing to heal'),
     },
   };
 
@@ -46,7 +46,7 @@ export function awaitLeader(
       const evidence = { claims: claims.map(({ node, term }) => ({ node, term })), ms };
       if (signal.aborted) return skipped('interrupted', evidence);
       if (claims.length === 0 && servedWithoutIt)
-        return skipped('all nodes serve, and their leader is another one', evidence);
+        return skipped('all nodes are serving, and the leader is not one of them', evidence);
       servedWithoutIt = claims.length === 0 && system.mayLeadElsewhere === true && (await allServe(signal));
       if (ms >= limitMs) return failed(`no single leader within ${limitMs} ms`, evidence);
       before = leader;

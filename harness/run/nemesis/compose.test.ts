@@ -67,7 +67,7 @@ describe('several faults as one nemesis', () => {
     cluster.net.healsDoNothing = true;
     expect(await nemesis.restore()).toMatchObject({
       status: 'failed',
-      reason: 'partition: not every link was seen to work again',
+      reason: 'partition: not every link could be verified as healed',
     });
     expect(cluster.states()).toBe('running running running running running');
   });
@@ -88,7 +88,7 @@ describe('several faults as one nemesis', () => {
     cluster.net.hangs = true;
     expect(await nemesis.invoke({ f: 'start-partition', value: 'one' }, never)).toMatchObject({
       status: 'failed',
-      reason: 'no end within 30000 ms; "start-partition" may be incomplete',
+      reason: 'did not finish within 30000 ms; "start-partition" may be incomplete',
     });
     expect(cluster.timer.now() / 1e9).toBe(30);
     expect(await nemesis.invoke({ f: 'stop-partition' }, never)).toMatchObject({

@@ -34,7 +34,7 @@ export function composeNemesis(named: readonly NamedNemesis[], options: ComposeO
       return failed(reasons.join('; '), evidence);
     }
     if (outcomes.some(([, { status }]) => status === 'applied')) return { status: 'applied', evidence };
-    return skipped('there was nothing to restore', evidence);
+    return skipped('there was nothing to heal', evidence);
   }
 
   return {
@@ -43,7 +43,7 @@ export function composeNemesis(named: readonly NamedNemesis[], options: ComposeO
       // Marks the start of a phase in the history, so that a recorded history can be checked without its run.
       if (call.f === 'phase') return { status: 'applied', evidence: {} };
       const part = parts.find(({ nemesis }) => nemesis.fs.includes(call.f));
-      if (part === undefined) return failed(`no fault accepts "${call.f}"`);
+      if (part === undefined) return failed(`no fault handles "${call.f}"`);
       return part.run(call.f, (late) => part.nemesis.invoke(call, late), signal);
     },
     restore() {
@@ -84,6 +84,6 @@ function oneByOne(nemesis: Nemesis, { timer, timeoutMs }: ComposeOptions) {
     const incomplete = `"${what}" may be incomplete`;
     return signal?.aborted === true
       ? skipped(`interrupted; ${incomplete}`)
-      : failed(`no end within ${limitMs} ms; ${incomplete}`);
+      : failed(`did not finish within ${limitMs} ms; ${incomplete}`);
   };
 }

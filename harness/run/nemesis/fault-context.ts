@@ -115,7 +115,7 @@ function runningMinority(context: FaultContext, random: Random): Targets {
   const all = nodeNames(context.environment);
   const running = runningNodes(context).map(({ name }) => name);
   const max = Math.max(1, Math.ceil(all.length / 2) - 1) - (all.length - running.length);
-  if (max <= 0) return { nodes: [], note: 'a minority is down already' };
+  if (max <= 0) return { nodes: [], note: 'a minority is already down' };
   const chosen = random.shuffle(running).slice(0, max);
   return { nodes: running.filter((name) => chosen.includes(name)) };
 }

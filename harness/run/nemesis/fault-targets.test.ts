@@ -43,7 +43,7 @@ describe('the targets of faults', () => {
     const partition = makeFault('partition', { ...context, targets: ['last-writer'] });
     expect(
       await partition.nemesis.invoke({ f: 'start-partition', value: 'last-writer' }, never),
-    ).toMatchObject({ evidence: { note: 'the last writer, n4, is alone' } });
+    ).toMatchObject({ evidence: { note: 'the last writer, n4, is isolated' } });
   });
 
   it('faults of a minority together leave a majority running', async () => {
@@ -59,7 +59,7 @@ describe('the targets of faults', () => {
     });
     expect(await kill.nemesis.invoke(minority, never)).toMatchObject({
       status: 'skipped',
-      evidence: { targets: [], note: 'a minority is down already' },
+      evidence: { targets: [], note: 'a minority is already down' },
     });
   });
 
@@ -87,19 +87,19 @@ describe('the targets of faults', () => {
   it.each([
     [
       'kill:n9',
-      /^--nemesis: kill cannot hit 'n9'; did you mean 'n1'\? Allowed: leader, follower, .*n3, or several nodes/,
+      /^--nemesis: kill cannot target 'n9'; did you mean 'n1'\? Allowed: leader, follower, .*n3, or several nodes/,
     ],
     ['kill:leadr', /; did you mean 'leader'\? Allowed: /],
-    ['partition:majority', /^--nemesis: partition cannot hit 'majority'; allowed: halves, .*bridge/],
+    ['partition:majority', /^--nemesis: partition cannot target 'majority'; allowed: halves, .*bridge/],
     ['partition:n1+n2+n3', /leaves no node on the other side$/],
-    ['kill:leadr/agent', /^--nemesis: kill cannot hit 'leadr'; did you mean 'leader'/],
+    ['kill:leadr/agent', /^--nemesis: kill cannot target 'leadr'; did you mean 'leader'/],
     [
       'clock:one/agent',
-      /^--nemesis: clock cannot hit one program; leave out '\/agent', or use kill or pause$/,
+      /^--nemesis: clock cannot target a single process; remove '\/agent', or use kill or pause$/,
     ],
-    ['kill:', /^--nemesis: kill cannot hit ''/],
-    ['membership:n1', /^--nemesis: membership takes no target; leave out ':n1'$/],
-    ['kill,kill:leader', /^--nemesis: kill is there with a target and without one/],
+    ['kill:', /^--nemesis: kill cannot target ''/],
+    ['membership:n1', /^--nemesis: membership does not take a target; remove ':n1'$/],
+    ['kill,kill:leader', /^--nemesis: kill is given both with and without a target/],
   ])('refuses %s', (list, message) => {
     expect(() => splitTargets(list, nodes)).toThrow(message);
   });
@@ -108,7 +108,7 @@ describe('the targets of faults', () => {
     for (const name of faultNames) {
       const refused = /^(corrupt|snapshot|transfer|membership|move-shard|(leave|stop)-group)$/.test(name);
       const split = () => splitTargets(`${name}:${name === 'upgrade' ? '1.4..1.5' : 'n1'}`, nodes);
-      if (refused) expect(split).toThrow(/takes no target/);
+      if (refused) expect(split).toThrow(/does not take a target/);
       else expect(Object.keys(split().targets)).toEqual([name]);
     }
   });

@@ -35,21 +35,21 @@ export function splitTargets(
     (name) => names.filter((each) => each === name).length > (targets[name]?.length ?? 0),
   );
   if (mixed !== undefined)
-    throw new UsageError(`--nemesis: ${mixed} is there with a target and without one; leave out one of them`);
+    throw new UsageError(`--nemesis: ${mixed} is given both with and without a target; remove one of them`);
   return { names: names.join(','), targets };
 }
 
 function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json {
   const kind = faultTraits(fault).targets;
   if (kind === 'none' || fault === 'all' || fault === 'none')
-    throw new UsageError(`--nemesis: ${fault} takes no target; leave out ':${text}'`);
+    throw new UsageError(`--nemesis: ${fault} does not take a target; remove ':${text}'`);
   if (kind === 'versions') return pairOf(text);
   const [, place, program] = /^([^/]*)\/(.*)$/s.exec(text) ?? [];
   if (place !== undefined && program !== undefined) {
     if (kind === 'processes') return { targets: targetOf(fault, place, nodes), program };
     const able = faultNames.filter((name) => faultTraits(name).targets === 'processes');
     throw new UsageError(
-      `--nemesis: ${fault} cannot hit one program; leave out '/${program}', or use ${able.toSorted().join(' or ')}`,
+      `--nemesis: ${fault} cannot target a single process; remove '/${program}', or use ${able.toSorted().join(' or ')}`,
     );
   }
   const words = kind === 'partitions' ? shapes : ofNodes;
@@ -61,7 +61,7 @@ function targetOf(fault: string, text: string, nodes: readonly NodeName[]): Json
     const known = [...Object.keys(words), ...nodes];
     const list = `${known.join(', ')}, or several nodes such as ${nodes.slice(0, 2).join('+')}`;
     throw new UsageError(
-      `--nemesis: ${fault} cannot hit '${unknown}'; ${allowedInstead(unknown, known, list)}`,
+      `--nemesis: ${fault} cannot target '${unknown}'; ${allowedInstead(unknown, known, list)}`,
     );
   }
   if (kind !== 'partitions') return named;
@@ -75,7 +75,7 @@ function pairOf(text: string): Json {
   if (from !== undefined && to !== undefined) return { from, to };
   throw new UsageError(
     text === everyPair
-      ? `--nemesis: upgrade:${everyPair} is for faultline gate, which runs a test for each pair of versions; one test takes upgrade:OLD..NEW`
-      : `--nemesis: upgrade takes two versions, and not '${text}'; write upgrade:OLD..NEW`,
+      ? `--nemesis: upgrade:${everyPair} only works with faultline gate, which runs one test per pair of versions; for a single test, use upgrade:OLD..NEW`
+      : `--nemesis: upgrade takes two versions, not '${text}'; use upgrade:OLD..NEW`,
   );
 }

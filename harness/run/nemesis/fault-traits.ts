@@ -33,7 +33,7 @@ export const firewallRules = 'firewall rules (iptables, chain FAULTLINE)';
 
 /** For faults that kill a process again while it recovers. */
 export const startsTooSlowly = {
-  refused: 'a process there starts too slowly to be killed while it recovers; kill and power work',
+  refused: 'processes there start too slowly to be killed during recovery; use kill or power',
 } as const;
 
 /** The traits of an administrative command. `needed`: what a system must have, as a noun phrase. */
@@ -44,13 +44,11 @@ export function commandTraits(
   return {
     needs: [],
     whyUnsupported: (system) =>
-      isSupported(system)
-        ? undefined
-        : `is a command that ${system.name} does not support; it needs ${needed}`,
+      isSupported(system) ? undefined : `is not supported by ${system.name}; it needs ${needed}`,
     targets: 'none',
     storeOwes: 'recovery',
     onRunningCluster: {
-      refused: 'Faultline sends no administrative commands to a cluster that it has not started',
+      refused: 'Faultline does not send administrative commands to a cluster that it did not start',
     },
   };
 }

@@ -38,7 +38,7 @@ export const ownTraits: FaultTraits = {
   targets: 'nodes',
   effect: 'other',
   storeOwes: 'recovery',
-  onRunningCluster: { changes: 'whatever the functions of the adapter do' },
+  onRunningCluster: { changes: "whatever the adapter's functions do" },
 };
 
 export function ownFault(name: string, fault: SystemFault): FaultType {
@@ -115,7 +115,7 @@ function partsOf(
   async function repair(signal: AbortSignal): Promise<FaultOutcome> {
     const outcome = await onNodes([...inForce], (node) => stopIfPossible(node, signal));
     if (outcome.status !== 'applied' || inForce.size === 0) return outcome;
-    return { ...outcome, status: 'skipped', reason: `still in force on ${[...inForce].join(', ')}` };
+    return { ...outcome, status: 'skipped', reason: `still active on ${[...inForce].join(', ')}` };
   }
 
   return {

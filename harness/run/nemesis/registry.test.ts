@@ -88,7 +88,7 @@ describe('the registry of faults', () => {
 
   it('refuses clock together with monotonic', () => {
     expect(complaint('clock,monotonic')).toBe(
-      "--nemesis: 'clock' and 'monotonic' exclude each other; name one of them",
+      "--nemesis: 'clock' and 'monotonic' are mutually exclusive; choose one",
     );
   });
 
@@ -101,7 +101,7 @@ describe('the registry of faults', () => {
     expect(complaint('kill,')).toBe(`--nemesis: a name is missing in 'kill,'; ${allowed}`);
     expect(complaint('')).toBe(`--nemesis: a name is missing in ''; ${allowed}`);
     expect(complaint('none,kill')).toBe(
-      `--nemesis: 'none' stands alone, but 'none,kill' names others as well; ${allowed}`,
+      `--nemesis: 'none' cannot be combined with other faults, as in 'none,kill'; ${allowed}`,
     );
   });
 });

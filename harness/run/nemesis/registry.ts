@@ -87,10 +87,10 @@ export function parseFaultNames(
   if (unknown !== undefined)
     throw new UsageError(`${flag}: unknown fault '${unknown}'; ${allowedInstead(unknown, known)}`);
   if (words.includes('none') && words.some((word) => word !== 'none'))
-    throw new UsageError(`${flag}: 'none' stands alone, but '${text}' names others as well; ${allowed}`);
+    throw new UsageError(`${flag}: 'none' cannot be combined with other faults, as in '${text}'; ${allowed}`);
   const chosen = words.flatMap((word) => (word === 'all' ? all : [word]));
   if (exclusive.every((name) => chosen.includes(name)))
-    throw new UsageError(`${flag}: '${exclusive.join("' and '")}' exclude each other; name one of them`);
+    throw new UsageError(`${flag}: '${exclusive.join("' and '")}' are mutually exclusive; choose one`);
   return possible.filter((name) => chosen.includes(name));
 }
 

@@ -5,6 +5,6 @@ type Part = 'power' | 'freezer' | 'cpu' | 'disk' | 'clock';
 /** An optional part of a node. Throws if it is missing, which is a bug of the environment: the plan has checked its capabilities. */
 export function requireCapability<P extends Part>(node: Node, part: P): NonNullable<Node[P]> {
   const found = node[part];
-  if (found === undefined) throw new Error(`the environment offers no ${part} of ${node.name}`);
+  if (found === undefined) throw new Error(`this environment does not provide ${part} for ${node.name}`);
   return found;
 }

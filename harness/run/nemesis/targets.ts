@@ -55,10 +55,10 @@ export function chooseTargets(
       return some(Math.ceil(nodes.length / 3) - 1);
     case 'primaries':
       if (primaries.length > 0) return inOrder(nodes, primaries);
-      return { ...some(1), note: 'no node claims to lead; a random node instead' };
+      return { ...some(1), note: 'no node claims to be the leader, so a random node was chosen' };
     case 'last-writer':
       if (primaries.length > 0) return inOrder(nodes, primaries);
-      return { ...some(1), note: 'no write was acknowledged yet; a random node instead' };
+      return { ...some(1), note: 'no write has been acknowledged yet, so a random node was chosen' };
     case 'follower': {
       const followers = nodes.filter((node) => !primaries.includes(node));
       return { nodes: shuffled(followers.length === 0 ? nodes : followers).slice(0, 1) };

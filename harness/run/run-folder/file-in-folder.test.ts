@@ -32,7 +32,7 @@ it('links and names that lead out of the folder are refused', async () => {
   await symlink(secret, join(folder, 'history.jsonl'));
   await symlink(place, join(folder, 'nodes', 'n2'));
   for (const path of ['history.jsonl', 'nodes/n2', 'nodes/n2/secret.log', 'nodes/../..', '../secret.log'])
-    await expect(fileInFolder(folder, path)).rejects.toThrow(`leads out of the folder ${folder}`);
+    await expect(fileInFolder(folder, path)).rejects.toThrow(`points outside the directory ${folder}`);
 });
 
 it('reports are not written through links', async () => {

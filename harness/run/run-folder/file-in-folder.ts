@@ -18,5 +18,5 @@ export async function fileInFolder(folder: string, path: string): Promise<string
   const file = join(folder, path);
   const isThere = (await realpath(file).catch(() => undefined)) !== undefined;
   if (!isThere || (await realPathIn(folder, path)) !== undefined) return file;
-  throw new UsageError(`${file}: leads out of the folder ${folder}; put the file itself there`);
+  throw new UsageError(`${file}: points outside the directory ${folder}; copy the file there instead`);
 }

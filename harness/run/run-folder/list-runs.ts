@@ -59,7 +59,7 @@ export async function latestRun(root: string): Promise<string> {
   const [latest] = await listRuns(root);
   if (latest !== undefined) return latest.path;
   throw new UsageError(
-    `${root}: no run is there yet; give a run directory, or the folder of runs with --out`,
+    `${root}: no runs found; pass a run directory, or use --out to name the directory that holds your runs`,
   );
 }
 

@@ -38,7 +38,7 @@ export async function readLeaders(
   return lines.flatMap((line, i) => {
     const parsed = v.safeParse(lineSchema, line);
     if (parsed.success) return [parsed.output];
-    if (i < lines.length - 1) say(`${leadersFile}:${i + 1}: not a line of ours, left out`);
+    if (i < lines.length - 1) say(`${leadersFile}:${i + 1}: skipped an unrecognized line`);
     return [];
   });
 }

@@ -135,7 +135,7 @@ async function readRunJson(folder: string): Promise<v.InferOutput<typeof runSche
   try {
     json = JSON.parse(text);
   } catch (error) {
-    throw new UsageError(`${file}: not JSON: ${(error as Error).message}`);
+    throw new UsageError(`${file}: invalid JSON: ${(error as Error).message}`);
   }
   const parsed = v.safeParse(runSchema, json);
   if (parsed.success) return parsed.output;

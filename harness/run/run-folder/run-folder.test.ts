@@ -47,7 +47,7 @@ describe('the run directory', () => {
       });
     }
     folder.flush();
-    expect(errors[0]?.message).toMatch(/the history cannot be written to .*ENOSPC/);
+    expect(errors[0]?.message).toMatch(/cannot write the history to .*ENOSPC/);
     expect(statSync(join(folder.path, 'history.jsonl')).size).toBeGreaterThan(0);
     rmSync(join(disk, 'filling'));
     folder.flush();

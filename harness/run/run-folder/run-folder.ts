@@ -74,7 +74,7 @@ export class RunFolder implements RunKeeper {
     } catch (error) {
       const reason = (error as Error).message;
       this.#onWriteError(
-        new EnvironmentError(`the history cannot be written to ${this.path}: ${reason}`, { cause: error }),
+        new EnvironmentError(`cannot write the history to ${this.path}: ${reason}`, { cause: error }),
       );
     }
     this.#unwritten = bytes.subarray(written);
@@ -113,7 +113,7 @@ export function makeRunFolder(root: string, name: string, startedAt: Date): stri
       if ((error as NodeJS.ErrnoException).code === 'EEXIST' && attempt < 100) continue;
       const why = (error as NodeJS.ErrnoException).code ?? (error as Error).message;
       throw new EnvironmentError(
-        `cannot make the run directory ${path} (${why}); --out names another place`,
+        `cannot create the run directory ${path} (${why}); choose another location with --out`,
         {
           cause: error,
         },
@@ -139,7 +139,7 @@ export function openRunFolder(path: string): ReportFolder {
     async write(file, content) {
       const target = resolve(folder, file);
       if (!target.startsWith(folder + sep))
-        throw new Error(`a report wants to write outside its run directory: ${file}`);
+        throw new Error(`a report tried to write outside its run directory: ${file}`);
       await mkdir(dirname(target), { recursive: true });
       // Renamed when complete, so that an incomplete page does not replace another.
       try {

@@ -11,7 +11,7 @@ export async function createSeriesFolder(out: string, kind: string, startedAt: D
   try {
     await mkdir(folder, { recursive: true });
   } catch (error) {
-    throw new UsageError(`--out ${out}: ${folder} cannot be created: ${(error as Error).message}`);
+    throw new UsageError(`--out ${out}: cannot create ${folder}: ${(error as Error).message}`);
   }
   // Without links on the file system, --resume needs the name of the folder.
   link(folder, join(out, kind, 'latest'));
@@ -22,7 +22,7 @@ export async function createSeriesFolder(out: string, kind: string, startedAt: D
 export async function latestSeries(out: string, kind: string): Promise<string> {
   const path = await realpath(join(out, kind, 'latest')).catch(() => undefined);
   if (path === undefined)
-    throw new UsageError(`--resume: there is no ${kind} in ${out}; --out names another folder`);
+    throw new UsageError(`--resume: no ${kind} found in ${out}; use --out to name another directory`);
   return join(out, kind, basename(path));
 }
 

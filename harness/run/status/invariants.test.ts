@@ -78,7 +78,7 @@ describe('the invariants of status samples', () => {
   it('name both samples of a violation', async () => {
     expect(await check(samplesOf([{ commitIndex: 9 }, { commitIndex: 8 }]))).toMatchObject({
       validity: 'invalid',
-      summary: 'the commit index of n1 decreased without a restart, from 9 at 0.00 s to 8 at 1.00 s',
+      summary: "n1's commit index decreased without a restart, from 9 at 0.00 s to 8 at 1.00 s",
     });
   });
 

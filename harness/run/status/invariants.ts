@@ -34,7 +34,9 @@ export function invariantChecker(lines: readonly StatusLine[]): Checker {
       const damaged = damagedNodes(history);
       const samples = lines.filter(isSample).filter(({ node }) => !damaged.has(node));
       if (samples.length === 0) {
-        const [reason = 'no sample was taken'] = lines.flatMap((line) => (isSample(line) ? [] : line.error));
+        const [reason = 'no status was sampled'] = lines.flatMap((line) =>
+          isSample(line) ? [] : line.error,
+        );
         return { validity: 'unknown', summary: `status never returned a result: ${reason}` };
       }
       const broken = brokenInvariants(samples);
@@ -89,7 +91,7 @@ function* divergences(samples: readonly StatusSample[]): Generator<BrokenInvaria
     const first = firsts.get(hashAt) ?? sample;
     firsts.set(hashAt, first);
     if (first.hash === hash) continue;
-    const sentence = `states diverged at index ${hashAt}: ${first.node} had the hash ${first.hash} ${at(first)}, and ${node} had ${hash} ${at(sample)}`;
+    const sentence = `states diverged at index ${hashAt}: ${first.node} had hash ${first.hash} ${at(first)}, and ${node} had ${hash} ${at(sample)}`;
     yield { invariant: 'diverged', sentence, node, time };
   }
 }
@@ -102,7 +104,7 @@ function* regressions(samples: readonly StatusSample[]): Generator<BrokenInvaria
       const { node, time, [counter]: value } = sample;
       if (value === undefined) continue;
       if (before?.incarnation === sample.incarnation && value < (before[counter] ?? 0)) {
-        const sentence = `the ${counterNames[counter]} of ${node} decreased without a restart, from ${before[counter]} ${at(before)} to ${value} ${at(sample)}`;
+        const sentence = `${node}'s ${counterNames[counter]} decreased without a restart, from ${before[counter]} ${at(before)} to ${value} ${at(sample)}`;
         yield { invariant: `${counter}-decreased`, sentence, node, time };
       }
       before = sample;
@@ -128,7 +130,7 @@ function* lostTerms(samples: readonly StatusSample[]): Generator<BrokenInvariant
       durable.incarnation !== incarnation &&
       term < (durable.term ?? 0)
     ) {
-      const sentence = `${node} lost its term in a restart: it had term ${durable.term} ${at(durable)}, and term ${term} ${at(sample)}`;
+      const sentence = `${node} lost its term in a restart: it had term ${durable.term} ${at(durable)}, but term ${term} ${at(sample)}`;
       yield { invariant: 'term-lost', sentence, node, time };
       durable = undefined;
     }

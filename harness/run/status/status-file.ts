@@ -47,7 +47,7 @@ export function statusWriter(folder: string, onError: (error: Error) => void): (
       if (!isBroken) appendFileSync(join(folder, fileName), `${JSON.stringify(line)}\n`);
     } catch (cause) {
       isBroken = true;
-      onError(new Error(`${fileName} cannot be written: ${(cause as Error).message}`, { cause }));
+      onError(new Error(`cannot write ${fileName}: ${(cause as Error).message}`, { cause }));
     }
   };
 }

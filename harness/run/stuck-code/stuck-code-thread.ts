@@ -9,7 +9,7 @@ import { exitCodes } from '../exit-codes.ts';
 
 const shared = workerData as Int32Array;
 const ownFiles = new URL('../../../', import.meta.url).href;
-const advice = '`faultline check` with its run directory checks what was recorded';
+const advice = 'run `faultline check` on the run directory to check what was recorded';
 let seen = -1;
 let stuckSeconds = 0;
 
@@ -32,10 +32,10 @@ function endProgram(): void {
       ({ location }) => `${files.get(location.scriptId)}:${location.lineNumber + 1}`,
     );
     const place = places.find((each) => each.startsWith('file:') && !each.startsWith(ownFiles));
-    const where = place === undefined ? 'the code of the store' : fileURLToPath(place);
+    const where = place === undefined ? 'the adapter' : fileURLToPath(place);
     writeSync(
       2,
-      `faultline: ${where} has not yielded for ${stuckSeconds} s, so the run was ended; ${advice}\n`,
+      `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
     );
     // Node would write about the debugger.
     closeSync(2);

@@ -70,7 +70,7 @@ const leaveGroup: FaultType = orderFault(
       },
       settle: async (signal) =>
         last === undefined
-          ? skipped('no group has left')
+          ? skipped('no group has been removed')
           : arrange('join-group', last, (shard) => shard % groups, signal),
     };
   },

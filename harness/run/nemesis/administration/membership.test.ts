@@ -121,7 +121,7 @@ describe('the membership fault', () => {
     await kill.invoke({ f: 'kill', value: ['n4', 'n5'] }, never);
     expect(await nemesis.invoke({ f: 'shrink', value: 'one' }, never)).toMatchObject({
       status: 'skipped',
-      reason: '3 of 5 voters run on whole data: no voter can be removed',
+      reason: 'no voter can be removed: only 3 of 5 voters are running with intact data',
     });
     const small = new Administered(2);
     const smallFault = makeFault('membership', small.administered()).nemesis;
@@ -168,7 +168,7 @@ describe('the membership fault', () => {
     cluster.keepsPending = true;
     expect(await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never)).toMatchObject({
       status: 'skipped',
-      reason: 'not done within 15 s: not decided',
+      reason: 'timed out after 15 s: not decided',
     });
     cluster.keepsPending = false;
     expect(await nemesis.invoke({ f: 'grow', value: 'patient' }, never)).toMatchObject({
@@ -191,13 +191,13 @@ describe('the membership fault', () => {
     cluster.keepsPending = false;
     expect(await nemesis.invoke({ f: 'shrink', value: ['n3'] }, never)).toMatchObject({
       status: 'skipped',
-      reason: 'n2 may still be removed',
+      reason: 'the removal of n2 may still take effect',
     });
     const kill = makeFault('kill', context).nemesis;
     await kill.invoke({ f: 'kill', value: ['n3'] }, never);
     expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({
       status: 'skipped',
-      reason: '2 of 3 voters run on whole data: no voter can be removed',
+      reason: 'no voter can be removed: only 2 of 3 voters are running with intact data',
     });
     expect(cluster.done).toEqual([]);
     await kill.restore();
@@ -212,7 +212,7 @@ describe('the membership fault', () => {
     const { nemesis } = makeFault('membership', context);
     expect(await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never)).toMatchObject({
       status: 'skipped',
-      reason: '2 of 3 voters run on whole data: no voter can be removed',
+      reason: 'no voter can be removed: only 2 of 3 voters are running with intact data',
     });
     expect(cluster.done).toEqual([]);
   });
@@ -225,7 +225,7 @@ describe('the membership fault', () => {
       const { nemesis } = makeFault(name, new FakeCluster(3).context());
       expect(await nemesis.invoke({ f, value: 'one' }, never)).toMatchObject({
         status: 'skipped',
-        reason: 'fake does not support this here',
+        reason: 'fake does not support this fault in this configuration',
       });
     }
   });

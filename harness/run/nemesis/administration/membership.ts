@@ -45,7 +45,7 @@ export const membership: FaultType = orderFault(
     about: 'removes a node from the cluster, then adds it again as a new, empty member',
     ...commandTraits(
       ({ administration }) => changesMembers(administration),
-      'the built-in register, or an adapter with the function leave',
+      'the built-in register, or an adapter with a leave function',
     ),
     minNodes: 2,
     effect: 'kills',
@@ -119,7 +119,7 @@ class MembershipOrders implements Orders {
   }
 
   #whyNone(voters: readonly string[]): string {
-    return `${this.#runningVoters(voters)} of ${voters.length} voters run on whole data: no voter can be removed`;
+    return `no voter can be removed: only ${this.#runningVoters(voters)} of ${voters.length} voters are running with intact data`;
   }
 
   /** False if the system declines. */
@@ -133,7 +133,7 @@ class MembershipOrders implements Orders {
   }
 
   async #remove(node: Node, signal: AbortSignal): Promise<void> {
-    if (!(await this.#tryRemove(node, signal))) throw new Error(`the system declines to remove ${node.name}`);
+    if (!(await this.#tryRemove(node, signal))) throw new Error(`the system refused to remove ${node.name}`);
   }
 
   async #shrink(spec: Json | undefined, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
@@ -149,7 +149,7 @@ class MembershipOrders implements Orders {
           (!Array.isArray(spec) || spec.includes(name)),
       );
       if (pending !== undefined && candidates.length === 0)
-        return skipped(`${pending} may still be removed`, { voters });
+        return skipped(`the removal of ${pending} may still take effect`, { voters });
       const node = candidates.find(({ name }) => name === leader) ?? random.shuffle(candidates)[0];
       if (node === undefined || !this.#canBeRemoved(node.name, voters))
         return skipped(this.#whyNone(voters), { voters });
@@ -163,13 +163,13 @@ class MembershipOrders implements Orders {
         this.#context.nodeStates.set(node.name, 'removed', wasRemoved);
         const others = candidates.filter((other) => other !== node).map(({ name }) => name);
         if (others.length > 0) return await this.#shrink(others, random, signal);
-        return skipped(`the system declines to remove ${node.name}`, { voters });
+        return skipped(`the system refused to remove ${node.name}`, { voters });
       }
       // A removed leader steps down, and the others elect the next one first.
       const now = await this.#votersWithin(ELECTION_MS, signal);
       const evidence = { targets: [node.name], voters: now, ms: elapsedMs(this.#context.timer, begun) };
       if (!now.includes(node.name)) return { status: 'applied', evidence };
-      return failed(`${node.name} was removed, but still votes`, evidence);
+      return failed(`${node.name} was removed, but is still a voter`, evidence);
     } catch (error) {
       // While other faults act the cluster may be unable to decide. The next grow completes what is half-done.
       return skipped(reasonOf(error));
@@ -213,7 +213,8 @@ class MembershipOrders implements Orders {
       const voters = await this.#votersWithin(patienceMs, signal);
       const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, begun) };
       const missing = targets.filter((name) => !voters.includes(name));
-      if (missing.length > 0) return failed(`${missing.join(', ')} joined, but does not vote`, evidence);
+      if (missing.length > 0)
+        return failed(`${missing.join(', ')} joined, but did not become a voter`, evidence);
       this.#removed.clear();
       return { status: 'applied', evidence };
     } catch (error) {
@@ -264,7 +265,7 @@ class MembershipOrders implements Orders {
     // The abort makes it end with the last error.
     const last = await withTimeout(timer, LAST_ERROR_MS, async () => ({ outcome: await acting }));
     const reason = last?.outcome?.reason;
-    return failed(`not done within ${limitMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);
+    return failed(`timed out after ${limitMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);
   }
 }
 

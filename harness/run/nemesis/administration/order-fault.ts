@@ -48,7 +48,7 @@ export function orderFault(
     make(context) {
       const stream = context.stream.fork(`nemesis/${description.name}`);
       const orders = ordersOf(context);
-      const unsupported = skipped(`${context.system.name} does not support this here`);
+      const unsupported = skipped(`${context.system.name} does not support this fault in this configuration`);
       let injected = 0;
       return {
         ...description,
@@ -86,7 +86,7 @@ export async function giveOrder(
     return { status: 'applied', evidence: { ...evidence, ms: elapsedMs(timer, begun) } };
   };
   try {
-    return (await withTimeout(timer, ORDER_MS, order, signal)) ?? skipped('not done in time', evidence);
+    return (await withTimeout(timer, ORDER_MS, order, signal)) ?? skipped('timed out', evidence);
   } catch (error) {
     return skipped(reasonOf(error), evidence);
   }

@@ -104,7 +104,7 @@ describe('the installation of a snapshot', () => {
     const { nemesis } = makeFault('snapshot', context);
     expect(await nemesis.invoke({ f: 'install-snapshot' }, never)).toMatchObject({
       status: 'skipped',
-      reason: '2 of 3 nodes run: no follower can be stopped without losing the majority',
+      reason: 'only 2 of 3 nodes are running, so stopping a follower would lose the majority',
     });
     expect(cluster.nodes.map(({ program }) => program)).toEqual(['dead', 'running', 'running']);
   });

@@ -46,7 +46,7 @@ export const snapshot: FaultType = orderFault(
     about: 'makes nodes take a snapshot, and a lagging node install one',
     ...commandTraits(
       ({ administration }) => administration?.snapshots !== undefined,
-      'the built-in register, or an adapter with the function takeSnapshot',
+      'the built-in register, or an adapter with a takeSnapshot function',
     ),
     minNodes: 2,
     effect: 'kills',
@@ -85,7 +85,7 @@ class SnapshotOrders implements Orders {
 
   async inject({ f, value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
     const spec = parseTargets(value, f === 'take-snapshot' ? 'one' : 'all');
-    if (spec === undefined) return failed('no such targets');
+    if (spec === undefined) return failed('unknown targets');
     if (f === 'take-snapshot') return this.#take(spec, random, signal);
     const { nodes } = chooseTargets(spec, nodeNames(this.#context.environment), [], random);
     return this.#install(random.shuffle(nodes), signal);
@@ -95,7 +95,7 @@ class SnapshotOrders implements Orders {
   async settle(signal: AbortSignal): Promise<FaultOutcome> {
     const indexOf = async (node: Node): Promise<[NodeName, number | string]> => [
       node.name,
-      (await this.#snapshots.index?.(node, signal).catch(reasonOf)) ?? 'not known',
+      (await this.#snapshots.index?.(node, signal).catch(reasonOf)) ?? 'unknown',
     ];
     const indexes = await Promise.all(runningNodes(this.#context).map(indexOf));
     const started = await this.#restart(signal);
@@ -124,7 +124,7 @@ class SnapshotOrders implements Orders {
         return { before, after: (await this.#snapshots.index?.(node, late)) ?? before };
       };
       const indexes = await withTimeout(this.#context.timer, TAKE_MS, act, signal).catch(reasonOf);
-      return [node.name, indexes ?? 'not done in time'];
+      return [node.name, indexes ?? 'timed out'];
     });
     return Object.fromEntries(await Promise.all(taken));
   }
@@ -153,7 +153,7 @@ class SnapshotOrders implements Orders {
     const node = up.find(({ name }) => names.includes(name) && name !== leader);
     if (node === undefined || 2 * (up.length - 1) <= size)
       return skipped(
-        `${up.length} of ${size} nodes run: no follower can be stopped without losing the majority`,
+        `only ${up.length} of ${size} nodes are running, so stopping a follower would lose the majority`,
       );
     const targets = [node.name];
     const refused = await recordIntent(this.#context, { f: 'install-snapshot', targets });
@@ -168,7 +168,7 @@ class SnapshotOrders implements Orders {
     const taken = await this.#takeAt(runningNodes(this.#context), signal, { keepEntries: 0 });
     const started = await this.#restart(signal);
     const count = started.status === 'applied' ? await this.#installedBy(node, signal) : 0;
-    const isSeen = count === 'not known' ? nodesWithSnapshot(taken).length > 0 : count > 0;
+    const isSeen = count === 'unknown' ? nodesWithSnapshot(taken).length > 0 : count > 0;
     const evidence = {
       targets,
       stopped: seen,
@@ -178,7 +178,7 @@ class SnapshotOrders implements Orders {
       ms: elapsedMs(this.#context.timer, begun),
     };
     if (started.status !== 'applied' || isSeen) return { ...started, evidence };
-    return skipped(`${node.name} was started, but was not seen to install a snapshot`, evidence);
+    return skipped(`${node.name} was restarted, but no snapshot install was observed`, evidence);
   }
 
   /** Starts the node if an interruption left it dead; otherwise skipped. */
@@ -194,8 +194,8 @@ class SnapshotOrders implements Orders {
   }
 
   /** How many snapshots the node has installed since its start; polls until there is one or the time limit is reached. */
-  async #installedBy(node: Node, signal: AbortSignal): Promise<number | 'not known'> {
-    if (this.#snapshots.installed === undefined) return 'not known';
+  async #installedBy(node: Node, signal: AbortSignal): Promise<number | 'unknown'> {
+    if (this.#snapshots.installed === undefined) return 'unknown';
     const poll = async (late: AbortSignal): Promise<{ readonly count: number }> => {
       for (;;) {
         const count = (await this.#snapshots.installed?.(node, late).catch(() => 0)) ?? 0;

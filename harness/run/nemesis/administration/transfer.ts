@@ -13,7 +13,7 @@ export const transfer: FaultType = orderFault(
     about: 'transfers leadership to a random node',
     ...commandTraits(
       ({ administration }) => administration?.handOver !== undefined,
-      'the built-in register, or an adapter with the function transferLeadership',
+      'the built-in register, or an adapter with a transferLeadership function',
     ),
     minNodes: 2,
     effect: 'other',
@@ -29,14 +29,14 @@ export const transfer: FaultType = orderFault(
           const spec = parseTargets(value, 'one');
           const isAllowed = (name: string) => !Array.isArray(spec) || spec.includes(name);
           const [to] = random.shuffle(running.filter(({ name }) => name !== leader && isAllowed(name)));
-          if (leader === undefined) return skipped('no node claims to lead');
+          if (leader === undefined) return skipped('no node claims to be the leader');
           if (to === undefined) return skipped('no other node is running');
           const order = async (late: AbortSignal) => administration.handOver?.(to, running, late);
           return giveOrder(context, f, { targets: [to.name], from: leader }, signal, order);
         },
         async settle(signal) {
           const leaders = await runningLeaders(context, signal);
-          if (leaders.length === 0) return skipped('no node claims to lead');
+          if (leaders.length === 0) return skipped('no node claims to be the leader');
           return { status: 'applied', evidence: { leaders } };
         },
       }

@@ -90,13 +90,13 @@ describe('the fault clock', () => {
     [
       'bump-clock',
       { targets: ['n1'], byMs: 5_000 },
-      'bumped by 5000 ms, but read back -5000 ms away from that',
+      'bumped by 5000 ms, but the clock then read -5000 ms off the expected time',
     ],
-    ['rate-clock', { targets: ['n1'], rate: 1.5 }, /at the rate 1.5 its clock is -\d+ ms away/],
+    ['rate-clock', { targets: ['n1'], rate: 1.5 }, /at rate 1.5, its clock is -\d+ ms off/],
     [
       'strobe-clock',
       { targets: ['n1'], strobe: { deltaMs: 9_000, periodMs: 40, durationMs: 1_000 } },
-      'the clock was never seen 9000 ms away from the expected time',
+      'no reading was 9000 ms off the expected time',
     ],
   ])('%s fails if the clock of the program does not change', async (f, value, reason) => {
     const cluster = new FakeCluster(3);
@@ -167,7 +167,7 @@ describe('the fault clock', () => {
     });
     await freeze.invoke({ f: 'freeze', value: ['n1'] }, never);
     const outcome = await clock.invoke(reset, never);
-    expect(outcome).toMatchObject({ status: 'skipped', reason: 'still wrong: n1: its machine is frozen' });
+    expect(outcome).toMatchObject({ status: 'skipped', reason: 'still skewed: n1: its machine is frozen' });
     expect(Object.keys(outcome.evidence['clock-offsets'] ?? {})).toEqual(['n2', 'n3']);
     expect(await clock.restore()).toMatchObject({ status: 'failed' });
     await freeze.invoke({ f: 'thaw' }, never);
@@ -183,7 +183,7 @@ describe('the fault clock', () => {
       await nemesis.invoke({ f: 'strobe-clock', value: { targets: ['n1'], strobe } }, never),
     ).toMatchObject({
       status: 'skipped',
-      reason: 'n1: the clock was never seen 9000 ms away from the expected time',
+      reason: 'n1: no reading was 9000 ms off the expected time',
     });
   });
 
@@ -246,7 +246,7 @@ describe('the fault monotonic', () => {
       evidence: {
         nodes: {
           n1: { status: 'failed' },
-          n2: { reason: 'the environment offers no rate of the monotonic clock' },
+          n2: { reason: "this environment cannot change the monotonic clock's rate" },
         },
       },
     });

@@ -64,7 +64,7 @@ export function clockFault(description: FaultDescription, injections: readonly I
           async invoke({ f, value }, signal) {
             const call = parseClockCall(value ?? (f === repair ? 'all' : undefined));
             if (call !== undefined) return clocks.perform(f, call, signal);
-            return failed(`neither targets nor an amount: ${JSON.stringify(value)}`);
+            return failed(`expected targets or an amount, but got ${JSON.stringify(value)}`);
           },
           restore: () => clocks.restore(),
         },
@@ -156,7 +156,8 @@ class NodeClocks {
       amounts: { byMs },
       before,
       expectedMs: (at) => this.#extrapolate(node.name, before, at) + byMs,
-      otherwise: (errorMs) => `bumped by ${byMs} ms, but read back ${errorMs} ms away from that`,
+      otherwise: (errorMs) =>
+        `bumped by ${byMs} ms, but the clock then read ${errorMs} ms off the expected time`,
     });
   }
 
@@ -169,7 +170,7 @@ class NodeClocks {
     this.#markChanged(node.name);
     if (f === 'rate-monotonic') {
       if (clock.setMonotonicRate === undefined)
-        return { status: 'failed', reason: 'the environment offers no rate of the monotonic clock' };
+        return { status: 'failed', reason: "this environment cannot change the monotonic clock's rate" };
       await clock.setMonotonicRate(rate);
     }
     await clock.setRate(rate);
@@ -181,13 +182,14 @@ class NodeClocks {
       amounts: { rate },
       before: first,
       expectedMs: (at) => this.#extrapolate(node.name, first, at),
-      otherwise: (errorMs) => `at the rate ${rate} its clock is ${errorMs} ms away from the expected time`,
+      otherwise: (errorMs) => `at rate ${rate}, its clock is ${errorMs} ms off the expected time`,
     });
   }
 
   async #strobe(node: Node, call: ClockCall, random: Random, signal: AbortSignal): Promise<NodeOutcome> {
     // The expected time between the jumps would be unknown.
-    if (this.#rateOf(node.name) !== 1) return { status: 'skipped', reason: 'its clock has a wrong rate' };
+    if (this.#rateOf(node.name) !== 1)
+      return { status: 'skipped', reason: 'its clock is running at the wrong rate' };
     const amounts = call.strobe ?? drawStrobe(random, this.#context.intervalMs);
     const before = await readClock(this.#context, node, signal);
     this.#markChanged(node.name);
@@ -249,6 +251,6 @@ class NodeClocks {
     const joined = joinOutcomes(outcomes);
     const left = outcomes.filter(([name, { status }]) => status === 'skipped' && this.#changed.has(name));
     if (f !== this.#repair || left.length === 0 || joined.status === 'failed') return joined;
-    return { status: 'skipped' as const, reason: `still wrong: ${reasonsOf(left, 'skipped')}` };
+    return { status: 'skipped' as const, reason: `still skewed: ${reasonsOf(left, 'skipped')}` };
   }
 }

@@ -55,7 +55,7 @@ export async function observeStrobe(
   if (jumped > 0) return { status: 'applied', ...counts };
   // A small jump cannot be distinguished from none.
   if (unchanged > 0 && amounts.deltaMs <= 2 * smallestMs)
-    return { status: 'applied', ...counts, note: 'too small to be measured' };
-  const reason = `the clock was never seen ${amounts.deltaMs} ms away from the expected time`;
+    return { status: 'applied', ...counts, note: 'too small to measure' };
+  const reason = `no reading was ${amounts.deltaMs} ms off the expected time`;
   return { status: unchanged < ENOUGH_READINGS ? 'skipped' : 'failed', reason, ...counts };
 }

@@ -123,7 +123,7 @@ describe('the fault corrupt', () => {
     const { nemesis } = corrupt.make(cluster.context({ system }));
     expect(await nemesis.invoke({ f: 'corrupt', value: ['n1'] }, never)).toMatchObject({
       status: 'failed',
-      reason: 'n1: no file matches wal/*; its data folder has log',
+      reason: 'n1: no file matches wal/*; its data directory contains log',
     });
     expect(await nemesis.restore()).toMatchObject({ status: 'applied' });
     expect(cluster.states()).toBe('running running running');

@@ -27,13 +27,13 @@ export const corrupt = nodeFault({
   needs: [],
   whyUnsupported: ({ name, dataFiles }) =>
     dataFiles === undefined
-      ? `damages files that the system names, and ${name} names none; add dataFiles: ['*.log'] to your adapter`
+      ? `needs to know which files to damage, but ${name} lists none; add dataFiles: ['*.log'] to your adapter`
       : undefined,
   minNodes: 1,
   targets: 'none',
   effect: 'kills',
   storeOwes: 'nothing',
-  onRunningCluster: { refused: 'the data of a running cluster are never changed' },
+  onRunningCluster: { refused: "Faultline never modifies a running cluster's data" },
   colour: '#A4B85C',
   restoreOrder: restoreOrder.dead,
   losesData: hasCopies,
@@ -80,7 +80,9 @@ async function damageFile(
     const found = all.filter(({ path }) => dataFiles.some((pattern) => matchesPattern(path, pattern)));
     if (found.length > 0) return found;
     const paths = all.map(({ path }) => path).join(', ');
-    throw new Error(`no file matches ${dataFiles.join(', ')}; its data folder has ${paths || 'no files'}`);
+    throw new Error(
+      `no file matches ${dataFiles.join(', ')}; its data directory contains ${paths || 'no files'}`,
+    );
   };
   const old = await list();
   const how = hasCopies(context) ? random.integer(3) : 0;
@@ -114,7 +116,7 @@ async function mend(node: Node, context: FaultContext, signal: AbortSignal): Pro
   if (undone || !changesMembers(administration)) {
     const started = await startProgram(node, context, signal).catch(refusal);
     if ((await node.state()) !== 'dead') return { undone, ...started };
-    return { undone, staysDown: 'it does not start on its damaged data' };
+    return { undone, staysDown: 'it does not start with its damaged data' };
   }
   const rejoin = async (late: AbortSignal) => {
     await administration.remove(node, runningNodes(context), late);
@@ -125,5 +127,5 @@ async function mend(node: Node, context: FaultContext, signal: AbortSignal): Pro
   const joined = await withTimeout(timer, rejoinMs, rejoin, signal).catch((error: unknown) => ({
     staysDown: reasonOf(error),
   }));
-  return joined ?? { staysDown: `it did not join again within ${rejoinMs / 1_000} s` };
+  return joined ?? { staysDown: `it did not rejoin within ${rejoinMs / 1_000} s` };
 }

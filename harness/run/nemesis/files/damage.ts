@@ -58,7 +58,8 @@ async function damaged(
   const before = await hex();
   await act();
   const after = await hex();
-  if (after === before) throw new Error(`${path} was to be damaged at ${offset}, but reads as before`);
+  if (after === before)
+    throw new Error(`${path} is unchanged after an attempt to damage it at offset ${offset}`);
   const file = (await files.list()).find((each) => each.path === path) ?? { path, bytes: 0, checksum: '' };
   return { file, evidence: { damage, file: path, offset, before, after } };
 }

@@ -10,7 +10,7 @@ export function shellFiles(node: Node): NodeFiles {
   const copies = `${data}.copies`;
   const run = async (script: string, path = '', ...rest: readonly (string | number)[]): Promise<string> => {
     if (node.run === undefined)
-      throw new EnvironmentError(`${node.name}: its files cannot be reached`, { node: node.name });
+      throw new EnvironmentError(`${node.name}: its files are not accessible`, { node: node.name });
     const words = [`${data}/${path}`, `${copies}/${path}`, ...rest.map(String)];
     return node.run({ argv: ['sh', '-c', `set -e\n${script}`, 'sh', ...words] }, timeoutMs);
   };

@@ -128,10 +128,10 @@ describe('single faults', () => {
     expect(verifyShare(0.2, { share: 0.19 })).toEqual({ share: 0.19 });
     expect(verifyShare(undefined, { share: null })).toEqual({});
     for (const other of [{ share: 0.3 }, {}, null, 'yes']) {
-      expect(() => verifyShare(0.2, other)).toThrow('expected a share');
-      expect(() => verifyShare(undefined, other)).toThrow('expected no limit');
+      expect(() => verifyShare(0.2, other)).toThrow('expected a CPU share');
+      expect(() => verifyShare(undefined, other)).toThrow('expected no CPU limit');
     }
-    expect(() => verifyDisk('writable', {})).toThrow('the disk should be writable, read back');
+    expect(() => verifyDisk('writable', {})).toThrow('the disk should be writable, but found');
   });
 
   it.each([
@@ -175,7 +175,7 @@ describe('single faults', () => {
     };
     expect(
       await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n1'] }, never),
-    ).toMatchObject({ status: 'skipped', reason: 'n1: it exited before' });
+    ).toMatchObject({ status: 'skipped', reason: 'n1: it had already exited' });
   });
 });
 

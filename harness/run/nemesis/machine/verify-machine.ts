@@ -13,13 +13,13 @@ export function verifyShare(share: number | undefined, read: Json): Details {
   if (share === undefined && seen === null) return {};
   if (share !== undefined && Math.abs((seen ?? Number.NaN) - share) <= share * SHARE_TOLERANCE)
     return { share: seen as number };
-  const expected = share === undefined ? 'no limit of the processor' : `a share of ${share}`;
-  throw new Error(`expected ${expected}, read back: ${JSON.stringify(read)}`);
+  const expected = share === undefined ? 'no CPU limit' : `a CPU share of ${share}`;
+  throw new Error(`expected ${expected}, but found ${JSON.stringify(read)}`);
 }
 
 /** `read` contains `{writable: boolean}`. */
 export function verifyDisk(expected: 'writable' | 'not writable', read: Json): Details {
   const { writable } = Object(read) as { writable?: boolean };
   if (writable === (expected === 'writable')) return { disk: read };
-  throw new Error(`the disk should be ${expected}, read back: ${JSON.stringify(read)}`);
+  throw new Error(`the disk should be ${expected}, but found ${JSON.stringify(read)}`);
 }

@@ -96,6 +96,9 @@ export function describeGrudge(grudge: Grudge): string {
   if (sides.length === 2 && one?.senders === other?.names && other?.senders === one?.names)
     return `${one?.names} ${one?.count === 1 ? 'is' : 'are'} cut off from ${other?.names}`;
   return sides
-    .map(({ senders, names, count }) => `${names} ${count === 1 ? 'does' : 'do'} not hear ${senders}`)
+    .map(
+      ({ senders, names, count }) =>
+        `${names} ${count === 1 ? 'receives' : 'receive'} nothing from ${senders}`,
+    )
     .join('; ');
 }

@@ -21,7 +21,7 @@ import { changeNet } from './change-net.ts';
 /** Most often the links of the leader. Seldom all links, since other link faults have none left then. */
 const weights = { primaries: 4, one: 2, minority: 2, all: 1 };
 
-const ELSEWHERE = 'other faults hold the links of these nodes; all that are free instead';
+const ELSEWHERE = "other faults are using these nodes' links, so all free links were used instead";
 
 /** A limit can be given its rate, which is drawn otherwise. */
 const limitedCall = v.strictObject({
@@ -46,7 +46,7 @@ export function linkFault(
     bytesPerSecond: number | undefined,
     signal: AbortSignal,
   ): Promise<FaultOutcome> {
-    if (rules.of(name) !== undefined) return skipped(`the fault ${name} is in force`);
+    if (rules.of(name) !== undefined) return skipped(`the ${name} fault is already active`);
     const random = stream.fork('harm').fork(invocations++).source();
     const targets = await chooseNodes(context, spec, random, signal);
     const drawn = random.pick(kinds);
@@ -65,7 +65,10 @@ export function linkFault(
       ...heldByOthers(links.filter((link) => !free.includes(link))),
     };
     if (free.length === 0)
-      return skipped(links.length === 0 ? 'there is no such link' : 'other faults hold all links', chosen);
+      return skipped(
+        links.length === 0 ? 'there is no such link' : 'other faults are using all links',
+        chosen,
+      );
     const intent = { f: start, targets: isElsewhere ? free.map(linkName) : targets.nodes };
     const refused = await recordIntent(context, intent);
     if (refused !== undefined) return refused;
@@ -73,19 +76,19 @@ export function linkFault(
     // Set before the change, so that a half-done one is removed as well.
     rules.set({ fault: name, rule, links: free });
     const shape = () => environment.net.shape(free, rule);
-    return changeNet(timer, shape, 'the rule was not seen on every link', chosen);
+    return changeNet(timer, shape, 'the rule could not be verified on every link', chosen);
   }
 
   async function lift(): Promise<FaultOutcome> {
     const links = rules.of(name)?.links;
-    if (links === undefined) return skipped(`no ${name} was in force`);
+    if (links === undefined) return skipped(`no ${name} fault was active`);
     const own = links.filter((link) => rules.holder(link) === name);
     const chosen = heldByOthers(links.filter((link) => !own.includes(link)));
     const free = () => environment.net.shape(own, undefined);
     const outcome: FaultOutcome =
       own.length === 0
         ? { status: 'applied', evidence: chosen }
-        : await changeNet(timer, free, 'not every link was seen to work again', chosen);
+        : await changeNet(timer, free, 'not every link could be verified as healed', chosen);
     if (outcome.status === 'applied') rules.remove(name);
     return outcome;
   }

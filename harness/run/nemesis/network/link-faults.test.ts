@@ -52,7 +52,7 @@ describe.each(linkFaults.map(({ description }) => description.name))('the link f
     cluster.net.shapesDoNothing = true;
     expect(await nemesis.invoke(start('all'), never)).toMatchObject({
       status: 'failed',
-      reason: 'the rule was not seen on every link',
+      reason: 'the rule could not be verified on every link',
       evidence: { links: { 'n1→n2': 'passes' } },
     });
     cluster.net.shapesDoNothing = false;
@@ -61,7 +61,7 @@ describe.each(linkFaults.map(({ description }) => description.name))('the link f
     cluster.net.shapesDoNothing = true;
     expect(await nemesis.invoke(stop, never)).toMatchObject({
       status: 'failed',
-      reason: 'not every link was seen to work again',
+      reason: 'not every link could be verified as healed',
     });
     cluster.net.shapesDoNothing = false;
     expect(await nemesis.restore()).toMatchObject({ status: 'applied' });
@@ -105,7 +105,7 @@ describe('a link fault', () => {
     cluster.journal.length = 0;
     expect(await nemesis.invoke({ f: 'start-delay', value: 'all' }, never)).toMatchObject({
       status: 'skipped',
-      reason: 'the fault delay is in force',
+      reason: 'the delay fault is already active',
     });
     const other = makeFault('reset', cluster.context()).nemesis;
     expect(await other.invoke({ f: 'start-reset', value: 'some' }, never)).toMatchObject({

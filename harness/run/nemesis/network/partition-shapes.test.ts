@@ -20,7 +20,7 @@ describe('partition shapes', () => {
   it('uses a bridge instead of a ring on three nodes', () => {
     const { grudge, note } = planPartition('majorities-ring', names(3), undefined, random(1));
     expect([...grudge.values()].map((refused) => refused.size)).toEqual([1, 1]);
-    expect(note).toBe('on three nodes a ring cuts nothing; a bridge instead');
+    expect(note).toBe('a ring cuts no links on three nodes, so a bridge was used instead');
     expect(planPartition('majorities-ring', names(5), undefined, random(1)).note).toBeUndefined();
   });
 
@@ -49,7 +49,7 @@ describe('partition shapes', () => {
 
   it('a recorded grudge is described by direction', () => {
     const { note } = planPartition({ n1: ['n3'], n2: ['n3'] }, names(3), undefined, random(1));
-    expect(note).toBe('n1, n2 do not hear n3');
+    expect(note).toBe('n1, n2 receive nothing from n3');
   });
 
   it('other values are not shapes', () => {

@@ -24,9 +24,10 @@ type Plan = (
 type PickOne = (candidates: readonly NodeName[]) => NodeName;
 
 const leaderAlone: Plan = (nodes, _random, leader, pickOne) => {
-  if (leader !== undefined) return { grudge: oneAlone(nodes, leader), note: `the leader ${leader} is alone` };
+  if (leader !== undefined)
+    return { grudge: oneAlone(nodes, leader), note: `the leader ${leader} is isolated` };
   const alone = pickOne(nodes);
-  const note = `no node claims to lead; a random node, ${alone}, is alone`;
+  const note = `no node claims to be the leader, so a random node, ${alone}, is isolated`;
   return { grudge: oneAlone(nodes, alone), note };
 };
 
@@ -35,25 +36,29 @@ const shapes = {
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
   one(nodes, _random, _leader, pickOne) {
     const alone = pickOne(nodes);
-    return { grudge: oneAlone(nodes, alone), note: `${alone} is alone` };
+    return { grudge: oneAlone(nodes, alone), note: `${alone} is isolated` };
   },
   leader: leaderAlone,
   /** Then the next leader in its place, and so on. */
   'each-leader': leaderAlone,
   'last-writer'(nodes, _random, writer, pickOne) {
     const alone = writer ?? pickOne(nodes);
-    const note = writer === undefined ? 'no write was acknowledged yet; a random node' : 'the last writer';
-    return { grudge: oneAlone(nodes, alone), note: `${note}, ${alone}, is alone` };
+    const note =
+      writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
+    return { grudge: oneAlone(nodes, alone), note: `${note}, ${alone}, is isolated` };
   },
   follower(nodes, _random, leader, pickOne) {
     const alone = pickOne(nodes.filter((node) => node !== leader));
-    return { grudge: oneAlone(nodes, alone), note: `${alone} is alone` };
+    return { grudge: oneAlone(nodes, alone), note: `${alone} is isolated` };
   },
   'majorities-ring'(nodes, random) {
     const shuffled = random.shuffle(nodes);
     const grudge = majoritiesRing(shuffled);
     if (grudge.size > 0 || nodes.length < 3) return { grudge };
-    return { grudge: bridge(shuffled), note: 'on three nodes a ring cuts nothing; a bridge instead' };
+    return {
+      grudge: bridge(shuffled),
+      note: 'a ring cuts no links on three nodes, so a bridge was used instead',
+    };
   },
   bridge: (nodes, random) => ({ grudge: bridge(random.shuffle(nodes)) }),
   /** In half of the cases the leader alone, if there is one; otherwise a random minority. */

@@ -23,7 +23,7 @@ describe('the fault partition', () => {
       status: 'applied',
       evidence: {
         shape: 'leader',
-        note: 'the leader n2 is alone',
+        note: 'the leader n2 is isolated',
         grudge: { n1: ['n2'], n2: ['n1', 'n3'], n3: ['n2'] },
         links: { 'n2→n1': 'silent', 'n1→n2': 'silent', 'n3→n2': 'silent', 'n2→n3': 'silent' },
         ms: 0,
@@ -41,7 +41,10 @@ describe('the fault partition', () => {
     cluster.net.cutsDoNothing = true;
     const { nemesis } = partition.make(cluster.context());
     const outcome = await nemesis.invoke({ f: 'start-partition', value: 'halves' }, never);
-    expect(outcome).toMatchObject({ status: 'failed', reason: 'the cut was not seen on every link' });
+    expect(outcome).toMatchObject({
+      status: 'failed',
+      reason: 'the partition could not be verified on every link',
+    });
     expect(outcome.evidence['links']).toMatchObject({ 'n1→n4': 'passes' });
   });
 
@@ -112,11 +115,13 @@ describe('the fault partition', () => {
     ];
     const { nemesis } = partition.make(cluster.context());
     const outcome = await nemesis.invoke({ f: 'start-partition', value: 'leader' }, never);
-    expect(outcome.evidence['note']).toBe('the leader n5 is alone');
+    expect(outcome.evidence['note']).toBe('the leader n5 is isolated');
     await nemesis.invoke({ f: 'stop-partition' }, never);
     const none = await nemesis.invoke({ f: 'start-partition', value: 'leader' }, never);
     expect(none.status).toBe('applied');
-    expect(none.evidence['note']).toMatch(/^no node claims to lead; a random node, n\d, is alone$/);
+    expect(none.evidence['note']).toMatch(
+      /^no node claims to be the leader, so a random node, n\d, is isolated$/,
+    );
   });
 
   it('isolates each leader after the other, without a moment in which all are connected', async () => {
@@ -133,14 +138,14 @@ describe('the fault partition', () => {
     await nemesis.invoke(next, never);
     expect(cut(cluster)).toEqual(['n2,n3', 'n1', 'n1']);
     expect((await nemesis.invoke(next, never)).evidence).toMatchObject({
-      note: 'the leader n3 is alone',
+      note: 'the leader n3 is isolated',
       replaces: true,
     });
     expect(cut(cluster)).toEqual(['n3', 'n3', 'n1,n2']);
     expect(cluster.journal.map((entry) => entry.split(' ')[0])).toEqual(['cut', 'cut', 'free']);
     expect(await nemesis.invoke({ f: 'start-partition', value: 'one' }, never)).toMatchObject({
       status: 'skipped',
-      reason: 'a partition is in force',
+      reason: 'a partition is already active',
     });
     const recorded = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };
     await nemesis.invoke({ f: 'start-partition', value: recorded }, never);
@@ -180,7 +185,7 @@ describe('the fault partition', () => {
     const alone = new FakeCluster(1);
     expect(
       await partition.make(alone.context()).nemesis.invoke({ f: 'start-partition', value: 'one' }, never),
-    ).toMatchObject({ status: 'skipped', reason: 'on 1 nodes it cuts nothing' });
+    ).toMatchObject({ status: 'skipped', reason: 'this shape cuts no links on 1 nodes' });
     const cluster = new FakeCluster(3);
     const { nemesis } = partition.make(cluster.context());
     expect(await nemesis.invoke({ f: 'start-partition', value: 'thirds' }, never)).toMatchObject({

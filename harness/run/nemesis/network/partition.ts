@@ -73,14 +73,14 @@ function make(context: FaultContext): Fault {
 
   async function start(shape: Shape, signal: AbortSignal): Promise<FaultOutcome> {
     const isNext = links.areCut();
-    if (isNext && !replacesOthers(shape)) return skipped('a partition is in force');
+    if (isNext && !replacesOthers(shape)) return skipped('a partition is already active');
     const leaders =
       shape === 'last-writer'
         ? lastWriters(context)
         : needsLeader(shape)
           ? await leadersOfMajority(signal)
           : [];
-    if (leaders === undefined) return skipped('the others have no leader');
+    if (leaders === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(invocations++).source();
     const { grudge, note } = planPartition(shape, nodes, leaders[0], random, isRunning);
     const alone = withoutMajority(grudge, nodes);
@@ -92,13 +92,18 @@ function make(context: FaultContext): Fault {
       ...(clients.length === 0 ? {} : { clients }),
       ...(isNext && { replaces: true }),
     };
-    if (grudge.size === 0) return skipped(`on ${nodes.length} nodes it cuts nothing`, chosen);
+    if (grudge.size === 0) return skipped(`this shape cuts no links on ${nodes.length} nodes`, chosen);
     const targets = clients.length === 0 ? chosen.grudge : { grudge: chosen.grudge, clients };
     const refused = await recordIntent(context, { f: 'start-partition', targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
     minority = alone;
-    return changeNet(timer, () => links.cut(grudge, clients), 'the cut was not seen on every link', chosen);
+    return changeNet(
+      timer,
+      () => links.cut(grudge, clients),
+      'the partition could not be verified on every link',
+      chosen,
+    );
   }
 
   /** A leader that is cut off may go on to claim that it leads: waits for another one. Undefined if there is none in time. */
@@ -116,10 +121,10 @@ function make(context: FaultContext): Fault {
   /** Heals also if no partition is known, since an earlier heal may have failed. */
   async function stop(): Promise<FaultOutcome> {
     const wasCut = links.areCut();
-    const outcome = await changeNet(timer, () => links.heal(), 'not every link was seen to work again');
+    const outcome = await changeNet(timer, () => links.heal(), 'not every link could be verified as healed');
     if (outcome.status !== 'applied') return outcome;
     links.forget();
-    return wasCut ? outcome : { ...outcome, status: 'skipped', reason: 'no partition was in force' };
+    return wasCut ? outcome : { ...outcome, status: 'skipped', reason: 'no partition was active' };
   }
 
   return {

@@ -87,14 +87,14 @@ async function actOnNode(
       ...details,
     };
     if (now !== allowed.to && now !== allowed.or && !cameBack)
-      return { status: 'failed', reason: `${action} was tried, but it is ${now}`, ...evidence };
+      return { status: 'failed', reason: `it is ${now} after ${action}`, ...evidence };
     states.end(node.name, action);
     return { status: 'applied', ...evidence };
   } catch (error) {
     const now = await node.state().catch(() => undefined);
     if (now !== undefined) states.observe(node.name, now);
     if (now === 'dead' && needsRunning.has(action) && troubles.some((each) => states.has(node.name, each)))
-      return { status: 'skipped', reason: 'it exited before', now };
+      return { status: 'skipped', reason: 'it had already exited', now };
     return {
       status: error instanceof Postponed && !isLast ? 'skipped' : 'failed',
       reason: reasonOf(error),

@@ -40,7 +40,7 @@ it('the damage is taken back if the others do not get the same data in time', as
   ends.set('n1', 5);
   expect(await call('corrupt', ['n2'])).toMatchObject({
     status: 'skipped',
-    reason: 'n2: n1, n3 were not seen to have the same data within 10 s',
+    reason: 'n2: could not verify within 10 s that n1, n3 have the same data',
   });
   expect(cluster.activeFaults()).toEqual([]);
   expect(cluster.journal.filter((line) => line.startsWith('ended'))).toEqual([]);
@@ -54,16 +54,16 @@ it('a majority keeps its data, and can exchange it', async () => {
     expect(cluster.journal.length).toBe(before);
   };
   await call('kill', ['n3']);
-  await refuses('n1', 'n3 may lack data: it is dead');
+  await refuses('n1', 'n3 may be missing data: it is dead');
   await call('start');
   cluster.claims = [[{ node: 'n2', term: 1 }]];
   await call('start-partition', 'leader');
-  await refuses('n1', 'the others may lack data: partition is in force');
+  await refuses('n1', 'the other nodes may be missing data: partition is active');
   // The partition is between this node and the others.
   expect((await call('corrupt', ['n2'])).status).toBe('applied');
   await call('stop-partition');
   await call('mend');
-  await refuses('n1', 'a majority has to keep its data');
+  await refuses('n1', 'a majority must keep its data');
 });
 
 it('the others are left alone for a while if the system does not report its logs', async () => {
@@ -78,7 +78,7 @@ it('the others are left alone for a while if the system does not report its logs
 it('a power failure is handled like damage if nodes acknowledge before they sync', async () => {
   const { cluster, call } = clusterOf(3, { syncsLater: true });
   await call('power-off', ['n1']);
-  expect(await call('power-off', ['n2'])).toMatchObject({ reason: 'n2: a majority has to keep its data' });
+  expect(await call('power-off', ['n2'])).toMatchObject({ reason: 'n2: a majority must keep its data' });
   await call('kill', ['n3']);
   // Both start: the one with old data comes last.
   expect(await call('start', ['n1'])).toMatchObject({ status: 'skipped' });

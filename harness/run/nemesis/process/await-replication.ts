@@ -22,10 +22,10 @@ export function intactNodes(context: FaultContext, { name }: Node): readonly Nod
     (other) =>
       other.name !== name && !nodeStates.has(other.name, 'damaged') && !nodeStates.has(other.name, 'behind'),
   );
-  if (2 * intact.length < nodes.length) throw new Postponed('a majority has to keep its data');
+  if (2 * intact.length < nodes.length) throw new Postponed('a majority must keep its data');
   for (const other of intact) {
     const trouble = nodeStates.trouble(other.name);
-    if (trouble !== undefined) throw new Postponed(`${other.name} may lack data: ${trouble}`);
+    if (trouble !== undefined) throw new Postponed(`${other.name} may be missing data: ${trouble}`);
   }
   const isIntact = (end: string) => intact.some((other) => other.name === end);
   const rule = linkRules
@@ -35,7 +35,7 @@ export function intactNodes(context: FaultContext, { name }: Node): readonly Nod
         (system.logEnds === undefined || each.rule.kind === 'drop') &&
         each.links.some(({ from, to }) => isIntact(from) && isIntact(to)),
     );
-  if (rule !== undefined) throw new Postponed(`the others may lack data: ${rule.fault} is in force`);
+  if (rule !== undefined) throw new Postponed(`the other nodes may be missing data: ${rule.fault} is active`);
   return intact;
 }
 
@@ -56,7 +56,7 @@ export async function awaitReplication(
   if (waited !== undefined) return waited;
   const names = others.map(({ name }) => name).join(', ');
   throw new Postponed(
-    `${names} were not seen to have the same data within ${timeoutMs / 1_000} s${obstacle}`,
+    `could not verify within ${timeoutMs / 1_000} s that ${names} have the same data${obstacle}`,
   );
 }
 
@@ -96,6 +96,6 @@ async function leaveAlone(
   await Promise.all(others.map((node) => system.awaitReady(node, signal)));
   return {
     othersLeftAloneMs: quietMs,
-    because: `${system.name} does not report how far the log of a node goes (logEnd)`,
+    because: `${system.name} does not report its nodes' log positions (logEnd)`,
   };
 }

@@ -39,7 +39,10 @@ describe('the fault crash-voter', () => {
     const { nemesis } = makeFault('crash-voter', cluster.context());
     expect(await nemesis.invoke({ ...hit, value: 'majority' }, never)).toMatchObject({ status: 'skipped' });
     await nemesis.invoke(hit, never);
-    expect(await nemesis.invoke(hit, never)).toMatchObject({ status: 'skipped', reason: 'it is in force' });
+    expect(await nemesis.invoke(hit, never)).toMatchObject({
+      status: 'skipped',
+      reason: 'it is already active',
+    });
   });
 
   it('heals its cut if it is skipped because no node is running', async () => {

@@ -54,18 +54,22 @@ function make(context: FaultContext): Fault {
   let invocations = 0;
 
   async function start(spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
-    if (links.areCut()) return skipped('it is in force');
+    if (links.areCut()) return skipped('it is already active');
     const begun = timer.now();
     const draws = stream.fork(invocations++);
     const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
     const chosen: Details = { targets, ...(note !== undefined && { note }) };
     const candidates = nodeNames(environment).filter((name) => !targets.includes(name));
-    if (targets.length === 0 || candidates.length < 2) return skipped('there are no two candidates', chosen);
+    if (targets.length === 0 || candidates.length < 2) return skipped('it needs two candidates', chosen);
     const refused = await recordIntent(context, { f: inject, targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
     const cut = () => links.cut(halves(candidates), []);
-    const { status, reason, evidence } = await changeNet(timer, cut, 'the cut was not seen on every link');
+    const { status, reason, evidence } = await changeNet(
+      timer,
+      cut,
+      'the partition could not be verified on every link',
+    );
     if (status !== 'applied') return { status, ...(reason !== undefined && { reason }), evidence };
     // Both candidates begin at the same time, so that they stand in the same term.
     const kill = { action: 'kill', act: (node: Node) => node.signal('SIGKILL') } as const;
@@ -106,8 +110,8 @@ function make(context: FaultContext): Fault {
   }
 
   async function heal(): Promise<FaultOutcome> {
-    if (!links.areCut()) return skipped('none is cut');
-    const outcome = await changeNet(timer, () => links.heal(), 'not every link was seen to work again');
+    if (!links.areCut()) return skipped('no link is cut');
+    const outcome = await changeNet(timer, () => links.heal(), 'not every link could be verified as healed');
     if (outcome.status === 'applied') links.forget();
     return outcome;
   }

@@ -79,7 +79,7 @@ describe('the fault kill', () => {
       .nemesis.invoke({ f: 'kill', value: 'primaries' }, never);
     expect(outcome).toMatchObject({
       status: 'applied',
-      evidence: { note: 'no node claims to lead; a random node instead' },
+      evidence: { note: 'no node claims to be the leader, so a random node was chosen' },
     });
     expect(cluster.journal).toHaveLength(1);
   });

@@ -56,7 +56,9 @@ const minorityWeights = { one: 2, minority: 1 };
 export function nodeFault(fault: NodeFault): FaultType {
   const { colour, inject, repair, restoreOrder: _order, losesData: _loses, ofPrograms, ...traits } = fault;
   if ((traits.targets === 'processes') !== (ofPrograms !== undefined))
-    throw new TypeError(`the fault ${fault.name} must have ofPrograms exactly if its targets are processes`);
+    throw new TypeError(
+      `the fault ${fault.name} must have ofPrograms if and only if its targets are processes`,
+    );
   const band = {
     name: fault.name,
     from: [inject.f ?? inject.action],

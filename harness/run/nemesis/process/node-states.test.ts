@@ -29,11 +29,11 @@ describe('node states', () => {
     };
     expect(reason('dead', 'start', 'disk-full')).toBe('its disk is full');
     expect(reason('dead', 'power-on', 'disk-read-only')).toBe('its disk is read-only');
-    expect(reason('running', 'power-off', 'slow-cpu')).toBe('its processor is limited');
-    expect(reason('running', 'limit-cpu', 'slow-cpu')).toBe('its processor is limited');
+    expect(reason('running', 'power-off', 'slow-cpu')).toBe('its CPU is limited');
+    expect(reason('running', 'limit-cpu', 'slow-cpu')).toBe('its CPU is limited');
     expect(reason('paused', 'unlimit-cpu', 'slow-cpu')).toBe('→ paused');
     expect(reason('paused', 'unlimit-cpu', 'slow-cpu', 'frozen')).toBe('its machine is frozen');
-    expect(reason('running', 'unlimit-cpu')).toBe('its processor is not limited');
+    expect(reason('running', 'unlimit-cpu')).toBe('its CPU is not limited');
     expect(reason('dead', 'free-disk', 'disk-full')).toBe('→ running');
     expect(reason('running', 'free-disk')).toBe('its disk is not full');
     expect(reason('paused', 'make-writable', 'disk-read-only')).toBe('it is paused');

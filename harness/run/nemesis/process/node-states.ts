@@ -109,12 +109,12 @@ const rules = {
 
 const present: Readonly<Record<Condition, string>> = {
   frozen: 'its machine is frozen',
-  off: 'its machine is off',
-  'slow-cpu': 'its processor is limited',
+  off: 'its machine is powered off',
+  'slow-cpu': 'its CPU is limited',
   'disk-full': 'its disk is full',
   'disk-read-only': 'its disk is read-only',
-  damaged: 'its data are damaged',
-  behind: 'its data are old',
+  damaged: 'its data is corrupted',
+  behind: 'its data is outdated',
   removed: 'it was removed from the cluster',
 };
 

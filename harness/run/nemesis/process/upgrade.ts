@@ -35,13 +35,13 @@ export const upgrade: FaultType = {
       const count = releases?.versions.length ?? 0;
       return count >= 2
         ? undefined
-        : `needs two versions, and ${name} has ${count}; an adapter lists them: versions: ['1.4', '1.5']`;
+        : `needs two versions, but ${name} has ${count}; list them in the adapter: versions: ['1.4', '1.5']`;
     },
     minNodes: 1,
     targets: 'versions',
     effect: 'kills',
     storeOwes: 'recovery',
-    onRunningCluster: { refused: 'other tooling has chosen the version of a running cluster' },
+    onRunningCluster: { refused: "a running cluster's version is managed by other tooling" },
     band: { name: 'upgrade', from: ['upgrade', 'downgrade'], to: ['settle-upgrade'], colour: '#A0D8E9' },
   },
   make(context) {
@@ -56,7 +56,7 @@ export const upgrade: FaultType = {
     let invocations = 0;
     const invoke = async ({ f, value }: Call, signal: AbortSignal): Promise<FaultOutcome> => {
       if (releases === undefined || pair === undefined)
-        return skipped(`${context.system.name} does not support this here`);
+        return skipped(`${context.system.name} does not support this fault in this configuration`);
       const cluster = mover(context, releases);
       if (f === settle.f) return cluster.settleAll(pair, signal);
       const random = stream.fork('targets').fork(invocations++).source();
@@ -96,7 +96,7 @@ function mover(context: FaultContext, releases: Releases) {
     signal: AbortSignal,
   ): Promise<FaultOutcome> {
     const targets = nodes.map(({ name }) => name);
-    if (targets.length === 0) return skipped(`no node runs that can move to ${version}`);
+    if (targets.length === 0) return skipped(`no running node can move to ${version}`);
     const refused = await recordIntent(context, { f: 'upgrade', targets });
     if (refused !== undefined) return refused;
     const seen: [string, NodeOutcome][] = [];
@@ -128,7 +128,7 @@ function mover(context: FaultContext, releases: Releases) {
     async settleAll({ from, to }: VersionPair, signal: AbortSignal): Promise<FaultOutcome> {
       const version = releases.canDowngrade ? from : to;
       const rest = context.environment.nodes.filter((node) => releases.of(node) !== version);
-      if (rest.length === 0) return skipped(`all nodes have ${version}`, { nothingLeft: true });
+      if (rest.length === 0) return skipped(`all nodes are on ${version}`, { nothingLeft: true });
       const running = runningNodes(context).filter((node) => rest.includes(node));
       for (const node of rest) if (!running.includes(node)) releases.choose(node, version);
       return moveNodes(running, version, signal);
