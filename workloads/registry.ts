@@ -71,57 +71,66 @@ function entry(
   };
 }
 
-/** What a gate tries without further orders. */
+/** The workloads that a gate runs by default. */
 export const workloads: readonly WorkloadEntry[] = [
   entry(
     'register',
-    'reads, writes and compare-and-sets on rotating keys; linearizable, checked by key',
+    'reads, writes and compare-and-sets on independent keys; checks linearizability',
     registerWorkload,
     replacesKeys,
   ),
   entry(
     'set',
-    'adds of new elements and reads of whole sets; none is lost or stale',
+    'adds unique elements and reads whole sets; checks for lost elements and stale reads',
     setWorkload,
     replacesKeys,
   ),
+  entry('queue', 'enqueues and dequeues; checks for lost, unexpected and duplicate elements', queueWorkload),
   entry(
-    'queue',
-    'elements are enqueued and dequeued; none is lost, invented or delivered twice',
-    queueWorkload,
+    'lock',
+    'acquires and releases locks with fencing tokens; checks mutual exclusion',
+    lockWorkload,
+    replacesKeys,
   ),
-  entry('lock', 'clients take locks with fencing tokens; one holder at a time', lockWorkload, replacesKeys),
   entry(
     'fencing',
-    'clients write under a lock that others may take over; no stale holder writes',
+    'writes under a lock that can expire; checks that stale holders are fenced off',
     fencingWorkload,
     replacesKeys,
   ),
-  entry('counter', 'additions and reads; every read is a possible sum', counterWorkload),
-  entry('ids', 'all generated ids are unique', idsWorkload),
-  entry('bank', 'transfers between accounts; every read has the same total', bankWorkload),
-  entry('log', 'an append-only log with offsets; no record is lost, reordered or skipped', logWorkload),
+  entry(
+    'counter',
+    'increments and reads a counter; checks that every read is a possible sum',
+    counterWorkload,
+  ),
+  entry('ids', 'generates IDs; checks that they are unique', idsWorkload),
+  entry('bank', 'transfers between accounts; checks that the total balance never changes', bankWorkload),
+  entry(
+    'log',
+    'sends to and polls an append-only log; checks for lost, reordered and skipped records',
+    logWorkload,
+  ),
   entry(
     'kv',
-    'conditional writes and deletes, with lists and watches where the store has them; linearizable, no event missed',
+    'conditional writes and deletes, plus lists and watches if supported; checks linearizability and missed events',
     kvWorkload,
     { opsPerKey: defaultKvOpsPerKey },
   ),
   entry(
     'append',
-    'transactions that read lists and append to them; checked at every isolation level',
+    'list-append transactions; checks every isolation level',
     transactions('append'),
     replacesFullKeys,
   ),
   entry(
     'wr',
-    'transactions that read and write registers, for systems without lists',
+    'read-write register transactions, for systems without lists',
     transactions('w'),
     replacesFullKeys,
   ),
 ];
 
-/** The names that Maelstrom has for them. */
+/** Maelstrom's names for these workloads. */
 const otherNames: Readonly<Record<string, string>> = {
   register: 'lin-kv',
   ids: 'unique-ids',
@@ -130,22 +139,31 @@ const otherNames: Readonly<Record<string, string>> = {
   log: 'kafka',
 };
 
-/** With those of Maelstrom, which are also for other systems. */
+/** Includes Maelstrom's workloads, which other systems can run too. */
 export const allWorkloads: readonly WorkloadEntry[] = [
   ...workloads,
-  entry('g-set', 'one set that all nodes share; in the end they agree, and nothing is lost', sharedSet, {
+  entry('g-set', 'a grow-only set; checks that all nodes converge and lose nothing', sharedSet, {
     object: 'set',
   }),
-  entry('broadcast', 'the same, and programs of Maelstrom get each element as a message for all', sharedSet, {
-    object: 'set',
-  }),
-  entry('g-counter', 'one counter that grows; in the end all nodes have the sum', sharedCounter(0), {
+  entry(
+    'broadcast',
+    'like g-set, but Maelstrom nodes receive each element as a broadcast message',
+    sharedSet,
+    {
+      object: 'set',
+    },
+  ),
+  entry('g-counter', 'a grow-only counter; checks that all nodes converge on the sum', sharedCounter(0), {
     object: 'counter',
   }),
-  entry('pn-counter', 'the same with negative amounts too', sharedCounter(-5), { object: 'counter' }),
-  entry('echo', 'a node sends back what it got', echoWorkload),
+  entry('pn-counter', 'like g-counter, with increments and decrements', sharedCounter(-5), {
+    object: 'counter',
+  }),
+  entry('echo', 'checks that a node echoes each request', echoWorkload),
   ...workloads.flatMap(({ name, object, make, defaultOpsPerKey: opsPerKey }) => {
     const other = otherNames[name];
-    return other === undefined ? [] : [entry(other, `the same as ${name}`, make, { object, opsPerKey })];
+    return other === undefined
+      ? []
+      : [entry(other, `Maelstrom's name for ${name}`, make, { object, opsPerKey })];
   }),
 ];

@@ -45,7 +45,7 @@ export const models: readonly ModelEntry[] = [
   },
   {
     name: 'strict-cas-register',
-    description: 'a cas-register that also checks failed cas without a reported value: it was not from',
+    description: 'a cas-register in which a failed cas [from, to] also proves that the value was not "from"',
     make: strictCasRegister,
   },
   {
@@ -60,12 +60,20 @@ export const models: readonly ModelEntry[] = [
   },
   { name: 'kv-append', description: 'one string per key: get, put, append', make: kvAppend },
   { name: 'map', description: 'many keys at once: read [k], write {k: v}, cas {k: [from, to]}', make: map },
-  { name: 'mutex', description: 'one lock per key: acquire, release, their value the owner', make: mutex },
-  { name: 'fenced-lock', description: 'a mutex whose acquire returns a rising token', make: fencedLock },
+  {
+    name: 'mutex',
+    description: 'one lock per key: acquire, release; the value names the owner',
+    make: mutex,
+  },
+  {
+    name: 'fenced-lock',
+    description: 'a mutex whose acquire returns an increasing fencing token',
+    make: fencedLock,
+  },
   { name: 'counter', description: 'one integer per key: add, increment, decrement, read', make: counter },
   { name: 'set', description: 'one set per key: add, remove, contains, read', make: set },
-  { name: 'queue', description: 'one queue per key, first in first out: enqueue, dequeue', make: queue },
-  { name: 'stack', description: 'one stack per key, last in first out: push, pop', make: stack },
+  { name: 'queue', description: 'one FIFO queue per key: enqueue, dequeue', make: queue },
+  { name: 'stack', description: 'one stack per key: push, pop', make: stack },
   { name: 'list', description: 'one list per key: append, read', make: list },
 ];
 

@@ -36,7 +36,7 @@ export const electionMutants = {
     unmasking: withoutSelfChecks,
   },
   'zombie-leader': {
-    about: 'a leader ignores higher terms until it hears from the leader of one',
+    about: 'a leader ignores higher terms until it hears from the leader of such a term',
     nemesis: ['partition'],
     rules: {
       isNewerTerm: (messageTerm, ownTerm, role) =>

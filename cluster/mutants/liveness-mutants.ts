@@ -33,7 +33,7 @@ export const livenessMutants = {
     rules: { mustProbeAgain: () => false },
   },
   'vote-for-ever': {
-    about: 'a node that has voted once never votes for another candidate, in later terms either',
+    about: 'a node that has voted once never votes for another candidate, even in later terms',
     nemesis: ['kill', 'partition'],
     rules: { keepsVote: () => true },
   },

@@ -30,13 +30,13 @@ export const logMutants = {
     unmasking: withoutSelfChecks,
   },
   'cuts-longer-log': {
-    about: 'a follower truncates its log after every append, also without a conflict',
+    about: 'a follower truncates its log after every append, even without a conflict',
     nemesis: ['delay', 'reorder', 'partition'],
     rules: { conflicts: (termFound) => termFound !== undefined },
     unmasking: { ...withoutSelfChecks, conditions: ['late messages'] },
   },
   'commit-not-clamped': {
-    about: "a follower commits entries of its own up to the leader's commit index, also unverified ones",
+    about: "a follower commits up to the leader's commit index, including entries that it has not matched",
     nemesis: ['partition', 'reorder'],
     rules: { followerCommit: (leaderCommit, _covered, lastIndex) => Math.min(leaderCommit, lastIndex) },
     unmasking: { ...withoutSelfChecks, conditions: ['late messages'] },

@@ -30,7 +30,7 @@ export const persistenceMutants = {
     unmasking: { powerLoss: true, conditions: ['torn writes'] },
   },
   'segment-name-not-synced': {
-    about: 'the name of a new log file is not synced, and a power loss removes the file',
+    about: 'the directory entry of a new log file is not synced, so a power loss removes the file',
     nemesis: ['power', 'kill'],
     serverRules: storageWith({ mustSyncNames: () => false }),
     unmasking: { ...forgetful, powerLoss: true, segmentBytes: 4096 },

@@ -9,7 +9,7 @@ const pinned = ['pinned readers'] as const;
 
 export const readMutants = {
   'stale-read': {
-    about: 'a leader answers reads without confirming that it still leads',
+    about: 'a leader answers reads without confirming that it is still the leader',
     nemesis: ['partition', 'pause'],
     rules: { isReadConfirmed: () => true },
     unmasking: { rules: { mayKeepLeading: () => true }, conditions: pinned },
@@ -51,8 +51,7 @@ export const readMutants = {
     unmasking: { conditions: pinned },
   },
   'old-read-index': {
-    about:
-      'a follower takes the reply to an earlier read index request, or of another leader, for the current one',
+    about: 'a follower accepts a stale read index reply, from an earlier request or another leader',
     nemesis: ['delay', 'reorder', 'partition'],
     rules: { isReadIndexFor: () => true },
     unmasking: { conditions: [...pinned, 'late messages'] },

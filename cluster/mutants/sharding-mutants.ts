@@ -11,8 +11,7 @@ export const shardingMutants = {
     unmasking: { groups: 3 },
   },
   'sessions-left-behind': {
-    about:
-      'a shard moves without what client sessions have done, so that a retried command is executed again',
+    about: 'a shard moves without its client sessions, so a retried command is executed again',
     nemesis: ['leave-group', 'move-shard'],
     serverRules: { sharding: { ...correctShardingRules, movesSessions: () => false } },
     unmasking: { groups: 3, conditions: ['sessions'] },

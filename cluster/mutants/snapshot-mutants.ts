@@ -67,13 +67,13 @@ export const snapshotMutants = {
     unmasking: { ...forgetful, ...often, conditions: ['crash at an event'] },
   },
   'committed-at-restart': {
-    about: 'a node takes all entries in its log as committed after a restart',
+    about: 'a node treats its whole log as committed after a restart',
     nemesis: ['kill', 'partition'],
     rules: { committedAtRestart: (_snapshotIndex, lastIndex) => lastIndex },
     unmasking: withoutSelfChecks,
   },
   'applied-again': {
-    about: 'a node applies log entries that its snapshot covers again after a restart',
+    about: 'after a restart, a node reapplies log entries that its snapshot already covers',
     nemesis: ['kill', 'power'],
     rules: { appliedAtRestart: (_snapshotIndex, logBase) => logBase },
     unmasking: { snapshotEvery: 5, keepEntries: 5 },

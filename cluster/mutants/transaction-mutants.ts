@@ -52,19 +52,19 @@ export const transactionMutants = {
   },
   'write-skew': {
     about:
-      'a transaction returns what it read when its request arrived, unless others have written what it writes itself',
+      'a transaction returns what it read when its request arrived, and aborts only on write-write conflicts',
     nemesis: [],
     workload: 'append',
     serverRules: { commandFor: readOnArrivalUnlessOverwritten, resultOf: resultsOfSnapshot },
   },
   'long-fork': {
-    about: 'each node shows transactions that have no key in common in an order of its own',
+    about: 'each node shows transactions that have no key in common in a different order',
     nemesis: [],
     workload: 'append',
     serverRules: { apply: showInAnotherOrder, found: readInAnotherOrder },
   },
   'stale-snapshot': {
-    about: 'reads see a copy of the state, which is renewed after every 20 changes',
+    about: 'reads use a snapshot that is refreshed only every 20 changes',
     nemesis: [],
     workload: 'append',
     serverRules: { found: readOldCopy },

@@ -7,8 +7,8 @@ test('every system has the name by which it is selected', () => {
     const { name, nodes, about } = system;
     expect(system.make({}).name).toBe(name);
     expect(about).not.toBe('');
-    expect(nodes.usual).toBeGreaterThanOrEqual(nodes.least);
-    expect(nodes.usual).toBeLessThanOrEqual(nodes.most);
+    expect(nodes.default).toBeGreaterThanOrEqual(nodes.min);
+    expect(nodes.default).toBeLessThanOrEqual(nodes.max);
   }
   expect(new Set(systems.map(({ name }) => name)).size).toBe(systems.length);
 });

@@ -33,7 +33,7 @@ export interface SystemEntry {
   readonly name: string;
   readonly about: string;
   /** The number of nodes: the default and the limits. */
-  readonly nodes: { readonly usual: number; readonly least: number; readonly most: number };
+  readonly nodes: { readonly default: number; readonly min: number; readonly max: number };
   /** The program is part of this package, so it also runs in the simulator. */
   readonly isOurs: boolean;
   /** The source of a system that is written as users write theirs, as for `programPath`. */
@@ -42,26 +42,23 @@ export interface SystemEntry {
   make(options: SystemOptions): System;
 }
 
-const anySize = { usual: 5, least: 1, most: 15 };
-const one = { usual: 1, least: 1, most: 1 };
+const anySize = { default: 5, min: 1, max: 15 };
+const one = { default: 1, min: 1, max: 1 };
 
 export const systems: readonly SystemEntry[] = [
   {
     name: 'register',
-    about: 'our own register on Raft; linearizable, unless it is a mutant',
+    about: 'the built-in Raft register; linearizable, unless --mutant injects a bug',
     nodes: anySize,
     isOurs: true,
     make: registerSystem,
   },
-  registerWith(
-    'lease',
-    'the same with reads by lease; linearizable as long as clocks run at nearly the same rate',
-  ),
-  registerWith('stale', 'the same with reads that any node answers from its own state; not linearizable'),
+  registerWith('lease', 'the built-in register with lease reads; linearizable while clock drift is bounded'),
+  registerWith('stale', 'the built-in register with local reads on any node; not linearizable'),
   {
     ...withoutMutants(
       'primary-backup',
-      'the same without consensus, a primary and its backups; loses acknowledged writes when its primary fails',
+      'a built-in primary-backup register without consensus; loses acknowledged writes on failover',
       anySize,
       primaryBackupSystem,
     ),
@@ -70,7 +67,7 @@ export const systems: readonly SystemEntry[] = [
   {
     ...withoutMutants(
       'register-sharded',
-      'the same with its keys divided among 4 Raft groups on the same nodes; the fault move-shard moves them',
+      'the built-in register sharded over 4 Raft groups; supports the move-shard fault',
       anySize,
       () => registerSystem({ groups: 4 }),
     ),
@@ -81,64 +78,63 @@ export const systems: readonly SystemEntry[] = [
     'dqlite, SQLite replicated with Raft; not linearizable, since a deposed leader answers reads',
     dqlite,
   ),
-  etcdWith('etcd', 'etcd; linearizable, but watches of 3.4.23 lose events', {
+  etcdWith('etcd', 'etcd; linearizable, but watches lose events in 3.4.23', {
     objects: ['register', 'set', 'kv'],
   }),
-  etcdWith(
-    'etcd-serializable',
-    'etcd with reads that any member answers from its own state; not linearizable under a partition',
-    { objects: ['register', 'set'], serializable: true },
-  ),
-  fromFile(
-    'zookeeper',
-    'ZooKeeper; not linearizable, since any server answers reads from its own state',
-    zookeeper,
-  ),
+  etcdWith('etcd-serializable', 'etcd with serializable (local) reads; not linearizable under a partition', {
+    objects: ['register', 'set'],
+    serializable: true,
+  }),
+  fromFile('zookeeper', 'ZooKeeper; not linearizable, since every server serves reads locally', zookeeper),
   variant(
     'zookeeper-sync',
-    'ZooKeeper with a sync before each read; stale reads need two leaders at a time, which is rare',
+    'ZooKeeper with a sync before each read; stale reads are rare, since they need two leaders at once',
     () => zookeeper({ syncsReads: true }),
   ),
   etcdWith(
     'etcd-lock',
-    'locks with a lease in etcd; two clients hold one when the first cannot renew its lease',
+    'etcd locks with a lease; two clients hold a lock when the first cannot renew its lease',
     { objects: ['lock', 'fencing'] },
   ),
-  etcdWith('etcd-lock-forever', 'the same without a lease; one holder at a time', {
+  etcdWith('etcd-lock-forever', 'etcd locks without a lease; mutual exclusion holds', {
     objects: ['lock', 'fencing'],
     expires: false,
   }),
-  etcdWith('etcd-txn', 'transactions in etcd that write only if their keys are unchanged', {
+  etcdWith('etcd-txn', 'optimistic etcd transactions that commit only if all their keys are unchanged', {
     objects: ['append', 'wr'],
   }),
-  etcdWith('etcd-txn-snapshots', 'the same without comparing keys that are only read; allows write skew', {
-    objects: ['append', 'wr'],
-    comparesReads: false,
-  }),
+  etcdWith(
+    'etcd-txn-snapshots',
+    'etcd transactions that validate only the keys they write; allows write skew',
+    {
+      objects: ['append', 'wr'],
+      comparesReads: false,
+    },
+  ),
   fromFile(
     'mariadb',
-    'one MariaDB server without innodb_snapshot_isolation, as by default before 11.6.2; loses transfers that read balances without locks',
+    'one MariaDB server without innodb_snapshot_isolation (the default before 11.6.2); loses updates in transfers that read without locks',
     mariadb,
     one,
   ),
   variant(
     'mariadb-snapshots',
-    'the same with innodb_snapshot_isolation, which refuses such transfers',
+    'MariaDB with innodb_snapshot_isolation, which aborts conflicting transfers',
     () => mariadb({ snapshots: true }),
     one,
   ),
   variant(
     'mariadb-locks',
-    'the same with locks on what a transfer reads; keeps the total',
+    'MariaDB with locking reads in transfers; preserves the total balance',
     () => mariadb({ locks: true }),
     one,
   ),
   variant(
     'galera',
-    'MariaDB replicated by Galera; loses transfers on one server, and other servers answer reads late',
+    'MariaDB with Galera replication; loses updates within one server, and other servers return stale reads',
     galera,
   ),
-  variant('galera-strict', 'the same with wsrep_sync_wait and innodb_snapshot_isolation', () =>
+  variant('galera-strict', 'Galera with wsrep_sync_wait and innodb_snapshot_isolation', () =>
     galera({ strict: true }),
   ),
   fromFile(
@@ -148,54 +144,52 @@ export const systems: readonly SystemEntry[] = [
   ),
   fromFile(
     'ovsdb',
-    'OVSDB, the database of Open vSwitch; not linearizable, since any server answers reads from its own copy',
+    'OVSDB, the Open vSwitch database; not linearizable, since every server serves reads locally',
     ovsdb,
   ),
-  variant('ovsdb-leader', 'the same with clients that use only the leader', () => ovsdb({ atLeader: true })),
+  variant('ovsdb-leader', 'OVSDB with clients that use only the leader', () => ovsdb({ atLeader: true })),
   fromFile(
     'postgres',
-    'PostgreSQL, a primary and its standbys; not linearizable, since standbys answer reads from their own copies',
+    'PostgreSQL, a primary and its standbys; not linearizable, since standbys return stale reads',
     postgres,
   ),
   ...(['repeatable read', 'serializable'] as const).map((isolation) =>
     variant(
       `postgres-${isolation.replace(' ', '-')}`,
-      `the same with transactions at the level ${isolation}; by default it is read committed`,
+      `PostgreSQL at ${isolation} isolation, instead of the default read committed`,
       () => postgres({ isolation }),
     ),
   ),
-  variant(
-    'patroni',
-    'PostgreSQL with failover by Patroni; loses acknowledged writes when its primary fails',
-    () => patroni(),
-    { ...anySize, least: 3 },
-  ),
+  variant('patroni', 'PostgreSQL with Patroni; loses acknowledged writes on failover', () => patroni(), {
+    ...anySize,
+    min: 3,
+  }),
   variant(
     'patroni-sync',
-    'the same with synchronous replication; loses none',
+    'Patroni with synchronous replication; loses no acknowledged writes',
     () => patroni({ sync: true }),
-    { ...anySize, least: 3 },
+    { ...anySize, min: 3 },
   ),
   fromFile('rabbitmq', 'RabbitMQ 3 with mirrored queues; loses messages when a partition heals', rabbitmq),
-  variant('rabbitmq-quorum', 'RabbitMQ with quorum queues; loses nothing', () =>
+  variant('rabbitmq-quorum', 'RabbitMQ with quorum queues; loses no messages', () =>
     rabbitmq({ isQuorum: true }),
   ),
   fromFile(
     'redis',
-    'one Redis server that syncs every write; linearizable, unless the power fails soon after a kill',
+    'one Redis server that syncs every write; linearizable, unless a power loss closely follows a kill',
     redis,
     one,
   ),
   variant(
     'redis-everysec',
-    'the same with a sync each second; loses acknowledged writes when the power fails',
+    'Redis with appendfsync everysec; loses acknowledged writes on power loss',
     () => redis({ fsync: 'everysec' }),
     one,
   ),
   {
     ...variant(
       'redis-multi',
-      'an earlier name of redis, for transactions',
+      'an older name for redis, used for transactions',
       () => ({ ...redis(), name: 'redis-multi' }),
       one,
     ),
@@ -203,17 +197,19 @@ export const systems: readonly SystemEntry[] = [
   },
   fromFile(
     'redis-sentinel',
-    'Redis with asynchronous replication and failover by Sentinel; loses acknowledged writes when its primary fails',
+    'Redis with asynchronous replication and Sentinel; loses acknowledged writes on failover',
     redisSentinel,
     // With fewer sentinels there is no majority to replace a lost primary.
-    { ...anySize, least: 3 },
+    { ...anySize, min: 3 },
   ),
   fromFile(
     'tarantool',
-    'Tarantool, a primary and its replicas; not linearizable, since replicas answer reads late',
+    'Tarantool, a primary and its replicas; not linearizable, since replicas return stale reads',
     tarantool,
   ),
-  variant('tarantool-sync', 'the same with writes that wait for a majority', () => tarantool({ sync: true })),
+  variant('tarantool-sync', 'Tarantool with synchronous replication to a majority', () =>
+    tarantool({ sync: true }),
+  ),
 ];
 
 export function systemNamed(name: string): SystemEntry | undefined {

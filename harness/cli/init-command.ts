@@ -154,7 +154,7 @@ async function initSystem(name: string, force: boolean): Promise<number> {
     throw unknownName('init', name, [...namesOfFiles(), goExample, ...courseLabs]);
   const { file, nodes } = entry;
   const [workload = 'register'] = Object.keys(entry.make({}).objects ?? {});
-  const size = nodes.most === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
+  const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
   if (existsSync(path) && !force) throw new UsageError(`init: ${path} exists; --force replaces it`);
   await writeFile(path, asWritten(await readFile(programPath(file), 'utf8')));

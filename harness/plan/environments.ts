@@ -18,9 +18,9 @@ import type { TestConfig } from './test-config.ts';
 interface NamedEnvironment {
   readonly name: EnvironmentName;
   readonly about: string;
-  /** The faults of `--nemesis all`; default the usual ones. */
+  /** The faults of `--nemesis all`, if they differ from the default faults. */
   readonly all?: readonly string[];
-  /** False if its nodes run our own programs only. */
+  /** False if it runs only built-in systems. */
   readonly runsOthers?: false;
   /** With the run's seed. */
   make(config: TestConfig, seed: number): EnvironmentProvider;
@@ -29,8 +29,7 @@ interface NamedEnvironment {
 export const environments: readonly NamedEnvironment[] = [
   {
     name: 'local',
-    about:
-      'child processes on this machine; links between nodes go through user-space proxies; needs no privileges',
+    about: 'child processes on this machine, linked through user-space proxies; needs no privileges',
     runsOthers: false,
     get all() {
       return missingLocally('clock') === undefined ? [...usualFaults, 'clock'] : usualFaults;
@@ -40,36 +39,36 @@ export const environments: readonly NamedEnvironment[] = [
   {
     name: 'sim',
     about:
-      'simulated machines in virtual time: fast, and a seed repeats a run; stores other than our own need Linux',
+      'deterministic simulation in virtual time: fast, and a seed replays a run; systems that are not built in need Linux',
     all: [...usualFaults, 'power', 'clock'],
     make: ({ system, bin }, seed) =>
-      bin === undefined && isOurs(system) ? simEnvironment({ seed }) : linuxSimulator,
+      bin === undefined && isBuiltIn(system) ? simEnvironment({ seed }) : linuxSimulator,
   },
   {
     name: 'docker',
     about:
-      'containers with networks, disks and clocks of their own; needs a Docker engine (see "faultline doctor")',
+      'one container per node, each with its own network, disk and clock; needs a Docker engine (see "faultline doctor")',
     all: [...usualFaults, 'clock'],
     make: (config) => dockerEnvironment(dockerOptions(config)),
   },
   {
     name: 'compose',
-    about: 'the running services of a Docker Compose project, which are left as they were',
+    about: 'the services of a running Docker Compose project; all faults are healed afterward',
     make: (config) => runningContainers('compose', config),
   },
   {
     name: 'containers',
-    about: 'containers that other tooling has started, which are left as they were',
+    about: 'containers that are already running; all faults are healed afterward',
     make: (config) => runningContainers('containers', config),
   },
   {
     name: 'ssh',
-    about: 'hosts that run already, reached with your own ssh, which are left as they were',
+    about: 'hosts that are already running, reached through your ssh client; all faults are healed afterward',
     make: runningHosts,
   },
   {
     name: 'kubernetes',
-    about: 'pods that run already, reached with your own kubectl',
+    about: '(experimental) pods that are already running, reached through your kubectl',
     make: runningPods,
   },
 ];
@@ -83,8 +82,8 @@ export function dockerOptions({
   return defined({ keep, engines, baseImage, memoryMiB: nodeMemoryMiB });
 }
 
-/** Our own programs have a simulator of their own, which runs everywhere. */
-function isOurs(system: TestConfig['system'] = 'register'): boolean {
+/** Built-in systems have their own simulator, which runs on every platform. */
+function isBuiltIn(system: TestConfig['system'] = 'register'): boolean {
   return (typeof system === 'string' ? systemNamed(system)?.isOurs : system.isBuiltIn) === true;
 }
 

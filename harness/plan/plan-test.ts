@@ -47,7 +47,7 @@ export function planTest(given: TestConfig): TestPlan {
   const config = withDefaults(given);
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
-  const nodes = nodeNames(config.nodes ?? entry?.nodes.usual ?? 5, config.bin !== undefined);
+  const nodes = nodeNames(config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined);
   // From the operating system: the only random choice that is not made by the seed.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const named = environments.find(({ name }) => name === config.environment);

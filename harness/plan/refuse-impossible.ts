@@ -72,9 +72,9 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   if (config.nemesis?.some((each) => each.includes('power:')) && system.syncsLater === true)
     yield `--nemesis: power takes no target for ${system.name}, which syncs later: only one minority may lose data`;
   if (entry !== undefined) {
-    const { least, most } = entry.nodes;
-    if (nodes < least || nodes > most)
-      yield `--nodes: ${nodes} nodes; allowed for ${entry.name}: ${least === most ? least : `${least} to ${most}`}`;
+    const { min, max } = entry.nodes;
+    if (nodes < min || nodes > max)
+      yield `--nodes: ${nodes} nodes; allowed for ${entry.name}: ${min === max ? min : `${min} to ${max}`}`;
     const runsOthers = environments.find((each) => each.name === name)?.runsOthers ?? true;
     if (!runsOthers && !entry.isOurs)
       yield `--system ${entry.name} needs nodes that are machines of their own: --env docker, or sim on Linux`;

@@ -45,7 +45,7 @@ export interface SearchArguments {
 export async function storeSearch(args: SearchArguments): Promise<StoreSearch> {
   const entry = isSystemFile(args.system) ? undefined : entryNamed('--system', args.system, systems);
   const system = entry?.make({}) ?? (await systemFromFile(args.system, 'sim'));
-  const nodes = args.nodes ?? (entry?.nodes.most === 1 ? 1 : undefined);
+  const nodes = args.nodes ?? (entry?.nodes.max === 1 ? 1 : undefined);
   const own = Object.keys(system.faults ?? {});
   const faults =
     args.nemesis === undefined

@@ -25,5 +25,5 @@ export const nameLists: Readonly<Record<ListName, NameList>> = {
       { name: 'kv', about: 'keys with versions: get, put, create, update, delete, list, watch' },
     ],
   },
-  mutants: { title: 'Mutants: the register with an injected bug (--mutant NAME)', entries: mutants },
+  mutants: { title: 'Mutants: the built-in register with an injected bug (--mutant NAME)', entries: mutants },
 };

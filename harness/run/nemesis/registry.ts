@@ -56,7 +56,7 @@ const exclusive = [wallClock, monotonicClock].map(({ description }) => descripti
 
 /** Names for sets of faults. What they include may depend on the environment, see `parseFaultNames`. */
 export const faultSets: readonly { readonly name: string; readonly about: string }[] = [
-  { name: 'all', about: `the usual faults: ${usualFaults.join(', ')}; and in some environments more` },
+  { name: 'all', about: `${usualFaults.join(', ')}, plus clock and power in environments that include them` },
   { name: 'none', about: 'no faults' },
 ];
 

@@ -15,7 +15,7 @@ const traits = {
 const moveShard: FaultType = orderFault(
   {
     name: 'move-shard',
-    about: 'moves a part of the keys to another Raft group and back (--groups 4)',
+    about: 'moves a shard to another Raft group and back (--groups 4)',
     ...traits,
     band: { name: 'moved shard', from: ['move-shard'], to: ['return-shard'], colour: '#BFD8F5' },
   },
@@ -43,7 +43,7 @@ const moveShard: FaultType = orderFault(
 const leaveGroup: FaultType = orderFault(
   {
     name: 'leave-group',
-    about: 'a Raft group leaves, so that the others take over its keys, and joins again (--groups 4)',
+    about: 'removes a Raft group, so that the others take over its shards, then adds it back (--groups 4)',
     ...traits,
     band: { name: 'group left', from: ['leave-group'], to: ['join-group'], colour: '#F5D8BF' },
   },
@@ -79,7 +79,7 @@ const leaveGroup: FaultType = orderFault(
 const stopGroup: FaultType = orderFault(
   {
     name: 'stop-group',
-    about: 'stops a Raft group on all nodes while the others serve, and starts it again (--groups 4)',
+    about: 'stops a Raft group on all nodes while the others keep serving, then restarts it (--groups 4)',
     ...traits,
     band: { name: 'stopped group', from: ['stop-group'], to: ['start-group'], colour: '#D9B3C9' },
   },

@@ -30,7 +30,7 @@ export const freeze = nodeFault({
 /** The machine loses its network, its processes and its memory. */
 export const power = nodeFault({
   name: 'power',
-  about: 'cuts the power of some nodes, then boots them again',
+  about: 'cuts power to some nodes, then boots them again',
   needs: ['power'],
   whyUnsupported: anySystem,
   minNodes: 1,

@@ -14,26 +14,26 @@ const limits = [125_000, 32_000, 8_000].map((bytesPerSecond) => ({ kind: 'limit'
 
 /** If a fault has several rules, each injection draws one. */
 const kinds: readonly (readonly [name: string, colour: string, about: string, ...rules: LinkRule[]])[] = [
-  ['loss', '#D1E8A0', 'loses 20 % of the packets between nodes', { kind: 'loss', share }],
-  ['slow', '#B7D97A', 'lets links between nodes carry 1 Mbit a second, or 256 or 64 kbit', ...limits],
+  ['loss', '#D1E8A0', 'drops 20% of the packets between nodes', { kind: 'loss', share }],
+  ['slow', '#B7D97A', 'limits links between nodes to 1 Mbit/s, 256 kbit/s or 64 kbit/s', ...limits],
   [
     'delay',
     '#E4E69A',
-    'delays what nodes say to each other by 50 ms, give or take 10 ms',
+    'delays traffic between nodes by 50 ± 10 ms',
     { kind: 'delay', delayMs: 50, jitterMs: 10 },
   ],
   [
     'long-delay',
     '#CFC96A',
-    'delays what nodes say to each other by 1.5 s, which is longer than most elections take',
+    'delays traffic between nodes by 1.5 s, longer than most election timeouts',
     { kind: 'delay', delayMs: 1_500, jitterMs: 300 },
   ],
-  ['reset', '#D9B36C', 'resets the connections between nodes, new ones as well', { kind: 'reset' }],
-  ['duplicate', '#C4E8C0', 'delivers 20 % of the packets between nodes twice', { kind: 'duplicate', share }],
+  ['reset', '#D9B36C', 'resets existing and new connections between nodes', { kind: 'reset' }],
+  ['duplicate', '#C4E8C0', 'duplicates 20% of the packets between nodes', { kind: 'duplicate', share }],
   [
     'reorder',
     '#D8DDB0',
-    'lets 20 % of the packets between nodes overtake the others, which come 50 ms late',
+    'reorders packets between nodes: 20% overtake the rest, which are delayed by 50 ms',
     { kind: 'reorder', share, delayMs: 50 },
   ],
 ];

@@ -23,8 +23,7 @@ import { needsLeader, parseShape, planPartition, type Shape, type ShapeName } fr
 
 const description: FaultDescription = {
   name: 'partition',
-  about:
-    'cuts links between nodes: the leader alone, halves, rings, bridges, one direction only; then heals them',
+  about: 'partitions the network (isolated leader, halves, ring, bridge or one-way), then heals it',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 2,

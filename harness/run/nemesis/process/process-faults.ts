@@ -13,7 +13,7 @@ import { terminateNode } from './terminate-node.ts';
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */
 export const kill = nodeFault({
   name: 'kill',
-  about: 'kills the processes of some nodes with SIGKILL, then restarts them on their data',
+  about: 'kills some nodes with SIGKILL, then restarts them with their data',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 1,
@@ -31,7 +31,7 @@ export const kill = nodeFault({
 /** SIGTERM tests the code that a program runs when it shuts down. */
 export const terminate = nodeFault({
   name: 'terminate',
-  about: 'stops the processes of some nodes with SIGTERM, then restarts them on their data',
+  about: 'stops some nodes with SIGTERM, then restarts them with their data',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 1,
@@ -48,7 +48,7 @@ export const terminate = nodeFault({
 /** A paused node continues as if no time had passed. */
 export const pause = nodeFault({
   name: 'pause',
-  about: 'pauses the processes of some nodes with SIGSTOP, then resumes them with SIGCONT',
+  about: 'pauses some nodes with SIGSTOP, then resumes them with SIGCONT',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 1,
@@ -69,7 +69,7 @@ const MAX_LIFE_MS = 400;
 /** Interrupts the recovery from a crash, again and again. */
 export const crashLoop = nodeFault({
   name: 'crash-loop',
-  about: 'kills the processes of some nodes, and again 3 to 5 times while they start',
+  about: 'kills some nodes, then kills them 3 to 5 more times during startup',
   needs: [],
   whyUnsupported: anySystem,
   minNodes: 1,

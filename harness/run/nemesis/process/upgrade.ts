@@ -29,7 +29,7 @@ const wayInIntervals = 3;
 export const upgrade: FaultType = {
   description: {
     name: 'upgrade',
-    about: 'moves the cluster to another version, node by node, and back',
+    about: 'performs a rolling upgrade to another version, then rolls it back',
     needs: [],
     whyUnsupported: ({ name, releases }) => {
       const count = releases?.versions.length ?? 0;
