@@ -1,18 +1,21 @@
 // The progress of a run on stderr: one line that is redrawn on a terminal, plain lines with timestamps elsewhere.
 
 import { styleText } from 'node:util';
-import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import { isSimulated } from '../../reports/model/run-facts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
 import { insidePlace } from '../environments/simulator/orders.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
-import { OperationCounts } from '../run/operation-counts.ts';
 import type { RunObserver } from '../run/test-plan.ts';
+import { RunStatus } from './run-status.ts';
 import { StatusLine } from './status-line.ts';
 import { isLive } from './terminal.ts';
 
 const FRAME_MS = 100;
 const LINE_MS = 10_000;
+/** A simulation can inject thousands of faults per second of real time. */
+const MAX_SIMULATED_EVENTS = 100;
+/** Nemesis events that changed nothing. */
+const isRoutine = /^(?:await-leader$|\S+ skipped\b)/;
 
 export interface Progress extends RunObserver {
   /** Ends the display. */
@@ -20,7 +23,7 @@ export interface Progress extends RunObserver {
   say(text: string): void;
 }
 
-/** `isVerbose`: a line for each step of the run and each fault, on a terminal too. */
+/** `isVerbose`: plain lines on a terminal too, including every stage and every skipped fault. */
 export function progress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
   return isLive(stream) && !isVerbose ? liveProgress(plan, stream) : plainProgress(plan, stream, isVerbose);
 }
@@ -31,30 +34,32 @@ function heading(plan: PlanSummary): string {
   return `${plan.workload} on ${plural(plan.nodes.length, 'node')} (${plan.environment}) · ${faults} · seed ${plan.seed}${mutant}`;
 }
 
-function numbers({ operations, ended: { ok, fail, info }, rates }: OperationCounts): string {
-  const open = operations - ok - fail - info;
-  return `${groupedDigits(ok)} ok, ${groupedDigits(fail)} failed, ${groupedDigits(info)} unknown, ${rates.at(-2) ?? 0}/s, ${open} in flight`;
-}
-
-/** Printed once if the run's clocks are not those of this machine. */
-const simulatedTimes = 'times on the left are real, those in [ ] simulated, as in the report';
+/** Printed once if the run does not use this machine's clock. */
+const simulatedTimes = 'times on the left are real; times in [ ] are simulated, as in the report';
 
 function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
   const begun = performance.now();
-  const counts = new OperationCounts(plan.faults);
   const say = (text: string) => {
     stream.write(`${((performance.now() - begun) / 1000).toFixed(1).padStart(6)} s  ${text}\n`);
   };
-  // In the simulation of machines all times are simulated, and the folder is not the user's.
+  // Inside the Linux simulator all times are simulated, the directory is temporary, and every write is part of the replayed run.
   const isInside = insidePlace() !== undefined;
   const isSim = isSimulated({ plan }) && !isInside;
-  const sayOfRun = (text: string) => say(isSim ? `[${counts.seconds.toFixed(1)} s] ${text}` : text);
-  const sayNumbers = () => {
-    if (counts.operations > 0) sayOfRun(numbers(counts));
+  const status = new RunStatus(plan, isSim);
+  const sayOfRun = (text: string) => say(isSim ? `[${status.counts.seconds.toFixed(1)} s] ${text}` : text);
+  const sayTotals = () => {
+    if (status.counts.operations > 0) sayOfRun(status.totals);
+  };
+  let events = 0;
+  const sayEvent = (event: string) => {
+    if (isVerbose) return sayOfRun(event);
+    if (isInside || isRoutine.test(event)) return;
+    if (!isSim || ++events <= MAX_SIMULATED_EVENTS) sayOfRun(event);
+    else if (events === MAX_SIMULATED_EVENTS + 1) say('later faults are not logged; --verbose logs all');
   };
   say(heading(plan));
   if (isSim) say(simulatedTimes);
-  let timer: NodeJS.Timeout | undefined = setInterval(sayNumbers, LINE_MS).unref();
+  let timer: NodeJS.Timeout | undefined = setInterval(sayTotals, LINE_MS).unref();
   return {
     say,
     note: say,
@@ -65,11 +70,11 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
       if (isVerbose) say(name);
     },
     op(op) {
-      const event = counts.add(op);
-      if (isVerbose && event !== undefined) sayOfRun(event);
+      const event = status.add(op);
+      if (event !== undefined) sayEvent(event);
     },
     end() {
-      if (timer !== undefined) sayNumbers();
+      if (timer !== undefined) sayTotals();
       clearInterval(timer);
       timer = undefined;
     },
@@ -77,17 +82,9 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
 }
 
 function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
-  const counts = new OperationCounts(plan.faults);
+  const status = new RunStatus(plan, isSimulated({ plan }));
   const line = new StatusLine(stream);
-  const limit = plan.timeLimitMs / 1000;
-  const clock = isSimulated({ plan }) ? ' (simulated)' : '';
-  let stage = 'start';
-  const draw = () => {
-    const seconds = Math.floor(counts.seconds);
-    const time = `${seconds} s${seconds <= limit ? ` of ${limit} s` : ''}${clock}`;
-    const facts = [stage === 'operations' ? time : `${stage} …`, numbers(counts), ...counts.faults];
-    line.show(counts.operations > 0 ? facts.join(' · ') : `${stage} …`);
-  };
+  const draw = () => line.show(status.line(line.width));
   stream.write(`${styleText('bold', heading(plan), { stream })}\n`);
   const timer = setInterval(draw, FRAME_MS).unref();
   const say = (text: string) => line.print(text);
@@ -95,10 +92,10 @@ function liveProgress(plan: PlanSummary, stream: NodeJS.WriteStream): Progress {
     say,
     note: say,
     stage(name) {
-      stage = name;
+      status.stage = name;
       draw();
     },
-    op: (op) => void counts.add(op),
+    op: (op) => void status.add(op),
     end() {
       clearInterval(timer);
       line.clear();

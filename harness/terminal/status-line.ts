@@ -1,4 +1,4 @@
-// One line at the bottom of a terminal that is redrawn in place. Pipes and build servers get each text as a line.
+// One line at the bottom of a terminal that is redrawn in place. Pipes and CI logs get each text as a line.
 
 import { runnable } from './runnable-commands.ts';
 import { eraseLine, errorText, isLive } from './terminal.ts';
@@ -16,10 +16,15 @@ export class StatusLine implements Disposable {
     else this.print(text);
   }
 
-  /** For what is worth no line elsewhere: that work goes on. */
+  /** The longest text that fits. A terminal that reports no size is assumed to have 80 columns. */
+  get width(): number {
+    return Math.max(20, (this.#stream.columns || 80) - 1);
+  }
+
+  /** Shows the text on a terminal only: it is not worth a line in a log. */
   wait(text: string): void {
     if (!isLive(this.#stream)) return;
-    const fitted = fitting(text, Math.max(20, this.#stream.columns - 1));
+    const fitted = fitting(text, this.width);
     if (fitted === this.#shown) return;
     this.#shown = fitted;
     this.#stream.write(eraseLine + fitted);

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest';
+import type { Op } from '../../checkers/history/operation.ts';
+import type { Json } from '../../checkers/json.ts';
+import { planTest } from '../plan/plan-test.ts';
+import { progress } from './progress.ts';
+import { RunStatus } from './run-status.ts';
+
+const nemesis = ['partition', 'kill', 'pause', 'clock', 'long-delay', 'disk-read-only', 'duplicate', 'power'];
+const { summary } = planTest({ workload: 'register', environment: 'sim', nemesis, seed: 1 });
+
+function op(seconds: number, members: Omit<Op, 'index' | 'time'>): Op {
+  return { index: 0, time: seconds * 1e9, ...members };
+}
+const phase = (seconds: number, value: string) =>
+  op(seconds, { process: 'nemesis', type: 'invoke', f: 'phase', value });
+const read = (seconds: number) => op(seconds, { process: 0, type: 'invoke', f: 'read' });
+
+function fault(seconds: number, name: string, targets: Json, status = 'applied'): Op {
+  const f = summary.faults.find((band) => band.name === name)?.from[0] ?? '';
+  return op(seconds, { process: 'nemesis', type: 'ok', f, value: { status, evidence: { targets } } });
+}
+
+function statusAfter(...ops: readonly Op[]): RunStatus {
+  const status = new RunStatus(summary, false);
+  status.stage = 'operations';
+  for (const each of ops) status.add(each);
+  return status;
+}
+
+describe('the live line', () => {
+  it.each([
+    [[phase(0, 'warm-up'), read(3.2)], 'warm-up 3/30 s'],
+    [[phase(5, 'main'), read(31.5)], 'main phase 30/30 s'],
+    [[phase(30, 'recovery'), read(34.5)], 'recovery 4 s'],
+    [[phase(35, 'final'), read(36)], 'final reads 1 s'],
+  ])('names the phase and never counts past the time limit (%#)', (ops, expected) => {
+    expect(statusAfter(...ops).line(79)).toBe(`${expected} · 0 ok, 0 failed, 0 unknown, 0/s, 1 in flight`);
+  });
+
+  it.each([
+    [3, 'main phase 9/30 s · partition n1 n2, kill n1 n2, pause n1 n2 · 0 ok'],
+    [5, 'main phase 9/30 s · partition, kill, pause, clock, long-delay · 0 ok'],
+    [8, 'main phase 9/30 s · partition, kill, pause, clock, long-delay +3 more'],
+  ])('keeps %i active faults visible at 80 columns', (count, expected) => {
+    const faults = nemesis.slice(0, count).map((name) => fault(9, name, ['n1', 'n2']));
+    expect(statusAfter(phase(5, 'main'), ...faults).line(79)).toBe(expected);
+  });
+});
+
+describe('a log', () => {
+  function logOf(environment: string, ops: readonly Op[]): string {
+    let text = '';
+    const stream = { isTTY: false, write: (chunk: string) => (text += chunk) };
+    const display = progress({ ...summary, environment }, stream as unknown as NodeJS.WriteStream, false);
+    for (const each of ops) display.op?.(each);
+    display.end();
+    return text;
+  }
+
+  it('shows phases and faults, but not skipped faults', () => {
+    const log = logOf('local', [
+      phase(5, 'main'),
+      fault(6, 'kill', ['n2']),
+      fault(7, 'pause', [], 'skipped'),
+    ]);
+    expect(log).toMatch(/ s {2}phase main\n.* s {2}kill n2\n$/);
+  });
+
+  it('of a simulation stops listing faults after the first hundred', () => {
+    const log = logOf(
+      'sim',
+      Array.from({ length: 150 }, (_, i) => fault(i, 'kill', ['n2'])),
+    );
+    expect(log.match(/kill n2/g)).toHaveLength(100);
+    expect(log).toMatch(/--verbose logs all\n$/);
+  });
+});

@@ -1,0 +1,95 @@
+// The state of a run in one line: its phase, the active faults, and as many operation counts as fit. Pure.
+
+import { groupedDigits } from '../../checkers/grouped-digits.ts';
+import type { Op } from '../../checkers/history/operation.ts';
+import type { PlanSummary } from '../run/finished-run.ts';
+import { OperationCounts } from '../run/operation-counts.ts';
+import type { Phase } from '../run/phases.ts';
+
+const stageLabels: Readonly<Record<string, string>> = {
+  start: 'starting',
+  'environment up': 'starting the environment',
+  faults: 'starting the environment',
+  'system up': 'starting nodes',
+  'clients up': 'starting clients',
+  'system down': 'stopping nodes',
+  'environment down': 'cleaning up',
+  check: 'checking the history',
+};
+
+const phaseLabels: Readonly<Record<Phase, string>> = {
+  'warm-up': 'warm-up',
+  main: 'main phase',
+  recovery: 'recovery',
+  final: 'final reads',
+};
+
+export class RunStatus {
+  readonly counts: OperationCounts;
+  stage = 'start';
+  readonly #limitSeconds: number;
+  readonly #unit: string;
+  /** Replayed operations have no phase marks. */
+  #phase: Phase = 'main';
+  #phaseStartSeconds = 0;
+
+  constructor({ faults, timeLimitMs }: Pick<PlanSummary, 'faults' | 'timeLimitMs'>, isSimulated: boolean) {
+    this.counts = new OperationCounts(faults);
+    this.#limitSeconds = timeLimitMs / 1000;
+    this.#unit = isSimulated ? 's (simulated)' : 's';
+  }
+
+  /** Returns what the nemesis did, if the operation completes one of its calls. */
+  add(op: Op): string | undefined {
+    const event = this.counts.add(op);
+    if (op.process === 'nemesis' && op.f === 'phase' && op.type === 'invoke' && isPhase(op.value)) {
+      this.#phase = op.value;
+      this.#phaseStartSeconds = this.counts.seconds;
+    }
+    return event;
+  }
+
+  /** The most detailed line that fits. Counts are dropped first, then the targets of faults, then faults. */
+  line(width: number): string {
+    if (this.stage !== 'operations') return `${stageLabels[this.stage] ?? this.stage} …`;
+    const { faults, ended } = this.counts;
+    const names = faults.map((fault) => fault.replace(/ .*/s, ''));
+    const ok = `${groupedDigits(ended.ok)} ok`;
+    const [detailed, brief] = [faults.join(', '), names.join(', ')];
+    const candidates = [
+      [detailed, this.totals],
+      [detailed, this.#outcomes],
+      [detailed, ok],
+      [detailed],
+      [brief, ok],
+      [brief],
+      ...names.map((_, i) => [`${names.slice(0, -i - 1).join(', ')} +${i + 1} more`.trim()]),
+    ].map((parts) => [this.#phaseText, ...parts].filter((part) => part !== '').join(' · '));
+    return candidates.find((line) => line.length <= width) ?? (candidates.at(-1) as string);
+  }
+
+  get totals(): string {
+    const { operations, ended, rates } = this.counts;
+    const open = operations - ended.ok - ended.fail - ended.info;
+    return `${this.#outcomes}, ${rates.at(-2) ?? 0}/s, ${open} in flight`;
+  }
+
+  get #outcomes(): string {
+    const { ok, fail, info } = this.counts.ended;
+    return `${groupedDigits(ok)} ok, ${groupedDigits(fail)} failed, ${groupedDigits(info)} unknown`;
+  }
+
+  /** The time limit covers the warm-up and the main phase. Later phases count their own time. */
+  get #phaseText(): string {
+    const { seconds } = this.counts;
+    const time =
+      this.#phase === 'warm-up' || this.#phase === 'main'
+        ? `${Math.floor(Math.min(seconds, this.#limitSeconds))}/${Number(this.#limitSeconds.toFixed(1))}`
+        : Math.floor(seconds - this.#phaseStartSeconds);
+    return `${phaseLabels[this.#phase]} ${time} ${this.#unit}`;
+  }
+}
+
+function isPhase(value: unknown): value is Phase {
+  return typeof value === 'string' && Object.hasOwn(phaseLabels, value);
+}
