@@ -37,6 +37,15 @@ export interface System {
   readonly warnings?: (nodes: readonly Node[], signal: AbortSignal) => Promise<readonly string[]>;
   /** Its versions, for the record of the run; asked once it serves. */
   versions?(nodes: readonly Node[]): Promise<Readonly<Record<string, string>>>;
+  /**
+   * Starts client processes ahead of the first operation, one for each entry of `nodes`, so that `openClient` finds them running.
+   * Disposing of the result stops those that were never used.
+   */
+  readonly startClients?: (
+    nodes: readonly Node[],
+    signal: AbortSignal,
+    object?: string,
+  ) => Promise<Disposable>;
   /** One process's connection to one node, for calls on that object (absent: a register). Throws when it cannot connect: nothing was sent then. */
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
   /** Which nodes claim to lead, with the term of the claim; several or none is an answer, not an error. */
@@ -209,5 +218,7 @@ export interface Client {
   invoke(call: Call, signal: AbortSignal): Promise<Outcome>;
   /** True once its connection may be broken, whatever the outcome was: it is closed, and the next call opens another client. */
   readonly isSpent?: boolean;
+  /** The total time that this client has waited for its processes to start. It does not count against a call's timeout. */
+  readonly startupMs?: (() => number) | undefined;
   close(): Promise<void>;
 }

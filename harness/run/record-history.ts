@@ -89,6 +89,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
         state.warn(text);
       state.addVersions((await plan.system.versions?.(environment.nodes)) ?? {});
+      using _ = await startClients(running);
       const report = await state.stage('operations', () => operate(running));
       const isKept = plan.keep && !state.isCutOff;
       if (!isKept) await state.stage('system down', () => stopAll(running));
@@ -187,6 +188,18 @@ async function setUp({ plan, environment, time, state }: Running, starting: Set<
       }
     }),
   );
+}
+
+/** Starts client processes before the history begins, so that they take no time from the warm-up. */
+async function startClients({
+  plan,
+  environment: { nodes },
+  state,
+}: Running): Promise<Disposable | undefined> {
+  const { startClients: start } = plan.system;
+  if (start === undefined) return undefined;
+  const targets = Array.from({ length: plan.summary.concurrency }, (_, i) => nodes[i % nodes.length] as Node);
+  return state.stage('clients up', () => start(targets, state.ending, plan.workload.object));
 }
 
 /** Runs the phases. Every fault is repaired before this returns or throws. */

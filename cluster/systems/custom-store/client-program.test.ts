@@ -5,7 +5,8 @@ import { identityOf } from '../../../harness/core/process/os-process.ts';
 import { programPath } from '../../../harness/core/process/program-path.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
-import { ClientProgram, ClientProgramError, withClientProgram } from './client-program.ts';
+import { withClientProgram } from './client-pool.ts';
+import { ClientProgram, ClientProgramError } from './client-program.ts';
 import type { StoreNode } from './custom-store.ts';
 import { openStoreClient } from './custom-store-client.ts';
 
@@ -92,7 +93,7 @@ test('a program that waits for the next client ends with this process, even if i
     const { message } = await store.objects.register.write(program, { f: 'write' }).catch((error) => error);
     store.disconnect(program);
     process.stdout.write(message, () => process.exit());`;
-  const compiled = pathToFileURL(programPath('cluster/systems/custom-store/client-program.ts')).href;
+  const compiled = pathToFileURL(programPath('cluster/systems/custom-store/client-pool.ts')).href;
   const { stdout } = await execa(process.execPath, ['--input-type=module', '-e', script, compiled, stubborn]);
   const pid = Number(/^process (\d+)$/.exec(stdout)?.[1]);
   expect(pid).toBeGreaterThan(0);

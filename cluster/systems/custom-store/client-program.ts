@@ -7,7 +7,7 @@ import { parseJson } from '../../../checkers/json.ts';
 import { errorLine } from '../../../harness/core/process/program-log.ts';
 import { jsonLine } from '../../../harness/core/process/request-channel.ts';
 import { RefusedError, ResultError } from './call-results.ts';
-import type { Store, StoreCall, StoreNode } from './custom-store.ts';
+import type { StoreCall } from './custom-store.ts';
 
 const answerShape = v.variant('type', [
   v.object({ type: v.literal('ok'), value: v.optional(v.unknown()), node: v.nullish(v.string()) }),
@@ -22,7 +22,7 @@ const answerShape = v.variant('type', [
 const stderrBytes = 4_000;
 
 /** A program that has answered only `info` for so long may have a broken connection, so another one replaces it. */
-const timeoutMs = 1_000;
+export const maxUnknownMs = 1_000;
 
 /** Words of a program that ended because it could not use the cluster yet. Others end before their first answer because of a mistake. */
 const isNotReady =
@@ -31,76 +31,27 @@ const isNotReady =
 /** A mistake in the program of a client, or in its command line. */
 export class ClientProgramError extends ResultError {}
 
-/** The store with connections to its program in place of functions. */
-export function withClientProgram(store: Store): Store<ClientProgram> {
-  const { objects = { register: ['read', 'write'] } } = store;
-  const asked = Object.entries(objects).map(([object, names]) => [
-    object,
-    Object.fromEntries(
-      (names as readonly string[]).map((f) => [
-        f,
-        (program: ClientProgram, call: StoreCall) => program.ask({ object, ...call }),
-      ]),
-    ),
-  ]);
-  const idle = new IdlePrograms();
-  return Object.assign(Object.create(store) as Store<ClientProgram>, {
-    connect: (node: StoreNode) => {
-      const argv = store.client?.(node) ?? [];
-      return idle.take(argv) ?? new ClientProgram(argv);
-    },
-    disconnect: (program: ClientProgram) => (program.isReusable ? idle.keep(program) : program.close()),
-    answeredBy: (program: ClientProgram) => program.answeredBy,
-    objects: Object.fromEntries(asked),
-  });
-}
-
-/** Programs whose last outcome was unknown. The next client takes one, because a start costs more than hundreds of calls. */
-class IdlePrograms {
-  readonly #ends = new Map<ClientProgram, NodeJS.Timeout>();
-  #endsWithProcess = false;
-
-  take(argv: readonly string[]): ClientProgram | undefined {
-    const wanted = JSON.stringify(argv);
-    const program = [...this.#ends.keys()].find(
-      (each) => each.isReusable && JSON.stringify(each.argv) === wanted,
-    );
-    if (program === undefined) return undefined;
-    clearTimeout(this.#ends.get(program));
-    this.#ends.delete(program);
-    return program;
-  }
-
-  keep(program: ClientProgram): void {
-    const end = (): void => {
-      this.#ends.delete(program);
-      program.close();
-    };
-    this.#ends.set(program, setTimeout(end, timeoutMs));
-    if (this.#endsWithProcess) return;
-    this.#endsWithProcess = true;
-    process.once('exit', () => {
-      for (const each of this.#ends.keys()) each.close();
-    });
-  }
-}
-
 export class ClientProgram {
   readonly argv: readonly string[];
   /** The node named in the last `ok` reply. */
   answeredBy: string | undefined;
+  /** The time from the start of the process to its first answer. */
+  firstAnswerMs: number | undefined;
   readonly #name: string;
+  readonly #startedAt = performance.now();
+  readonly #maxStartupMs: number;
   readonly #child: ChildProcessWithoutNullStreams;
   #stderr = '';
-  #hasAnswered = false;
   /** When the first of the last answers came that were all `info`. */
   #unknownSince: number | undefined;
   #end: Error | undefined;
   #waiting: { resolve(line: string): void; reject(error: Error): void } | undefined;
 
-  constructor(argv: readonly string[]) {
+  /** `maxStartupMs`: after this time, a process that has not answered counts as started. */
+  constructor(argv: readonly string[], maxStartupMs = 0) {
     const [file = '', ...args] = argv;
     this.argv = argv;
+    this.#maxStartupMs = maxStartupMs;
     this.#name = [file, ...args.slice(0, 1)].join(' ');
     this.#child = spawn(file, args, { stdio: 'pipe' });
     const { stdin, stdout, stderr } = this.#child;
@@ -109,7 +60,7 @@ export class ClientProgram {
       this.#stderr = (this.#stderr + chunk.toString('utf8')).slice(-stderrBytes);
     });
     createInterface({ input: stdout }).on('line', (line) => {
-      this.#hasAnswered = true;
+      this.firstAnswerMs ??= performance.now() - this.#startedAt;
       this.#waiting?.resolve(line);
       this.#waiting = undefined;
     });
@@ -120,7 +71,7 @@ export class ClientProgram {
       const words = errorLine(this.#stderr);
       const how = signal ?? `exit code ${code}`;
       const text = `${this.#name} ended with ${how}${words === '' ? '' : `: ${words}`}`;
-      const isMistake = !this.#hasAnswered && !isNotReady.test(this.#stderr);
+      const isMistake = this.firstAnswerMs === undefined && !isNotReady.test(this.#stderr);
       this.#ended(isMistake ? new ClientProgramError(text) : new Error(text));
     });
   }
@@ -153,8 +104,18 @@ export class ClientProgram {
   /** Whether only the outcome of its last call was unknown, and not for long. */
   get isReusable(): boolean {
     const since = this.#unknownSince;
-    const isRecent = since !== undefined && performance.now() - since < timeoutMs;
-    return isRecent && this.#waiting === undefined && this.#end === undefined;
+    const isRecent = since !== undefined && performance.now() - since < maxUnknownMs;
+    return isRecent && this.isFree;
+  }
+
+  /** Whether the process is running and has no call in progress. */
+  get isFree(): boolean {
+    return this.#waiting === undefined && this.#end === undefined;
+  }
+
+  /** The time that the process has spent starting so far. */
+  get startupMs(): number {
+    return Math.min(this.firstAnswerMs ?? performance.now() - this.#startedAt, this.#maxStartupMs);
   }
 
   close(): void {

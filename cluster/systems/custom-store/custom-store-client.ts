@@ -19,6 +19,7 @@ import {
   valueOfReply,
 } from './call-results.ts';
 import { CallSignals } from './call-signals.ts';
+import { ClientProgram } from './client-program.ts';
 import type { Store, StoreFunction, StoreNode } from './custom-store.ts';
 import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
@@ -64,6 +65,7 @@ export async function openStoreClient<Connection>(
   const signals = new CallSignals();
   let isSpent = false;
   return {
+    ...(connection instanceof ClientProgram && { startupMs: startupFromNow(connection) }),
     get isSpent() {
       return isSpent;
     },
@@ -96,6 +98,11 @@ export async function openStoreClient<Connection>(
       await store.disconnect?.(connection);
     },
   };
+}
+
+function startupFromNow(program: ClientProgram): () => number {
+  const before = program.startupMs;
+  return () => program.startupMs - before;
 }
 
 /**

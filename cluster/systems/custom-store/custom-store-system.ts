@@ -8,7 +8,7 @@ import { realTime } from '../../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../../harness/run/assertions/assertion-files.ts';
 import { withNodeNames } from './answering-node.ts';
 import { describeResult } from './call-results.ts';
-import { withClientProgram } from './client-program.ts';
+import { ClientPool, withClientProgram } from './client-pool.ts';
 import type { Store, StoreNode } from './custom-store.ts';
 import { openStoreClient } from './custom-store-client.ts';
 import { findApart } from './find-apart.ts';
@@ -26,8 +26,9 @@ import { validateStore } from './validate-store.ts';
 export function storeSystem<Connection = StoreNode>(given: Store<Connection>, folder?: string): System {
   const mistake = validateStore(given);
   if (mistake !== undefined) throw new UsageError(`the store ${mistake}`);
+  const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
-    (given.client === undefined ? given : withClientProgram(given as unknown as Store)) as Store<Connection>,
+    (pool === undefined ? given : withClientProgram(given as unknown as Store, pool)) as Store<Connection>,
     () => cluster.nodes.map(viewOf),
   );
   const ports = ['client', 'peer', ...(store.ports ?? [])];
@@ -88,6 +89,11 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
       const nodes = [first, ...others].map(viewOf);
       return [(await findApart(store, nodes, first.time ?? realTime, signal)) ?? []].flat();
     },
+
+    ...(pool && {
+      startClients: (nodes, signal, object = 'register') =>
+        pool.start(nodes.map(viewOf), object, nodes[0]?.time ?? realTime, signal),
+    }),
 
     async openClient(node, signal, object) {
       const open = (at: StoreNode, late: AbortSignal) =>

@@ -23,6 +23,7 @@ const ofNode: readonly string[] = ['refused', 'store-error', 'not-acknowledged',
 export function followingClient(nodes: readonly StoreNode[], open: Open): Client {
   const clients = new Map<StoreNode, Client>();
   let lastLeader: StoreNode | undefined;
+  let closedStartupMs = 0;
   /** Finding a node rebuilds the addresses of all nodes. */
   const byAddress = new Map<string, StoreNode | undefined>();
 
@@ -44,12 +45,15 @@ export function followingClient(nodes: readonly StoreNode[], open: Open): Client
     const outcome = await client.invoke(call, signal);
     if (client.isSpent === true || outcome.type === 'info') {
       clients.delete(at);
+      closedStartupMs += client.startupMs?.() ?? 0;
       void client.close();
     }
     return outcome;
   }
 
   return {
+    startupMs: () =>
+      [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
     async invoke(call, signal) {
       const left = new Set(nodes);
       for (let [at] = left; ; ) {

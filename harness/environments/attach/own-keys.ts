@@ -37,6 +37,7 @@ export function withOwnKeys(client: Client, keys: OwnKeys): Client {
     get isSpent() {
       return client.isSpent ?? false;
     },
+    startupMs: client.startupMs,
     close: () => client.close(),
   };
 }

@@ -15,6 +15,8 @@ interface AttemptOptions<T> {
   readonly act: (signal: AbortSignal) => Promise<T>;
   /** Called once, and never before `attempt` returns. */
   readonly ended: (end: AttemptEnd<T>) => void;
+  /** The time so far that does not count against the timeout. */
+  readonly excludedMs?: (() => number) | undefined;
   /** Receives a result that came after the timeout. */
   readonly late?: (value: T) => void;
   /** A controller to reuse, since creating one is the most expensive step here. Must not be aborted or in use. */
@@ -26,7 +28,7 @@ export interface TimedCall {
   giveUp(): void;
 }
 export function attempt<T>(options: AttemptOptions<T>): TimedCall {
-  const { timers, timeoutMs, act, ended, late, abort = new AbortController() } = options;
+  const { timers, timeoutMs, act, ended, excludedMs, late, abort = new AbortController() } = options;
   let over = false;
   let cancel: Cancel | undefined;
 
@@ -47,7 +49,14 @@ export function attempt<T>(options: AttemptOptions<T>): TimedCall {
       if (!over) end({ kind: 'threw', error });
     },
   );
-  cancel = timers.after(timeoutMs, giveUp);
+  let grantedMs = 0;
+  const expire = () => {
+    const extraMs = (excludedMs?.() ?? 0) - grantedMs;
+    if (extraMs < 1) return giveUp();
+    grantedMs += extraMs;
+    cancel = timers.after(extraMs, expire);
+  };
+  cancel = timers.after(timeoutMs, expire);
   return { giveUp };
 }
 

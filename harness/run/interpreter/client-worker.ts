@@ -27,6 +27,7 @@ export type ClientWorker = ReturnType<typeof clientWorker>;
 export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }: ClientWorkerOptions) {
   let current: Client | undefined;
   let opening: TimedCall | undefined;
+  let isStopping = false;
   /** Reused for all calls until it is aborted. */
   let abort = new AbortController();
 
@@ -38,10 +39,13 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
 
   function send(client: Client, call: Call, ended: (end: CallEnd) => void): void {
     if (abort.signal.aborted) abort = new AbortController();
+    const { startupMs } = client;
+    const earlierMs = startupMs?.() ?? 0;
     attempt<unknown>({
       abort,
       timers,
       timeoutMs: opTimeoutMs,
+      excludedMs: startupMs && (() => (isStopping ? 0 : startupMs() - earlierMs)),
       act: (signal) => client.invoke(call, signal),
       ended: (end) => {
         if (client.isSpent === true) discardClient();
@@ -53,8 +57,11 @@ export function clientWorker({ timers, opTimeoutMs, open, discarded, lateReply }
 
   return {
     discardClient,
-    /** Ends a call whose client is still being opened. */
-    giveUpOpening: () => opening?.giveUp(),
+    /** Ends a call whose client is still being opened, and stops waiting for client processes to start. */
+    giveUpOpening(): void {
+      isStopping = true;
+      opening?.giveUp();
+    },
     /** `ended` is called once, after this has returned. */
     invoke(process: number, call: Call, ended: (end: CallEnd) => void): void {
       if (current !== undefined) return send(current, call, ended);

@@ -24,6 +24,20 @@ const answer =
   () =>
     Promise.resolve(outcome as Outcome);
 
+test.each([
+  [340, 'ok'],
+  [360, 'info'],
+])('the startup of a client process does not count against the timeout (%i ms)', async (ms, type) => {
+  const time = new VirtualTime();
+  const client = {
+    startupMs: () => Math.min(250, time.now() / nanosPerMs),
+    invoke: () => time.sleep(ms).then(() => ok),
+    close: () => Promise.resolve(),
+  };
+  const run = await interpreted({ plan: once(write), time, openClient: () => Promise.resolve(client) });
+  expect(completionOf(run).type).toBe(type);
+});
+
 describe('recorded ops', () => {
   test('both ends of each call are recorded, with process, node and time', async () => {
     const time = new VirtualTime();

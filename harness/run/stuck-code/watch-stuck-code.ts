@@ -3,7 +3,7 @@
 import { Worker } from 'node:worker_threads';
 
 /** The longest time in which the event loop does not turn, by stage of the run. Functions that prepare a node may run slow programs. */
-const limits: Readonly<Record<string, number>> = { 'system up': 60, operations: 20 };
+const limits: Readonly<Record<string, number>> = { 'system up': 60, 'clients up': 60, operations: 20 };
 
 /** Call the result with the name of each stage as it begins. */
 export function watchStuckCode(): (stage: string) => void {
