@@ -144,8 +144,8 @@ function objectsOf(history: History, isWhole: boolean): Map<string | undefined, 
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
     const key = isWhole ? undefined : history.key(index);
-    const object = objects.get(key) ?? { history, operations: [], failed: [] };
-    objects.set(key, object);
+    let object = objects.get(key);
+    if (object === undefined) objects.set(key, (object = { history, operations: [], failed: [] }));
     const operation = history.operation(index);
     if (operation === undefined || operation.result?.mismatch === true)
       object.failed.push(failedOperation(history, index));
@@ -160,8 +160,8 @@ function resultOf(
   allow: readonly string[],
   end?: { readonly stopped: GaveUp; readonly budget: Budget },
 ): CheckResult {
-  const operations = countCalls(all.flatMap(({ object }) => object.operations));
-  // Zeros would look like a check.
+  const operations = countCalls(all.map(({ object }) => object));
+  // Counts of zero would suggest that something was checked.
   const examined = all.filter(({ found, undecided }) => undecided === undefined || found.first.size > 0);
   const total = (what: string): number =>
     all.reduce((sum, { found }) => sum + (found.counts.get(what) ?? 0), 0);
@@ -219,7 +219,7 @@ function resultOf(
 
 /** How much of the history was checked, and why the rest was not. */
 function extentOf(all: readonly Analysed[]): string {
-  const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? object.operations : []));
+  const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? [object] : []));
   const reasons = all.flatMap(({ undecided }) => undecided ?? []);
   const extent = `${operationCount(countCalls(checked), 'operation')} checked`;
   if (reasons.length === 0) return extent;
@@ -233,9 +233,17 @@ function inMilliseconds(nanos: readonly number[]): { readonly [quantile: string]
   return { count: nanos.length, p50, p95, p99, max };
 }
 
-/** A call may use an object several times. */
-function countCalls(operations: readonly Operation[]): number {
-  return new Set(operations.map((operation) => operation.id)).size;
+/** Counts a call once, even if it uses several objects, or one object several times. */
+function countCalls(objects: readonly ObjectOperations[]): number {
+  const isCounted = new Uint8Array(objects[0]?.history.length ?? 0);
+  let count = 0;
+  for (const { operations } of objects) {
+    for (const { id } of operations) {
+      if (isCounted[id] !== 1) count++;
+      isCounted[id] = 1;
+    }
+  }
+  return count;
 }
 
 function counterexampleOf(
@@ -244,7 +252,7 @@ function counterexampleOf(
   elements: number,
   describe: ObjectAnalysis['describe'],
 ): Counterexample {
-  const { history, operations: all } = object;
+  const { history } = object;
   const { shape, title, happened, because } = finding;
   const shown = finding.operations.filter((one) => one !== undefined);
   const { id } = shown.at(-1) as Operation;
@@ -261,7 +269,7 @@ function counterexampleOf(
     culprit: id,
     longestOrder: [],
     deadEnds: [],
-    operationsBefore: countCalls(all),
+    operationsBefore: countCalls([object]),
     ...spanOf(history, operations),
   };
 }

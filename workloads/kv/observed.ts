@@ -1,7 +1,7 @@
 // What the clients of the kv workload have learned from replies, on which their next calls are based.
 
 import type { Op, Process } from '../../checkers/history/operation.ts';
-import { keyWrites, type Reply, replyOf, type Version } from '../../checkers/objects/kv/kv-calls.ts';
+import { isKeyWrite, type Reply, replyOf, type Version } from '../../checkers/objects/kv/kv-calls.ts';
 import type { WorkloadSize } from '../registry.ts';
 
 export interface KvPlan extends Omit<WorkloadSize, 'calls'> {
@@ -54,7 +54,7 @@ export function observe(observed: Observed, event: Op): Observed {
       : observed;
   if (type !== 'ok' || event.process === 'nemesis') return observed;
   const reply = replyOf(f, value);
-  const version = reply.version ?? (keyWrites.includes(f) && f !== 'delete' ? reply.revision : undefined);
+  const version = reply.version ?? (isKeyWrite(f) && f !== 'delete' ? reply.revision : undefined);
   return {
     ...observed,
     revision: Math.max(observed.revision, reply.revision ?? 0),

@@ -7,8 +7,9 @@ import { type Json, sameValue } from '../../json.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
 import { pushTo } from '../../push-to.ts';
 import type { Anomalies, Anomaly } from '../object-checker.ts';
+import { isKeyWrite } from './kv-calls.ts';
 import { entryText, writeNoun } from './kv-text.ts';
-import type { Write, Writes } from './writes.ts';
+import type { Sources, Writes } from './writes.ts';
 
 export interface Change {
   readonly key: string;
@@ -22,9 +23,12 @@ export interface Change {
 export class ChangeLog {
   readonly #writes: Writes;
   readonly #found: Anomalies;
-  readonly #byRevision = new Map<number, Change[]>();
-  /** The changes that the writes of one value to one key have made. */
-  readonly #byWrites = new Map<readonly Write[], Change[]>();
+  /** The first known change at each revision, and the other changes of a batch. */
+  readonly #byRevision = new Map<number, Change>();
+  readonly #restOfBatch = new Map<number, Change[]>();
+  /** By the id of their sources: the number of known changes, and the one that was added last. */
+  readonly #counts: Int32Array;
+  readonly #lastAdded: (Change | undefined)[];
   readonly #byKey = new Map<string, Change[]>();
   readonly #byPrefix = new Map<string, readonly Change[]>();
   #revisions: Float64Array = new Float64Array();
@@ -32,6 +36,8 @@ export class ChangeLog {
   constructor(writes: Writes, found: Anomalies) {
     this.#writes = writes;
     this.#found = found;
+    this.#counts = new Int32Array(writes.sourcesCount);
+    this.#lastAdded = Array.from({ length: writes.sourcesCount });
     for (const { all } of writes.byKey.values()) {
       for (const { key, value, operation, reply } of all) {
         // A delete of an absent key returns the current revision.
@@ -44,19 +50,33 @@ export class ChangeLog {
   add(change: Change): void {
     const { key, value, revision, witness } = change;
     const sources = this.#writes.of(key, value);
-    if ((sources[0]?.operation.invokedAt ?? Infinity) > witness.completedAt)
+    if (sources === undefined || sources.invokedAt > witness.completedAt)
       return this.#found.find('unexpected', () => neverWritten(key, value, witness));
-    const others = this.#byRevision.get(revision) ?? [];
-    const same = others.find((other) => other.key === key);
-    if (same !== undefined && sameValue(same.value, value) && !(isWrite(same) && isWrite(change))) return;
-    const rival = same ?? others.find((other) => !this.#mayBeInBatch(other) || !this.#mayBeInBatch(change));
-    if (rival !== undefined) return this.#found.find('conflicting', () => twoChanges(rival, change));
-    const made = this.#byWrites.get(sources) ?? [];
-    if (made.length >= sources.length)
-      return this.#found.find('conflicting', () => twoRevisions(made, change));
-    pushTo(this.#byWrites, sources, change);
-    pushTo(this.#byRevision, revision, change);
+    const last = this.#lastAdded[sources.id];
+    if (last?.revision === revision && !isWrite(change)) return;
+    const first = this.#byRevision.get(revision);
+    if (first !== undefined && !this.#joinsBatch(change, sources, first)) return;
+    const count = this.#counts[sources.id] ?? 0;
+    if (last !== undefined && count >= sources.count)
+      return this.#found.find('conflicting', () => twoRevisions(last, count, change));
+    this.#counts[sources.id] = count + 1;
+    this.#lastAdded[sources.id] = change;
+    if (first === undefined) this.#byRevision.set(revision, change);
+    else pushTo(this.#restOfBatch, revision, change);
     pushTo(this.#byKey, key, change);
+  }
+
+  /** For a revision that already has a change: whether this is another key of the same batch. Reports a conflict. */
+  #joinsBatch(change: Change, { hasBatch }: Sources, first: Change): boolean {
+    const { key, value, revision } = change;
+    const others = [first].concat(this.#restOfBatch.get(revision) ?? []);
+    const same = others.find((other) => other.key === key);
+    if (same !== undefined && sameValue(same.value, value) && !(isWrite(same) && isWrite(change)))
+      return false;
+    const rival =
+      same ?? others.find((other) => !hasBatch || this.#writes.of(other.key, other.value)?.hasBatch !== true);
+    if (rival !== undefined) this.#found.find('conflicting', () => twoChanges(rival, change));
+    return rival === undefined;
   }
 
   /** Must be called after the last `add`, and before the queries below. */
@@ -86,22 +106,16 @@ export class ChangeLog {
   /** Whether a write of this value whose revision is unknown may have taken effect after revision `after`, up to `until`. */
   mayHide(key: string, value: Json | undefined, after: number, until: number): boolean {
     const sources = this.#writes.of(key, value);
-    if (sources.length === (this.#byWrites.get(sources)?.length ?? 0)) return false;
+    if (sources === undefined || sources.count === this.#counts[sources.id]) return false;
     const known = this.#revisions;
     const countUpTo = (revision: number) => firstIndex(known.length, (i) => (known[i] as number) > revision);
     const hasGap = countUpTo(until) - countUpTo(after) < until - after;
-    return hasGap || this.#mayBeInBatch({ key, value });
-  }
-
-  #mayBeInBatch({ key, value }: Pick<Change, 'key' | 'value'>): boolean {
-    return (
-      value !== undefined && this.#writes.of(key, value).some(({ operation }) => operation.call.f === 'batch')
-    );
+    return hasGap || sources.hasBatch;
   }
 }
 
 function isWrite({ witness: { call } }: Change): boolean {
-  return !['get', 'list', 'watch', 'poll'].includes(call.f);
+  return call.f === 'batch' || isKeyWrite(call.f);
 }
 
 /** `the put of 5 to a/1 at revision 7`. */
@@ -135,16 +149,16 @@ function twoChanges(first: Change, second: Change): Anomaly {
   };
 }
 
-function twoRevisions(earlier: readonly Change[], change: Change): Anomaly {
-  const other = earlier.at(-1) as Change;
+/** `count`: the number of writes of this value, all of which already have a revision. */
+function twoRevisions(other: Change, count: number, change: Change): Anomaly {
   return {
     shape: 'appended-twice',
     title: 'write applied twice',
     happened: `${actor(change.witness)} returned ${changeText(change)}, and ${actor(other.witness)} at revision ${other.revision}`,
     because: [
-      earlier.length === 1
+      count === 1
         ? 'only one such write can have succeeded'
-        : `only ${earlier.length} such writes can have succeeded, and each has another revision`,
+        : `only ${count} such writes can have succeeded, and each has another revision`,
     ],
     operations: [other.witness, change.witness],
     evidence: { element: changeText(change), fault: 'unexpected' },

@@ -6,7 +6,7 @@ import type { Operation } from '../../history/operation.ts';
 import { counted, list } from '../../linearizability/explain/describe-operation.ts';
 import type { Anomalies, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
 import { type Change, ChangeLog } from './change-log.ts';
-import { conditionFailed, refusesKvCall, replyOf } from './kv-calls.ts';
+import { conditionFailed, isKeyWrite, refusesKvCall, replyOf } from './kv-calls.ts';
 import { kvClause } from './kv-text.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { findDecreasing } from './monotonic-revisions.ts';
@@ -40,13 +40,13 @@ function analyse(object: ObjectOperations, found: Anomalies): string | undefined
   const obstacle = whyUncheckable(object, writes, polls);
   if (obstacle !== undefined) return obstacle;
   findDecreasing(history, done, found);
-  const log = writes.hasRevisions ? changeLogOf(writes, [...reads, ...polls], found) : undefined;
+  const log = writes.hasRevisions ? changeLogOf(writes, reads.concat(polls), found) : undefined;
   found.count('revisions', Number(writes.hasRevisions));
   const lifetimes = new Lifetimes(history, writes);
   for (const read of reads) {
     const reply = replyOf(read.call.f, read.result?.value);
-    found.count(`${read.call.f}s`);
-    const stray = strayEntry(read, reply);
+    found.count(read.call.f === 'get' ? 'gets' : 'lists');
+    const stray = read.call.f === 'list' ? strayEntry(read, reply) : undefined;
     const seen = observationsOf(read, reply, writes);
     if (stray !== undefined) found.find('unexpected', () => stray);
     else if (log !== undefined && reply.revision !== undefined)
@@ -67,30 +67,32 @@ function whyUncheckable(
 ): string | undefined {
   if (polls.length > 0 && writes.byKey.size > 0 && !writes.hasRevisions)
     return 'no write returned a revision, without which watches cannot be checked';
-  const batched = new Set(
-    [...writes.byKey].flatMap(([key, { all }]) =>
-      all.some(({ operation }) => operation.call.f === 'batch') ? [key] : [],
-    ),
+  const { batchedKeys } = writes;
+  if (batchedKeys.size === 0) return undefined;
+  const shared = operations.find(
+    ({ call: { f, key = '' } }) => (f === 'get' || isKeyWrite(f)) && batchedKeys.has(key),
   );
-  const shared = operations.find(({ call: { f, key = '' } }) => singleKeyCalls.has(f) && batched.has(key));
   return (
     shared &&
     `key ${shared.call.key} is used by a batch and by a ${shared.call.f}, which cannot be checked together`
   );
 }
 
-const singleKeyCalls = new Set(['get', 'put', 'create', 'update', 'delete']);
-
 function whyUntested({ history, operations, failed }: ObjectOperations): string | undefined {
   const isAnswered = ({ id, result }: Operation): boolean =>
     result !== undefined ||
     (history.partner(id) !== -1 && history.error(history.partner(id))?.code === conditionFailed);
+  const answered = new Set<string>();
   const failures = new Map<string, number>();
-  for (const operation of [...operations, ...failed]) {
+  for (const operation of operations.concat(failed)) {
     const { f } = operation.call;
-    failures.set(f, isAnswered(operation) ? -Infinity : (failures.get(f) ?? 0) + 1);
+    if (answered.has(f)) continue;
+    if (isAnswered(operation)) answered.add(f);
+    else failures.set(f, (failures.get(f) ?? 0) + 1);
   }
-  const untested = [...failures].flatMap(([f, count]) => (count >= maxFailures ? [f] : []));
+  const untested = [...failures].flatMap(([f, count]) =>
+    count >= maxFailures && !answered.has(f) ? [f] : [],
+  );
   return untested.length === 0 ? undefined : `no ${untested.join(' or ')} succeeded`;
 }
 
@@ -99,11 +101,10 @@ function changeLogOf(writes: Writes, observers: readonly Operation[], found: Ano
   for (const witness of observers) {
     const { f, key = '' } = witness.call;
     const reply = replyOf(f, witness.result?.value);
-    for (const { value, version, ...entry } of f === 'get'
-      ? [{ key, value: reply.value, version: reply.version }]
-      : (reply.entries ?? [])) {
+    const entries = f === 'get' ? [{ key, value: reply.value, version: reply.version }] : reply.entries;
+    for (const { key: seenKey, value, version } of entries ?? []) {
       if (value !== undefined && version !== undefined)
-        log.add({ key: entry.key, value, revision: Number(version), witness });
+        log.add({ key: seenKey, value, revision: Number(version), witness });
     }
     for (const { events = [] } of reply.responses ?? []) {
       for (const event of events)
@@ -130,7 +131,7 @@ function checkWatches(
   found: Anomalies,
 ): void {
   const open = new Map<number, Watch>();
-  const calls = [...operations, ...failed].filter(({ call: { f } }) => f === 'watch' || f === 'poll');
+  const calls = operations.concat(failed).filter(({ call: { f } }) => f === 'watch' || f === 'poll');
   for (const operation of calls.sort((a, b) => a.invokedAt - b.invokedAt)) {
     const { call, process, result } = operation;
     // A poll that failed may have consumed responses.

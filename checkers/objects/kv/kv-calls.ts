@@ -50,8 +50,10 @@ export interface Reply {
 /** The error code of a `create` or an `update` whose condition did not hold. */
 export const conditionFailed = 'cas-mismatch';
 
-/** The calls that change one key. */
-export const keyWrites: readonly string[] = ['put', 'create', 'update', 'delete'];
+/** Whether the call changes one key. */
+export function isKeyWrite(f: string): boolean {
+  return f === 'put' || f === 'create' || f === 'update' || f === 'delete';
+}
 
 type Members = { readonly [name: string]: Json | undefined };
 
@@ -69,16 +71,22 @@ const noReply: Reply = {};
 export function replyOf(f: string, answer: Json | undefined): Reply {
   if (answer === undefined || answer === null) return noReply;
   if (f === 'get') {
-    const isReply =
-      isJsonObject(answer) &&
-      ('value' in answer || Object.keys(answer).every((name) => name === 'revision' || name === 'version'));
-    if (!isReply) return { value: answer };
-    const { value, ...rest } = answer;
-    return value === null ? rest : answer;
+    if (!isJsonObject(answer)) return { value: answer };
+    const { value } = answer;
+    if (value === null) {
+      const { value: _, ...tokens } = answer;
+      return tokens;
+    }
+    return value !== undefined || hasOnlyTokens(answer) ? answer : { value: answer };
   }
   if (f === 'delete' && typeof answer === 'boolean') return { deleted: answer };
   if (f === 'list' && Array.isArray(answer)) return { entries: answer };
   return isJsonObject(answer) ? answer : noReply;
+}
+
+function hasOnlyTokens(answer: Members): boolean {
+  for (const name in answer) if (name !== 'revision' && name !== 'version') return false;
+  return true;
 }
 
 /** The value that a `put`, `create` or `update` stores. */

@@ -7,10 +7,11 @@ import { untilTold } from '../../linearizability/any-state.ts';
 import { illegal, legal, type Model, type Step } from '../../model.ts';
 import { withType } from '../../object-type.ts';
 import { refuseInitial } from '../unsupported-input.ts';
+import { partitionByKey } from './key-partition.ts';
 import {
   conditionFailed,
   expectedVersion,
-  keyWrites,
+  isKeyWrite,
   type Reply,
   refusesKvCall,
   replyOf,
@@ -58,20 +59,20 @@ export function kv(initial?: Json): Model<KeyState> {
     isObserver: ({ f }, result) =>
       f === 'get'
         ? replyOf(f, result?.value).version === undefined
-        : !keyWrites.includes(f) || result?.mismatch === true,
+        : !isKeyWrite(f) || result?.mismatch === true,
     readsFailure: ({ f }, error) => (f === 'create' || f === 'update') && error?.code === conditionFailed,
     refuses: refusesKvCall,
   };
   return withType(
     { ...model, fromAnyState: () => untilTold(model, stateBefore) },
-    { monitors: [revisionOrder], source: { module: import.meta.url, make: kv } },
+    { monitors: [revisionOrder], partition: partitionByKey, source: { module: import.meta.url, make: kv } },
   );
 }
 
 function step(state: KeyState, call: Call, result: Result | undefined): Step<KeyState> {
   const { f } = call;
   if (f === 'get') return result === undefined ? legal(state) : read(state, replyOf(f, result.value));
-  if (!keyWrites.includes(f)) return legal(state);
+  if (!isKeyWrite(f)) return legal(state);
   const holds = condition(state, call);
   if (result?.mismatch === true)
     return holds === true
@@ -143,7 +144,7 @@ function stateBefore(call: Call, result: Result): { state: KeyState } | undefine
   if (f === 'get') return { state: { ...absent, value: reply.value } };
   if (f === 'update') return { state: { ...absent, value: true } };
   if (f === 'delete') return { state: { ...absent, value: reply.deleted === true ? true : undefined } };
-  return keyWrites.includes(f) ? { state: absent } : undefined;
+  return isKeyWrite(f) ? { state: absent } : undefined;
 }
 
 function describe({ value, version }: KeyState): string {

@@ -4,7 +4,7 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
 import type { Anomalies, Anomaly } from '../object-checker.ts';
-import { keyWrites, replyOf } from './kv-calls.ts';
+import { isKeyWrite, replyOf } from './kv-calls.ts';
 
 interface Stamp {
   readonly operation: Operation;
@@ -12,26 +12,27 @@ interface Stamp {
   readonly isNew: boolean;
 }
 
-/** `operations`: by invocation. Watches are left out, since they may lag. */
+/** `operations`: the completed ones, by invocation. Watches are left out, since they may lag. */
 export function findDecreasing(history: History, operations: readonly Operation[], found: Anomalies): void {
-  const stamps: Stamp[] = [];
+  /** The stamps that are in flight, by completion. */
+  const pending = new Map<number, Stamp>();
+  let index = 0;
+  let newest: Stamp | undefined;
   for (const operation of operations) {
     const { f } = operation.call;
-    const isWrite = f === 'batch' || keyWrites.includes(f);
+    const isWrite = f === 'batch' || isKeyWrite(f);
     const { revision, deleted } = replyOf(f, operation.result?.value);
     if (revision === undefined || !(isWrite || f === 'get' || f === 'list')) continue;
-    stamps.push({ operation, revision, isNew: f === 'delete' ? deleted === true : isWrite });
-  }
-  const byCompletion = stamps.toSorted((a, b) => a.operation.completedAt - b.operation.completedAt);
-  let completed = 0;
-  let newest: Stamp | undefined;
-  for (const stamp of stamps) {
-    for (let next = byCompletion[completed]; next !== undefined; next = byCompletion[++completed]) {
-      if (next.operation.completedAt > stamp.operation.invokedAt) break;
-      if (newest === undefined || next.revision > newest.revision) newest = next;
+    for (; index < operation.invokedAt; index++) {
+      const completed = history.type(index) === 'ok' ? pending.get(index) : undefined;
+      if (completed === undefined) continue;
+      pending.delete(index);
+      if (newest === undefined || completed.revision > newest.revision) newest = completed;
     }
+    const stamp = { operation, revision, isNew: f === 'delete' ? deleted === true : isWrite };
     const before = newest;
-    if (before !== undefined && stamp.revision < before.revision + Number(stamp.isNew))
+    if (before === undefined || revision > before.revision) pending.set(operation.completedAt, stamp);
+    else if (stamp.isNew || revision < before.revision)
       found.find('decreased', () => decreased(history, before, stamp));
   }
 }

@@ -3,17 +3,25 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Algorithm } from '../../linearizability/algorithm.ts';
+import { subhistoryOf } from '../../linearizability/subhistory.ts';
 import { findOrderError } from '../../linearizability/verify.ts';
 import { KeyedRows } from '../unique-values.ts';
-import { keyWrites, replyOf } from './kv-calls.ts';
+import { isKeyWrite, replyOf } from './kv-calls.ts';
 
 export const revisionOrder: Algorithm = {
   name: 'revision-order',
-  applies: (subhistory) => subhistory.operations().some((operation) => placeOf(operation) !== undefined),
+  applies(subhistory) {
+    for (let row = 0; row < subhistory.size; row++) {
+      if (placeOf(subhistory.operation(row)) !== undefined) return true;
+    }
+    return false;
+  },
   decide(subhistory) {
     const rows = new KeyedRows();
     let last = 0;
-    for (const [row, operation] of subhistory.operations().entries()) {
+    // Not `operations()`, which would keep the objects of all keys.
+    const operations = Array.from({ length: subhistory.size }, (_, row) => subhistory.operation(row));
+    for (const [row, operation] of operations.entries()) {
       if (operation.result === undefined) continue;
       const place = placeOf(operation);
       last = Math.max(last, place ?? 0);
@@ -21,7 +29,7 @@ export const revisionOrder: Algorithm = {
       rows.add(row, place ?? last | 1);
     }
     const order = rows.sorted();
-    return findOrderError(subhistory, order) === undefined
+    return findOrderError(subhistoryOf(subhistory.model, operations), order) === undefined
       ? { validity: 'valid', order, configurations: 0 }
       : { validity: 'unknown', cause: 'limit', bytes: 0, configurations: 0 };
   },
@@ -31,5 +39,5 @@ export const revisionOrder: Algorithm = {
 function placeOf({ call: { f }, result }: Operation): number | undefined {
   const { revision, deleted } = replyOf(f, result?.value);
   if (revision === undefined) return undefined;
-  return 2 * revision + (keyWrites.includes(f) && deleted !== false ? 0 : 1);
+  return 2 * revision + (isKeyWrite(f) && deleted !== false ? 0 : 1);
 }

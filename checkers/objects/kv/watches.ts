@@ -45,7 +45,8 @@ export class Watch {
   #lastEvent: Mark | undefined;
   #progress: Mark | undefined;
   /** The keys that were delivered at the revision of the last event. */
-  #keys = new Set<string>();
+  #firstKey: string | undefined;
+  #otherKeys: Set<string> | undefined;
   /** After a compaction or a violation, nothing more is checked. */
   #hasEnded = false;
   #latest: Operation;
@@ -63,7 +64,8 @@ export class Watch {
     this.#latest = operation;
     for (const { events = [], started, progress, compacted } of responses) {
       if (started !== undefined && this.#start === undefined) this.#startAt(started + 1);
-      for (const [i, event] of events.entries()) if (!this.#hasEnded) this.#onEvent(event, i === 0);
+      for (let i = 0; i < events.length && !this.#hasEnded; i++)
+        this.#onEvent(events[i] as WatchEvent, i === 0);
       if (progress !== undefined && !this.#hasEnded) this.#onProgress(progress);
       this.#hasEnded ||= compacted !== undefined;
     }
@@ -85,10 +87,30 @@ export class Watch {
 
   #onEvent(event: WatchEvent, opensResponse: boolean): void {
     const { key, revision } = event;
-    const change = { key, revision, value: event.value ?? undefined };
+    if (this.#start === undefined) this.#startAt(revision);
+    if (!this.#isNext(event)) this.#checkEvent(event, opensResponse);
+    if (this.#hasEnded) return;
+    if (revision === this.#lastEvent?.revision) (this.#otherKeys ??= new Set()).add(key);
+    else [this.#firstKey, this.#otherKeys] = [key, undefined];
+    this.#lastEvent = { revision, operation: this.#latest };
+    this.#skipDelivered();
+    this.#found.count('events');
+  }
+
+  /** The common case: the event opens a new revision, and is the change that the watch must deliver next. */
+  #isNext({ key, revision }: WatchEvent): boolean {
+    const next = this.#expected[this.#next];
+    return (
+      next?.revision === revision &&
+      next.key === key &&
+      revision > Math.max(this.#lastEvent?.revision ?? -Infinity, this.#progress?.revision ?? -Infinity)
+    );
+  }
+
+  #checkEvent({ key, revision, value }: WatchEvent, opensResponse: boolean): void {
+    const change = { key, revision, value: value ?? undefined };
     const delivered = `delivered ${changeText(change)}`;
     const last = this.#lastEvent;
-    if (this.#start === undefined) this.#startAt(revision);
     if (!key.startsWith(this.#opened.call.key ?? '')) return this.#report('unexpected', delivered, change);
     if (last !== undefined && revision < last.revision)
       return this.#report(
@@ -98,7 +120,7 @@ export class Watch {
         last.operation,
       );
     if (revision < (this.#start ?? 0)) return this.#report('early', delivered, change);
-    if (revision === last?.revision && this.#keys.has(key))
+    if (revision === last?.revision && this.#wasDelivered(key))
       return this.#report('duplicated', `${delivered} twice`, change, last.operation);
     if (revision === last?.revision && opensResponse)
       return this.#report(
@@ -114,21 +136,14 @@ export class Watch {
         change,
         this.#progress.operation,
       );
-    if (revision !== last?.revision) {
-      const missing = this.#missingUpTo(revision - 1);
-      if (missing !== undefined)
-        return this.#report(
-          'missed',
-          `skipped ${changeText(missing)} and delivered revision ${revision}`,
-          missing,
-          missing.witness,
-        );
-      this.#keys = new Set();
-    }
-    this.#keys.add(key);
-    this.#lastEvent = { revision, operation: this.#latest };
-    this.#skipDelivered();
-    this.#found.count('events');
+    const missing = revision === last?.revision ? undefined : this.#missingUpTo(revision - 1);
+    if (missing !== undefined)
+      this.#report(
+        'missed',
+        `skipped ${changeText(missing)} and delivered revision ${revision}`,
+        missing,
+        missing.witness,
+      );
   }
 
   #onProgress(revision: number): void {
@@ -161,8 +176,12 @@ export class Watch {
       change !== undefined;
       change = this.#expected[++this.#next]
     ) {
-      if (change.revision !== this.#lastEvent?.revision || !this.#keys.has(change.key)) return;
+      if (change.revision !== this.#lastEvent?.revision || !this.#wasDelivered(change.key)) return;
     }
+  }
+
+  #wasDelivered(key: string): boolean {
+    return key === this.#firstKey || this.#otherKeys?.has(key) === true;
   }
 
   #missingUpTo(revision: number): Change | undefined {
