@@ -89,7 +89,8 @@ export class SimulatedMachine implements Node {
   readonly #parts: MachineParts;
   #program: GroupLeader | undefined;
   #startedAt = 0;
-  #isExitExpected = false;
+  /** A process that is about to be killed can still crash while the kill waits for its moment. */
+  #expectedExit: 'SIGKILL' | 'any' | undefined;
   #exitsAreExcused = false;
   #isFrozen = false;
   #isOff = false;
@@ -140,14 +141,16 @@ export class SimulatedMachine implements Node {
     );
     this.#program = program;
     this.#startedAt = Date.now();
-    this.#isExitExpected = false;
+    this.#expectedExit = undefined;
     void this.#watch(program, logFile, logStart);
   }
 
   async #watch({ ended }: GroupLeader, logFile: string, logStart: number): Promise<void> {
     const { code, signal } = await ended;
     this.#program = undefined;
-    if (this.#isExitExpected || this.#exitsAreExcused) return;
+    // A kill that is still armed would hit the next process, on this node and on those that share the moment.
+    if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') order('kill', this.name);
+    if (this.#expectedExit === 'any' || this.#expectedExit === signal || this.#exitsAreExcused) return;
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
@@ -172,7 +175,7 @@ export class SimulatedMachine implements Node {
     if (this.#program === undefined) throw this.#error('its program is dead');
     if (this.#isFrozen) this.#thaw();
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
-    if (ends) this.#isExitExpected = true;
+    if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
     if (signal === 'SIGKILL') await this.#endAt(this.#momentToKill(), `kill ${this.name}`);
     const isDone =
       (await signalProcesses(() => this.#processes(), signal, signalTimeoutMs)) &&
@@ -211,7 +214,7 @@ export class SimulatedMachine implements Node {
   /** What its disk had not synced is lost. Absent without `disk` when the environment came up. */
   readonly power = {
     off: async (): Promise<{ readonly lost: readonly string[] }> => {
-      this.#isExitExpected = true;
+      this.#expectedExit = 'SIGKILL';
       this.#isOff = true;
       await this.#endAt(this.#parts.moment.draw(this.name, powerMoments), `power ${this.name} off`);
       if (!(await eventually(() => this.#program === undefined, signalTimeoutMs)))
@@ -227,7 +230,7 @@ export class SimulatedMachine implements Node {
   };
 
   end(): void {
-    this.#isExitExpected = true;
+    this.#expectedExit = 'any';
     order('kill', this.name);
   }
 

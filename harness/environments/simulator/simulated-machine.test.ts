@@ -1,0 +1,43 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import type { UnexpectedExit } from '../../core/environment.ts';
+import { order } from './orders.ts';
+import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
+
+vi.mock('./orders.ts', () => ({ order: vi.fn(), randomBelow: () => 1 }));
+
+/** Kills a node whose process gets `signal` as soon as the kill is armed. */
+async function killInterruptedBy(signal: NodeJS.Signals) {
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-machine-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const exits: UnexpectedExit[] = [];
+  const machine = new SimulatedMachine({
+    name: 'n1',
+    directory,
+    moment: new SharedMoment(),
+    hasDisk: false,
+    place: () => ({ host: '127.0.0.1', port: 1 }),
+    onUnexpectedExit: (exit) => exits.push(exit),
+  });
+  const commands: string[][] = [];
+  vi.mocked(order).mockImplementation((...argv: unknown[]) => {
+    commands.push(argv.map(String));
+    if (String(argv[0]).startsWith('at ')) process.kill(machine.pid() as number, signal);
+    return '';
+  });
+  await machine.start({ argv: ['sleep', '600'] });
+  await machine.signal('SIGKILL');
+  return { exits, commands };
+}
+
+it('reports a crash that comes before the moment of a kill, and disarms the kill', async () => {
+  const { exits, commands } = await killInterruptedBy('SIGUSR2');
+  expect(exits).toMatchObject([{ node: 'n1', signal: 'SIGUSR2' }]);
+  expect(commands).toContainEqual(['kill', 'n1']);
+});
+
+it('does not report the kill itself', async () => {
+  expect((await killInterruptedBy('SIGKILL')).exits).toEqual([]);
+});
