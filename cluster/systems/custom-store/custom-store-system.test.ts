@@ -185,6 +185,28 @@ describe("the nodes of a user's store", () => {
     ]);
   });
 
+  it('are told to join once they listen, until the store accepts', async () => {
+    const { done, nodes } = cluster(['n1', 'n2', 'n3']);
+    let attempts = 0;
+    const system = await up(
+      {
+        ...small,
+        start: ({ name }) => [name],
+        leave: () => undefined,
+        finishRejoin({ name }) {
+          done.push(`${name} is told to join`);
+          if (++attempts === 1) throw new Error('no leader');
+        },
+      },
+      nodes,
+    );
+    const { signal } = new AbortController();
+    await system.administration?.remove?.(nodes[1] as Node, nodes, signal);
+    done.length = 0;
+    await system.administration?.join?.(nodes[1] as Node, nodes, signal);
+    expect(done).toEqual(['n2 starts n2', 'n2 is told to join', 'n2 is told to join']);
+  });
+
   it('report how far their logs go, as one number or several', async () => {
     const { nodes } = cluster(['n1']);
     const [node] = nodes as [Node];

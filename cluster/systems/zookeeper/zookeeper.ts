@@ -61,11 +61,21 @@ export function zookeeper({ syncsReads = false } = {}): Store<Socket> {
   };
 }
 
-/** A version counts the changes of a node from 0, and starts again when the node is created again. Watches fire only once, so there are none. */
+/** A version counts a znode's changes from 0, and restarts when the znode is created again. Watches carry no values, so there are none. */
 const kvCalls = (syncsReads: boolean) => ({
   async get(socket: Socket, { key }: StoreCall) {
     if (syncsReads) await request(socket, operations.sync, text(`/${nameOf(key)}`));
     return get(socket, nameOf(key));
+  },
+  /** Reads each child separately, so the list is not a snapshot. */
+  async list(socket: Socket, { key: prefix }: StoreCall) {
+    if (syncsReads) await request(socket, operations.sync, text('/'));
+    const entries = [];
+    for (const name of await children(socket)) {
+      const found = name.startsWith(nameOf(prefix)) ? await get(socket, name) : undefined;
+      if (found !== undefined) entries.push({ key: name.replaceAll('.', '/'), ...found });
+    }
+    return { entries };
   },
   async put(socket: Socket, { key, value }: StoreCall) {
     for (;;) {
@@ -91,7 +101,7 @@ function nameOf(key: string): string {
 
 export default zookeeper();
 
-const operations = { create: 1, delete: 2, getData: 4, setData: 5, sync: 9 };
+const operations = { create: 1, delete: 2, getData: 4, setData: 5, getChildren: 8, sync: 9 };
 const errors = { none: 0, noNode: -101, badVersion: -103, nodeExists: -110 };
 
 async function openSession(host: string, port: number, signal: AbortSignal): Promise<Socket> {
@@ -113,6 +123,17 @@ async function get(socket: Socket, key: string): Promise<{ value: string; versio
   const length = body.readInt32BE(0);
   // The version comes after the data and four 64-bit fields.
   return { value: body.toString('utf8', 4, 4 + length), version: body.readInt32BE(4 + length + 32) };
+}
+
+/** The names of the root's children. */
+async function children(socket: Socket): Promise<readonly string[]> {
+  const { body } = await request(socket, operations.getChildren, text('/'), Buffer.of(0));
+  let offset = 4;
+  return Array.from({ length: body.readInt32BE(0) }, () => {
+    const start = offset + 4;
+    offset = start + body.readInt32BE(offset);
+    return body.toString('utf8', start, offset);
+  });
 }
 
 async function set(
