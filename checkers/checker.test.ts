@@ -36,7 +36,7 @@ describe('compose', () => {
       const result = await compose({ untyped, other: says('valid') }).check(empty, budget({}));
       expect(result).toMatchObject({
         validity: 'unknown',
-        summary: 'the checker untyped returned no validity; allowed: valid, unknown, invalid',
+        summary: 'the untyped checker returned no validity; expected valid, unknown or invalid',
       });
     },
   );

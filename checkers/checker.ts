@@ -97,17 +97,17 @@ async function checkSafely(checker: Checker, history: History, budget: Budget): 
       await checker.check(history, budget),
     ) as Partial<CheckResult>;
     if (validity !== undefined && Object.hasOwn(gravity, validity)) {
-      return { validity, summary: summary ?? `the checker ${checker.name} says ${validity}`, ...more };
+      return { validity, summary: summary ?? `the ${checker.name} checker returned ${validity}`, ...more };
     }
     return {
       validity: 'unknown',
-      summary: `the checker ${checker.name} returned no validity; allowed: valid, unknown, invalid`,
+      summary: `the ${checker.name} checker returned no validity; expected valid, unknown or invalid`,
     };
   } catch (error) {
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return {
       validity: 'unknown',
-      summary: `the checker ${checker.name} broke: ${text.split('\n')[0] ?? ''}`,
+      summary: `the ${checker.name} checker crashed: ${text.split('\n')[0] ?? ''}`,
       details: { stack: text },
     };
   }

@@ -259,7 +259,7 @@ function passSummary(
   const seen = [...faults].map(([name, { applied }]) => `${name} (${applied})`).join(', ');
   if (isOnceEnough === true) return `${functions}; applied: ${seen}`;
   const when = stopAllNodes(spans, nodes)
-    ? `before and after faults, ${nodes === 1 ? 'of one node' : 'which stopped all nodes'}`
+    ? `before and after faults, ${nodes === 1 ? 'on a single node' : 'which stopped all nodes'}`
     : 'before, during and after faults';
   return `${functions} ${when}; applied: ${seen}`;
 }

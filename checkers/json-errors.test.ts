@@ -47,7 +47,7 @@ describe('findFlaw', () => {
       fc.property(fc.array(pieces, { maxLength: 12 }), (parts) => {
         const flaw = findFlaw(parts.join(''), 100);
         // These texts are valid JSON, but are rejected because JSON.parse would change them.
-        const lossy = /for the second time|too large|too small|lose digits/.test(flaw?.what ?? '');
+        const lossy = /appears twice|too large|too small|lose precision/.test(flaw?.what ?? '');
         if (!lossy) expect(flaw === undefined).toBe(accepts(parts.join('')));
       }),
       { numRuns: 2000 },
@@ -63,18 +63,18 @@ describe('findFlaw', () => {
   });
 
   it.each([
-    ['{"a":1', 6, 'the text ends too early'],
-    ['{"a":"x', 7, 'the text ends within a string'],
-    ['{"a":tru}', 5, 'found "tru}"; allowed here: a value'],
-    ['{a:1}', 1, 'found "a:1}"; allowed here: a name in double quotes'],
-    ['{"a" 1}', 5, 'found "1}"; allowed here: ":"'],
-    ['[1 2]', 3, 'found "2]"; allowed here: "," or "]"'],
-    ['{"a":1 "b"', 7, 'found "\\"b\\""; allowed here: "," or "}"'],
-    ['[1] x', 4, 'found "x"; allowed here: the end of the line'],
-    ['["\\q"]', 2, 'an escape that JSON does not know'],
-    ['["a\u0001"]', 3, 'found "\\u0001\\"]"; allowed here: characters of a string, escaped'],
+    ['{"a":1', 6, 'unexpected end of input'],
+    ['{"a":"x', 7, 'unterminated string'],
+    ['{"a":tru}', 5, 'found "tru}"; expected a value'],
+    ['{a:1}', 1, 'found "a:1}"; expected a name in double quotes'],
+    ['{"a" 1}', 5, 'found "1}"; expected ":"'],
+    ['[1 2]', 3, 'found "2]"; expected "," or "]"'],
+    ['{"a":1 "b"', 7, 'found "\\"b\\""; expected "," or "}"'],
+    ['[1] x', 4, 'found "x"; expected the end of the line'],
+    ['["\\q"]', 2, 'invalid escape sequence'],
+    ['["a\u0001"]', 3, 'found "\\u0001\\"]"; expected an escaped control character'],
     ['[[[[1]]]]', 3, 'nested deeper than 3 levels'],
-    ['{"a":{"b":1,"\\u0062":2}}', 12, 'the name "b" for the second time; each is allowed once'],
+    ['{"a":{"b":1,"\\u0062":2}}', 12, 'the name "b" appears twice; duplicates are not allowed'],
   ])('reports the place and the flaw of %s', (text, at, what) => {
     expect(findFlaw(text, 3)).toEqual({ at, what });
   });
@@ -91,7 +91,7 @@ describe('findFlaw', () => {
     '1797787498.123456790',
     '1.23456789e-320',
   ])('rejects %s, which would be read as another number', (text) => {
-    expect(findFlaw(`[${text}]`, 9)?.what).toMatch(/would lose digits|too large|too small/);
+    expect(findFlaw(`[${text}]`, 9)?.what).toMatch(/would lose precision|too large|too small/);
   });
 
   it('allows fractions to lose digits in members that are never compared', () => {
@@ -128,7 +128,7 @@ describe('findFlaw', () => {
 
   it('handles a hundred thousand brackets, and numbers and strings of a million characters', () => {
     expect(findFlaw('['.repeat(100_000), 100)?.what).toBe('nested deeper than 100 levels');
-    expect(findFlaw('['.repeat(100_000), 200_000)?.what).toBe('the text ends too early');
+    expect(findFlaw('['.repeat(100_000), 200_000)?.what).toBe('unexpected end of input');
     expect(findFlaw('9'.repeat(1_000_000), 9)?.what).toMatch(/^the number 9{40}… is too large$/);
     expect(findFlaw(`"${'\\n'.repeat(500_000)}"`, 9)).toBeUndefined();
   });

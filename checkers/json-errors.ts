@@ -63,7 +63,7 @@ class Scan {
       this.#step(this.#text.charCodeAt(this.#at));
       if (this.#flaw !== undefined) return this.#flaw;
     }
-    return this.#expected === 'nothing' ? undefined : { what: 'the text ends too early', at: this.#at };
+    return this.#expected === 'nothing' ? undefined : { what: 'unexpected end of input', at: this.#at };
   }
 
   #step(code: number): void {
@@ -137,7 +137,7 @@ class Scan {
     const names = this.#open.at(-1);
     if (names?.includes(name) === true) {
       this.#at = start;
-      return this.#fail(`the name ${quoted(name)} for the second time; each is allowed once`);
+      return this.#fail(`the name ${quoted(name)} appears twice; duplicates are not allowed`);
     }
     names?.push(name);
     if (this.#open.length === 1) this.#mayRound = !this.#isCompared(name);
@@ -157,12 +157,12 @@ class Scan {
         return true;
       }
       if (code < 32) {
-        this.#unexpected('characters of a string, escaped');
+        this.#unexpected('an escaped control character');
         return false;
       }
       if (code === backslash && !this.#escape()) return false;
     }
-    this.#fail('the text ends within a string');
+    this.#fail('unterminated string');
     return false;
   }
 
@@ -178,7 +178,7 @@ class Scan {
       this.#at++;
       return true;
     }
-    this.#fail('an escape that JSON does not know');
+    this.#fail('invalid escape sequence');
     return false;
   }
 
@@ -222,7 +222,7 @@ class Scan {
   #unexpected(allowed: string): void {
     const found =
       this.#at < this.#text.length ? quoted(this.#text.slice(this.#at, this.#at + 13)) : 'the end';
-    this.#fail(`found ${found}; allowed here: ${allowed}`);
+    this.#fail(`found ${found}; expected ${allowed}`);
   }
 
   #fail(what: string): void {
@@ -237,8 +237,8 @@ function lossOf(raw: string, isInteger: boolean, mayRound: boolean): string | un
   if (value === 0 && /^[-.0]*[1-9]/.test(raw)) return `the number ${bare(raw)} is too small`;
   if (mayRound || isKeptByDouble(raw)) return undefined;
   return isInteger
-    ? `the integer ${bare(raw)} would lose digits; allowed: up to 2^53 - 1, larger ones as strings`
-    : `the number ${bare(raw)} would lose digits; allowed: 15 digits, longer ones as strings`;
+    ? `the integer ${bare(raw)} would lose precision; write integers above 2^53 - 1 as strings`
+    : `the number ${bare(raw)} would lose precision; write numbers with more than 15 digits as strings`;
 }
 
 function isDigit(code: number): boolean {

@@ -28,14 +28,14 @@ export function checkGuarantees(objects: Objects, isPartial: boolean, budget: Bu
 function checkFromAnyStart(objects: Objects, budget: Budget): GuaranteeVerdicts {
   const verdicts = checkReads(objects, budget);
   if (objects.anyStart === undefined || objects.anyStart.size === 0) return verdicts;
-  return without('broken', verdicts, 'a value may have been there before the history');
+  return without('broken', verdicts, 'a value may predate the history');
 }
 
 function checkReads({ table, reads, inOrder, kind }: Objects, budget: Budget): GuaranteeVerdicts {
   const isOver = (): boolean => budget.giveUp(0) !== undefined;
   const check = (some: readonly SessionGuarantee[]): GuaranteeVerdict => {
     const isKept = keepsGuarantees(table, reads, some, inOrder, isOver);
-    if (isKept === undefined) return { verdict: 'unknown', reason: 'the time was up' };
+    if (isKept === undefined) return { verdict: 'unknown', reason: 'time ran out' };
     return { verdict: isKept ? 'holds' : 'broken' };
   };
   const causal = check(sessionGuarantees);
@@ -57,7 +57,7 @@ function checkReads({ table, reads, inOrder, kind }: Objects, budget: Budget): G
 
 const hidden: GuaranteeVerdict = {
   verdict: 'unknown',
-  reason: 'reads that go back to older values do not show in which order writes took effect',
+  reason: 'reads that return to older values hide the order in which writes took effect',
 };
 
 function everyVerdict(verdict: GuaranteeVerdict): GuaranteeVerdicts {

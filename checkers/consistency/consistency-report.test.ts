@@ -29,23 +29,23 @@ describe('what a history that is not linearizable still keeps', () => {
   it.each([
     [
       ['n1 write 1', 'n2 read 1', 'n1 write 2', 'n3 read 2', 'n2 read 1', 'n3 read 2'],
-      'Not linearizable: answers differ from those of a single copy of the data. Still holds: sequential consistency. Reads were up to 19 ms (1 version) old, at n2.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: sequential consistency. Reads were up to 19 ms (1 version) old, at n2.',
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n2 read 2', 'n2 read 1', 'n1 read 2'],
-      'Not linearizable: answers differ from those of a single copy of the data. Still holds: read your writes. Not checked: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, at n2.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: read your writes. Not checked: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, at n2.',
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n1 read 1', 'n2 read 2'],
-      'Not linearizable: answers differ from those of a single copy of the data. Still holds: monotonic reads, monotonic writes, writes follow reads. Reads were up to 9 ms (1 version) old, at n1.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: monotonic reads, monotonic writes, writes follow reads. Reads were up to 9 ms (1 version) old, at n1.',
     ],
     [
       ['n1 write 1', 'n2 read 7'],
-      'Not linearizable: answers differ from those of a single copy of the data. No weaker guarantee holds either.',
+      'Not linearizable: the results differ from those of a single copy of the data. No weaker guarantee holds either.',
     ],
     [
       ['n1 write 1', 'n2 write 1', 'n1 read'],
-      'Not linearizable: answers differ from those of a single copy of the data. What else holds could not be checked, because 1 was written more than once to x.',
+      'Not linearizable: the results differ from those of a single copy of the data. Weaker guarantees could not be checked, because 1 was written more than once to x.',
     ],
   ])('%j', (lines, summary) => {
     expect(report(lines).summary).toBe(summary);
@@ -72,7 +72,7 @@ describe('what a history that is not linearizable still keeps', () => {
       ...Array.from({ length: 120 }, (_, i) => `n${1 + (i % 2)} read ${1 + (i % 2)}`),
     ];
     const { summary, convergence } = report(lines);
-    expect(summary).toContain('At the end nodes still disagreed on x.');
+    expect(summary).toContain('Nodes still disagreed at the end on x.');
     expect(convergence).toEqual({ judged: 1, apart: [{ key: 'x', reads: [240, 242] }] });
   });
 
@@ -97,7 +97,7 @@ describe('what a history that is not linearizable still keeps', () => {
     const all = [...nemesis('start', 0, { grudge }), ...ops, ...nemesis('stop', 1e9, {})];
     const faults = [{ name: 'partition', from: ['start'], to: ['stop'], colour: '' }];
     const found = consistencyReport(History.of(all), { model: 'register', faults }, budget({}));
-    expect(found?.summary).toContain('(1 version) old, at isolated nodes.');
+    expect(found?.summary).toContain('(1 version) old, on isolated nodes.');
     expect(found?.staleReads?.byFault.map(({ fault }) => fault)).toEqual(['partition']);
   });
 });

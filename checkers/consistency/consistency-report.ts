@@ -49,7 +49,7 @@ export function consistencyReport(
   const objects = objectsOf(history, kind, settings);
   if (typeof objects === 'string') {
     return {
-      summary: `Not linearizable: answers differ from those of a single copy of the data. What else holds could not be checked, because ${objects}.`,
+      summary: `Not linearizable: the results differ from those of a single copy of the data. Weaker guarantees could not be checked, because ${objects}.`,
     };
   }
   const { table, reads } = objects;

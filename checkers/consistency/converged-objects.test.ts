@@ -18,13 +18,13 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
   [
     'old reads before the end are no violation',
     'valid',
-    /agree/,
+    /converged/,
     [...add(1), ...reads([], []), ...reads([1], [1])],
   ],
   [
     'nodes that differ at the end',
     'invalid',
-    /disagree.*process 0 has 1 and process 1 does not/,
+    /disagree.*process 0 has 1 but process 1 does not/,
     [...add(1), ...reads([1], [])],
   ],
   [
@@ -39,17 +39,17 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
     /2 had not been added/,
     [...add(1), ...reads([1, 2], [1, 2])],
   ],
-  ['an element that was refused', 'invalid', /refused/, [...add(1), ...refused, ...reads([1, 9], [1, 9])]],
+  ['an element that was refused', 'invalid', /rejected/, [...add(1), ...refused, ...reads([1, 9], [1, 9])]],
   [
     'an unacknowledged element that all nodes have',
     'valid',
-    /agree/,
+    /converged/,
     [invoke(2, 'add', 1), info(2, 'add'), ...reads([1], [1])],
   ],
   [
     'an unacknowledged element that no node has',
     'valid',
-    /agree/,
+    /converged/,
     [invoke(2, 'add', 1), info(2, 'add'), ...reads([], [])],
   ],
   [
@@ -62,7 +62,7 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
   [
     'a partition that was never repaired',
     'unknown',
-    /not repaired/,
+    /not healed/,
     [...add(1), nemesis('start-partition'), ...reads([1], [])],
   ],
   [
@@ -76,7 +76,7 @@ it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]
 });
 
 it.each<[string, 'valid' | 'invalid', RegExp, readonly ScriptedOp[]]>([
-  ['old reads before the end', 'valid', /agree/, [...add(2), ...add(-1), ...reads(0, 2), ...reads(1, 1)]],
+  ['old reads before the end', 'valid', /converged/, [...add(2), ...add(-1), ...reads(0, 2), ...reads(1, 1)]],
   [
     'an add that counts twice',
     'invalid',
@@ -87,7 +87,7 @@ it.each<[string, 'valid' | 'invalid', RegExp, readonly ScriptedOp[]]>([
   [
     'an unacknowledged add that all nodes have',
     'valid',
-    /agree/,
+    /converged/,
     [...add(1), invoke(2, 'add', 5), info(2, 'add'), ...reads(6, 6)],
   ],
   [

@@ -23,8 +23,8 @@ import { faultIsOpen } from './last-fault.ts';
 
 function promise(total: Total): string {
   const silent = total('silentNodes');
-  if (silent === 0) return 'all nodes agree in the end, on everything that was added';
-  return `the final reads agree on everything that was added, but ${counted(silent, 'node')} answered none`;
+  if (silent === 0) return 'all nodes converged on everything that was added';
+  return `the final reads agree on everything that was added, but ${counted(silent, 'node')} did not answer any`;
 }
 
 /** By the model of the objects. */
@@ -47,7 +47,7 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
   },
 };
 
-const afterLastChange = 'the final reads began after the last acknowledged add, and no fault was in force';
+const afterLastChange = 'the final reads began after the last acknowledged add, and no fault was active';
 
 /** The longest time that nodes get to catch up; in shorter histories a tenth of them. */
 const settlingNanos = 1e9;
@@ -55,7 +55,7 @@ const settlingNanos = 1e9;
 /** The last read of each node, if it came after the last change and the last fault. A text says why there is none. */
 function finalReads(object: ObjectOperations): readonly Operation[] | string {
   const { history, operations } = object;
-  if (faultIsOpen(history)) return 'the last fault was not repaired';
+  if (faultIsOpen(history)) return 'the last fault was not healed';
   const changed = operations.reduce(
     (last, operation) => Math.max(last, changedAt(operation)),
     lastNemesisEvent(history),
@@ -160,7 +160,7 @@ function lostElement(object: ObjectOperations, add: Operation, value: Json, read
 function elementApart(add: Operation, value: Json, holder: Operation, lacking: Operation): Anomaly {
   return {
     ...apart,
-    happened: `in the end, ${actor(holder)} has ${valueText(value)} and ${actor(lacking)} does not`,
+    happened: `in the final reads, ${actor(holder)} has ${valueText(value)} but ${actor(lacking)} does not`,
     operations: [add, holder, lacking],
     evidence: { element: value, addedBy: add, fault: 'lost' },
   };
@@ -184,11 +184,11 @@ function analyseCounter(object: ObjectOperations, found: Anomalies): string | un
     if (typeof sum === 'number' && sums.has(sum)) continue;
     const isInGap = typeof sum === 'number' && sum > least && sum < most;
     const range = least === most ? `${least}` : `between ${least} and ${most}`;
-    const but = isInGap ? 'no combination of the adds has that sum' : `the sum of the adds is ${range}`;
+    const but = isInGap ? 'no combination of the adds gives that sum' : `the sum of the adds is ${range}`;
     found.find('impossible', () => ({
       shape: 'impossible-count',
       title: 'wrong sum',
-      happened: `in the end, ${actor(read)} has ${valueText(sum)}, but ${but}`,
+      happened: `in the final reads, ${actor(read)} has ${valueText(sum)}, but ${but}`,
       because: [afterLastChange],
       operations: [read],
       evidence: { found: JSON.stringify(sum), least, most },
@@ -199,7 +199,7 @@ function analyseCounter(object: ObjectOperations, found: Anomalies): string | un
   if (first !== undefined && other !== undefined) {
     found.find('apart', () => ({
       ...apart,
-      happened: `in the end, ${actor(first)} has ${valueText(sumOf(first))} and ${actor(other)} has ${valueText(sumOf(other))}`,
+      happened: `in the final reads, ${actor(first)} has ${valueText(sumOf(first))} but ${actor(other)} has ${valueText(sumOf(other))}`,
       operations: [first, other],
       evidence: { found: JSON.stringify(sumOf(other)), least, most },
     }));

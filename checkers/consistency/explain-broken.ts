@@ -67,7 +67,7 @@ function readingText({ violation, older }: Reading, { table, reads }: Objects): 
   if (older.length === 0) return contradiction;
   const found = older.map((read) => {
     const value = keyText(table.codes.valueOf(table.opValue[read]!));
-    return `operation ${table.invoked[reads.transactionOf[read]!]} read a ${value} that was there before the history`;
+    return `operation ${table.invoked[reads.transactionOf[read]!]} read a ${value} that predates the history`;
   });
   return `if ${list(found)}: ${contradiction}`;
 }

@@ -111,10 +111,10 @@ function explainEdge(
 ): string {
   const nameOf = (place: number): string => `operation ${table.invoked[rows[place]!]}`;
   const [a, b] = [nameOf(from), nameOf(to)];
-  if (edge === PROCESS) return `the client of ${a} called ${b} after it`;
+  if (edge === PROCESS) return `the same client issued ${b} after ${a}`;
   if (about < 0) {
     const reader = shownBy[inOrder.findIndex(([first, second]) => first === from && second === to)]!;
-    return `${nameOf(reader)} read what ${b} added right behind what ${a} added`;
+    return `${nameOf(reader)} saw ${b}'s element directly after ${a}'s`;
   }
   // In the selection, keys are named by their rows.
   const name = table.keyName(selected.keyName(selected.opKey[about]!) as number);
@@ -128,5 +128,5 @@ function explainEdge(
   if (edge === WR) return `${b} read ${value}, which ${a} had written`;
   return edge === RW
     ? `${a} did not see ${value}, which ${b} wrote`
-    : `a client that must have seen the write of ${a} still read ${value}, which ${b} wrote`;
+    : `a client that must have seen the write in ${a} still read ${value}, which ${b} wrote`;
 }

@@ -25,12 +25,12 @@ export const guaranteeNames: Readonly<Record<Guarantee, string>> = {
 };
 
 export const guaranteeMeanings: Readonly<Record<Guarantee, string>> = {
-  sequential: 'All operations fit into one order that keeps the order of each client.',
-  causal: 'What a client has seen, and what that depends on, stays visible to it.',
-  'monotonic-reads': 'A client never reads an older state than before.',
+  sequential: "All operations fit one total order that respects each client's order.",
+  causal: 'Whatever a client has seen stays visible to it, along with its causal dependencies.',
+  'monotonic-reads': 'A client never reads an older state than it has already read.',
   'read-your-writes': 'A client reads its own writes, or newer ones.',
-  'monotonic-writes': 'A client that sees a write also sees the earlier writes of its writer.',
-  'writes-follow-reads': 'A client that sees a write also sees what its writer had read before.',
+  'monotonic-writes': "A client that sees a write also sees that writer's earlier writes.",
+  'writes-follow-reads': 'A client that sees a write also sees what the writer had read before it.',
 };
 
 /** What a checker can require in place of linearizability. */

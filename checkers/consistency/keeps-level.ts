@@ -26,7 +26,7 @@ export function keepsConsistency(
 ): Checker {
   if (level !== 'eventual') return keepsLevel(model, level, settings);
   const analysis = Object.hasOwn(convergedObjects, model) ? convergedObjects[model] : undefined;
-  if (analysis === undefined) throw new TypeError(`a ${model} cannot be checked as eventually consistent`);
+  if (analysis === undefined) throw new TypeError(`a ${model} cannot be checked for eventual consistency`);
   return objectChecker(analysis);
 }
 
@@ -53,7 +53,8 @@ function checkLevel(
   budget: Budget,
 ): CheckResult {
   const kind = objectKind(model);
-  const objects = kind === undefined ? `a ${model} has no such levels` : objectsOf(history, kind, settings);
+  const objects =
+    kind === undefined ? `a ${model} has no weaker consistency levels` : objectsOf(history, kind, settings);
   if (typeof objects === 'string') {
     return {
       validity: 'unknown',
@@ -93,7 +94,7 @@ function checkLevel(
   const isLate = budget.giveUp(0) === 'time';
   return {
     validity: 'unknown',
-    summary: `whether ${guaranteeNames[level]} holds is not decided, because ${reason}`,
+    summary: `could not decide whether ${guaranteeNames[level]} holds, because ${reason}`,
     details,
     ...(isLate ? { lacks: [{ of: 'time' as const }] } : {}),
   };

@@ -38,13 +38,13 @@ export function refusedCall(history: History, kind: ObjectKind): string | undefi
     const value = history.value(index);
     if (!calls.has(f)) return `operation ${index} is a ${f}`;
     if (f === 'cas' && casPair({ f, ...(value === undefined ? {} : { value }) }) === undefined) {
-      return `the cas in operation ${index} has no [from, to]`;
+      return `the cas in operation ${index} has no [from, to] pair`;
     }
     if (f === 'read' && kind !== 'register') {
       const completion = history.partner(index);
       const isOk = completion !== ABSENT && history.type(completion) === 'ok';
       if (isOk && elementsOf(history.value(completion)) === undefined) {
-        return `the read in operation ${index} returned no list`;
+        return `the read in operation ${index} did not return a list`;
       }
     } else if (f !== 'read' && value === undefined) return `the ${f} in operation ${index} has no value`;
   }

@@ -47,14 +47,14 @@ export function objectsOf(
     kind === 'register'
       ? { table: registerTable(history, start), inOrder: [], shownBy: [] }
       : elementTable(history, kind, (start ?? []) as readonly Json[]);
-  if (whole === undefined) return 'the elements are too many';
+  if (whole === undefined) return 'there are too many elements';
   const { repeated, ...known } = withoutRepeatedWrites(whole, kind);
   const { table } = known;
   // Nothing is known to be required of calls whose client is unknown.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
   const doubt =
     repeated ??
-    (areClientsUnknown ? 'the recording does not name the clients (in a column process)' : undefined);
+    (areClientsUnknown ? 'the history does not identify its clients (add a process column)' : undefined);
   return {
     ...known,
     kind,

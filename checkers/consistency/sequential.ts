@@ -24,10 +24,13 @@ export function decideSequential(
   if (certain === 'broken') return { verdict: 'broken' };
   const found = certain === 'late' ? certain : placeReads(sessions, certain, table, reads);
   if (found === 'holds') return { verdict: 'holds' };
-  if (found === 'late') return { verdict: 'unknown', reason: 'the time was up' };
+  if (found === 'late') return { verdict: 'unknown', reason: 'time ran out' };
   const verdict = tryEveryOrder(table, reads, isOver);
   return verdict === 'unknown'
-    ? { verdict, reason: 'the reads leave the order of some writes open, and the likely one does not fit' }
+    ? {
+        verdict,
+        reason: 'the reads do not determine the order of some writes, and the most likely order does not fit',
+      }
     : { verdict };
 }
 

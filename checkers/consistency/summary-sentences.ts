@@ -13,7 +13,7 @@ import { maxVersions } from './stale-reads.ts';
 
 export function summarySentences(report: Omit<ConsistencyReport, 'summary'>): string[] {
   return [
-    'Not linearizable: answers differ from those of a single copy of the data.',
+    'Not linearizable: the results differ from those of a single copy of the data.',
     ...(report.guarantees === undefined ? [] : guaranteeSentences(report.guarantees)),
     ...ageSentences(report),
     ...convergenceSentences(report),
@@ -26,14 +26,14 @@ function guaranteeSentences(verdicts: GuaranteeVerdicts): string[] {
   const holding = strongest(verdicts);
   const unknown = names('unknown');
   if (unknown.length === guarantees.length) {
-    return [`What else holds could not be checked, because ${verdicts.causal.reason ?? 'the time was up'}.`];
+    return [`Weaker guarantees could not be checked, because ${verdicts.causal.reason ?? 'time ran out'}.`];
   }
   return [
     holding.length > 0
       ? `Still holds: ${holding.map((each) => guaranteeNames[each]).join(', ')}.`
       : unknown.length === 0
         ? 'No weaker guarantee holds either.'
-        : `Broken too: ${brokenSessions(verdicts).join(', ')}.`,
+        : `Also violated: ${brokenSessions(verdicts).join(', ')}.`,
     ...(unknown.length === 0 ? [] : [`Not checked: ${unknown.join(', ')}.`]),
   ];
 }
@@ -62,11 +62,11 @@ function ageSentences({ staleReads }: Omit<ConsistencyReport, 'summary'>): strin
   const [only] = byNode.length === 1 ? byNode : [];
   const where =
     atIsolatedNodes === count
-      ? ', at isolated nodes'
+      ? ', on isolated nodes'
       : atIsolatedNodes > count / 2
-        ? ', most of them at isolated nodes'
+        ? ', mostly on isolated nodes'
         : only?.count === count
-          ? `, at ${only.node}`
+          ? `, on ${only.node}`
           : '';
   const distance = `${number} version${versions.max === 1 ? '' : 's'}`;
   const age = ms === undefined ? distance : `${ageText(ms.max)} (${distance})`;
@@ -82,5 +82,5 @@ function convergenceSentences({ convergence }: Omit<ConsistencyReport, 'summary'
   if (convergence === undefined || convergence.apart.length === 0) return [];
   const keys = convergence.apart.flatMap(({ key }) => (key === undefined ? [] : [key]));
   const shown = keys.length > 3 ? [...keys.slice(0, 3), `${keys.length - 3} more`] : keys;
-  return [`At the end nodes still disagreed${shown.length === 0 ? '' : ` on ${list(shown)}`}.`];
+  return [`Nodes still disagreed at the end${shown.length === 0 ? '' : ` on ${list(shown)}`}.`];
 }

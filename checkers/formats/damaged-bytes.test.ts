@@ -135,7 +135,7 @@ describe.each(formats)('invalid values: as %s', (format) => {
     [
       'a million brackets',
       '['.repeat(1_000_000),
-      /nested deeper than 10\d levels|the rest of what began at line 1, column 2/,
+      /nested deeper than 10\d levels|the rest of the form that starts at line 1, column 2/,
     ],
     [
       'a million brackets that are closed',
@@ -161,13 +161,13 @@ describe.each(formats)('invalid values: as %s', (format) => {
 
 it.each(['jsonl', 'json'] as const)('an integer that would lose digits: as %s', (format) => {
   const read = () => parseHistory(ops[format]('9007199254740993'), 'h');
-  expect(read).toThrow(/9007199254740993 would lose digits; allowed: up to 2\^53 - 1/);
+  expect(read).toThrow(/9007199254740993 would lose precision; write integers above 2\^53 - 1/);
 });
 
 it('a name with line breaks does not break the line of the error', () => {
   const text = '[{:type :ok, :process 0, :f "two\\nlines\\u001b[2J", :value 1}]';
   expect(() => parseHistory(text, 'h', { format: 'edn' })).toThrow(
-    /^h:1:\d+: process 0 completes two\\u000alines\\u001b\[2J without an invocation[^\n]*$/,
+    /^h:1:\d+: process 0 completes two\\u000alines\\u001b\[2J without invoking it[^\n]*$/,
   );
 });
 

@@ -55,7 +55,7 @@ describe('a gzip file', () => {
   it('that is cut off gives a partial history', async () => {
     const { history, truncated, notes } = await readHistory([packed.subarray(0, packed.length / 2)], 'h');
     expect(truncated).toBeDefined();
-    expect(notes).toContain('the data end too early: only what is there is checked');
+    expect(notes).toContain('the file is truncated; only the part that remains is checked');
     expect(history.length).toBeGreaterThan(1_000);
     expect(history.length).toBeLessThan(4_000);
   });
@@ -89,10 +89,10 @@ describe('a gzip file', () => {
 });
 
 it.each([
-  ['compressed by zstd; unpack it with zstd -d', [0x28, 0xb5, 0x2f, 0xfd, 1]],
-  ['a ZIP archive or a workbook of a spreadsheet; unpack it, or save the sheet as CSV', [0x50, 0x4b, 3, 4]],
-  ['a tar archive; unpack it with tar xf', [...Buffer.from(`a${'\0'.repeat(256)}ustar\0`)]],
-  ['damaged text in UTF-16; save it as UTF-8', [0xff, 0xfe, 0, 0xdc, 65, 0]],
+  ['compressed with zstd; decompress it with zstd -d', [0x28, 0xb5, 0x2f, 0xfd, 1]],
+  ['a ZIP archive or a spreadsheet workbook; extract it, or save the sheet as CSV', [0x50, 0x4b, 3, 4]],
+  ['a tar archive; extract it with tar xf', [...Buffer.from(`a${'\0'.repeat(256)}ustar\0`)]],
+  ['corrupt UTF-16 text; save it as UTF-8', [0xff, 0xfe, 0, 0xdc, 65, 0]],
 ])('rejects a file that is %s', async (message, bytes) => {
   const read = readHistory([Uint8Array.from(bytes)], 'h');
   await expect(read).rejects.toThrow(HistoryFileError);
@@ -101,7 +101,9 @@ it.each([
 
 it('rejects a binary file as such', async () => {
   const program = Uint8Array.from([0x7f, 0x45, 0x4c, 0x46, 2, 1, 1, 0, 0]);
-  await expect(readHistory([program], 'h')).rejects.toThrow('h:1: a binary file; allowed: a history as text');
+  await expect(readHistory([program], 'h')).rejects.toThrow(
+    'h:1: this is a binary file; expected a text history',
+  );
 });
 
 it('names the place of zero bytes after text', async () => {

@@ -19,23 +19,23 @@ interface Signature {
 
 const gzip = [0x1f, 0x8b];
 const unreadable: readonly Signature[] = [
-  { bytes: [0x28, 0xb5, 0x2f, 0xfd], what: 'compressed by zstd', fix: 'unpack it with zstd -d' },
-  { bytes: [0xfd, 0x37, 0x7a, 0x58, 0x5a], what: 'compressed by xz', fix: 'unpack it with xz -d' },
-  { bytes: [0x42, 0x5a, 0x68, 0x39], what: 'compressed by bzip2', fix: 'unpack it with bzip2 -d' },
+  { bytes: [0x28, 0xb5, 0x2f, 0xfd], what: 'compressed with zstd', fix: 'decompress it with zstd -d' },
+  { bytes: [0xfd, 0x37, 0x7a, 0x58, 0x5a], what: 'compressed with xz', fix: 'decompress it with xz -d' },
+  { bytes: [0x42, 0x5a, 0x68, 0x39], what: 'compressed with bzip2', fix: 'decompress it with bzip2 -d' },
   {
     bytes: [0x50, 0x4b, 0x03, 0x04],
-    what: 'a ZIP archive or a workbook of a spreadsheet',
-    fix: 'unpack it, or save the sheet as CSV',
+    what: 'a ZIP archive or a spreadsheet workbook',
+    fix: 'extract it, or save the sheet as CSV',
   },
-  { bytes: [0xd0, 0xcf, 0x11, 0xe0], what: 'a workbook of a spreadsheet', fix: 'save the sheet as CSV' },
-  { bytes: [0x75, 0x73, 0x74, 0x61, 0x72], at: 257, what: 'a tar archive', fix: 'unpack it with tar xf' },
+  { bytes: [0xd0, 0xcf, 0x11, 0xe0], what: 'a spreadsheet workbook', fix: 'save the sheet as CSV' },
+  { bytes: [0x75, 0x73, 0x74, 0x61, 0x72], at: 257, what: 'a tar archive', fix: 'extract it with tar xf' },
   {
     bytes: [...Buffer.from('JEPSEN\0')],
     what: "in Jepsen's binary format, which Faultline cannot read",
     fix: 'pass the history.edn that Jepsen writes to the same directory when a test ends',
   },
-  { bytes: [0xff, 0xfe, 0, 0], what: 'text in UTF-32', fix: 'save it as UTF-8' },
-  { bytes: [0, 0, 0xfe, 0xff], what: 'text in UTF-32', fix: 'save it as UTF-8' },
+  { bytes: [0xff, 0xfe, 0, 0], what: 'UTF-32 text', fix: 'save it as UTF-8' },
+  { bytes: [0, 0, 0xfe, 0xff], what: 'UTF-32 text', fix: 'save it as UTF-8' },
 ];
 
 export class FileDecoder {
@@ -67,7 +67,7 @@ export class FileDecoder {
       throw new HistoryFileError(
         this.#name,
         1,
-        'a binary file; allowed: a history as text, in JSON, EDN or a table',
+        'this is a binary file; expected a text history in JSON, EDN or a table',
       );
     else yield* whole;
   }
@@ -93,7 +93,7 @@ export class FileDecoder {
       try {
         yield Buffer.from(decoder.decode(chunk, { stream: true }));
       } catch (error) {
-        throw this.#error('is damaged text in UTF-16; save it as UTF-8', error);
+        throw this.#error('is corrupt UTF-16 text; save it as UTF-8', error);
       }
     }
     if (length % 2 === 1) this.isCut = true;

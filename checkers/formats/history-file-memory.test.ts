@@ -26,7 +26,7 @@ it.skipIf(!isCompiled)(
   async () => {
     expect(await inProcess(reading, '--max-old-space-size=24')).toEqual([
       20_000,
-      'HistoryFileError: h: is too large for the memory there is: memory allocation failed: Node.js allows 24 MB of heap (--max-old-space-size)',
+      'HistoryFileError: h: is too large for the available memory: memory allocation failed: Node.js allows 24 MB of heap (--max-old-space-size)',
       20_000,
     ]);
   },
@@ -44,7 +44,7 @@ it.skipIf(!isCompiled)(
   { timeout: 120_000 },
   async () => {
     const refusal =
-      'HistoryFileError: h: is too large for the memory there is: memory allocation failed: Node.js allows 60 MB of heap (--max-old-space-size)';
+      'HistoryFileError: h: is too large for the available memory: memory allocation failed: Node.js allows 60 MB of heap (--max-old-space-size)';
     expect(await inProcess(wide, '--max-old-space-size=60')).toEqual([refusal, refusal, refusal]);
   },
 );
@@ -66,6 +66,6 @@ it('a text that would use up the memory of the machine is rejected', async () =>
   }
   const reading = readHistory(longText(), 'h').finally(() => available.mockRestore());
   await expect(reading).rejects.toThrow(
-    'h: is too large for the memory there is: memory allocation failed: this machine has 100 MB of memory left',
+    'h: is too large for the available memory: memory allocation failed: this machine has 100 MB of memory left',
   );
 });

@@ -33,7 +33,7 @@ it.each([
   [3, 'invalid'],
 ])('with a last read of %i the history is %s', async (last, validity) => {
   const { history, notes } = parseHistory(run(last), 'history.edn');
-  expect(notes).toEqual([expect.stringContaining('all values are taken for pairs [key value]')]);
+  expect(notes).toEqual([expect.stringContaining('all values are treated as [key value] pairs')]);
   expect(new Set([...history].flatMap(({ key }) => key ?? []))).toEqual(new Set(['7', '8']));
   expect((await check(history, casRegister(), budget({ timeMs: 10_000 }))).validity).toBe(validity);
 });

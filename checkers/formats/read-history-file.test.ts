@@ -66,7 +66,7 @@ describe('reading a history', () => {
     const text = [invocation, completion].map((op) => `${op.replace(/,"time":\d+/, '')}\n`).join('');
     const { history, notes } = await readHistoryFile(file('no-times.jsonl', text));
     expect([...history].map(({ time }) => time)).toEqual([0, 0]);
-    expect(notes).toEqual(['no op has a time: the order of lines counts']);
+    expect(notes).toEqual(['no op has a time, so line order is used']);
   });
 
   it('keeps unknown fields, including __proto__, and writes them in the same order', () => {
@@ -115,14 +115,14 @@ describe('a last line that is cut off', () => {
 
   it('is an error if a newline follows, or if there is no other line', () => {
     expect(complaint(`${invocation}\n{"index":1,\n${completion}\n`)).toMatch(
-      /^h\.jsonl:2: the text ends too early/,
+      /^h\.jsonl:2: unexpected end of input/,
     );
-    expect(complaint('{"index":0,"ty')).toMatch(/^h\.jsonl:1:?\d*: not an op in JSON/);
+    expect(complaint('{"index":0,"ty')).toMatch(/^h\.jsonl:1:?\d*: invalid JSON op/);
   });
 
   it('does not hide an error in a complete line', () => {
     expect(complaint(`${invocation}\n{"index":1}`)).toBe(
-      'h.jsonl:2: type is missing; allowed: invoke, ok, fail, info',
+      'h.jsonl:2: type is missing; expected invoke, ok, fail or info',
     );
   });
 });
@@ -132,40 +132,40 @@ describe('a damaged history of a run is rejected with the file, the line, what w
     [
       'text that is not JSON',
       '{"index":1 "type":2}',
-      '2:12: not an op in JSON: found "\\"type\\":2}"; allowed here: "," or "}"',
+      '2:12: invalid JSON op: found "\\"type\\":2}"; expected "," or "}"',
     ],
-    ['no type', line({ type: undefined, index: 1 }), '2: type is missing; allowed: invoke, ok, fail, info'],
+    ['no type', line({ type: undefined, index: 1 }), '2: type is missing; expected invoke, ok, fail or info'],
     [
       'a field twice',
       `${completion.slice(0, -1)},"f":"read"}`,
-      '2:68: not an op in JSON: the name "f" for the second time; each is allowed once',
+      '2:68: invalid JSON op: the name "f" appears twice; duplicates are not allowed',
     ],
     [
       'a completion of another f',
       completion.replace('write', 'read'),
-      '2: process 0 completes read of k, but its open operation 0 is write of k; both ends have the same f and key',
+      '2: process 0 completes read of k, but its pending operation 0 is write of k; an invocation and its completion must have the same f and key',
     ],
     [
       'a value nested too deep',
       line({ index: 1, value: JSON.parse('['.repeat(101) + ']'.repeat(101)) }),
-      '2: value is a value nested deeper than 100 levels; allowed: JSON',
+      '2: value is a value nested deeper than 100 levels; expected JSON',
     ],
     [
       'a missing line',
       completion.replace('"index":1', '"index":3'),
-      ' is damaged or was changed: indices are renumbered from 0; to check it nevertheless, name the file itself and a --model',
+      ' is corrupt or was modified: indices are renumbered from 0; to check it anyway, pass the file itself with --model',
     ],
     [
       'a time that goes back',
       completion.replace('20', '9'),
-      ' is damaged or was changed: 1 time goes back: the order of lines counts; to check it nevertheless, name the file itself and a --model',
+      ' is corrupt or was modified: 1 timestamp goes backward, so line order is used; to check it anyway, pass the file itself with --model',
     ],
   ])('%s', (_, second, message) => {
     expect(complaint(`${invocation}\n${second}\n`)).toBe(`h.jsonl:${message}`);
   });
 
   it('nothing but empty lines', () => {
-    expect(complaint('\n\n')).toBe('h.jsonl: holds no operations; allowed: a history with some');
+    expect(complaint('\n\n')).toBe('h.jsonl: contains no operations');
   });
 
   it('binary data', async () => {
@@ -178,10 +178,10 @@ describe('a damaged history of a run is rejected with the file, the line, what w
   it('a missing file, a directory, and an invalid name', async () => {
     const missing = join(folder, 'missing');
     await expect(readHistoryFile(missing)).rejects.toThrow(
-      `${missing}: no such file; allowed: a history, in JSON lines or a format of Jepsen`,
+      `${missing}: no such file; expected a history in JSON Lines or one of Jepsen's formats`,
     );
     await expect(readHistoryFile(folder)).rejects.toThrow(
-      `${folder}: is a directory; allowed: a history, in JSON lines or a format of Jepsen`,
+      `${folder}: is a directory; expected a history in JSON Lines or one of Jepsen's formats`,
     );
     await expect(readHistoryFile('a\0b')).rejects.toThrow(HistoryFileError);
   });
@@ -209,6 +209,6 @@ describe('formatOp', () => {
     const op = { index: 0, type: 'invoke', process: 0, f: 'write', time: 0 } as const;
     expect(() => formatOp({ ...op, value: Number.NaN })).toThrow(TypeError);
     expect(() => formatOp({ ...op, time: Number.NaN })).toThrow(TypeError);
-    expect(() => formatOp({ ...op, ext: { value: 1 } })).toThrow('ext may not have the field value');
+    expect(() => formatOp({ ...op, ext: { value: 1 } })).toThrow('ext must not have the field value');
   });
 });

@@ -101,7 +101,7 @@ export async function readForConversion(
     return decoder.isCut ? partial(source) : source.end();
   } catch (error) {
     if (!isTooLarge(error)) throw error;
-    const message = `is too large for the memory there is: ${(error as Error).message}`;
+    const message = `is too large for the available memory: ${(error as Error).message}`;
     throw new HistoryFileError(name, undefined, message, { cause: error });
   }
 }
@@ -109,7 +109,7 @@ export async function readForConversion(
 /** The history in the readable part of truncated compressed data. */
 function partial(source: Source): LoadedHistory {
   const loaded = source.end({ isCut: true });
-  const notes = [...loaded.notes, 'the data end too early: only what is there is checked'];
+  const notes = [...loaded.notes, 'the file is truncated; only the part that remains is checked'];
   return { ...loaded, notes, truncated: loaded.truncated ?? { line: loaded.history.length + 1, text: '' } };
 }
 
@@ -126,8 +126,8 @@ export function checkable(recorded: LoadedHistory, name: string, options: ReadOp
   const { strict = false, nullIsValue = false } = options;
   const [damage] = strict ? recorded.notes : [];
   if (damage !== undefined) {
-    const remedy = 'to check it nevertheless, name the file itself and a --model';
-    throw new HistoryFileError(name, undefined, `is damaged or was changed: ${damage}; ${remedy}`);
+    const remedy = 'to check it anyway, pass the file itself with --model';
+    throw new HistoryFileError(name, undefined, `is corrupt or was modified: ${damage}; ${remedy}`);
   }
   const loaded = withoutVersions(
     strict || nullIsValue ? recorded : withoutNullReads(recorded),
@@ -234,7 +234,7 @@ class Source {
       this.#format ??= formatOf(this.#beginning(), true) ?? 'jsonl';
       // Rows may be in any order, so the missing ones may be from any time.
       if (isCut && (this.#format === 'csv' || this.#format === 'sessions'))
-        throw new FormatError('the data end too early, so that rows are missing; copy the file again');
+        throw new FormatError('the file is truncated, so rows are missing; copy it again');
       const format = this.#format;
       if (isLineFormat(format)) {
         const lines = this.#lines ?? this.#openLines(format);
@@ -280,7 +280,7 @@ function isSystemError(error: unknown): error is NodeJS.ErrnoException {
 }
 
 function describeSystemError({ code, message }: NodeJS.ErrnoException): string {
-  if (code === 'ENOENT') return 'no such file; allowed: a history, in JSON lines or a format of Jepsen';
-  if (code === 'EISDIR') return 'is a directory; allowed: a history, in JSON lines or a format of Jepsen';
-  return `cannot be read: ${bare(message)}; allowed: a history, in JSON lines or a format of Jepsen`;
+  if (code === 'ENOENT') return "no such file; expected a history in JSON Lines or one of Jepsen's formats";
+  if (code === 'EISDIR') return "is a directory; expected a history in JSON Lines or one of Jepsen's formats";
+  return `cannot be read: ${bare(message)}; expected a history in JSON Lines or one of Jepsen's formats`;
 }

@@ -50,7 +50,7 @@ describe.each(Object.entries(formats))('%s', (title, write) => {
     );
     expect(ops(loaded).map((op) => (op as unknown[])[0])).toEqual([0, 0, 1, 1, 2, 2]);
     expect(loaded.notes).toContain(
-      'a process goes on after info (line 3), whose operation may still take effect: it is taken for a new one',
+      'a process is reused after an info (line 3), although that operation may still take effect; it is treated as a new process',
     );
     expect(await validity(loaded)).toBe('valid');
   });
@@ -67,7 +67,7 @@ describe.each(Object.entries(formats))('%s', (title, write) => {
       'h',
     );
     expect(loaded.history.partner(0)).toBe(-1);
-    expect(loaded.notes.join()).toContain('a process goes on before its operation has ended (line 2)');
+    expect(loaded.notes.join()).toContain('a process is reused before its operation has completed (line 2)');
     expect(await validity(loaded)).toBe('valid');
   });
 
@@ -82,7 +82,7 @@ describe.each(Object.entries(formats))('%s', (title, write) => {
     expect([history.partner(0), history.partner(1)]).toEqual([2, 3]);
     const reads = rows.map(([process, type]): Row => [process, type, 'read']);
     expect(() => parseHistory(write(reads), 'h')).toThrow(
-      /^h:4.* process 0 completes read without an invocation/,
+      /^h:4.* process 0 completes read without invoking it/,
     );
   });
 
@@ -137,7 +137,7 @@ describe('times', () => {
       'h',
     );
   it.each([
-    ['that go back', ['5', '3', '9'], [5, 5, 9], '1 time goes back'],
+    ['that go back', ['5', '3', '9'], [5, 5, 9], '1 timestamp goes backward'],
     ['since 1970', ['1700000000000000001', '1700000000000000005'], [0, 4], undefined],
     ['in seconds', ['1.5', '2.5'], [0, 0], 'no op has a time'],
     ['that are missing in some ops', ['7', 'null', '9'], [7, 7, 9], '1 op has no time'],
@@ -157,7 +157,7 @@ describe('processes', () => {
     expect(ops(named).map((op) => (op as unknown[])[0])).toEqual([0, 1, 0, 'nemesis']);
     const { history, notes } = parseHistory('{"type":"invoke","f":"read"}\n{"type":"ok","f":"read"}', 'h');
     expect(history.partner(0)).toBe(1);
-    expect(notes).toContain('ops without a process are taken for those of one client');
+    expect(notes).toContain('ops without a process are treated as coming from one client');
   });
 
   it.each(['client', 'thread', 'workerId', 'client-id'])('may be in the field %s', (field) => {
@@ -174,7 +174,9 @@ describe('processes', () => {
   it('must not be missing if calls overlap', () => {
     const text =
       '{"type":"invoke","f":"read"}\n{"type":"invoke","f":"read"}\n{"type":"ok","f":"read","value":1}';
-    expect(() => parseHistory(text, 'h')).toThrow(/^h:2.* process is missing, and two operations are open/);
+    expect(() => parseHistory(text, 'h')).toThrow(
+      /^h:2.* process is missing while two operations are in flight/,
+    );
   });
 });
 
@@ -199,16 +201,16 @@ describe('JSON', () => {
 });
 
 it.each([
-  ['a dict of Python', "{'process': 0, 'type': 'invoke', 'f': 'read'}", 'write json.dumps(op) instead'],
+  ['a dict of Python', "{'process': 0, 'type': 'invoke', 'f': 'read'}", 'use json.dumps(op) instead'],
   [
     'a table of spaces',
     'process f start_ms end_ms\n0 read 1 2',
-    'found process f start_ms end_ms; allowed: ops in JSON',
+    'found process f start_ms end_ms; expected ops in JSON',
   ],
   [
     'a log of another program',
     '2026-03-29 10:00:00 INFO read 3',
-    'found 2026-03-29 10:00:00 INFO read 3; allowed: ops',
+    'found 2026-03-29 10:00:00 INFO read 3; expected ops',
   ],
 ])('%s is rejected with what to write instead', (_, text, due) => {
   expect(() => parseHistory(`${text}\n${text}\n`, 'h')).toThrow(due);

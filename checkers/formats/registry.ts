@@ -29,7 +29,7 @@ export const formats: readonly FormatEntry[] = [
   { name: 'json', title: 'JSON', description: 'one array of objects: histories of elle-cli' },
   {
     name: 'jepsen-log',
-    title: 'a log of Jepsen',
+    title: 'a Jepsen log',
     description: 'lines "PROCESS :TYPE :F VALUE": history.txt and jepsen.log of Jepsen',
   },
   {

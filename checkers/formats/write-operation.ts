@@ -46,7 +46,7 @@ function fieldsOf(op: Op, keyed: boolean, style: CodeStyle): Field[] {
   if (isNemesis && op.type !== 'info') fields.push([marks.type, op.type]);
   if (op.index === 0) fields.push([marks.keyed, keyed]);
   for (const [name, value] of Object.entries(ext)) {
-    if (reserved.has(name)) throw new TypeError(`ext may not have the field ${name}`);
+    if (reserved.has(name)) throw new TypeError(`ext must not have the field ${name}`);
     if (name === marks.process || name === marks.node || (name === marks.error && op.error !== undefined))
       continue;
     fields.push([name === marks.otherFound ? 'found' : name, value]);

@@ -156,13 +156,13 @@ export class ColumnsBuilder {
     const process = this.#lives?.textOf(number) ?? number;
     switch (breach) {
       case 'time goes back':
-        return `time goes back from ${this.lastTime} to ${time}; it may not`;
+        return `time decreases from ${this.lastTime} to ${time}; it must never decrease`;
       case 'open':
-        return `process ${process} invokes ${f} while its operation ${open} is open; a process has one at a time`;
+        return `process ${process} invokes ${f} while its operation ${open} is in flight; a process runs one operation at a time`;
       case 'retired':
-        return `process ${process} goes on after info; its id must be retired`;
+        return `process ${process} is reused after an info; use a new process ID`;
       case 'without invocation':
-        return `process ${process} completes ${f} without an invocation; allowed: one before each completion`;
+        return `process ${process} completes ${f} without invoking it; every completion needs an invocation before it`;
       case 'other call': {
         const [openF, openKey] = [this.#columns.f[open], this.#columns.key[open]].map((number) =>
           this.dictionary.get(number ?? ABSENT),
@@ -183,14 +183,17 @@ export class ColumnsBuilder {
 
   #checkNumbers(index: number, { time, process }: NewOp): void {
     if (!Number.isSafeInteger(time) || time < 0) {
-      throw new HistoryError(index, `time is ${time}; allowed: whole nanoseconds from 0 to 2^53 - 1`);
+      throw new HistoryError(
+        index,
+        `time is ${time}; expected an integer number of nanoseconds from 0 to 2^53 - 1`,
+      );
     }
     const isNamed = this.#lives !== undefined && process !== 'nemesis' && process < NEMESIS;
     if (
       process !== 'nemesis' &&
       !(Number.isInteger(process) && process <= maxProcess && (process >= 0 || isNamed))
     ) {
-      throw new HistoryError(index, `process is ${process}; allowed: an integer from 0, or "nemesis"`);
+      throw new HistoryError(index, `process is ${process}; expected a non-negative integer or "nemesis"`);
     }
   }
 
@@ -230,14 +233,14 @@ export function otherCallText(
   opened: NamedCall,
 ): string {
   const text = ({ f, key }: NamedCall): string => (key === undefined ? f : `${f} of ${key}`);
-  return `process ${process} completes ${text(completed)}, but its open operation ${open} is ${text(opened)}; both ends have the same f and key`;
+  return `process ${process} completes ${text(completed)}, but its pending operation ${open} is ${text(opened)}; an invocation and its completion must have the same f and key`;
 }
 
 /** Throws for fields that a file could not hold. Keeps the order of fields. */
 function copyOfExt(index: number, ext: Ext): Ext {
   const ours = Object.keys(ext).find(isOpField);
   if (ours !== undefined) {
-    throw new HistoryError(index, `ext has a field "${ours}"; allowed: names that are not those of an op`);
+    throw new HistoryError(index, `ext has the field "${ours}"; the names of op fields are reserved`);
   }
   try {
     canonicalJson(ext);
@@ -251,5 +254,5 @@ function copyOfExt(index: number, ext: Ext): Ext {
 function notJson(index: number, field: string, error: unknown): Error {
   if (error instanceof RangeError) return error;
   const reason = error instanceof Error ? error.message : String(error);
-  return new HistoryError(index, `${field} is ${reason}; allowed: JSON`);
+  return new HistoryError(index, `${field} is ${reason}; expected JSON`);
 }

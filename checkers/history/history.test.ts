@@ -102,7 +102,7 @@ describe('a history', () => {
       'value is not a JSON value: NaN',
     );
     expect(() => builder.append({ ...ok(0, 'read'), time: 11 })).toThrow(
-      /completes read, but its open operation 0/,
+      /completes read, but its pending operation 0/,
     );
     expect(builder.append({ ...ok(0, 'write'), time: 11 })).toBe(1);
     expect(builder.build().partner(0)).toBe(1);
@@ -115,7 +115,7 @@ describe('a history', () => {
     ['process is -1', { process: -1 }],
     ['process is 1.5', { process: 1.5 }],
     ['process is 2147483648', { process: 2 ** 31 }],
-    ['ext has a field "time"', { ext: { time: 1 } }],
+    ['ext has the field "time"', { ext: { time: 1 } }],
     ['ext is not a JSON value', { ext: { x: Number.NaN } }],
     ['value is a value nested deeper', { value: JSON.parse(`${'['.repeat(101)}${']'.repeat(101)}`) as Json }],
   ])('rejects an op with the error: %s', (complaint, fields) => {
@@ -270,28 +270,26 @@ describe('the rules of a history', () => {
 
   it('a process has one open operation, and its id is retired after info', () => {
     expect(() => scripted(invoke(0, 'read'), invoke(0, 'read'))).toThrow(
-      'process 0 invokes read while its operation 0 is open; a process has one at a time',
+      'process 0 invokes read while its operation 0 is in flight; a process runs one operation at a time',
     );
     expect(() => scripted(invoke(0, 'read'), info(0, 'read'), invoke(0, 'read'))).toThrow(
-      'process 0 goes on after info; its id must be retired',
+      'process 0 is reused after an info; use a new process ID',
     );
-    expect(() => scripted(invoke(0, 'read'), info(0, 'read'), ok(0, 'read'))).toThrow(
-      /without an invocation/,
-    );
-    expect(() => scripted(ok(0, 'read'))).toThrow(/without an invocation/);
+    expect(() => scripted(invoke(0, 'read'), info(0, 'read'), ok(0, 'read'))).toThrow(/without invoking it/);
+    expect(() => scripted(ok(0, 'read'))).toThrow(/without invoking it/);
     expect(scripted(invoke(0, 'read'), info(0, 'read'), ...done(10, 'read')).length).toBe(4);
   });
 
   it('both ends of an operation have the same f and key', () => {
     const keyed = (op: ScriptedOp, key: string): ScriptedOp => ({ ...op, key });
     expect(() => scripted(keyed(invoke(0, 'read'), 'a'), keyed(ok(0, 'read'), 'b'))).toThrow(
-      'process 0 completes read of b, but its open operation 0 is read of a; both ends have the same f and key',
+      'process 0 completes read of b, but its pending operation 0 is read of a; an invocation and its completion must have the same f and key',
     );
   });
 
   it('times come from a monotonic clock, so a decreasing one is rejected', () => {
     expect(() => scripted({ ...invoke(0, 'read'), time: 5 }, { ...ok(0, 'read'), time: 4 })).toThrow(
-      'time goes back from 5 to 4; it may not',
+      'time decreases from 5 to 4; it must never decrease',
     );
   });
 

@@ -24,8 +24,8 @@ export function splitKeys(history: History): History {
   for (let index = 0; index < key.length; index++) {
     if (process[index] === NEMESIS) continue;
     if (key[index] !== ABSENT) {
-      const found = `it has the key ${bare(history.key(index) ?? '')} beside its value`;
-      throw new HistoryError(index, `${found}; allowed: pairs [key value] alone`);
+      const found = `it has the key ${bare(history.key(index) ?? '')} in addition to its value`;
+      throw new HistoryError(index, `${found}; expected only a [key value] pair`);
     }
     const first = dictionary.member(value[index]!, 0);
     const name = first === NO_PAIR ? ABSENT : keys.of(first);
@@ -54,7 +54,7 @@ function innerValue(dictionary: Dictionary, number: number): number {
 function noPair(history: History, index: number): HistoryError {
   const value = history.value(index);
   const found = value === undefined ? 'nil' : bare(JSON.stringify(value));
-  return new HistoryError(index, `value is ${found}; allowed in a history of many keys: a pair [key value]`);
+  return new HistoryError(index, `value is ${found}; a multi-key history needs [key value] pairs`);
 }
 
 function otherKey(history: History, index: number, name: number, called: number): HistoryError {

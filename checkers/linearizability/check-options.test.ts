@@ -35,7 +35,7 @@ describe('the algorithm option', () => {
     expect(names).toContain('search');
     expect(await check(repeated, register(), unlimited, { algorithm })).toEqual({
       validity: 'unknown',
-      summary: `undecided: no algorithm ${algorithm} for a register; allowed: ${names.join(', ')}`,
+      summary: `undecided: there is no ${algorithm} algorithm for a register; allowed: ${names.join(', ')}`,
       lacks: [{ of: 'algorithm' }],
     });
   });
@@ -88,7 +88,7 @@ describe('the summary after the budget ran out', () => {
     const result = await check(hard, casRegister(), greedy);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'undecided: key k: ran into a limit of memory (Array buffer allocation failed)',
+      summary: 'undecided: key k: hit a memory limit (Array buffer allocation failed)',
     });
   });
 });

@@ -83,6 +83,6 @@ export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
     return checked(decideKey(subhistory, { budget, configurations }, chosen));
   } catch (error) {
     if (!isTooLarge(error)) throw error;
-    return undecided('memory', `ran into a limit of memory (${(error as Error).message})`);
+    return undecided('memory', `hit a memory limit (${(error as Error).message})`);
   }
 }

@@ -111,7 +111,7 @@ describe('golden histories', () => {
     );
     expect(silent.validity).toBe('valid');
     const strict = await counterexample('0 invoke cas [0,1]\n0 fail cas [0,1] found 0', casRegister(0));
-    expect(strict.sentence).toMatch(/^impossible answer: process 0 failed the cas from 0 to 1/u);
+    expect(strict.sentence).toMatch(/^impossible result: process 0 failed the cas from 0 to 1/u);
   });
 
   it('if a read observed an unfinished write, later reads must observe it too', async () => {
@@ -233,7 +233,7 @@ describe('validity', () => {
     const result = await compose({ linearizable: linearizable({ model: broken }) }).check(good, unlimited);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'the checker linearizable broke: Error: no such state',
+      summary: 'the linearizable checker crashed: Error: no such state',
     });
   });
 
@@ -241,7 +241,7 @@ describe('validity', () => {
     const result = await runCheck('0 invoke cas [0,1]\n0 ok cas [0,1]', register());
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'cannot be checked: operation 0 is cas, but a register has read and write only',
+      summary: 'cannot be checked: operation 0 is cas, but a register supports only read and write',
     });
   });
 
@@ -392,7 +392,7 @@ describe('keys', () => {
     const parts = Object.fromEntries(Array.from({ length: 7 }, (_, i) => [`k${i}`, bad]));
     const result = await check(joined(parts), casRegister(), unlimited);
     expect(result.counterexamples).toHaveLength(5);
-    expect(result.summary).toMatch(/\(and 6 more keys with wrong answers\)$/u);
+    expect(result.summary).toMatch(/\(and 6 more keys with violations\)$/u);
     expect(result.details).toMatchObject({ keys: { total: 7, invalid: 7 } });
   });
 

@@ -63,7 +63,7 @@ export class KeyQueue<State> {
         this.#open.push({ subhistory, effort: effort * NEXT_TRY, ms, configurations });
         return;
       }
-      why = `${this.algorithm} alone comes to no decision`;
+      why = `${this.algorithm} alone cannot decide`;
     }
     const verdict = { subhistory, decision, algorithm, bytes, ms, configurations, why };
     this.verdicts.push(verdict);

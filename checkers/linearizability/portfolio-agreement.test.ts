@@ -30,7 +30,7 @@ function verdictsOn(model: Model<unknown>, operations: readonly Operation[]): Ma
       if (decision.validity === 'unknown') continue;
       const name = one === model ? algorithm.name : `${algorithm.name} without moves`;
       const fault = decision.validity === 'valid' ? findOrderError(subhistory, decision.order) : undefined;
-      if (fault !== undefined) throw new Error(`${name} gave a wrong order: ${fault}`);
+      if (fault !== undefined) throw new Error(`${name} produced an invalid order: ${fault}`);
       verdicts.set(name, decision.validity);
     }
   }

@@ -54,13 +54,13 @@ describe('the portfolio', () => {
   });
 
   it.each([
-    ['the other way round', [1, 0], 'first gave a wrong order: operation 2 is not legal'],
+    ['the other way round', [1, 0], 'first produced an invalid order: operation 2 is not legal'],
     [
       'with something left out',
       [0],
-      'first gave a wrong order: operation 2 completed but is not in the order',
+      'first produced an invalid order: operation 2 completed but is not in the order',
     ],
-    ['with something else', [0, 1, 2], 'first gave a wrong order: row 2 is not in the subhistory'],
+    ['with something else', [0, 1, 2], 'first produced an invalid order: row 2 is not in the subhistory'],
   ])('rejects an order that is wrong: %s', (_, order, message) => {
     const wrong = saying('first', { validity: 'valid', order, configurations: 0 });
     expect(() => decideKey(good, limits, [wrong])).toThrow(message);

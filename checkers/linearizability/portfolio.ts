@@ -52,7 +52,7 @@ export function decideKey<State>(
   if (keyResult.decision.validity === 'valid') {
     const { order } = keyResult.decision;
     const fault = findOrderError(subhistory, order);
-    if (fault !== undefined) throw new Error(`${keyResult.algorithm} gave a wrong order: ${fault}`);
+    if (fault !== undefined) throw new Error(`${keyResult.algorithm} produced an invalid order: ${fault}`);
   }
   return keyResult;
 }

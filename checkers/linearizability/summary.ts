@@ -65,7 +65,7 @@ function sentence(validity: Validity, checked: Checked): string {
       const [first] = counterexamples;
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;
       const more = [
-        ...(bad.length > 1 ? [`${counted(bad.length - 1, 'more key')} with wrong answers`] : []),
+        ...(bad.length > 1 ? [`${counted(bad.length - 1, 'more key')} with violations`] : []),
         ...(open > 0 ? [`${counted(open, 'key')} undecided`] : []),
       ];
       const others = more.length === 0 ? '' : ` (and ${list(more)})`;

@@ -22,11 +22,11 @@ export function findOrderError<State>(
     if (isPlaced[row] === 1) return `operation ${subhistory.operation(row).id} is placed twice`;
     isPlaced[row] = 1;
     if (replay.completedAt(row) < latest) {
-      return `operation ${subhistory.operation(row).id} is placed after one that was invoked when it had completed`;
+      return `operation ${subhistory.operation(row).id} is placed after one that was invoked only after it had completed`;
     }
     const invoked = replay.invokedAt(row);
     if (invoked > latest) latest = invoked;
-    if (!replay.step(row)) return `operation ${subhistory.operation(row).id} is not legal at its place`;
+    if (!replay.step(row)) return `operation ${subhistory.operation(row).id} is not legal at its position`;
   }
   for (let row = 0; row < size; row++) {
     if (isPlaced[row] === 1 || replay.completedAt(row) === Infinity) continue;

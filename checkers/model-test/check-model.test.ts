@@ -132,7 +132,7 @@ describe('checkModel', () => {
   it('gives the same result for the same seed, and rejects calls that the model refuses', () => {
     const bad = { ...register, move: () => ({}) };
     expect(checkModel(bad, { ...trial, seed: 5 })).toEqual(checkModel(bad, { ...trial, seed: 5 }));
-    expect(() => checkModel(register, { calls: [{ f: 'push' }] })).toThrow('the model refuses {"f":"push"}');
+    expect(() => checkModel(register, { calls: [{ f: 'push' }] })).toThrow('the model rejects {"f":"push"}');
     expect(() => checkModel(register, { calls: [] })).toThrow('no calls to try');
   });
 });

@@ -58,7 +58,7 @@ export function checkModel<State>(original: Model<State>, trial: ModelTrial): Mo
   const { calls, results, seed = 1, cases = 200 } = trial;
   const refused = calls.find((call) => original.refuses?.(call) !== undefined);
   if (calls.length === 0) throw new RangeError('no calls to try');
-  if (refused !== undefined) throw new RangeError(`the model refuses ${canonicalJson({ ...refused })}`);
+  if (refused !== undefined) throw new RangeError(`the model rejects ${canonicalJson({ ...refused })}`);
   const random = randomNumbers(seed);
   const actions = calls.flatMap((call): Done[] => [
     { call },
@@ -161,7 +161,7 @@ function tryFromAnyState<State>(model: Model<State>, taken: readonly Done[], fin
         const after = before.length === 0 ? '' : ` after ${before.join(', ')}`;
         return find(
           'any state refuses',
-          `fromAnyState refuses ${text(action)}${after}, which some state allows`,
+          `fromAnyState rejects ${text(action)}${after}, which some state allows`,
         );
       }
       state = step.state;
@@ -182,9 +182,9 @@ function tryAction<State>(
   const after = outcome(model, first);
   const outcomeOf = (other: State): string => outcome(model, model.step(other, call, result));
   if (look(model, state) !== before)
-    return find('changes its argument', `${text(action)} changed the state ${before} that it was given`);
+    return find('changes its argument', `${text(action)} mutated the state ${before} that it was given`);
   if (outcomeOf(state) !== after)
-    return find('not deterministic', `${text(action)} after ${before} was answered in two ways`);
+    return find('not deterministic', `${text(action)} after ${before} gave two different results`);
   if (result === undefined && !first.ok)
     find('not total', `${text(action)} is not accepted after ${before}, though its outcome is unknown`);
   if (!first.ok) first.why();
@@ -198,7 +198,7 @@ function tryAction<State>(
   if (model.isObserver(call, result) && first.ok && after !== stateName(model, state))
     find(
       'observer changes',
-      `${text(action)} is called an observer, but makes ${look(model, first.state)} of ${before}`,
+      `${text(action)} is declared an observer, but changes ${before} to ${look(model, first.state)}`,
     );
   if (!agreesWithMove(model, state, action, first))
     find('move disagrees', `the move of ${text(action)} disagrees with its step after ${before}`);
@@ -247,8 +247,8 @@ function tryPairs<State>(
       const state = states.find((one) => both(one, a, b) !== both(one, b, a));
       if (state === undefined) continue;
       const pair = `${text(a)} and ${text(b)} after ${look(model, state)}`;
-      if (apart) find('parts overlap', `the order matters of calls that share no part: ${pair}`);
-      if (hinted) find('commutes wrongly', `the order matters of calls that commute: ${pair}`);
+      if (apart) find('parts overlap', `order matters for calls that share no part: ${pair}`);
+      if (hinted) find('commutes wrongly', `order matters for calls that are declared to commute: ${pair}`);
     }
   }
 }

@@ -218,7 +218,7 @@ const bad: [string, Line[], string, Json?][] = [
       ['acquire', 'x'],
       ['acquire', 'y'],
     ],
-    'it acquired what was held by "x"',
+    'it acquired a lock that was held by "x"',
   ],
   [
     'mutex',
@@ -226,9 +226,9 @@ const bad: [string, Line[], string, Json?][] = [
       ['acquire', 'x'],
       ['release', 'y'],
     ],
-    'it released what was held by "x"',
+    'it released a lock that was held by "x"',
   ],
-  ['mutex', [['release', undefined]], 'it released what was free'],
+  ['mutex', [['release', undefined]], 'it released a lock that was free'],
   [
     'fenced-lock',
     [
@@ -238,7 +238,7 @@ const bad: [string, Line[], string, Json?][] = [
     ],
     'it got the token 3 after 3',
   ],
-  ['fenced-lock', [['acquire', 'x', 'y']], 'its token "y" is no integer'],
+  ['fenced-lock', [['acquire', 'x', 'y']], 'its token "y" is not an integer'],
   [
     'counter',
     [
@@ -297,14 +297,18 @@ describe('the models', () => {
     [
       'versioned-register',
       3,
-      'a versioned-register cannot start from 3; allowed: [version, value], the version an integer from 0',
+      'a versioned-register cannot start from 3; expected [version, value], where the version is a non-negative integer',
     ],
-    ['map', [1], 'a map cannot start from [1]; allowed: an object of keys and values'],
-    ['mutex', 'x', 'a mutex cannot start from "x"; allowed: nothing, since it is free at first'],
-    ['fenced-lock', 1, 'a fenced-lock cannot start from 1; allowed: nothing, since it is free at first'],
-    ['counter', 1.5, 'a counter cannot start from 1.5; allowed: an integer'],
-    ['set', 1, 'a set cannot start from 1; allowed: a list of values'],
-    ['queue', {}, 'a queue cannot start from {}; allowed: a list of values'],
+    ['map', [1], 'a map cannot start from [1]; expected an object of keys and values'],
+    ['mutex', 'x', 'a mutex cannot start from "x"; expected no initial value, since a lock starts out free'],
+    [
+      'fenced-lock',
+      1,
+      'a fenced-lock cannot start from 1; expected no initial value, since a lock starts out free',
+    ],
+    ['counter', 1.5, 'a counter cannot start from 1.5; expected an integer'],
+    ['set', 1, 'a set cannot start from 1; expected a list of values'],
+    ['queue', {}, 'a queue cannot start from {}; expected a list of values'],
   ] as [string, Json, string][])('%s does not start from %j', (name, initial, why) => {
     expect(() => modelNamed(name)?.make(initial)).toThrow(new InitialValueError(why));
   });
@@ -315,11 +319,11 @@ describe('the models', () => {
     ['map', { f: 'read', value: [null] }, 'a read needs a list of keys'],
     ['map', { f: 'write', value: {} }, 'a write needs an object of keys and values'],
     ['map', { f: 'cas', value: { a: 1 } }, 'a cas needs an object of keys and pairs [from, to]'],
-    ['mutex', { f: 'lock' }, 'a mutex has acquire and release only'],
+    ['mutex', { f: 'lock' }, 'a mutex supports only acquire and release'],
     ['counter', { f: 'add', value: 0.5 }, 'an add needs an integer'],
     ['set', { f: 'contains' }, 'a contains needs a value'],
     ['queue', { f: 'enqueue' }, 'an enqueue needs a value'],
-    ['stack', { f: 'peek' }, 'a stack has push and pop only'],
+    ['stack', { f: 'peek' }, 'a stack supports only push and pop'],
     ['list', { f: 'append' }, 'an append needs a value'],
   ] as const)('%s refuses %j', (name, call, why) => {
     expect(modelNamed(name)?.make().refuses?.(call)).toBe(why);

@@ -159,7 +159,7 @@ function repeated<State>(input: ExplanationInput<State>): Explanation | undefine
       shape: 'appended-twice',
       title: 'duplicated element',
       happened: `${acted(read)}, in which ${valueText(value)} appears more than once`,
-      because: ['a set has each element once'],
+      because: ['a set contains each element only once'],
     };
   }
   return undefined;
@@ -200,7 +200,7 @@ function readsDisagree<State>(
         shape: 'reads-disagree',
         title: 'reads contradict each other',
         happened: `${acted(one)} and ${acted(other)}, but ${reason}`,
-        because: [`${noun(one)} and ${noun(other)} each need to come before the other`],
+        because: [`${noun(one)} and ${noun(other)} would each have to come before the other`],
       };
     }
   }
@@ -221,7 +221,7 @@ function appendedTwice<State>(input: ExplanationInput<State>): Explanation | und
         shape: 'appended-twice',
         title: 'append took effect twice',
         happened: `${acted(read)} with ${valueText(value)} in it ${often(times)}, though it had been appended only ${often(appends.length)}`,
-        because: [`an append puts its value into the list once, and only ${numbered(appends)} had begun`],
+        because: [`an append adds its value to the list once, and only ${numbered(appends)} had begun`],
       };
     }
   }

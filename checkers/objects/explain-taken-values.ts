@@ -32,7 +32,7 @@ const queueCalls: Calls = {
   verbs: ['enqueued', 'dequeued'],
   rule: 'had been enqueued first',
 };
-const stackCalls: Calls = { put: 'push', take: 'pop', verbs: ['pushed', 'popped'], rule: 'lay on top of it' };
+const stackCalls: Calls = { put: 'push', take: 'pop', verbs: ['pushed', 'popped'], rule: 'was on top of it' };
 
 export function explainQueue<State>(input: ExplanationInput<State>): Explanation | undefined {
   return explainTaken(input, queueCalls);
@@ -93,7 +93,7 @@ function neverTaken<State>(
     shape: 'lost-element',
     title: 'lost value',
     happened: `${acted(empty)} and missed ${confirmed(input, put, empty)}`,
-    because: [`no ${calls.take} has ever returned ${valueText(put.call.value)}`],
+    because: [`no ${calls.take} ever returned ${valueText(put.call.value)}`],
   };
 }
 
@@ -153,7 +153,7 @@ function outOfOrder<State>(input: ExplanationInput<State>, calls: Calls): Explan
         shape: 'out-of-order',
         title: 'out of order',
         happened: `${acted(wrong)} before ${value}, though ${value} ${calls.rule}`,
-        because: [`${callNoun(first)} comes before ${callNoun(second)}, so ${value} was due first`],
+        because: [`${callNoun(first)} comes before ${callNoun(second)}, so ${value} had to be removed first`],
       };
     }
   }

@@ -87,7 +87,7 @@ describe('violations', () => {
     ],
     [
       'set',
-      'failed add took effect: n2 read [1], but 1 had been refused by n1',
+      'failed add took effect: n2 read [1], but 1 had been rejected by n1',
       [
         [0, 5, 'add', 1, fail],
         [10, 15, 'read', undefined, [1]],
@@ -139,7 +139,7 @@ describe('violations', () => {
     ],
     [
       'fencing',
-      'write of a stale holder accepted: n3 accepted a write with token 4, though 10 ms earlier n2 had accepted one with token 5',
+      'write accepted from a stale lock holder: n3 accepted a write with token 4, though 10 ms earlier n2 had accepted one with token 5',
       [
         [0, 5, 'acquire', 'a', 4],
         [6, 10, 'put', 5],
@@ -148,7 +148,7 @@ describe('violations', () => {
     ],
     [
       'fencing',
-      'fencing token that does not grow: n2 gave token 4, though 1 ms earlier n1 had given 4',
+      'fencing token did not increase: n2 issued token 4, though 1 ms earlier n1 had issued 4',
       [
         [0, 5, 'acquire', 'a', 4],
         [6, 10, 'acquire', 'b', 4],
@@ -157,7 +157,7 @@ describe('violations', () => {
     ],
     [
       'bank',
-      'wrong total: n3 read a total of 95, and the total of all accounts is 100 (the most frequent total)',
+      'wrong total: n3 read a total of 95, but all accounts should add up to 100 (the most frequent total)',
       [
         [0, 5, 'read', undefined, { a: 50, b: 50 }],
         [0, 5, 'read', undefined, { a: 45, b: 55 }],
@@ -186,7 +186,7 @@ describe('violations', () => {
     ],
     [
       'log',
-      'wrong committed offset: n4 found offset 2 committed, though clients had committed at most 0',
+      'wrong committed offset: n4 found committed offset 2, though clients had committed at most 0',
       [
         [0, 5, 'send', 'a', 0],
         [6, 9, 'poll', 0, [[0, 'a']]],
@@ -341,7 +341,7 @@ describe('valid histories', () => {
   it.each<[ObjectCheckerName, Call[], string]>([
     ['set', [[0, 5, 'add', 1]], 'no read succeeded'],
     ['queue', [[0, 5, 'enqueue', 1]], 'no dequeue succeeded'],
-    ['ids', [[0, 5, 'generate', undefined, fail]], 'no id was generated'],
+    ['ids', [[0, 5, 'generate', undefined, fail]], 'no ID was generated'],
   ])('%s: a history without observations is not valid', async (checker, calls, why) => {
     expect(await check(checker, calls)).toMatchObject({
       validity: 'unknown',

@@ -98,7 +98,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     stack,
     '1: push 1\n1: push 2\n2: pop -> 1\n3: pop -> 2',
     'out-of-order',
-    'out of order: process 2 popped 1 before 2, though 2 lay on top of it',
+    'out of order: process 2 popped 1 before 2, though 2 was on top of it',
   ],
   [
     'stack: empty while something was there',
@@ -203,7 +203,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     mutex,
     '1: acquire "a"\n2: release "b"',
     'released-by-another',
-    'lock released by another than its holder: process 2 released the lock as "b", though process 1 had acquired it earlier',
+    'lock released by a non-holder: process 2 released the lock as "b", though process 1 had acquired it earlier',
   ],
   [
     'mutex: released though free',
@@ -217,7 +217,7 @@ const cases: readonly (readonly [string, () => Model<unknown>, string, string, s
     fencedLock,
     '1: acquire -> 4\n1: release\n2: acquire -> 3',
     'token-went-back',
-    'fencing token went back: process 2 acquired the lock and got 3, though earlier process 1 had got 4',
+    'fencing token went backward: process 2 acquired the lock and got 3, though earlier process 1 had received 4',
   ],
   [
     'list: reads that contradict each other',

@@ -11,7 +11,7 @@ export class InitialValueError extends Error {
 
 /** `allowed` is a noun phrase such as `an integer`. */
 export function refuseInitial(model: string, initial: Json, allowed: string): InitialValueError {
-  return new InitialValueError(`a ${model} cannot start from ${canonicalJson(initial)}; allowed: ${allowed}`);
+  return new InitialValueError(`a ${model} cannot start from ${canonicalJson(initial)}; expected ${allowed}`);
 }
 
 /** Whether an object whose initial content is a list of values is empty at first. */
@@ -46,7 +46,7 @@ export function allowedCalls(
   const all = names.length === 1 ? names[0] : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
   return (call, answer) => {
     const { f } = call;
-    if (!Object.hasOwn(calls, f)) return `a ${model} has ${all} only`;
+    if (!Object.hasOwn(calls, f)) return `a ${model} supports only ${all}`;
     const needed = calls[f];
     if (needed !== undefined && !hasIt(call)) return `${withArticle(f)} needs ${needed}`;
     const form = Object.hasOwn(answers, f) ? answers[f] : undefined;

@@ -134,14 +134,18 @@ export class OnlineChecker<State> implements LiveChecker {
     if (cut !== undefined) {
       const operations = suffix(this.#model, history.operations(), cut);
       if (isBadWithin(this.#model, limits)(operations, 'any'))
-        this.#end('invalid', `no valid order${on(key)}, whatever the state before the last operations`, key);
+        this.#end(
+          'invalid',
+          `no valid order${on(key)} for the latest operations, from any starting state`,
+          key,
+        );
       return;
     }
     const whole = partition(history, this.#model);
     for (const subhistory of 'refusal' in whole ? [] : whole.subhistories) {
       const { decision } = decideKey(subhistory, limits);
       if (decision.validity === 'unknown')
-        this.#verdict = verdictOf('unknown', `checking${on(key)} takes too long while the run goes on`, key);
+        this.#verdict = verdictOf('unknown', `checking${on(key)} is too slow to keep up with the run`, key);
       if (decision.validity !== 'invalid') continue;
       const shrunk = shrink(subhistory, decision, budget({ timeMs: SHRINK_MS }));
       const { model, size } = subhistory;
@@ -174,8 +178,7 @@ export class OnlineChecker<State> implements LiveChecker {
         this.#size += watched.ops.length;
       }
     }
-    if (this.#size > 10 * kept)
-      this.#end('unknown', 'too many operations to be checked while the run goes on');
+    if (this.#size > 10 * kept) this.#end('unknown', 'too many operations to check during the run');
   }
 
   #end(...verdict: Parameters<typeof verdictOf>): void {

@@ -43,7 +43,7 @@ export class OnlineTransactions implements LiveChecker {
   #check(): void {
     this.#checked = this.#size;
     if (this.#size > maxOps) {
-      const sentence = 'too many transactions to be checked while the run goes on';
+      const sentence = 'too many transactions to check during the run';
       this.#verdict = { validity: 'unknown', sentence };
       return;
     }

@@ -96,7 +96,7 @@ function nameOf(name: Json | undefined): MicroOperation['name'] | undefined {
   return Object.hasOwn(names, plain) ? names[plain] : undefined;
 }
 
-const allowed = 'allowed: a list of ["r", key, result], ["append", key, element] or ["w", key, value]';
+const allowed = 'expected a list of ["r", key, result], ["append", key, element] or ["w", key, value]';
 
 /** Without the colon that names have in EDN and in memory. */
 function operationText(item: Json): string {

@@ -75,7 +75,7 @@ function addOperation(
   const type = dataTypeOf(operation);
   if (type !== undefined && type !== table.dataType) {
     const found = name === 'r' ? `reads a value of ${type}` : `has ${name === 'w' ? 'a write' : 'an append'}`;
-    throw new TransactionError(event, `it ${found}, but the history is one of ${table.dataType}`);
+    throw new TransactionError(event, `it ${found}, but the history uses ${table.dataType}`);
   }
   const row = table.keyRow(key);
   if (name !== 'r') table.addOp(1, row, table.codes.of(value));

@@ -48,7 +48,7 @@ it('names the strongest level that holds and the weakest that is broken', async 
   expect(result.summary).toBe(
     'write skew (G2-item): T1 read x without the 1 that T2 appended, but T2 read y without the 1 that T1 appended; ' +
       'not strict serializable; ' +
-      'strongest level that holds is strong snapshot isolation, weakest that is broken is repeatable read',
+      'strongest level that holds is strong snapshot isolation, weakest violated is repeatable read',
   );
 });
 
@@ -61,7 +61,7 @@ it('says that only sessions break a level that a stronger one implies', async ()
   const summaryAt = async (consistency?: 'read-atomic') =>
     (await transactional({ consistency }).check(History.of(ops), budget({}))).summary;
   expect(await summaryAt()).toMatch(
-    /strongest level that holds is serializable, weakest that is broken is strong session snapshot isolation$/u,
+    /strongest level that holds is serializable, weakest violated is strong session snapshot isolation$/u,
   );
   expect(await summaryAt('read-atomic')).toMatch(/; not read atomic within sessions; /u);
 });
@@ -72,7 +72,7 @@ it('names the key of a lost update', async () => {
     ['w', 'balance', value],
   ]);
   expect((await check(transactions, { concurrent: true })).summary).toContain(
-    'lost update (G2-item), in which T1 changed balance without having seen the change of T2',
+    "lost update (G2-item), in which T1 changed balance without seeing T2's change",
   );
 });
 

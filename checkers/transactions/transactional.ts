@@ -101,7 +101,7 @@ export function checkWithoutClients(
   return {
     ...analysis,
     verdicts,
-    ...(isLost ? { reason: 'the recording does not name the clients (in a column process)' } : {}),
+    ...(isLost ? { reason: 'the history does not identify its clients (add a process column)' } : {}),
   };
 }
 
@@ -138,7 +138,7 @@ function repeatedWriteText(table: TransactionTable, writers: Writers, write: num
   const name = keyName(table.keyName(key));
   return (
     `operations ${first} and ${second} both write ${keyText(table.codes.valueOf(value))} to ${name}; ` +
-    `each value may be written once to a key, so ${name} was left out`
+    `each value may be written to a key only once, so ${name} was excluded`
   );
 }
 
@@ -184,7 +184,7 @@ export function resultOf(
   if (verdict === 'unknown') {
     return {
       validity: 'unknown',
-      summary: `whether the transactions are ${adjectives[level]} is not decided${reason === undefined ? '' : `: ${reason}`}${inBrackets(others)}`,
+      summary: `could not decide whether the transactions are ${adjectives[level]}${reason === undefined ? '' : `: ${reason}`}${inBrackets(others)}`,
       details,
       ...(analysis.isOutOfTime === true && { lacks: [{ of: 'time' }] }),
     };
@@ -214,7 +214,7 @@ function otherLevels(verdicts: LevelVerdicts, level: Level): string | undefined 
     some.length === 0 ? [] : [`${some.length === 1 ? one : several} ${list(some.map(levelText))}`];
   const parts = [
     ...part(strongest, 'strongest level that holds is', 'strongest levels that hold are'),
-    ...part(broken, 'weakest that is broken is', 'weakest that are broken are'),
+    ...part(broken, 'weakest violated is', 'weakest violated are'),
   ];
   return parts.length === 0 ? undefined : parts.join(', ');
 }

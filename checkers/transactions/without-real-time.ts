@@ -24,6 +24,6 @@ export function strongestLevel({ hasRealTime }: TransactionTable): Level {
 export function withoutRealTime(analysis: IsolationAnalysis): IsolationAnalysis {
   const verdicts = new LevelVerdicts();
   for (const level of levels) if (!timedLevels.has(level)) verdicts.set(level, analysis.verdicts.get(level));
-  const reason = 'the history has the order of each session, but not that of real time';
+  const reason = 'the history has session order but no real-time order';
   return { ...analysis, verdicts, reason: analysis.reason ?? reason };
 }

@@ -9,13 +9,13 @@ const appends: Line = ['txn', [['append', 1, 1]], [['append', 1, 1]]];
 
 it.each<[flags: string, lines: Line[], expected: RegExp]>([
   ['--workload bank --initial 10', [read([12, 9, 9])], /^VALID/],
-  ['--workload bank --initial 10', [read([12, 9, 10])], /^INVALID.* is 30 \(3 accounts of 10\)/],
+  ['--workload bank --initial 10', [read([12, 9, 10])], /^INVALID.* add up to 30 \(3 accounts of 10\)/],
   [
     '--workload bank --initial 10',
     [['transfer', { from: 'a', to: 'b', amount: 10 }], read({ b: 20 })],
     /^VALID/,
   ],
-  ['--workload bank --initial {"a":7}', [read({ a: 3, b: 5 })], /^INVALID.* is 7/],
+  ['--workload bank --initial {"a":7}', [read({ a: 3, b: 5 })], /^INVALID.* add up to 7/],
   ['--workload bank --initial "x"', [read([1])], /^refused: --initial: a bank cannot start/],
   ['--workload counter --initial 4', [read(4)], /^refused: --initial: .* use --model counter/],
   ['--workload g-set --initial [4]', [read([4])], /^refused: --initial: /],

@@ -87,7 +87,7 @@ describe('Kafka, as Jepsen and Maelstrom record it', () => {
     [
       'a consumer that goes back',
       [...sends, poll('[0 1] [1 2] [4 3]'), poll('[1 2]')],
-      'invalid: consumer went back',
+      'invalid: consumer went backward',
     ],
     [
       'a send behind a later one',
@@ -248,12 +248,12 @@ describe.each<[Check, [string, string[], string][]]>([
           '0 release "r2" => {:client "a"}',
           '0 acquire "r3" => {:client "a", :fence 1}',
         ],
-        'invalid: fencing token went back',
+        'invalid: fencing token went backward',
       ],
       [
         'a release by another',
         ['0 acquire "r1" => {:client "a", :fence 2}', '1 release "r2" => {:client "b"}'],
-        'invalid: lock released by another',
+        'invalid: lock released by a non-holder',
       ],
       ['ids of requests', ['0 acquire "r1" => 1', '0 release "r2" => nil', '1 acquire "r3" => 2'], 'valid'],
       [
@@ -324,7 +324,7 @@ describe.each<[Check, [string, string[], string][]]>([
 it('a refusal names what knows all calls of the file', async () => {
   const drained = ednOf(['0 enqueue 1 => 1', '1 drain nil => [1]']);
   expect(await checked(drained, 'model queue')).toBe(
-    'refused: h:3: operation 2 is drain, but a queue has enqueue and dequeue only; allowed: --workload queue',
+    'refused: h:3: operation 2 is drain, but a queue supports only enqueue and dequeue; allowed: --workload queue',
   );
 });
 

@@ -13,7 +13,7 @@ const call = (process: number, f: string, value: string, result = value, type = 
 
 it.each([
   ['{:type "echo_ok", :in_reply_to 2, :echo "hi"}', /^VALID/],
-  ['{:type "echo_ok", :in_reply_to 2, :echo "ho"}', /^INVALID.* sent back "ho"/],
+  ['{:type "echo_ok", :in_reply_to 2, :echo "ho"}', /^INVALID.* replied with "ho"/],
   ['{:type "echo_ok", :in_reply_to 2}', /^INVALID/],
 ])('an echo reply is the whole body: %s', async (reply, expected) => {
   expect(await checkText(call(0, 'echo', '"hi"', reply).join('\n'), '--workload echo')).toMatch(expected);

@@ -143,7 +143,7 @@ describe('an extra field', () => {
         ['write', 1, 1, { zone: 'x', status: 200, ttl: 0, response: { took: 2 } }],
         ['read', _, 1, { result: 'ok' }],
       ],
-      /^VALID[^]*not used: zone/,
+      /^VALID[^]*ignored: zone/,
     ],
   ])('that %s', async (_name, lines, expected) => {
     expect(await checkText(jsonLines(...lines))).toMatch(expected);

@@ -54,7 +54,7 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
 it('a cluster that stops committing is a violation, although it answers reads', async () => {
   const { run, folder } = await runOn(stalling(writes));
   expect(run.verdict.sentence).toMatch(
-    /^INVALID: did not recover: \d+ writes in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
+    /^INVALID: did not recover: \d+ writes attempted in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
   const again = (allow: string[]) =>
@@ -73,7 +73,7 @@ it('a slow recovery is valid', async () => {
 });
 
 it.each<[string, Partial<TestConfig>]>([
-  ['--allow liveness accepts it', { allow: ['liveness'] }],
+  ['use --allow liveness to accept this', { allow: ['liveness'] }],
   ['not required to recover from the fault clock', { nemesis: ['clock'] }],
   ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
   ['no write was attempted on n1, n3', { concurrency: 2 }],

@@ -106,10 +106,10 @@ export const collectionHeadlines: readonly Form[] = [
   form`unexpected element: ${acted}, but ${value} had not been added`(
     (evidence, read, element) => has(read, element) && putsOf(evidence, element, read).length === 0,
   ),
-  form`failed add took effect: ${acted}, but ${value} had been refused by ${actor}`(
+  form`failed add took effect: ${acted}, but ${value} had been rejected by ${actor}`(
     (_, read, element, add) => has(read, element) && add.outcome === 'fail' && show(add.argument) === element,
   ),
-  form`unexpected element: ${acted}, though ${actor} had refused it`(
+  form`unexpected element: ${acted}, though ${actor} had rejected it`(
     (_, take, put) => put.outcome === 'fail' && has(take, show(put.argument)),
   ),
   form`unexpected element: ${acted}, which was ${oneOf('never enqueued', 'enqueued only later')}`(
@@ -141,11 +141,11 @@ export const collectionHeadlines: readonly Form[] = [
       elementsOf(read).indexOf(second) < elementsOf(read).indexOf(first) &&
       isPutBefore(evidence, first, second),
   ),
-  form`out of order: ${acted} before ${value}, though ${value} ${oneOf('had been enqueued first', 'lay on top of it')}`(
+  form`out of order: ${acted} before ${value}, though ${value} ${oneOf('had been enqueued first', 'was on top of it')}`(
     (evidence, take, due, again, rule) =>
       due === again &&
       !returnersOf(evidence, due).some((other) => precedes(other, take)) &&
-      (rule === 'lay on top of it'
+      (rule === 'was on top of it'
         ? isPutBefore(evidence, show(take.result), due)
         : isPutBefore(evidence, due, show(take.result))),
   ),
@@ -164,7 +164,7 @@ export const collectionHeadlines: readonly Form[] = [
       isBefore(read) &&
       finalReads(evidence).every((each) => !has(each, element)),
   ),
-  form`nodes disagree: in the end, ${actor} has ${value} and ${actor} does not`(
+  form`nodes disagree: in the final reads, ${actor} has ${value} but ${actor} does not`(
     (evidence, a, element, b) =>
       [a, b].every((read) => finalReads(evidence).includes(read)) && has(a, element) && !has(b, element),
   ),
@@ -219,25 +219,25 @@ export const collectionReasons: readonly Form[] = [
   form`no ${oneOf('add', 'enqueue')} of ${value}${pattern(/(?: that could succeed)?/, () => true)} had begun when the ${word} completed`(
     (evidence, _, element) => putsOf(evidence, element, evidence.culprit).length === 0,
   ),
-  form`the add of ${value} had failed, so it may never take effect`(({ shown }, element) =>
+  form`the add of ${value} had failed, so it must never take effect`(({ shown }, element) =>
     shown.some(({ argument, outcome }) => show(argument) === element && outcome === 'fail'),
   ),
-  form`${numberedNoun} and ${numberedNoun} each need to come before the other`(
+  form`${numberedNoun} and ${numberedNoun} would each have to come before the other`(
     (_, a, b) => elementsOf(a).join() !== elementsOf(b).join(),
   ),
-  form`an append puts its value into the list once, and only ${operations} had begun`((evidence, named) =>
+  form`an append adds its value to the list once, and only ${operations} had begun`((evidence, named) =>
     evidence.shown.some((read) =>
       elementsOf(read).some((each) => countIn(read, each) > 1 && named.are(putsOf(evidence, each, read))),
     ),
   ),
   form`${numberedNoun} had completed before ${numberedNoun} began`((_, a, b) => precedes(a, b)),
-  form`${noun} comes before ${noun}, so ${value} was due first`(
+  form`${noun} comes before ${noun}, so ${value} had to be removed first`(
     (_, a, b, due) => precedes(a, b) && show((a.f === 'push' ? b : a).argument) === due,
   ),
   form`only ${operations} could have ${putVerb} ${value} by then, and each ${word} removes one copy`(
     (evidence, named, _, element) => named.are(putsOf(evidence, element, evidence.culprit)),
   ),
-  form`no ${word} ${oneOf('has ever returned', 'returned')} ${value}`(
+  form`no ${word} ${oneOf('ever returned', 'returned')} ${value}`(
     (evidence, _, _verb, element) => returnersOf(evidence, element).length === 0,
   ),
   form`no ${word} that may have taken ${value} had begun by ${time}`((evidence, _, element, is) =>
@@ -256,7 +256,7 @@ export const collectionReasons: readonly Form[] = [
     (evidence, element, puts, takes) =>
       putsOf(evidence, element).length === puts && returnersOf(evidence, element).length === takes,
   ),
-  rules('a set has each element once', 'an appended value stays in the list'),
+  rules('a set contains each element only once', 'an appended value stays in the list'),
 ];
 
 const origin = pattern(

@@ -46,8 +46,8 @@ function stores(call: RecordedCall, text: string): boolean {
 const anyOperation = pattern(/operation (\d+)/, ([, number], { all }) => all[Number(number) - 1]);
 
 const edges: readonly Form[] = [
-  form`the client of ${anyOperation} called ${anyOperation} after it`(
-    (_, a, b) => a.process === b.process && a.start < b.start,
+  form`the same client issued ${anyOperation} after ${anyOperation}`(
+    (_, b, a) => a.process === b.process && a.start < b.start,
   ),
   form`${operation} read ${value}, which ${operation} had ${oneOf('added', 'written')}`(
     (_, read, text, write) => sees(read, text) && stores(write, text),
@@ -55,10 +55,10 @@ const edges: readonly Form[] = [
   form`${operation} did not see ${value}, which ${operation} ${oneOf('added', 'wrote')}`(
     (_, read, text, write) => !sees(read, text) && stores(write, text),
   ),
-  form`${operation} read what ${operation} added right behind what ${operation} added`((_, read, b, a) =>
+  form`${operation} saw ${operation}'s element directly after ${operation}'s`((_, read, b, a) =>
     elementsOf(read).some((element, i, all) => stores(a, element) && stores(b, all[i + 1] ?? '')),
   ),
-  form`a client that must have seen the write of ${operation} still read ${value}, which ${operation} wrote`(
+  form`a client that must have seen the write in ${operation} still read ${value}, which ${operation} wrote`(
     ({ shown }, newer, text, write) =>
       written(newer) !== undefined && stores(write, text) && shown.some((call) => sees(call, text)),
   ),

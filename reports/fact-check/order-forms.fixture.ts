@@ -72,13 +72,13 @@ export const orderLines: readonly Form[] = [
   form`no operation can come first: the initial state is ${rest}`((_, text) =>
     /^(?:absent|unknown|0|free|\[\]|\{…?\})$/.test(text),
   ),
-  form`${call} ${cannot}, because it was invoked only after ${numberedNoun} had completed, which comes first`(
+  form`${call} ${cannot}, because it was invoked after ${numberedNoun} had completed, so that operation must come first`(
     (_, later, _cannot, first) => precedes(first, later),
   ),
-  form`${call} is not part of it, because it was invoked only after ${numberedNoun} had completed, which comes first`(
+  form`${call} is not part of it, because it was invoked after ${numberedNoun} had completed, so that operation must come first`(
     (_, later, first) => precedes(first, later),
   ),
-  form`${call} is not part of it, because its outcome is unknown: it may stay out, and does not help`(
+  form`${call} is not part of it, because its outcome is unknown: it can be left out, and including it does not help`(
     (_, { outcome }) => outcome === 'info',
   ),
   form`${call} ${cannot}, because it read ${pattern(/\S+/, ([text]) => text)} where the ${word} was ${rest}`(
@@ -100,7 +100,7 @@ export const orderLines: readonly Form[] = [
       );
     },
   ),
-  form`${call} ${cannot}, because it ${word} what was ${rest}`(
+  form`${call} ${cannot}, because it ${word} a lock that was ${rest}`(
     (evidence, { f }, _, verb, before) => verb === `${f}d` && isStated(evidence, before),
   ),
   form`${call} ${cannot}, because it got the token ${integer} after ${integer}`(

@@ -103,7 +103,7 @@ const counterHeadlines: readonly Form[] = [
   form`impossible count: ${acted}, but the changes allow only ${bounds}`((evidence, read, are) =>
     are(boundsAt(evidence, read)),
   ),
-  form`wrong sum: in the end, ${actor} has ${integer}, but the sum of the adds is ${bounds}`(
+  form`wrong sum: in the final reads, ${actor} has ${integer}, but the sum of the adds is ${bounds}`(
     (evidence, read, sum, are) => {
       const sums = finalSums(evidence);
       return (
@@ -113,11 +113,11 @@ const counterHeadlines: readonly Form[] = [
       );
     },
   ),
-  form`wrong sum: in the end, ${actor} has ${integer}, but no combination of the adds has that sum`(
+  form`wrong sum: in the final reads, ${actor} has ${integer}, but no combination of the adds has that sum`(
     (evidence, read, sum) =>
       finalReads(evidence).includes(read) && read.result === sum && !finalSums(evidence).includes(sum),
   ),
-  form`nodes disagree: in the end, ${actor} has ${integer} and ${actor} has ${integer}`(
+  form`nodes disagree: in the final reads, ${actor} has ${integer} but ${actor} has ${integer}`(
     (evidence, a, x, b, y) =>
       [a, b].every((read) => finalReads(evidence).includes(read)) &&
       (a.result ?? 0) === x &&
@@ -138,7 +138,7 @@ const lockHeadlines: readonly Form[] = [
           !precedes(second, call),
       ),
   ),
-  form`lock released by another than its holder: ${acted}, though ${actor} had acquired it ${gap}`(
+  form`lock released by a non-holder: ${acted}, though ${actor} had acquired it ${gap}`(
     ({ calls }, release, holder, isGap) =>
       isAcquire(holder) &&
       holder.argument !== release.argument &&
@@ -156,18 +156,18 @@ const lockHeadlines: readonly Form[] = [
     const [acquires, releases] = lockCounts(evidence, release);
     return acquires < releases;
   }),
-  form`fencing token went back: ${acted}, though ${gap} ${actor} had got ${integer}`(
+  form`fencing token went backward: ${acted}, though ${gap} ${actor} had received ${integer}`(
     (_, later, isGap, first, token) =>
       isAcquire(first) && first.result === token && isGap(first, later) && Number(later.result) <= token,
   ),
-  form`write of a stale holder accepted: ${actor} accepted a write with token ${integer}, though ${gap} ${actor} had accepted one with token ${integer}`(
+  form`write accepted from a stale lock holder: ${actor} accepted a write with token ${integer}, though ${gap} ${actor} had accepted one with token ${integer}`(
     (_, put, token, isGap, first, newer) =>
       [put, first].every((call) => call.f === 'put' && isOk(call)) &&
       put.argument === token &&
       first.argument === newer &&
       isGap(first, put),
   ),
-  form`fencing token that does not grow: ${actor} gave token ${integer}, though ${gap} ${actor} had given ${integer}`(
+  form`fencing token did not increase: ${actor} issued token ${integer}, though ${gap} ${actor} had issued ${integer}`(
     (_, later, token, isGap, first, newer) =>
       [later, first].every(isAcquire) &&
       later.result === token &&
@@ -185,7 +185,7 @@ const logHeadlines: readonly Form[] = [
       poll.f === 'poll' &&
       hasRecord(poll, next),
   ),
-  form`skipped record: ${actor} acknowledged ${value} at offset ${integer}, and ${actor} polled offset ${integer} without it`(
+  form`skipped record: ${actor} acknowledged ${value} at offset ${integer}, but ${actor} polled offset ${integer} without it`(
     (_, send, record, offset, poll, next) =>
       send.f === 'send' &&
       hasRecord(send, offset, record) &&
@@ -218,7 +218,7 @@ const logHeadlines: readonly Form[] = [
     ({ calls }, send, first, second, a, b) =>
       hasRecord(send, b, second) && calls.some((call) => precedes(call, send) && hasRecord(call, a, first)),
   ),
-  form`${oneOf('records out of order', 'consumer went back')}: ${actor} polled offset ${integer} after offset ${integer}`(
+  form`${oneOf('records out of order', 'consumer went backward')}: ${actor} polled offset ${integer} after offset ${integer}`(
     ({ calls }, _, poll, offset, before) =>
       hasRecord(poll, offset) &&
       calls.some(
@@ -231,7 +231,7 @@ export const otherHeadlines: readonly Form[] = [
   ...counterHeadlines,
   ...lockHeadlines,
   ...logHeadlines,
-  form`wrong total: ${actor} read a total of ${integer}, and the total of all accounts is ${integer}`(
+  form`wrong total: ${actor} read a total of ${integer}, but all accounts should add up to ${integer}`(
     (evidence, read, total, due) =>
       read.f === 'read' && totalOf(read.result) === total && openingTotal(evidence) === due,
   ),
@@ -241,7 +241,7 @@ export const otherHeadlines: readonly Form[] = [
   form`duplicate id: ${acted}, which ${actor} had generated ${gap}`(
     (_, second, first, isGap) => show(first.result) === show(second.result) && isGap(first, second),
   ),
-  form`wrong echo: ${actor} got ${value} and sent back ${value}`(
+  form`wrong echo: ${actor} received ${value} but replied with ${value}`(
     (_, call, sent, returned) => show(call.argument) === sent && show(call.result) === returned,
   ),
 ];
@@ -254,10 +254,10 @@ export const otherReasons: readonly Form[] = [
     (evidence, call, count, are) =>
       sumOf(addsOf(evidence).filter((add) => precedes(add, call))) === count && are(boundsAt(evidence, call)),
   ),
-  form`the changes that had completed before the read, and those that had begun before its end, give ${bounds}`(
+  form`the changes that completed before the read began, plus any that began before it completed, give ${bounds}`(
     (evidence, are) => are(boundsAt(evidence, evidence.culprit)),
   ),
-  form`the final reads began after the last acknowledged add, and no fault was in force`(
+  form`the final reads began after the last acknowledged add, and no fault was active`(
     (evidence) =>
       finalReads(evidence).includes(evidence.culprit) &&
       evidence.nemesis.every((call) => precedes(call, evidence.culprit)),
@@ -268,26 +268,28 @@ export const otherReasons: readonly Form[] = [
       show(evidence.culprit.argument) === owner &&
       lockCounts(evidence, evidence.culprit).join() === [acquires, releases].join(),
   ),
-  form`the token of ${numberedNoun} has to be larger than all before it`((_, call) => isAcquire(call)),
-  form`after a write with token ${integer}, only tokens from ${integer} on may write`(
+  form`the token returned by ${numberedNoun} must be larger than all earlier tokens`((_, call) =>
+    isAcquire(call),
+  ),
+  form`after a write with token ${integer}, only tokens of ${integer} or higher may write`(
     ({ shown }, token, again) => token === again && shown.some(({ argument }) => argument === token),
   ),
   form`two calls returned ${value}`(
     ({ calls }, id) => calls.filter(({ result }) => show(result) === id).length > 1,
   ),
   rules(
-    'only a release frees the lock for the second of the two',
-    'each holder needs a larger token than all before',
-    'a transfer takes from one account what it adds to the other, in one step',
-    'a transfer that would make a balance negative must be refused',
-    'a reply has the value of its request',
+    'the second acquire can succeed only after a release',
+    'each holder must get a larger token than all earlier holders',
+    'a transfer atomically moves an amount from one account to another',
+    'a transfer that would make a balance negative must be rejected',
+    'a reply must echo its request',
     'an acknowledged record stays in the log',
-    'an offset has one record',
-    'a log has only what was sent',
-    'offsets rise in the order in which records are appended',
+    'each offset holds one record',
+    'a log contains only records that were sent',
+    'offsets increase in the order in which records are appended',
     'each record was sent once',
     'a consumer gets every record after its position',
-    'a consumer that continues gets only records after its position',
+    'a consumer that keeps polling gets only records after its position',
     'every acknowledged record must be delivered eventually',
   ),
 ];

@@ -210,7 +210,7 @@ export const sharedHeadlines: readonly Form[] = [
   form`no valid order: ${acted}, which fits no order of the other operations`(
     ({ culprit }, call) => call === culprit,
   ),
-  form`impossible answer: ${acted}, but ${rest}`(
+  form`impossible result: ${acted}, but ${rest}`(
     ({ culprit, shown }, call) => call === culprit && shown.length === 1,
   ),
   form`wrong in every order: ${acted}, but in each order of the other ${integer} operations ${rest}`(
@@ -256,13 +256,13 @@ export const sharedReasons: readonly Form[] = [
   form`in ${oneOf('each', 'some')} of these orders ${refusal}, for example after ${numberedNoun}`(
     ({ culprit }, _some, _refusal, call) => call !== culprit && call.start < culprit.end,
   ),
-  form`no other operation can have made the answer of ${operation} possible`(
+  form`no other operation could have made the result of ${operation} possible`(
     ({ culprit }, call) => call === culprit,
   ),
   rules(
     'and so on',
     'a failed operation must have no effect, and no other operation explains this result',
-    'operations that overlap may come in any order, and in none of these orders all answers are right',
+    'concurrent operations may take effect in any order, but no order explains all of their results',
   ),
 ];
 

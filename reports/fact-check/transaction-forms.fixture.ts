@@ -108,11 +108,11 @@ const facts: readonly Form[] = [
   form`${txn} read ${key} as ${result}, without the ${element} that ${txn} wrote${oneOf('', ' after it')}${reasons}`(
     (_, a, k, is, v, b) => reads(a, k, (read) => is(read) && read[0] !== v) && writes(b, k, v),
   ),
-  form`${txn} read ${key} with the ${element} of ${txn} and without the ${element} that ${txn} appended`(
+  form`${txn} read ${key} with the ${element} from ${txn} but without the ${element} that ${txn} appended`(
     (_, reader, k, x, a, y, b) =>
       reads(reader, k, (list) => list.includes(x) && !list.includes(y)) && writes(a, k, x) && writes(b, k, y),
   ),
-  form`${txn} read ${key} with the ${element} of ${txn} behind the ${element} of ${txn}`(
+  form`${txn} read ${key} with the ${element} from ${txn} after the ${element} from ${txn}`(
     (_, reader, k, y, b, x, a) =>
       reads(reader, k, (list) => list.includes(x) && list.indexOf(x) < list.lastIndexOf(y)) &&
       writes(a, k, x) &&
@@ -125,7 +125,7 @@ const facts: readonly Form[] = [
     (_, reader, k, v, b, a) =>
       reads(reader, k, ([read]) => read === v) && writes(b, k, v) && writesOf(a, k).length > 0,
   ),
-  form`${txn} and ${txn} both changed ${key}, and ${txn} had read it without the ${element} of ${txn}`(
+  form`${txn} and ${txn} both changed ${key}, and ${txn} had read it without the ${element} from ${txn}`(
     (_, a, b, k, reader, v, writer) =>
       reader === a &&
       writer === b &&
@@ -147,7 +147,7 @@ const sighting = pattern(
 );
 const wrote = oneOf('appended', 'wrote');
 const initialHint = pattern(
-  /, and lists are empty at first| \(if it is the initial value: --initial \d+\)/,
+  /, and lists start out empty| \(if it is the initial value: --initial \d+\)/,
   () => true,
 );
 
@@ -172,7 +172,7 @@ const anomalies: readonly Form[] = [
   form`${sighting}, but ${txn}, which ${wrote} it, was aborted`(
     (_, { k, v }, writer) => writer.outcome === 'fail' && writes(writer, k, v),
   ),
-  form`${sighting}, but ${txn} ${wrote} more to ${key} after ${element}, and must be seen as a whole`(
+  form`${sighting}, but ${txn} ${wrote} more to ${key} after ${element}, and its writes must become visible together`(
     (_, { k, v }, writer, _verb, k2, v2) =>
       k === k2 && v === v2 && writesOf(writer, k).slice(0, -1).includes(v),
   ),
@@ -187,7 +187,7 @@ const anomalies: readonly Form[] = [
       reads(reader, k, (list) => list.indexOf(v) < list.lastIndexOf(v)) &&
       writesOf(writer, k).filter((each) => each === v).length === 1,
   ),
-  form`${txn} read ${key} as ${result}, but ${txn} read it as ${result}, and neither list continues the other`(
+  form`${txn} read ${key} as ${result}, but ${txn} read it as ${result}, and neither list is a prefix of the other`(
     (_, a, k, isA, b, isB) =>
       reads(
         a,
@@ -209,11 +209,11 @@ const anomalies: readonly Form[] = [
         (steps) => steps.at(-1)?.isRead === (verb === 'read') && isBefore(steps.at(-1)?.values ?? []),
       ),
   ),
-  form`${txn} read ${key} as ${result}, but ${txn} itself had appended ${result} just before, so that it must end with these`(
+  form`${txn} read ${key} as ${result}, but ${txn} itself had just appended ${result}, so the list must end with that`(
     (_, a, k, isRead, same, isList) =>
       a === same && stepsBefore(a, k, isRead).some((steps) => isList(listAfter(steps))),
   ),
-  form`${txn} read ${key} as ${result}, but ${txn} itself had ${oneOf('read it', 'read and changed it')} just before, which makes it ${result}`(
+  form`${txn} read ${key} as ${result}, but ${txn} itself had ${oneOf('read it', 'read and changed it')} just before, so it must be ${result}`(
     (_, a, k, isRead, same, _verb, isList) =>
       a === same && stepsBefore(a, k, isRead).some((steps) => isList(listAfter(steps))),
   ),
@@ -227,11 +227,11 @@ const title: Slot<true> = (text, evidence) => {
 };
 
 const meanings: readonly Form[] = [
-  form`${txn} changed ${key} without having seen the change of ${txn}`(
+  form`${txn} changed ${key} without seeing ${txn}'s change`(
     (_, a, k, b) =>
       writesOf(a, k).length > 0 && writesOf(b, k).some((v) => reads(a, k, (list) => !list.includes(v))),
   ),
-  form`${txn} saw only a part of what ${txn} wrote`((_, a, b) =>
+  form`${txn} saw only part of what ${txn} wrote`((_, a, b) =>
     [true, false].every((isSeen) =>
       stepsOf(b).some(
         ({ isRead, key: k, values: [v = ''] }) =>

@@ -99,7 +99,7 @@ it('does not call a write late that may be lost', () => {
 
 it.each([
   ['no valid order on key k: …', 'answers that fit no order of the operations'],
-  ['impossible answer on key k: …', 'impossible answer'],
+  ['impossible result on key k: …', 'impossible result'],
 ])('says in other words what has no name: %s', (text, expected) => {
   expect(sentence([['read', 'n1']], undefined, { shape: 'other', sentence: text })).toBe(
     `read at n1: ${expected}`,

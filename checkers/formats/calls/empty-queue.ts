@@ -23,6 +23,6 @@ export const emptyQueue: CallReader = (loaded) => {
   const text = history.value(first);
   const added = history.opsWhere(({ f, value }) => f === 'enqueue' && sameValue(value, text));
   if (added.length > 0) return loaded;
-  const note = `${bare(readableJson(text ?? null))} is taken for an empty queue`;
+  const note = `${bare(readableJson(text ?? null))} is treated as an empty queue`;
   return { ...loaded, history: history.withoutValues(marked), notes: [...loaded.notes, note] };
 };

@@ -6,7 +6,7 @@ export function functionNames(names: Readonly<Record<string, string>>): CallRead
   return (loaded) => {
     const found = Object.keys(names).filter((name) => hasFunction(loaded.history, name));
     if (found.length === 0) return loaded;
-    const notes = found.map((name) => `${name} is taken for ${names[name]}`);
+    const notes = found.map((name) => `${name} is treated as ${names[name]}`);
     return { ...loaded, history: loaded.history.withFunctions(names), notes: [...loaded.notes, ...notes] };
   };
 }

@@ -24,7 +24,7 @@ export const kvTokens: CallReader = (loaded) => {
   return {
     ...loaded,
     history,
-    notes: [...loaded.notes, 'versions and revisions are read from fields of their own'],
+    notes: [...loaded.notes, 'versions and revisions are read from separate fields'],
   };
 };
 

@@ -26,7 +26,7 @@ export const lockOwners: CallReader = (loaded) => {
     const found = bare(readableJson(value ?? null));
     throw new HistoryError(
       index,
-      `the ${f} returned ${found}; allowed: its token, or a map with client and fence`,
+      `the ${f} returned ${found}; expected its token, or a map with client and fence`,
     );
   }
   const owners = ownersOf(calls, answers);
@@ -38,8 +38,8 @@ export const lockOwners: CallReader = (loaded) => {
   });
   const note =
     owners === undefined
-      ? 'the calls do not show the owner of a lock, so any client may release it'
-      : 'the owner of a lock is the client that its calls returned';
+      ? "the calls do not identify the lock's owner, so any client may release it"
+      : "the lock's owner is the client that its calls returned";
   return { ...loaded, history: changed, notes: [...notes, note] };
 };
 

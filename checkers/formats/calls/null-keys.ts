@@ -31,7 +31,7 @@ export const nullKeys: CallReader = (loaded, { nilReads }) => {
     ...(op.found === undefined ? {} : { found: { value: op.found.value ?? null } }),
   });
   const added = [
-    hasNullCas && 'a cas from or to null is taken for one that creates or deletes the key',
+    hasNullCas && 'a cas from or to null is treated as creating or deleting the key',
     hasDelete && 'a delete is checked as a write of null, the value of an absent key',
     hasNilWrite && 'a write without a value is checked as a write of null, the value of an absent key',
   ].filter((note) => note !== false);

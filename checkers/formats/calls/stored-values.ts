@@ -52,7 +52,7 @@ function refuseUnclear(history: History, writes: readonly number[], reads: reado
   const [argument, stored] = [history.value(history.partner(write)), history.value(write)];
   throw new HistoryError(
     write,
-    `a write of ${textOf(argument)} returned ${textOf(stored)}, which was read later, so either may be what is stored; write the same value into both ops of the write`,
+    `a write of ${textOf(argument)} returned ${textOf(stored)}, which was later read, so the stored value is ambiguous; record the same value in the write's invocation and completion`,
   );
 }
 

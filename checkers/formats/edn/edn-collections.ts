@@ -15,7 +15,7 @@ export function setOf(items: readonly Json[]): Json {
 
 /** `items`: keys and values in turn. `namespace`: that of the keywords without one. */
 export function mapOf(items: readonly Json[], namespace?: string): Json {
-  if (items.length % 2 === 1) throw new FormatError('found "}" after a key; allowed here: its value');
+  if (items.length % 2 === 1) throw new FormatError('found "}" after a key; expected its value');
   const entries: [Json, Json][] = [];
   for (let i = 0; i < items.length; i += 2) {
     const key = items[i] as Json;
@@ -56,7 +56,7 @@ function checkOnce(forms: readonly Json[], what: string): void {
     const text = canonicalJson(form);
     if (seen.has(text)) {
       const shown = typeof form === 'string' && isKeywordText(form) ? form : text;
-      throw new FormatError(`${what} ${quoted(shown)} for the second time; each is allowed once`);
+      throw new FormatError(`${what} ${quoted(shown)} appears twice; duplicates are not allowed`);
     }
     seen.add(text);
   }

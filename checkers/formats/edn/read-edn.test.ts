@@ -60,40 +60,34 @@ describe('readEdn', () => {
   });
 
   it.each([
-    ['[1\n 2', '2:3: the text ends too early; allowed here: the rest of what began at line 1, column 1'],
-    ['[1\n 2)', '2:3: found ")"; allowed here: a form or "]", since line 1, column 1 is open'],
-    [']', '1:1: found "]" without its beginning; allowed here: an EDN form'],
-    ['{:a}', '1:4: found "}" after a key; allowed here: its value'],
-    ['{:a 1 :a 2}', '1:11: the key ":a" for the second time; each is allowed once'],
-    ['#{[1] (1)}', '1:10: the item "[1]" for the second time; each is allowed once'],
-    ['"a\nb', '1:1: the text ends within this string; allowed: its closing quote'],
-    ['"a\n" :', '2:3: found ":"; allowed here: a keyword such as :read or :name/timeout'],
-    ['::a', '1:1: found "::a"; allowed here: a keyword such as :read or :name/timeout'],
+    ['[1\n 2', '2:3: unexpected end of input; expected the rest of the form that starts at line 1, column 1'],
+    ['[1\n 2)', '2:3: found ")"; expected a form, or "]" to close the bracket at line 1, column 1'],
+    [']', '1:1: found an unmatched "]"; expected an EDN form'],
+    ['{:a}', '1:4: found "}" after a key; expected its value'],
+    ['{:a 1 :a 2}', '1:11: the key ":a" appears twice; duplicates are not allowed'],
+    ['#{[1] (1)}', '1:10: the item "[1]" appears twice; duplicates are not allowed'],
+    ['"a\nb', '1:1: unterminated string; expected a closing quote'],
+    ['"a\n" :', '2:3: found ":"; expected a keyword such as :read or :name/timeout'],
+    ['::a', '1:1: found "::a"; expected a keyword such as :read or :name/timeout'],
     ['1e999', '1:1: the number 1e999 is too large for a double'],
-    ['017', '1:1: found "017"; allowed here: a number such as 3, -1, 2.5 or 1/2'],
-    [
-      '9007199254740993/2',
-      '1:1: found "9007199254740993/2"; allowed here: a number such as 3, -1, 2.5 or 1/2',
-    ],
+    ['017', '1:1: found "017"; expected a number such as 3, -1, 2.5 or 1/2'],
+    ['9007199254740993/2', '1:1: found "9007199254740993/2"; expected a number such as 3, -1, 2.5 or 1/2'],
     [
       String.raw`"\q"`,
-      String.raw`1:1: the escape "\\q" in a string; allowed: \" \\ \n \t \r \b \f and \u with four digits`,
+      String.raw`1:1: invalid escape "\\q" in a string; expected \" \\ \n \t \r \b \f or \u with four digits`,
     ],
-    [
-      String.raw`\abc`,
-      String.raw`1:1: found "\\abc"; allowed here: a character such as \a, \newline or \u0041`,
-    ],
-    ['##Nope', '1:1: found "##Nope"; allowed here: an EDN form'],
-    ['#"re"', String.raw`1:1: found "#\"re\""; allowed after "#": {, _, #Inf, :namespace{ or a tag`],
-    ['[#a]', '1:4: found "]" after "the tag #a"; allowed here: an EDN form'],
-    ['\u0000', String.raw`1:1: found "\u0000"; allowed here: an EDN form`],
+    [String.raw`\abc`, String.raw`1:1: found "\\abc"; expected a character such as \a, \newline or \u0041`],
+    ['##Nope', '1:1: found "##Nope"; expected an EDN form'],
+    ['#"re"', String.raw`1:1: found "#\"re\""; after "#", expected {, _, #Inf, :namespace{ or a tag`],
+    ['[#a]', '1:4: found "]" after "the tag #a"; expected an EDN form'],
+    ['\u0000', String.raw`1:1: found "\u0000"; expected an EDN form`],
   ])('rejects %j with its place', (text, message) => {
     expect(complaint(text)).toBe(message);
   });
 
   it('survives a million brackets, and tokens and strings of a million characters', () => {
     for (const bracket of ['[', '(', '{', '#{', '#_', '#a ', '{:a ']) {
-      expect(complaint(bracket.repeat(1_000_000))).toMatch(/nested deeper than 100 levels; allowed: 100$/);
+      expect(complaint(bracket.repeat(1_000_000))).toMatch(/nested deeper than 100 levels$/);
     }
     expect(complaint('9'.repeat(1_000_000))).toMatch(/^1:1: the number 9{40}… is too long/);
     expect(readEdn(`"${'\\n'.repeat(500_000)}"`)).toEqual(['\n'.repeat(500_000)]);

@@ -68,13 +68,13 @@ export class EdnReader {
     this.isAtEnd = true;
     const { line, column } = placeIn(this.#text, this.#begun, this.#line);
     throw new FormatError(
-      `the text ends too early; allowed here: the rest of what began at line ${line}, column ${column}`,
+      `unexpected end of input; expected the rest of the form that starts at line ${line}, column ${column}`,
     );
   }
 
   #checkNesting(depth: number): void {
     const max = this.#maxNesting;
-    if (depth >= max) throw new FormatError(`nested deeper than ${max} levels; allowed: ${max}`);
+    if (depth >= max) throw new FormatError(`nested deeper than ${max} levels`);
   }
 
   /** The form after a tag or a discard of this length. */
@@ -84,7 +84,7 @@ export class EdnReader {
     if (!this.skip(depth + 1)) this.#endsTooEarly();
     const character = this.#text.charAt(this.at);
     if (')]}'.includes(character))
-      throw new FormatError(`found "${character}" after ${quoted(what)}; allowed here: an EDN form`);
+      throw new FormatError(`found "${character}" after ${quoted(what)}; expected an EDN form`);
     return this.#form(depth + 1);
   }
 
@@ -100,7 +100,7 @@ export class EdnReader {
       case ']':
       case ')':
       case '}':
-        throw new FormatError(`found "${character}" without its beginning; allowed here: an EDN form`);
+        throw new FormatError(`found an unmatched "${character}"; expected an EDN form`);
       case '"':
         return this.#string();
       case '\\':
@@ -127,8 +127,8 @@ export class EdnReader {
       }
       if (')]}'.includes(character)) {
         const { line, column } = placeIn(this.#text, start, this.#line);
-        const begun = `since line ${line}, column ${column} is open`;
-        throw new FormatError(`found "${character}"; allowed here: a form or "${closer}", ${begun}`);
+        const begun = `to close the bracket at line ${line}, column ${column}`;
+        throw new FormatError(`found "${character}"; expected a form, or "${closer}" ${begun}`);
       }
       items.push(this.#form(depth + 1));
     }
@@ -148,7 +148,7 @@ export class EdnReader {
       return value;
     }
     this.isAtEnd = true;
-    throw new FormatError('the text ends within this string; allowed: its closing quote');
+    throw new FormatError('unterminated string; expected a closing quote');
   }
 
   /** The token that continues at `from`. */
@@ -190,7 +190,7 @@ export class EdnReader {
     if (isSymbolText(tag))
       return { 'edn/tagged': [tag, this.#following(depth, token.length, `the tag ${token}`)] };
     const found = quoted(this.#text.slice(this.at, this.at + 12));
-    throw new FormatError(`found ${found}; allowed after "#": {, _, #Inf, :namespace{ or a tag`);
+    throw new FormatError(`found ${found}; after "#", expected {, _, #Inf, :namespace{ or a tag`);
   }
 }
 

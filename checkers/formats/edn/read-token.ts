@@ -32,7 +32,7 @@ export function readToken(token: string): Json {
   if (isKeywordText(token)) return token;
   if (isSymbolText(token)) return { 'edn/symbol': token };
   const allowed = token.startsWith(':') ? 'a keyword such as :read or :name/timeout' : 'an EDN form';
-  throw new FormatError(`found ${quoted(token)}; allowed here: ${allowed}`);
+  throw new FormatError(`found ${quoted(token)}; expected ${allowed}`);
 }
 
 function readNumber(token: string): Json {
@@ -46,7 +46,7 @@ function readNumber(token: string): Json {
   if (decimalPattern.test(token)) return { 'edn/decimal': token.slice(0, -1) };
   const ratio = ratioPattern.exec(token)?.slice(1).map(Number);
   if (ratio?.every(Number.isSafeInteger) === true) return { 'edn/ratio': ratio };
-  throw new FormatError(`found ${quoted(token)}; allowed here: a number such as 3, -1, 2.5 or 1/2`);
+  throw new FormatError(`found ${quoted(token)}; expected a number such as 3, -1, 2.5 or 1/2`);
 }
 
 function readDouble(token: string): Json {
@@ -75,7 +75,7 @@ export function readCharacter(token: string): Json {
   const character = code === undefined ? characterNames.get(token) : String.fromCharCode(Number(`0x${code}`));
   if (character !== undefined || /^.$/su.test(token)) return { 'edn/character': character ?? token };
   throw new FormatError(
-    `found ${quoted(`\\${token}`)}; allowed here: a character such as \\a, \\newline or \\u0041`,
+    `found ${quoted(`\\${token}`)}; expected a character such as \\a, \\newline or \\u0041`,
   );
 }
 
@@ -92,7 +92,7 @@ function unescaped(whole: string, escape: string): string {
   const plain = escape === '"' || escape === '\\' ? escape : escapes[escape];
   if (plain !== undefined) return plain;
   throw new FormatError(
-    `the escape ${quoted(whole)} in a string; allowed: \\" \\\\ \\n \\t \\r \\b \\f and \\u with four digits`,
+    `invalid escape ${quoted(whole)} in a string; expected \\" \\\\ \\n \\t \\r \\b \\f or \\u with four digits`,
   );
 }
 

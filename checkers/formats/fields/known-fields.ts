@@ -46,7 +46,7 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
     throw new HistoryFileError(file, loaded.lineOf?.(error.index), error.message);
   }
   if (unused.length === 0) return loaded;
-  const note = `${unused.length === 1 ? 'a field is' : 'fields are'} not used: ${unused.join(', ')}`;
+  const note = `${unused.length === 1 ? 'a field is' : 'fields are'} ignored: ${unused.join(', ')}`;
   return { ...loaded, notes: [...loaded.notes, note] };
 }
 
@@ -105,7 +105,7 @@ function refuseUnsupported(history: History, { name, values }: ExtraField): void
       /^(?:read|get|dequeue|pop)$/.test(f) &&
       (history.value(index) ?? null) !== null
     )
-      fix = 'but also a value; leave out the value if nothing was found';
+      fix = 'but also has a value; omit the value if nothing was found';
     if (fix !== undefined)
       throw new HistoryError(index, `the ${f} has ${bare(name)} ${textOf(value)}, ${fix}`);
   }

@@ -71,6 +71,6 @@ function describeValues(history: History): {
 function unclearResult(index: number, f: string, name: string, result: Json): HistoryError {
   return new HistoryError(
     index,
-    `the ${f} has ${bare(name)} ${textOf(result)}, but no result in value; put what it returned in value, or remove the field`,
+    `the ${f} has ${bare(name)} ${textOf(result)}, but no result in value; put the result in value, or remove the field`,
   );
 }

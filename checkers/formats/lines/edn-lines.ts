@@ -61,7 +61,7 @@ export class EdnLines implements LineFormat {
           reader.at++;
           if (reader.skip())
             throw new FormatError(
-              'found more after the end; allowed: one vector or list of maps, or maps alone',
+              'found extra input after the end; expected one vector or list of maps, or a sequence of maps',
             );
           return;
         }
@@ -75,7 +75,7 @@ export class EdnLines implements LineFormat {
       if (reader.isAtEnd && history.builder.length > 0) cutOff(start);
       else
         throw new FormatError(
-          `not an op in EDN: ${error.message}`,
+          `invalid EDN op: ${error.message}`,
           error.place ?? placeIn(text, reader.at, line),
         );
     }
@@ -100,7 +100,7 @@ function addForm(form: Json, place: Place, history: ImportedHistory): void {
   const entries = entriesOf(form);
   if (entries === undefined)
     throw new FormatError(
-      `found ${bare(ednText(form))}; allowed here: a map, an op such as {:process 0, :type :invoke, :f :read, :value nil}`,
+      `found ${bare(ednText(form))}; expected an op map such as {:process 0, :type :invoke, :f :read, :value nil}`,
       place,
     );
   history.add(fieldsOf(entries), place);

@@ -90,7 +90,7 @@ function valueAndError(rest: string): { readonly value: Json; readonly error?: J
   const value = reader.next();
   if (value === undefined) {
     const place = { line: 1, column: rest.length + 1 };
-    throw new FormatError('found no value; allowed: one, with nil for none', place);
+    throw new FormatError('the value is missing; use nil if there is none', place);
   }
   const text = rest.slice(reader.at).trim();
   return { value, error: text === '' ? undefined : errorOf(text) };

@@ -50,7 +50,7 @@ describe.each<readonly [layout: string, line: (clock: string, message: string) =
     const text = lines.map((each) => `${each}\n${others.join('\n')}\n`).join('');
     const { history, notes } = parseHistory(text, 'h');
     expect(history.length).toBe(4);
-    expect(notes).toEqual([`${4 * others.length} lines hold no operation and were left out`]);
+    expect(notes).toEqual([`skipped ${4 * others.length} lines that contain no operation`]);
   });
 
   it('may be cut off within its last line', () => {

@@ -10,7 +10,7 @@ import { LogClock } from './log-clock.ts';
 import { fieldsOf, isJsonLog, type LogLine, logLineOf, plainLine, prefixOfOp } from './log-line.ts';
 import type { LineFormat } from './operation-lines.ts';
 
-const allowed = 'PROCESS :TYPE :F VALUE, as in history.txt or a log of Jepsen';
+const allowed = 'PROCESS :TYPE :F VALUE, as in history.txt or a Jepsen log';
 
 export class LogLines implements LineFormat {
   readonly #history: ImportedHistory;
@@ -55,10 +55,10 @@ export class LogLines implements LineFormat {
     const op = this.#opIn(text);
     if (op !== undefined) {
       // Invalid UTF-8 is an error only in a line with an op.
-      if (!this.#isText) throw new FormatError(`bytes that are not UTF-8; allowed: ${allowed}`, { line });
+      if (!this.#isText) throw new FormatError(`invalid UTF-8; expected ${allowed}`, { line });
       this.#add(op, text, line);
     } else if (!this.#isOther(prefixOfOp(text)) && prefixOfOp(text) !== undefined)
-      throw new FormatError(`found ${bare(text)}; allowed: ${allowed}`, { line });
+      throw new FormatError(`found ${bare(text)}; expected ${allowed}`, { line });
     else if (text !== '') this.#others++;
   }
 
@@ -80,7 +80,7 @@ export class LogLines implements LineFormat {
     } else if (text !== '' && (isJsonLog(text) || this.#isBeginning(text)))
       history.cutOff({ line }, line, text);
     else if (text !== '') this.readLine(whole, line);
-    if (this.#others > 0) history.notes.push(`${this.#others} lines hold no operation and were left out`);
+    if (this.#others > 0) history.notes.push(`skipped ${this.#others} lines that contain no operation`);
   }
 
   #opIn(text: string): LogLine | undefined {

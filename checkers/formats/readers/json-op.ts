@@ -29,7 +29,7 @@ export function addJson(text: string, place: Place, history: ImportedHistory): v
   checkHeapForJson(text);
   const op = JSON.parse(text) as Json;
   if (typeof op !== 'object' || op === null || Array.isArray(op))
-    throw new FormatError(`found ${bare(text)}; allowed here: an object, an op`, place);
+    throw new FormatError(`found ${bare(text)}; expected an op object`, place);
   const members = op as Members;
   const fields = { get: (name: string) => members[name], keys: () => Object.keys(members) };
   history.add(history.style === 'own' ? fields : withNamedMicroOps(members), place);

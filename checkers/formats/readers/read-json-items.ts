@@ -16,7 +16,7 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
     const character = text.charAt(at);
     const unexpected = (allowed: string): FormatError =>
       new FormatError(
-        `found ${quoted(text.slice(at, at + 12))}; allowed here: ${allowed}`,
+        `found ${quoted(text.slice(at, at + 12))}; expected ${allowed}`,
         placeIn(text, at, line),
       );
     if (array === 'closed') throw unexpected('the end of the file');
@@ -26,7 +26,7 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
       at = nextItem(text, at + 1, false);
       continue;
     }
-    if (character === ',' || character === ']' || character === '}') throw unexpected('an object, an op');
+    if (character === ',' || character === ']' || character === '}') throw unexpected('an op object');
     const end = endOfItem(text, at);
     if (end === undefined) return cutOff(text, at, line, history);
     const item = text.slice(at, end);
@@ -83,16 +83,16 @@ function flawIn(
   const place = placeIn(text, at, line);
   if (/^[\s[{]*'/.test(item))
     return new FormatError(
-      'found single quotes, as Python prints a dict; write json.dumps(op) instead',
+      'found single quotes, as in a printed Python dict; use json.dumps(op) instead',
       place,
     );
   if (builder.length === 0 && !/^[[{]/.test(item)) {
     const found = bare(item.split('\n', 1)[0] ?? '');
     return new FormatError(
-      `found ${found}; allowed: ops in JSON or EDN, a log of Jepsen, or a table with the columns f, start_ms and end_ms, separated by commas, semicolons, tabs or |`,
+      `found ${found}; expected ops in JSON or EDN, a Jepsen log, or a table with the columns f, start_ms and end_ms, separated by commas, semicolons, tabs or |`,
       place,
     );
   }
   const flaw = findFlaw(item, maxNesting + 2, isOpField);
-  return new FormatError(`not an op in JSON: ${flaw?.what}`, placeIn(text, at + (flaw?.at ?? 0), line));
+  return new FormatError(`invalid JSON op: ${flaw?.what}`, placeIn(text, at + (flaw?.at ?? 0), line));
 }

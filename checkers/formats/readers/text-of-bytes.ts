@@ -6,7 +6,7 @@ import { FormatError, type Place } from '../../history/history-file-error.ts';
 /** Throws a FormatError if the bytes are not UTF-8. A character that the end cuts off is left out. `line`: where the bytes begin. */
 export function textOfBytes(bytes: Buffer, line = 1): string {
   if (bytes.length > constants.MAX_STRING_LENGTH)
-    throw new FormatError('more than 512 MB; allowed: less, or an op in JSON or EDN on each line');
+    throw new FormatError('larger than 512 MB; a file this large must have one JSON or EDN op per line');
   // A byte order mark can only be at the beginning.
   if (line > 1 && isUtf8(bytes)) return bytes.toString();
   try {
@@ -14,7 +14,7 @@ export function textOfBytes(bytes: Buffer, line = 1): string {
     return decoder.decode(bytes, { stream: true });
   } catch {
     const place = { line: line + linesBeforeFlaw(bytes), column: 1 };
-    throw new FormatError('bytes that are not UTF-8; allowed: text in UTF-8', place);
+    throw new FormatError('invalid UTF-8; save the file as UTF-8', place);
   }
 }
 

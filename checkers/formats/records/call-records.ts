@@ -46,7 +46,7 @@ export class CallRecords implements RecordForm {
     if (extras !== undefined) history.notes.push(extras);
     const { start, end, roles } = columns;
     if (start === undefined || end === undefined || !roles.has('f'))
-      throw new FormatError('f is missing; allowed: a function such as read or write', layout.header);
+      throw new FormatError('f is missing; expected a function such as read or write', layout.header);
     const calls = callsOf(layout, this.#rows);
     const value = names[roles.get('value') ?? -1] ?? '';
     const values = calls.map(({ f, type }, at) =>

@@ -63,7 +63,9 @@ describe('an object for each operation', () => {
 
   it('is refused if the end of the file is missing, because calls may be in any order', () => {
     const [first, second] = records(names[0]!).map((record) => JSON.stringify(record));
-    expect(() => parseHistory(`${first}\n${second?.slice(0, 20)}`, 'h')).toThrow(/^h:2:.*the text ends/);
+    expect(() => parseHistory(`${first}\n${second?.slice(0, 20)}`, 'h')).toThrow(
+      /^h:2:.*unterminated string/,
+    );
   });
 });
 
@@ -106,16 +108,12 @@ describe('transactions', () => {
 });
 
 it.each([
-  [
-    "results of Jepsen's checkers",
-    '{:perf {:valid? true}, :valid? false}',
-    'give the history, which is in history.edn',
-  ],
-  ['results in JSON', '{"valid?":true}', 'give the history, which is in history.edn'],
+  ["Jepsen's checker results", '{:perf {:valid? true}, :valid? false}', 'pass the history.edn'],
+  ['results in JSON', '{"valid?":true}', 'pass the history.edn'],
   [
     'other objects',
     '{"user":"a","amount":3}',
-    'found the fields user, amount; needed: type (invoke, ok, fail or info) for an event, or start and end',
+    'found the fields user, amount; expected type (invoke, ok, fail or info) for an event, or start and end',
   ],
 ])('%s are refused with what is needed', (_, text, due) => {
   expect(() => parseHistory(text, 'h')).toThrow(due);

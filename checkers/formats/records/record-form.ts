@@ -29,11 +29,11 @@ export function formOf(fields: Fields): RecordForm | undefined {
 function noEvent(names: readonly string[]): FormatError {
   if (names.some((name) => /^:?valid\?$/.test(name))) {
     return new FormatError(
-      "these are the results of Jepsen's checkers; give the history, which is in history.edn beside this file",
+      "this file holds Jepsen's checker results; pass the history.edn in the same directory",
     );
   }
   const found = names.length === 0 ? 'no fields' : `the fields ${bare(names.join(', '))}`;
   return new FormatError(
-    `found ${found}; needed: type (invoke, ok, fail or info) for an event, or start and end for a whole operation`,
+    `found ${found}; expected type (invoke, ok, fail or info) for an event, or start and end for a complete operation`,
   );
 }

@@ -13,7 +13,7 @@ export function whyVersioned(history: History): string | undefined {
     if (write === undefined) return undefined;
     throw new HistoryError(
       other,
-      `its value is ${textOf(history.value(other))}, but ${clause(history, write)}; allowed: [version value] in every call or in none (--no-versioned)`,
+      `its value is ${textOf(history.value(other))}, but ${clause(history, write)}; either every call or none must have a [version value] pair (--no-versioned)`,
     );
   }
   const sign = write ?? nothing ?? (fitting === undefined ? undefined : read);
@@ -22,7 +22,7 @@ export function whyVersioned(history: History): string | undefined {
   if (fitting === undefined || isList) return undefined;
   throw new HistoryError(
     fitting,
-    `its value ${textOf(history.value(fitting))} could be a pair [version value] or a list; allowed: --versioned or --no-versioned, which says so`,
+    `its value ${textOf(history.value(fitting))} could be a [version value] pair or a list; pass --versioned or --no-versioned`,
   );
 }
 

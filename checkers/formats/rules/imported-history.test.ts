@@ -68,7 +68,10 @@ describe('a history of Jepsen', () => {
       ext: { 'faultline/process': 'watch', 'clock-offsets': { n1: 0.5 } },
     });
     expect([history.node(0), history.time(1)]).toEqual(['n1', 7]);
-    expect(notes).toEqual(['1 time goes back: the order of lines counts', 'indices are renumbered from 0']);
+    expect(notes).toEqual([
+      '1 timestamp goes backward, so line order is used',
+      'indices are renumbered from 0',
+    ]);
   });
 
   it('renumbers a process that continues after info', () => {
@@ -81,7 +84,7 @@ describe('a history of Jepsen', () => {
       0, 0, 1, 2, 1, 2, 3, 4, 4, 3,
     ]);
     expect(notes).toEqual([
-      '2 times a process goes on after info (first on line 3), whose operation may still take effect: it is taken for a new one',
+      'a process is reused after an info (2 times, first on line 3), although that operation may still take effect; it is treated as a new process',
     ]);
   });
 
@@ -94,46 +97,46 @@ describe('a history of Jepsen', () => {
     [
       'an unknown type',
       `${one}\n {:type :okay, :process 0, :f :read}`,
-      'h:2:2: type is "okay"; allowed: invoke, ok, fail, info',
+      'h:2:2: type is "okay"; expected invoke, ok, fail or info',
     ],
-    ['no f', '{:type :invoke, :process 0}', 'h:1:1: f is missing; allowed: a keyword or a string'],
+    ['no f', '{:type :invoke, :process 0}', 'h:1:1: f is missing; expected a keyword or a string'],
     [
       'a negative process',
       '{:type :invoke, :process -1, :f :read}',
-      'h:1:1: process is -1; allowed: an integer from 0',
+      'h:1:1: process is -1; expected a non-negative integer',
     ],
-    ['a second completion', ops(one, two, two), 'h:3:1: process 0 completes read without an invocation'],
+    ['a second completion', ops(one, two, two), 'h:3:1: process 0 completes read without invoking it'],
     [
       'a completion after info',
       ops(one, two.replace(':ok', ':info'), two),
-      'h:3:1: process 0 completes read without an invocation',
+      'h:3:1: process 0 completes read without invoking it',
     ],
     [
       'an index twice',
       ops(one, two).replaceAll('{', '{:index 4, '),
-      'h:2:1: index is 4 for the second time; allowed: each once',
+      'h:2:1: index 4 appears twice; indices must be unique',
     ],
     [
       'an index that goes back',
       ops(one.replace('{', '{:index 4, '), two.replace('{', '{:index 3, ')),
-      'h:2:1: index goes back from 4 to 3',
+      'h:2:1: index decreases from 4 to 3',
     ],
-    ['no map', `[${one} 3]`, 'h:1:52: not an op in EDN: found 3; allowed here: a map, an op'],
-    ['nothing', '[]', 'h: holds no operations'],
+    ['no map', `[${one} 3]`, 'h:1:52: invalid EDN op: found 3; expected an op map'],
+    ['nothing', '[]', 'h: contains no operations'],
     [
       'an op in a log that is none',
       'INFO jepsen.util - 0 :invoke :read nil\nINFO jepsen.util - 0 :okay :read nil\n',
-      'h:2: found INFO jepsen.util - 0 :okay :read nil; allowed: PROCESS :TYPE :F VALUE',
+      'h:2: found INFO jepsen.util - 0 :okay :read nil; expected PROCESS :TYPE :F VALUE',
     ],
     [
       'two arrays',
       '[{"type":"invoke","process":0,"f":"read"}] []',
-      'h:1:44: found "[]"; allowed here: the end of the file',
+      'h:1:44: found "[]"; expected the end of the file',
     ],
     [
       'a name twice',
       '[\n {"type":"invoke","type":"ok"}]',
-      'h:2:19: not an op in JSON: the name "type" for the second time',
+      'h:2:19: invalid JSON op: the name "type" appears twice',
     ],
   ])('with %s is rejected with its place', (_, text, message) => {
     expect(complaint(text)).toContain(message);
@@ -159,7 +162,7 @@ describe('pairs of key and value', () => {
     expect(values(text, true)).toEqual(due);
     expect(read(text).notes[0] ?? '').toContain('no op has a time');
     expect(read(text).notes[1]).toBe(
-      'line 2 reads [key nil], so all values are taken for pairs [key value]; --no-keyed if they are none',
+      'line 2 reads [key nil], so all values are treated as [key value] pairs; pass --no-keyed if they are not',
     );
     expect(values(text, false)[0]?.[4]).toEqual([7, 3]);
   });
@@ -167,7 +170,7 @@ describe('pairs of key and value', () => {
   it('must be used for all values', () => {
     const bad = text.replace('[7 3]', '7');
     expect(complaint(bad)).toBe(
-      'h:1:1: value is 7; allowed in a history of many keys: a pair [key value] (read as EDN)',
+      'h:1:1: value is 7; a multi-key history needs [key value] pairs (read as EDN)',
     );
   });
 
@@ -178,9 +181,9 @@ describe('pairs of key and value', () => {
 
   it('are never checked if nil may be a version or an absent key', () => {
     const cas = '{:type :invoke, :process 0, :f :cas, :value [nil [3 4]]}';
-    expect(complaint(cas)).toContain('h:1:1: cas has the value [null,[3,4]], in which nil');
+    expect(complaint(cas)).toContain('h:1:1: cas has the value [null,[3,4]], where nil');
     const versions = '{:type :invoke, :process 0, :f :read, :value [1 [nil nil]]}';
-    expect(complaint(versions)).toContain('as of a register with versions');
+    expect(complaint(versions)).toContain('which suggests a versioned register');
   });
 });
 

@@ -76,7 +76,7 @@ export class ImportedHistory {
       this.builder.append(op as NewOp);
       if (isUnnamed && this.lives.whileOpen.count > overlaps) {
         throw new FormatError(
-          'process is missing, and two operations are open at once; needed: the process of each op, a number or a name',
+          'process is missing while two operations are in flight; give each op a process number or name',
         );
       }
     } catch (error) {
@@ -137,7 +137,7 @@ export class ImportedHistory {
   cutOff(place: Place, endLine: number, text = ''): void {
     this.startAt(place);
     if (this.builder.length === 0 || endLine - place.line > this.#places.maxLines) {
-      throw this.error('the text ends too early; allowed: the rest of what begins here', place);
+      throw this.error('unexpected end of input; the item that starts here is incomplete', place);
     }
     this.#cut = { line: place.line, text };
   }
@@ -149,7 +149,7 @@ export class ImportedHistory {
     this.#form = null;
     form?.end?.(this);
     if (this.builder.length === 0) {
-      throw new HistoryFileError(this.#name, undefined, 'holds no operations; allowed: a history with some');
+      throw new HistoryFileError(this.#name, undefined, 'contains no operations');
     }
     const notes = [...this.notes, ...this.#notes()];
     let history = this.builder.build();
@@ -157,7 +157,7 @@ export class ImportedHistory {
     if (keyedBy !== undefined) {
       const { line } = this.#placeOf(keyedBy);
       notes.push(
-        `line ${line} reads [key nil], so all values are taken for pairs [key value]; --no-keyed if they are none`,
+        `line ${line} reads [key nil], so all values are treated as [key value] pairs; pass --no-keyed if they are not`,
       );
     }
     if (this.#keyed === true || keyedBy !== undefined) history = this.#split(history);
@@ -185,7 +185,7 @@ export class ImportedHistory {
 
   #readMark(mark: Json | undefined): void {
     if (mark !== undefined && typeof mark !== 'boolean') {
-      throw new FormatError(`${marks.keyed} is ${bare(JSON.stringify(mark))}; allowed: true, false`);
+      throw new FormatError(`${marks.keyed} is ${bare(JSON.stringify(mark))}; expected true or false`);
     }
     this.#keyed ??= mark;
   }
@@ -201,8 +201,8 @@ export class ImportedHistory {
     if (position > 0 && index <= before) {
       throw new FormatError(
         index === before
-          ? `index is ${index} for the second time; allowed: each once`
-          : `index goes back from ${before} to ${index}; allowed: rising ones`,
+          ? `index ${index} appears twice; indices must be unique`
+          : `index decreases from ${before} to ${index}; indices must increase`,
       );
     }
     this.#setOffset(index - position, true);
@@ -245,8 +245,8 @@ export class ImportedHistory {
     if (first === Infinity) return undefined;
     const message =
       first === cas
-        ? `cas has the value ${bare(JSON.stringify(history.value(first)))}, in which nil could be an absent key or a version; a verdict needs [old new] without it, or versions in all values and the model versioned-register`
-        : 'read has the value [nil nil], as of a register with versions; a verdict needs versions in all values and the model versioned-register';
+        ? `cas has the value ${bare(JSON.stringify(history.value(first)))}, where nil could mean an absent key or a version; record it as [old new] without nil, or put versions in all values and use the versioned-register model`
+        : 'read has the value [nil nil], which suggests a versioned register; put versions in all values and use the versioned-register model';
     return this.error(message, this.#placeOf(first));
   }
 
@@ -254,32 +254,32 @@ export class ImportedHistory {
     const notes: string[] = [];
     const { missing, back } = this.#times;
     if (this.hasSessionsOnly) {
-      notes.push(
-        'the order of each session is known, but not that of real time, so no level with real time is checked',
-      );
+      notes.push('the history has session order but no real-time order, so real-time levels are not checked');
     } else if (missing > 0) {
       const some = missing === 1 ? '1 op has no time' : `${missing} ops have no time`;
       const which = missing === this.builder.length ? 'no op has a time' : some;
-      notes.push(`${which}: the order of lines counts`);
+      notes.push(`${which}, so line order is used`);
     }
     if (back > 0)
-      notes.push(`${back === 1 ? '1 time goes' : `${back} times go`} back: the order of lines counts`);
+      notes.push(
+        `${back === 1 ? '1 timestamp goes' : `${back} timestamps go`} backward, so line order is used`,
+      );
     if (this.#isRenumbered) notes.push('indices are renumbered from 0');
     const { afterInfo, whileOpen, names } = this.lives;
-    const unnamed = names.has('') ? 'ops without a process are taken for those of one client' : undefined;
+    const unnamed = names.has('') ? 'ops without a process are treated as coming from one client' : undefined;
     if (unnamed !== undefined) notes.push(unnamed);
     if (names.size > 1 || (names.size === 1 && unnamed === undefined)) {
       const first = [...names.keys()].find((name) => name !== '') ?? '';
-      notes.push(`processes that have names, such as ${quoted(first)}, are numbered as they begin`);
+      notes.push(`named processes, such as ${quoted(first)}, are numbered in order of appearance`);
     }
     if (afterInfo.count > 0) {
       notes.push(
-        `${this.#goesOn(afterInfo, 'after info')}, whose operation may still take effect: it is taken for a new one`,
+        `${this.#goesOn(afterInfo, 'after an info')}, although that operation may still take effect; it is treated as a new process`,
       );
     }
     if (whileOpen.count > 0) {
       notes.push(
-        `${this.#goesOn(whileOpen, 'before its operation has ended')}: it is taken for a new one, and without an answer the operation stays unknown`,
+        `${this.#goesOn(whileOpen, 'before its operation has completed')}; it is treated as a new process, and the operation stays indeterminate unless it completes`,
       );
     }
     return notes;
@@ -288,8 +288,8 @@ export class ImportedHistory {
   #goesOn({ count, first }: { readonly count: number; readonly first: number }, when: string): string {
     const { line } = this.#placeOf(first);
     return count === 1
-      ? `a process goes on ${when} (line ${line})`
-      : `${count} times a process goes on ${when} (first on line ${line})`;
+      ? `a process is reused ${when} (line ${line})`
+      : `a process is reused ${when} (${count} times, first on line ${line})`;
   }
 }
 

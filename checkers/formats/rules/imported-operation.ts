@@ -91,7 +91,7 @@ function typeOf(type: Json | undefined): OpType {
   if (type === 'invoke' || type === 'ok' || type === 'fail' || type === 'info') return type;
   const name = typeof type === 'string' ? type.replace(/^:/, '').toLowerCase() : undefined;
   if (name === 'invoke' || name === 'ok' || name === 'fail' || name === 'info') return name;
-  throw wrong('type', type ?? undefined, 'invoke, ok, fail, info');
+  throw wrong('type', type ?? undefined, 'invoke, ok, fail or info');
 }
 
 /** Other tools call the field `client`, `thread` and so on. */
@@ -109,7 +109,7 @@ function processOf(process: Json | undefined): number | string {
     // Larger numbers, such as thread ids, are treated as names.
     return process <= maxProcess ? process : String(process);
   }
-  throw wrong('process', process, `an integer from 0, or a name`);
+  throw wrong('process', process, 'a non-negative integer or a name');
 }
 
 function textOf(field: string, value: Json | undefined, allowed: string): string {
@@ -121,5 +121,5 @@ function textOf(field: string, value: Json | undefined, allowed: string): string
 function indexOf(index: Json | undefined): number | undefined {
   if (index === undefined || index === null || index === -1) return undefined;
   if (typeof index === 'number' && Number.isSafeInteger(index) && index >= 0) return index;
-  throw wrong('index', index, 'an integer from 0, or none');
+  throw wrong('index', index, 'a non-negative integer, or no index');
 }

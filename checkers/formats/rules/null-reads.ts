@@ -9,7 +9,7 @@ import { casStoresNull } from '../calls/null-keys.ts';
 export function withoutNullReads(loaded: LoadedHistory): LoadedHistory {
   const reads = nullReads(loaded.history);
   if (reads.length === 0) return loaded;
-  const note = 'reads of null are taken for reads of an absent key, since no call stores null';
+  const note = 'reads of null are treated as reads of an absent key, since no call stores null';
   return { ...loaded, history: loaded.history.withoutValues(reads), notes: [...loaded.notes, note] };
 }
 

@@ -127,7 +127,7 @@ describe.each(lines)('values with versions in %s', (_, line) => {
         expect(await checked(text, { versioned: 'detect' }), `seed ${seed}, as it looks\n${text}`).toBe(due);
       } catch (error) {
         if (!(error instanceof HistoryFileError)) throw error;
-        expect(error.message, `seed ${seed}\n${text}`).toMatch(/allowed: --(?:versioned|keyed) or --no-/u);
+        expect(error.message, `seed ${seed}\n${text}`).toMatch(/pass --(?:versioned|keyed) or --no-/u);
         seen.either++;
       }
     }
@@ -157,7 +157,7 @@ describe('the detection of versions', () => {
     const { history, notes } = read(text);
     expect([...history].map(({ value }) => value)).toEqual([1, [1, 1], [1, 2], [2, [1, 2]]]);
     expect(notes.at(-1)).toBe(
-      'operation 0 is a write of [null,1] that returned [1,1], so all values are taken for pairs [version value]; --no-versioned if they are none',
+      'operation 0 is a write of [null,1] that returned [1,1], so all values are treated as [version value] pairs; pass --no-versioned if they are not',
     );
     for (const options of [{}, { versioned: false }]) {
       expect([...read(text, options).history][0]?.value).toEqual([null, 1]);
@@ -183,10 +183,10 @@ describe('the detection of versions', () => {
 
   it('rejects ambiguous values', () => {
     expect(complaint(call('cas', [null, [7, 8]], [5, [7, 8]]))).toBe(
-      'h: operation 0 is a cas: its value [null,[7,8]] could be a pair [version value] or a list; allowed: --versioned or --no-versioned, which says so',
+      'h: operation 0 is a cas: its value [null,[7,8]] could be a [version value] pair or a list; pass --versioned or --no-versioned',
     );
     expect(complaint(call('write', ['k', [null, 7]], ['k', [4, 7]]))).toContain(
-      'its value ["k",[null,7]] could be a pair [key [version value]]; allowed: --keyed or --no-keyed',
+      'its value ["k",[null,7]] could be a [key [version value]] pair; pass --keyed or --no-keyed',
     );
     expect(complaint(call('write', [null, 7], [4, 7]) + call('write', 8, [5, 8]))).toContain(
       'operation 2 is a write: its value is 8, but operation 0 is a write of [null,7] that returned [4,7]',

@@ -26,13 +26,13 @@ export function withoutVersions(
       const value = textOf(history.value(pair));
       throw new HistoryError(
         pair,
-        `its value ${value} could be a pair [key [version value]]; allowed: --keyed or --no-keyed, which says so`,
+        `its value ${value} could be a [key [version value]] pair; pass --keyed or --no-keyed`,
       );
     }
     if (versioned === true) return { ...rest, notes, history: history.changed((op) => split(op, history)) };
     const why = whyVersioned(history);
     if (why === undefined) return withAbsent(loaded);
-    const note = `${why}, so all values are taken for pairs [version value]; --no-versioned if they are none`;
+    const note = `${why}, so all values are treated as [version value] pairs; pass --no-versioned if they are not`;
     return { ...rest, notes: [...notes, note], history: history.changed((op) => split(op, history)) };
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
@@ -47,7 +47,7 @@ function withAbsent(loaded: LoadedHistory): LoadedHistory {
   const isUnwrittenRead = ({ type, f, value }: Op) => type === 'ok' && f === 'read' && isUnwritten(value);
   const read = [...history].find(isUnwrittenRead);
   if (read === undefined) return loaded;
-  const note = `operation ${history.partner(read.index)} read ${textOf(read.value)}, which is taken for a key that was never written; --no-versioned if it is a value`;
+  const note = `operation ${history.partner(read.index)} read ${textOf(read.value)}, which is treated as a key that was never written; pass --no-versioned if it is a value`;
   const cleared = history.changed((op) => {
     const { value: _, ...rest } = op;
     return isUnwrittenRead(op) ? rest : op;
@@ -67,7 +67,7 @@ function split(op: Op, history: History): Op {
   if (type !== 'invoke') return { ...op, ...saw };
   throw new HistoryError(
     index,
-    `its value is ${textOf(value)}; allowed where values have versions: [nil value], for a cas [nil [old new]], without another nil`,
+    `its value is ${textOf(value)}; with versioned values, expected [nil value], or [nil [old new]] for a cas, with no other nil`,
   );
 }
 
@@ -81,7 +81,7 @@ function seen(index: number, value: Json | undefined): Json | undefined {
   if (isPair(value) && isVersion(value[0]) && value[1] !== null) return value;
   throw new HistoryError(
     index,
-    `it saw ${textOf(value)}; allowed where values have versions: [version value], or [nil nil] or [0 nil] where nothing was written`,
+    `it saw ${textOf(value)}; with versioned values, expected [version value], or [nil nil] or [0 nil] if nothing was written`,
   );
 }
 
@@ -95,7 +95,7 @@ function made({ index, f, value }: Op, call: Json | undefined): Json | undefined
   }
   throw new HistoryError(
     index,
-    `it returned ${textOf(value)} for ${textOf(call)}; allowed where values have versions: the same value, with its version or nil`,
+    `it returned ${textOf(value)} for ${textOf(call)}; with versioned values, expected the same value with its version or nil`,
   );
 }
 

@@ -14,8 +14,7 @@ type Members = { readonly [name: string]: Json | undefined };
 /** Throws a FormatError, or a HistoryFileError. */
 export function readDbcop(text: string, history: ImportedHistory): void {
   const flaw = findFlaw(text, maxNesting);
-  if (flaw !== undefined)
-    throw new FormatError(`not a history of dbcop: ${flaw.what}`, placeIn(text, flaw.at));
+  if (flaw !== undefined) throw new FormatError(`not a dbcop history: ${flaw.what}`, placeIn(text, flaw.at));
   checkHeapForJson(text);
   const file = JSON.parse(text) as Json;
   const data = Array.isArray(file) ? file : membersOf(file).data;
@@ -30,7 +29,7 @@ export function readDbcop(text: string, history: ImportedHistory): void {
 function transactionsOf({ events, committed, success }: Members): SessionTransaction[] {
   const isCommitted = committed ?? success;
   if (typeof isCommitted !== 'boolean')
-    throw new FormatError('found a transaction without committed; allowed: true or false');
+    throw new FormatError('found a transaction without committed; expected true or false');
   const all = listOf(events, 'events');
   const isFailed = (event: Json): boolean => membersOf(event).success === false;
   const failed = isCommitted ? all.filter(isFailed) : [];
@@ -49,7 +48,7 @@ function operationOf(event: Json): SessionOperation {
       return { isWrite, key, value, line: 1 };
   }
   throw new FormatError(
-    `found the event ${bare(JSON.stringify(event))}; allowed: {"Read":{"variable":0,"version":1}}, or Write`,
+    `found the event ${bare(JSON.stringify(event))}; expected {"Read":{"variable":0,"version":1}}, or Write`,
   );
 }
 
@@ -73,5 +72,5 @@ function membersOf(value: Json): Members {
 function listOf(value: Json | undefined, what: string): readonly Json[] {
   if (Array.isArray(value)) return value as readonly Json[];
   const found = value === undefined ? 'nothing' : bare(JSON.stringify(value));
-  throw new FormatError(`found ${found} in place of a list of ${what}, as dbcop writes them`);
+  throw new FormatError(`found ${found}; expected a list of ${what}, as dbcop writes it`);
 }

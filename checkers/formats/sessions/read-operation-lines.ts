@@ -13,7 +13,7 @@ import {
 } from './session-transactions.ts';
 
 const operation = /^([rw])\s*\(\s*([^\s,()]+)\s*,\s*(\d+|null|nil)\s*,\s*(\d+)\s*,\s*(-?\d+)\s*\)\s*[;,]?$/i;
-const allowed = 'r(key,value,session,transaction) or w(…), with the transaction -1 if it was aborted';
+const allowed = 'r(key,value,session,transaction) or w(…), with transaction -1 if it was aborted';
 
 /** Throws a FormatError, or a HistoryFileError. */
 export function readOperationLines(text: string, history: ImportedHistory): void {
@@ -26,7 +26,7 @@ export function readOperationLines(text: string, history: ImportedHistory): void
     const [, name = '', key = '', value = '', session = '', id = ''] = operation.exec(content) ?? [];
     const isWrite = name.toLowerCase() === 'w';
     if (name === '' || (isWrite && !/^\d/.test(value)))
-      throw new FormatError(`found ${bare(content)}; allowed: ${allowed}`, { line });
+      throw new FormatError(`found ${bare(content)}; expected ${allowed}`, { line });
     const transaction = `${session} ${id}`;
     let operations = open.get(transaction);
     if (operations === undefined) {

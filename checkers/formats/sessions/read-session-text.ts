@@ -68,5 +68,5 @@ function linesOf(text: string): (readonly [line: number, content: string])[] {
 }
 
 function unexpected(found: string, line: number, allowed: string): FormatError {
-  return new FormatError(`found ${bare(found)}; allowed: ${allowed}`, { line });
+  return new FormatError(`found ${bare(found)}; expected ${allowed}`, { line });
 }

@@ -120,20 +120,20 @@ it.each([
   [
     'another line',
     'w(1,5,0,0)\nx(1,5,0,0)',
-    'h:2: found x(1,5,0,0); allowed: r(key,value,session,transaction)',
+    'h:2: found x(1,5,0,0); expected r(key,value,session,transaction)',
   ],
-  ['a line that is cut off', 'w(1,5,0,0)\nw(1,6,0', 'h:2: found w(1,6,0; allowed: r(key'],
+  ['a line that is cut off', 'w(1,5,0,0)\nw(1,6,0', 'h:2: found w(1,6,0; expected r(key'],
   [
     'a second source of 0',
     'w(1,5,0,0)\nw(1,0,0,1)\nr(1,0,1,2)',
-    'h:2: writes 0 to key 1, which held 0 at first',
+    'h:2: writes 0 to key 1, whose initial value is also 0',
   ],
   [
     'an unknown event',
     '[[{"events":[{"Add":1}],"committed":true}]]',
-    'found the event {"Add":1}; allowed: {"Read"',
+    'found the event {"Add":1}; expected {"Read"',
   ],
-  ['no outcome', '[[{"events":[]}]]', 'found a transaction without committed; allowed: true or false'],
+  ['no outcome', '[[{"events":[]}]]', 'found a transaction without committed; expected true or false'],
   ['a number that loses digits', '[[{"events":[["w",1,12345678901234567890]],"committed":true}]]', 'h:1:'],
 ])('%s is refused', (_, text, due) => {
   expect(complaint(text)).toContain(due);

@@ -34,8 +34,8 @@ export function readSessions(bytes: Buffer, history: ImportedHistory): void {
   const text = textOfBytes(bytes);
   const read = readerOf(text);
   if (read === undefined) {
-    const allowed = 'lines such as w(key,value,session,transaction), or the JSON of dbcop';
-    throw new FormatError(`found no sessions of transactions; allowed: ${allowed}`);
+    const allowed = "lines such as w(key,value,session,transaction), or dbcop's JSON";
+    throw new FormatError(`found no transaction sessions; expected ${allowed}`);
   }
   read(text, history);
 }

@@ -28,7 +28,7 @@ export function addSessions(sessions: Sessions, history: ImportedHistory): void 
   const isInitial = ({ isWrite, key, value }: SessionOperation): boolean =>
     !isWrite && value === 0 && !written.has(canonicalJson(key));
   if (operationsOf(sessions).some(isInitial))
-    history.notes.push('a read of 0 is taken for one of a key that was never written');
+    history.notes.push('a read of 0 is treated as a read of a key that was never written');
   const rounds = Math.max(0, ...[...sessions.values()].map(({ length }) => length));
   // In rounds, because real time is likelier to be like this than one session after the other.
   for (let round = 0; round < rounds; round++) {
@@ -87,7 +87,7 @@ export function withoutInitialWrites(sessions: Sessions): Sessions {
   const unclear = operations.find((each) => isZeroWrite(each) && reads.has(canonicalJson(each.key)));
   if (unclear === undefined) return rest;
   throw new FormatError(
-    `writes 0 to key ${canonicalJson(unclear.key)}, which held 0 at first, so that reads of 0 have two sources; write another value`,
+    `writes 0 to key ${canonicalJson(unclear.key)}, whose initial value is also 0, so reads of 0 are ambiguous; write a different value`,
     unclear,
   );
 }

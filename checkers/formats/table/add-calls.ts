@@ -48,7 +48,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
     );
     if (!isAdded) {
       const place = { line: line[call]!, column: 1 };
-      throw new FormatError('the operation contradicts an earlier one of its client', place);
+      throw new FormatError('the operation conflicts with an earlier one from the same client', place);
     }
     lines[history.builder.length - 1] = line[call]!;
     const ext = calls.ext.size === 0 ? undefined : calls.ext.get(call);
@@ -92,7 +92,7 @@ export function countFromFirst({ start, end, line }: CallColumns): void {
       const time = times[call]! - first;
       if (Number.isSafeInteger(time) || Number.isNaN(time)) times[call] = time;
       else {
-        const message = 'is more than 104 days after the first call; is the unit of its times right?';
+        const message = 'is more than 104 days after the first call; check the time unit';
         throw new FormatError(message, { line: line[call]! });
       }
     }
@@ -100,6 +100,6 @@ export function countFromFirst({ start, end, line }: CallColumns): void {
 }
 
 export function noteOfUnsure(count: number, line: number): string {
-  const some = count === 1 ? 'a call that failed is' : `${count} calls that failed are`;
-  return `${some} taken for unknown (line ${line}); write fail into a column type if it certainly did not happen`;
+  const some = count === 1 ? 'a failed call is' : `${count} failed calls are`;
+  return `${some} treated as indeterminate (line ${line}); put fail in a type column if it definitely had no effect`;
 }

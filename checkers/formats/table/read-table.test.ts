@@ -57,7 +57,7 @@ describe('a table of operations', () => {
 
   it('notes that an end of -1 counts as an unknown outcome', () => {
     expect(notesOf('f,value,start_ns,end_ns', 'write,1,100,-1', 'read,1,200,300')).toContain(
-      'end_ns is -1 (line 2): the outcome is taken for unknown',
+      'end_ns is -1 (line 2), so the outcome is treated as unknown',
     );
   });
 
@@ -73,7 +73,7 @@ describe('a table of operations', () => {
       `write,2,3,4,${bad}`,
       `read,${seen},5,6,${good}`,
     ];
-    expect(notesOf(...rows(1))[0]).toMatch(/^a call that failed is taken for unknown \(line 3\)/);
+    expect(notesOf(...rows(1))[0]).toMatch(/^a failed call is treated as indeterminate \(line 3\)/);
     expect(await Promise.all([1, 2, 3].map((seen) => validityOf(...rows(seen))))).toEqual([
       'valid',
       'valid',
@@ -85,8 +85,8 @@ describe('a table of operations', () => {
     'is rejected if only a column %s may mark failed calls',
     (name) => {
       const rows = [`f,value,start_ms,end_ms,${name}`, 'write,1,1,2,0', 'write,2,3,4,1'];
-      expect(() => notesOf(...rows)).toThrow(`found a column ${name}, which may say that calls failed`);
-      expect(notesOf(...rows.slice(0, 2))).toContain(`a column is not used: ${name}`);
+      expect(() => notesOf(...rows)).toThrow(`found the column ${name}, which may mark failed calls`);
+      expect(notesOf(...rows.slice(0, 2))).toContain(`a column is ignored: ${name}`);
     },
   );
 
@@ -284,7 +284,7 @@ describe('a table is read in the forms in which people and tools save it', () =>
       'n2',
       'n2',
     ]);
-    expect(notesOf(...lines)).toEqual(['a column is not used: took']);
+    expect(notesOf(...lines)).toEqual(['a column is ignored: took']);
   });
 });
 
@@ -329,10 +329,10 @@ describe('the values of a table', () => {
     async (mark) => {
       const lines = [head, `0,read,x,${mark},1,2`, '0,write,x,1,3,4', '1,read,x,1,5,6'];
       expect(await validityOf(...lines)).toBe('valid');
-      expect(notesOf(...lines)).toEqual([`a value such as ${mark} (line 2) is taken for an absent one`]);
+      expect(notesOf(...lines)).toEqual([`a value such as ${mark} (line 2) is treated as absent`]);
       expect(await validityOf(...lines, `1,read,x,${mark},7,8`)).toBe('invalid');
       expect(() => parseHistory([...lines, `0,write,x,${mark},7,8`].join('\n'), 'h')).toThrow(
-        /^h:2: value is .*, which line 5 writes: leave the cell empty if the key was absent/,
+        /^h:2: value is .*, which line 5 also writes; leave the cell empty if the key was absent/,
       );
     },
   );
@@ -342,26 +342,29 @@ describe('a table is rejected with the line of the error', () => {
   it.each<[readonly string[], string]>([
     [
       ['f,value,start_ms', 'read,1,0'],
-      'h:1: found the columns f, value, start_ms; needed: f, start_ms and end_ms',
+      'h:1: found the columns f, value, start_ms; expected f, start_ms and end_ms',
     ],
-    [['process,value,type,start,end', '0,1,ok,1,2'], 'h:2: f is ok, which is an outcome; add a column f'],
-    [[head, '1,read,x,5,1'], 'h:2: 5 cells; allowed: 6, as in the header'],
+    [['process,value,type,start,end', '0,1,ok,1,2'], 'h:2: f is ok, which is an outcome; add an f column'],
+    [[head, '1,read,x,5,1'], 'h:2: 5 cells; expected 6, as in the header'],
     [
       [head, '1,write,x,5,6,1,2'],
-      'h:2: 7 cells; allowed: 6, as in the header; a cell that holds "," needs quotes',
+      'h:2: 7 cells; expected 6, as in the header; a cell that contains "," must be quoted',
     ],
-    [[head, '', '1,read,x,5,1,soon'], 'h:3: end_ms is soon; allowed: a number such as 12.5, or a date'],
+    [[head, '', '1,read,x,5,1,soon'], 'h:3: end_ms is soon; expected a number such as 12.5, or a timestamp'],
     [[head, '1,read,x,5,2,1'], 'h:2: end_ms is before start_ms'],
-    [[head, '1,read,x,"5,1,2'], 'h:2: a quote that nothing closes'],
+    [[head, '1,read,x,"5,1,2'], 'h:2: unterminated quote'],
     [
       [head, '1,read,x,5,01/02/2024 10:00,01/02/2024 10:01'],
-      'h:2: start_ms is 01/02/2024 10:00: which is the day?',
+      'h:2: start_ms is 01/02/2024 10:00, where day and month are ambiguous',
     ],
     [
       [head, '1,read,x,5,2024-02-01 10:00Z,2024-02-01 10:01'],
-      'h:2: end_ms is 2024-02-01 10:01; other times have a zone',
+      'h:2: end_ms is 2024-02-01 10:01, but other timestamps have a time zone',
     ],
-    [[head, '1,read,x,5,"1,234","1,235"'], 'h:2: start_ms is 1,234, and a comma may separate thousands'],
+    [
+      [head, '1,read,x,5,"1,234","1,235"'],
+      'h:2: start_ms is 1,234, but the comma could be a thousands separator',
+    ],
     [
       ['f;value;start_ns;end_ns', 'read;5;1,76623E+18;1,76623E+18'],
       'h:2: start_ns is 1,76623E+18, which a spreadsheet has rounded',
@@ -372,26 +375,23 @@ describe('a table is rejected with the line of the error', () => {
     ],
     [
       ['f;value;start_ms;end_ms', 'write;1;1,5;2', 'write;2;1.234;4000'],
-      'h:3: start_ms is 1.234, and other cells have a decimal comma',
+      'h:3: start_ms is 1.234, but other cells have a decimal comma',
     ],
-    [
-      [`${head},result`, '1,read,x,,1,2,5'],
-      'h:2: result is 5; write what a read answered into the column value',
-    ],
+    [[`${head},result`, '1,read,x,,1,2,5'], 'h:2: result is 5; put the results of reads in the value column'],
     [
       [`${header},output`, `${rows[0]},`, '1,read,k1,,ok,3,4,1'],
-      'h:1: found a column output; write what a read answered into',
+      'h:1: found the column output; put the results of reads in',
     ],
     [
       ['f,account,value,start,end', 'write,a,1,1,2', 'write,b,2,3,4', 'read,a,1,5,6', 'read,b,2,7,8'],
-      'h:1: found no column key, and account may be it',
+      'h:1: found no key column, but account may be it',
     ],
-    [['f,key,payload,start,end', 'write,a,1,1,2'], 'h:1: found no column value, and payload may be it'],
+    [['f,key,payload,start,end', 'write,a,1,1,2'], 'h:1: found no value column, but payload may be it'],
     [
       ['f,value,status,start,end', 'write,1,error,1,2'],
-      'h:2: status is error; allowed: ok, fail (it certainly did not happen), info',
+      'h:2: status is error; expected ok, fail (it definitely had no effect) or info',
     ],
-    [[head], 'h: holds no operations'],
+    [[head], 'h: contains no operations'],
   ])('%j', (lines, message) => {
     expect(() => parseHistory(lines.join('\n'), 'h')).toThrow(HistoryFileError);
     expect(() => parseHistory(lines.join('\n'), 'h')).toThrow(message);

@@ -23,8 +23,7 @@ import { type Row, rowsOf } from './table-rows.ts';
 import { likelyUnit, TimeReader } from './table-times.ts';
 import { isNothing } from './table-values.ts';
 
-const wanted =
-  'f, start_ms and end_ms (or _s, _us, _ns), and process, key, value and type where they are known';
+const wanted = 'f, start_ms and end_ms (or _s, _us, _ns), and optionally process, key, value and type';
 
 /** The header of a usual table is within this many bytes. */
 const maxBeginning = 2 ** 16;
@@ -82,7 +81,7 @@ function textOf(bytes: Buffer, notes: string[]): string {
   const line = linesBeforeFlaw(bytes) + 1;
   // Text in a code page rarely contains valid UTF-8 sequences, so a mixture of both means damage.
   if (/[^\p{ASCII}\ufffd]/u.test(text)) {
-    const message = 'bytes that are not UTF-8, among others that are; save the file as UTF-8';
+    const message = 'a mix of valid and invalid UTF-8; save the file as UTF-8';
     throw new FormatError(message, { line });
   }
   notes.push(
@@ -94,7 +93,7 @@ function textOf(bytes: Buffer, notes: string[]): string {
 function noHeader(text: string): FormatError {
   const [first] = rowsOf(text, /[,;\t|]/.exec(text)?.[0] ?? ',');
   const found = first === undefined ? 'nothing' : `the columns ${bare(first.cells.join(', '))}`;
-  return new FormatError(`found ${found}; needed: ${wanted}`, { line: first?.line ?? 1 });
+  return new FormatError(`found ${found}; expected ${wanted}`, { line: first?.line ?? 1 });
 }
 
 /** The rows below the header, without the footer of a database. */
@@ -105,9 +104,9 @@ function dataRows(text: string, { separator, header }: TableLayout): Row[] {
   for (const { line, cells } of rows) {
     const isTooLong = cells.slice(columns).some((cell) => cell !== '');
     if (cells.length >= columns && !isTooLong) continue;
-    const hint = isTooLong ? `; a cell that holds "${separator}" needs quotes` : '';
+    const hint = isTooLong ? `; a cell that contains "${separator}" must be quoted` : '';
     const found = `${cells.length} ${cells.length === 1 ? 'cell' : 'cells'}`;
-    throw new FormatError(`${found}; allowed: ${columns}, as in the header${hint}`, { line });
+    throw new FormatError(`${found}; expected ${columns}, as in the header${hint}`, { line });
   }
   return rows;
 }
@@ -164,13 +163,15 @@ function columnsOfCalls(
     const from = times.read(cells[start.at] ?? '', start, line);
     const isMissing = type === 'info' || isNothing(endOf(call)) || times.isMissing(endOf(call));
     if (type === 'invoke')
-      throw new FormatError('type is invoke in a row that has an end; allowed: ok, fail, info', { line });
+      throw new FormatError('type is invoke in a row that has an end time; expected ok, fail or info', {
+        line,
+      });
     if (isMissing && (type === 'ok' || type === 'fail'))
-      throw new FormatError(`${end.name} is missing; allowed: only where type is info`, { line });
+      throw new FormatError(`${end.name} is missing; it may be empty only if type is info`, { line });
     const until = isMissing ? undefined : times.read(endOf(call), end, line);
     if (until !== undefined && until < from) {
       throw new FormatError(
-        `${end.name} is before ${start.name}; allowed: at it or after it, or empty where the outcome is unknown`,
+        `${end.name} is before ${start.name}; it must be equal or later, or empty if the outcome is unknown`,
         { line },
       );
     }
@@ -180,7 +181,9 @@ function columnsOfCalls(
   }
   const endless = calls.find((call) => /^-\d/.test(endOf(call)) && times.isMissing(endOf(call)));
   if (endless !== undefined)
-    notes.push(`${end.name} is ${endOf(endless)} (line ${endless.line}): the outcome is taken for unknown`);
+    notes.push(
+      `${end.name} is ${endOf(endless)} (line ${endless.line}), so the outcome is treated as unknown`,
+    );
   const unsure = calls.filter(({ type, isUnsure }) => type === 'info' && isUnsure);
   if (unsure[0] !== undefined) notes.push(noteOfUnsure(unsure.length, unsure[0].line));
   for (const [index, call] of calls.entries()) {

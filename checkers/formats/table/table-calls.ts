@@ -50,18 +50,18 @@ export function callsOf(
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
     const known = (role: Role): string => (isNothing(cell(role)) ? '' : cell(role));
     const f = cell('f').toLowerCase();
-    if (f === '') throw new FormatError('f is missing; allowed: a function such as read or write', { line });
+    if (f === '') throw new FormatError('f is missing; expected a function such as read or write', { line });
     // Without a column for the function, the column of the outcome was read as one.
     if (outcomes.has(f)) {
-      const message = `f is ${f}, which is an outcome; add a column f with read, write and so on`;
+      const message = `f is ${f}, which is an outcome; add an f column with read, write and so on`;
       throw new FormatError(message, { line });
     }
     const [outcome, error] = [known('type').toLowerCase(), known('error')];
     const type = outcomes.get(outcome);
     if (type === undefined && outcome !== '') {
       const allowed = hasResults
-        ? 'write what a read answered into the column value, and remove this one'
-        : 'allowed: ok, fail (it certainly did not happen), info (nothing is known)';
+        ? 'put the results of reads in the value column, and remove this column'
+        : 'expected ok, fail (it definitely had no effect) or info (the outcome is unknown)';
       throw new FormatError(`${bare(typeName)} is ${bare(cell('type'))}; ${allowed}`, { line });
     }
     const fields = extras
@@ -129,7 +129,7 @@ function checkPlaceholders(marked: readonly TableCall[], given: readonly TableCa
   const text = bare(first.value);
   if (written !== undefined) {
     throw new FormatError(
-      `value is ${text}, which line ${written.line} writes: leave the cell empty if the key was absent, or write """${text}""" for the text`,
+      `value is ${text}, which line ${written.line} also writes; leave the cell empty if the key was absent, or write """${text}""" for the string`,
       { line: first.line },
     );
   }
@@ -144,5 +144,5 @@ export function noteOfPlaceholders(found: {
   const { count, line, text } = found;
   const some = count === 1 ? 'a value' : `${count} values`;
   const verb = count === 1 ? 'is' : 'are';
-  return `${some} such as ${bare(text)} (line ${line}) ${verb} taken for an absent one`;
+  return `${some} such as ${bare(text)} (line ${line}) ${verb} treated as absent`;
 }

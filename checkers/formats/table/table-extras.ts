@@ -29,14 +29,14 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
   const answer = used.find(({ name }) => isAnswer(name) || roleOf(name) === 'result');
   if (answer !== undefined) {
     throw new FormatError(
-      `found a column ${bare(answer.name)}; write what a read answered into the column value, and remove this one`,
+      `found the column ${bare(answer.name)}; put the results of reads in the value column, and remove this column`,
       { line: header.line },
     );
   }
   const outcome = columns.roles.has('type') ? undefined : used.find((column) => isOutcome(column.name));
   if (outcome !== undefined && new Set(rows.map(({ cells }) => cells[outcome.at])).size > 1) {
     throw new FormatError(
-      `found a column ${bare(outcome.name)}, which may say that calls failed; write their outcome into a column type (ok, fail: it certainly did not happen, info: nothing is known), or remove this one`,
+      `found the column ${bare(outcome.name)}, which may mark failed calls; put the outcome in a type column (ok; fail if it definitely had no effect; info if unknown), or remove this column`,
       { line: header.line },
     );
   }
@@ -48,13 +48,13 @@ export function noteOfExtras({ columns, header }: TableLayout, rows: readonly Ro
   for (const [role, column] of [['value', value] as const, ['key', key] as const]) {
     if (column === undefined) continue;
     throw new FormatError(
-      `found no column ${role}, and ${bare(column.name)} may be it; name it ${role}, or remove it`,
+      `found no ${role} column, but ${bare(column.name)} may be it; rename it to ${role}, or remove it`,
       { line: header.line },
     );
   }
   const names = used.filter(({ name }) => !isExtraField(name)).map(({ name }) => bare(name));
   if (names.length === 0) return undefined;
-  return `${names.length === 1 ? 'a column is' : 'columns are'} not used: ${names.join(', ')}`;
+  return `${names.length === 1 ? 'a column is' : 'columns are'} ignored: ${names.join(', ')}`;
 }
 
 /** Whether the column has several values that occur twice or more on average. Keys do, unlike row numbers and measurements. */

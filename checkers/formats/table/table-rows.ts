@@ -33,12 +33,12 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
       if (text[at] === '"') {
         const end = closingQuote(text, at);
         if (end === -1)
-          throw new FormatError('a quote that nothing closes; allowed: "…", with "" for a quote', { line });
+          throw new FormatError('unterminated quote; expected "…", with "" for a literal quote', { line });
         cell = text.slice(at + 1, end).replaceAll('""', '"');
         line += lineEndsIn(cell);
         at = skipBlanks(text, end + 1, separator);
         if (at < text.length && text[at] !== separator && !isLineEnd(text[at]))
-          throw new FormatError('text behind a closing quote; allowed: the next cell or the next line', {
+          throw new FormatError('text after a closing quote; expected the next cell or the next line', {
             line,
           });
       } else {

@@ -37,12 +37,12 @@ export class TimeReader {
     if (nanos !== undefined) return nanos;
     if (ambiguous.test(text)) {
       throw new FormatError(
-        `${name} is ${bare(text)}: which is the day? Write dates as 2024-02-01 10:00:00.123`,
+        `${name} is ${bare(text)}, where day and month are ambiguous; write dates as 2024-02-01 10:00:00.123`,
         { line },
       );
     }
-    const allowed = 'a number such as 12.5, or a date with a time such as 2024-02-01T10:00:00.123Z';
-    throw new FormatError(`${name} is ${text === '' ? 'missing' : bare(text)}; allowed: ${allowed}`, {
+    const allowed = 'a number such as 12.5, or a timestamp such as 2024-02-01T10:00:00.123Z';
+    throw new FormatError(`${name} is ${text === '' ? 'missing' : bare(text)}; expected ${allowed}`, {
       line,
     });
   }
@@ -51,13 +51,17 @@ export class TimeReader {
     const [whole, sign = '', digits = '', fraction = '', power = '0'] = numeric.exec(text) ?? [];
     if (whole === undefined) return undefined;
     if (fraction !== '' && text.includes(',') !== this.#hasCommas) {
-      const other = this.#hasCommas ? 'other cells have a decimal comma' : 'a comma may separate thousands';
-      throw new FormatError(`${name} is ${bare(text)}, and ${other}; write decimals one way`, { line });
+      const other = this.#hasCommas
+        ? 'other cells have a decimal comma'
+        : 'the comma could be a thousands separator';
+      throw new FormatError(`${name} is ${bare(text)}, but ${other}; use one decimal separator throughout`, {
+        line,
+      });
     }
     const places = digitsOf(unit) + Number(power);
     if (power !== '0' && places - fraction.length > digitsOf('ms')) {
       throw new FormatError(
-        `${name} is ${bare(text)}, which a spreadsheet has rounded; save the column as whole numbers`,
+        `${name} is ${bare(text)}, which a spreadsheet has rounded; format the column as integers`,
         { line },
       );
     }
@@ -70,7 +74,7 @@ export class TimeReader {
     this.#hasZones ??= zone !== undefined;
     if (this.#hasZones !== (zone !== undefined)) {
       throw new FormatError(
-        `${name} is ${bare(text)}; ${zone === undefined ? 'other times have a zone' : 'other times have no zone'}, so write all in one way`,
+        `${name} is ${bare(text)}, but ${zone === undefined ? 'other timestamps have a time zone' : 'other timestamps have no time zone'}; use one format throughout`,
         { line },
       );
     }

@@ -53,7 +53,7 @@ export class ValueReader {
     this.#hasCommas = true;
     if (point === undefined) return;
     throw new FormatError(
-      `value is ${bare(point.value)} in a table with decimal commas: a decimal or thousands? Write decimals one way`,
+      `value is ${bare(point.value)} in a table with decimal commas, so the point could mark decimals or thousands; use one decimal separator throughout`,
       { line: point.line },
     );
   }
@@ -83,7 +83,7 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   if (flaw === undefined) return JSON.parse(text) as Json;
   // Plain text may be in brackets too, such as {3F2504E0-4F89-41D3-9A0C-0305E82C3301}.
   if (text.length > 1 && text.endsWith(closer) && !isJson(text)) return undefined;
-  throw new FormatError(`value is no JSON: ${flaw.what}`, { line });
+  throw new FormatError(`value is not valid JSON: ${flaw.what}`, { line });
 }
 
 function isJson(text: string): boolean {

@@ -18,7 +18,7 @@ export function formatOp(op: Op): string {
   if (op.error !== undefined) line += `,"error":${errorText(op.error)}`;
   if (op.found !== undefined) line += `,"found":${canonicalJson(op.found)}`;
   for (const [name, value] of Object.entries(op.ext ?? {})) {
-    if (isOpField(name)) throw new TypeError(`ext may not have the field ${name}`);
+    if (isOpField(name)) throw new TypeError(`ext must not have the field ${name}`);
     line += `,${JSON.stringify(name)}:${canonicalJson(value)}`;
   }
   return `${line}}`;
@@ -59,6 +59,6 @@ function exactMembers(value: Json, names: readonly string[]): Partial<Members> |
 
 /** `found` is absent if the field is missing. */
 export function wrong(field: string, found: Json | undefined, allowed: string): FormatError {
-  if (found === undefined) return new FormatError(`${field} is missing; allowed: ${allowed}`);
-  return new FormatError(`${field} is ${bare(JSON.stringify(found))}; allowed: ${allowed}`);
+  if (found === undefined) return new FormatError(`${field} is missing; expected ${allowed}`);
+  return new FormatError(`${field} is ${bare(JSON.stringify(found))}; expected ${allowed}`);
 }

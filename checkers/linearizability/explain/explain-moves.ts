@@ -56,7 +56,7 @@ function foundText(value: string): string {
 function impossible(culprit: Operation): Explanation {
   return {
     shape: 'other',
-    title: 'impossible answer',
+    title: 'impossible result',
     happened: `${acted(culprit)}, though that is the expected value`,
     because: [`a ${culprit.call.f} that finds the expected value must succeed (operation ${culprit.id})`],
   };
@@ -77,7 +77,7 @@ function neverWritten<State>(input: ExplanationInput<State>): Explanation {
     shape: 'never-written',
     title: 'value never written',
     happened: `${acted(culprit)}, but ${initial}`,
-    because: ['no operation had begun that could make it absent'],
+    because: ['no operation that could delete it had begun'],
   };
 }
 
@@ -284,10 +284,10 @@ function failedCas<State>({ shrunk }: ExplanationInput<State>): Explanation | un
   const was = expected.join(' or ');
   return {
     shape: 'failed-cas',
-    title: 'cas failed without a reason',
+    title: 'spurious cas failure',
     happened: `${failed.slice(0, 3).map(acted).join(' and ')}, though the value was ${was}${failed.length === 1 ? ' throughout' : ' in every order'}`,
     because: [
-      `a cas fails only while the value is not the expected one (${was}), and none of these operations can have left another one in time`,
+      `a cas fails only if the value differs from the expected one (${was}), and none of these operations could have changed it in time`,
     ],
   };
 }

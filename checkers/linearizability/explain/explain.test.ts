@@ -207,7 +207,7 @@ const cases: readonly (readonly [name: string, script: string, shape: string, se
       1 @n1 invoke k3: cas [1,2]
       1 @n1 fail k3: cas [1,2] found 1`,
     'other',
-    'impossible answer on key k3: n1 failed the cas from 1 to 2 because it found 1, though that is the expected value',
+    'impossible result on key k3: n1 failed the cas from 1 to 2 because it found 1, though that is the expected value',
   ],
 ];
 
@@ -238,7 +238,7 @@ describe('the explanation of a register violation', () => {
     expect(await explained(script, strictCasRegister())).toMatchObject({
       shape: 'failed-cas',
       sentence:
-        'cas failed without a reason: process 1 failed the cas from 1 to 2, though the value was 1 throughout',
+        'spurious cas failure: process 1 failed the cas from 1 to 2, though the value was 1 throughout',
     });
   });
 

@@ -195,9 +195,9 @@ function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
       start === 'any' ? 'no state allows that' : `the initial state was ${model.describe(model.init())}`;
     return {
       shape: 'other',
-      title: 'impossible answer',
+      title: 'impossible result',
       happened: `${acted(culprit)}, but ${why}`,
-      because: [`no other operation can have made the answer of operation ${culprit.id} possible`],
+      because: [`no other operation could have made the result of operation ${culprit.id} possible`],
     };
   }
   return {
@@ -205,7 +205,7 @@ function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
     title: 'no valid order',
     happened: `${acted(culprit)}, which fits no order of the other operations`,
     because: [
-      'operations that overlap may come in any order, and in none of these orders all answers are right',
+      'concurrent operations may take effect in any order, but no order explains all of their results',
     ],
   };
 }
@@ -222,7 +222,7 @@ function explainRefusals<State>(
     return {
       shape: 'other',
       title: 'no valid order',
-      happened: `${acted(culprit)}, and no order explains the answers of all ${known} until then`,
+      happened: `${acted(culprit)}, and no order explains the results of all ${known} up to that point`,
       because: [],
     };
   }
@@ -240,7 +240,7 @@ function explainRefusals<State>(
 /** The reasons why the answer is illegal in the orders of the other operations. */
 function reasonsOf(refusals: readonly Refusal[]): readonly string[] {
   return refusals.length === 0
-    ? ['all operations until then have no valid order']
+    ? ['the operations up to that point have no valid order']
     : refusals.map(({ why }) => why);
 }
 

@@ -35,9 +35,9 @@ describe('the longest orders', () => {
         { id: 4, why: 'it read 2 where the value was 1' },
         {
           id: 6,
-          why: 'it was invoked only after the read of 2 (operation 4) had completed, which comes first',
+          why: 'it was invoked after the read of 2 (operation 4) had completed, so that operation must come first',
         },
-        { id: 2, why: 'its outcome is unknown: it may stay out, and does not help' },
+        { id: 2, why: 'its outcome is unknown: it can be left out, and including it does not help' },
       ],
       remainingNotListed: 0,
     });

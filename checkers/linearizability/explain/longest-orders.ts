@@ -60,7 +60,7 @@ export function longestOrders<State>(
   for (const from of models ?? [model]) extend({ model: from, order: [], state: from.init() }, 0);
   if (max === operations.filter((operation) => !isCrashed(operation)).length) {
     const ids = operations.map(({ id }) => id).join(', ');
-    throw new Error(`operations ${ids} were taken for a counterexample but have a legal order`);
+    throw new Error(`operations ${ids} were reported as a counterexample but have a legal order`);
   }
   const before = start === 'any' ? stateOfOthers(model, all, operations, culprit) : model.init();
   const realistic = longest.filter(({ order }) => isLegalFrom(model, before, order));
@@ -119,8 +119,9 @@ function whatIsLeft(
   );
   const whyNotNext = (operation: Operation): string => {
     if (operation.invokedAt > first.completedAt)
-      return `it was invoked only after ${noun(first)} had completed, which comes first`;
-    if (isCrashed(operation)) return 'its outcome is unknown: it may stay out, and does not help';
+      return `it was invoked after ${noun(first)} had completed, so that operation must come first`;
+    if (isCrashed(operation))
+      return 'its outcome is unknown: it can be left out, and including it does not help';
     const step = model.step(state, operation.call, operation.result);
     return step.ok ? 'the search ended before it was tried' : step.why();
   };

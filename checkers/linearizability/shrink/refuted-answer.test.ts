@@ -107,7 +107,7 @@ describe('a violation that takes too many operations to prove', () => {
     const found = explained(model, operations, shrunk);
     expect(found.operations, `seed ${seed}`).toEqual([shrunk.culprit]);
     expect(found.sentence, `seed ${seed}`).toMatch(
-      /^(?:wrong in every order: process \d+ (?:acquired|released) the lock, .* it (?:acquired what was held|released what was free)|two holders of one lock: .*|free lock released: .*)$/u,
+      /^(?:wrong in every order: process \d+ (?:acquired|released) the lock, .* it (?:acquired a lock that was held|released a lock that was free)|two holders of one lock: .*|free lock released: .*)$/u,
     );
     expect(found.among?.length, `seed ${seed}`).toBeGreaterThan(8);
     const among = operations.filter(({ id }) => found.among?.includes(id));

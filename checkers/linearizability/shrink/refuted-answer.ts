@@ -84,7 +84,7 @@ function refusalIn<State>(
     if (why !== refusal?.why) refusal = why === undefined ? undefined : { why, ...(last && { since: last }) };
     if (operation.id === culprit.id) break;
     const step = model.step(state, operation.call, operation.result);
-    if (!step.ok) throw new Error(`an order was taken for legal in which ${step.why()}`);
+    if (!step.ok) throw new Error(`an order was accepted as legal in which ${step.why()}`);
     state = step.state;
     last = operation;
   }

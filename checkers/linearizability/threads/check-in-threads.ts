@@ -77,7 +77,7 @@ function startThread(): Thread {
   const death = new Promise<Answer>((resolve) => {
     const end = (keyResult: SubhistoryResult): void => resolve({ keyResult, isLast: true });
     const die = (reason: string): void =>
-      end(without('interrupted', `its thread ended unexpectedly (${reason})`));
+      end(without('interrupted', `its thread exited unexpectedly (${reason})`));
     worker.on('error', (error: Error & { readonly code?: string }) => {
       if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY') die(error.message);
       const allowed = heap.toLocaleString('en-US');
@@ -94,7 +94,7 @@ function taskOf<State>(
   memoryBytes: number | undefined,
 ): Task {
   const { initial, source } = subhistory.model.type ?? {};
-  if (source === undefined) throw new Error(`a thread cannot make a ${subhistory.model.name}`);
+  if (source === undefined) throw new Error(`a worker thread cannot create a ${subhistory.model.name}`);
   const model = { module: source.module, name: source.make.name, initial };
   return { model, operations: subhistory.operations(), configurations: effort, algorithm, memoryBytes };
 }

@@ -31,12 +31,12 @@ const checked = `
 
 describe.skipIf(!isCompiled)('a worker thread', () => {
   it.each([
-    ['ends itself', 'process.exit(7);', /its thread ended unexpectedly \(exit code 7\)/u],
+    ['ends itself', 'process.exit(7);', /its thread exited unexpectedly \(exit code 7\)/u],
     [
       'fills its heap',
       // V8 can only stop a loop that makes calls, as a search does.
       'const hog = []; for (;;) { hog.push(new Array(1000).fill(calls)); now.call(performance); }',
-      /ran out of memory|its thread ended unexpectedly/u,
+      /ran out of memory|its thread exited unexpectedly/u,
     ],
   ])('that %s leaves its key unknown', { timeout }, async (name, deed, why) => {
     const env = { NODE_OPTIONS: inEachThread(name.replaceAll(' ', '-'), deed) };
@@ -55,7 +55,7 @@ describe.skipIf(!isCompiled)('a worker thread', () => {
       ${checked}`);
     expect(told).toMatchObject({
       validity: 'unknown',
-      summary: expect.stringMatching(/its thread ended unexpectedly/u),
+      summary: expect.stringMatching(/its thread exited unexpectedly/u),
     });
   });
 
@@ -66,7 +66,7 @@ describe.skipIf(!isCompiled)('a worker thread', () => {
       ${checked.replace('threads: 2', 'threads: 1')}`);
     expect(told).toMatchObject({
       validity: 'unknown',
-      summary: expect.stringMatching(/its thread ended unexpectedly/u),
+      summary: expect.stringMatching(/its thread exited unexpectedly/u),
     });
   });
 

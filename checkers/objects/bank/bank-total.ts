@@ -146,8 +146,8 @@ function wrongTotal({ read, total, accounts }: Balances, right: Total | undefine
   return {
     shape: 'wrong-total',
     title: 'wrong total',
-    happened: `${actor(read)} read a total of ${total}${short}, and the total of all accounts is ${due}${origin === undefined ? '' : ` (${origin})`}`,
-    because: ['a transfer takes from one account what it adds to the other, in one step'],
+    happened: `${actor(read)} read a total of ${total}${short}, but all accounts should add up to ${due}${origin === undefined ? '' : ` (${origin})`}`,
+    because: ['a transfer atomically moves an amount from one account to another'],
     operations: [read],
     evidence: { found: String(total), least: due, most: due },
   };
@@ -158,7 +158,7 @@ function negativeBalance({ read, negative: [account, balance] = ['', 0] }: Balan
     shape: 'wrong-total',
     title: 'negative balance',
     happened: `${actor(read)} read ${balance} in account ${account}`,
-    because: ['a transfer that would make a balance negative must be refused'],
+    because: ['a transfer that would make a balance negative must be rejected'],
     operations: [read],
     evidence: { found: String(balance), least: 0 },
   };

@@ -10,7 +10,7 @@ export const counterBounds: ObjectAnalysis = {
   name: 'counter',
   kinds: ['impossible'],
   counts: ['reads'],
-  promise: 'every read is between the confirmed and the possible sum',
+  promise: 'every read is between the acknowledged sum and the possible sum',
   refuses: counterCalls,
   analyse: analyseCounter,
 };
@@ -67,7 +67,7 @@ function impossible(read: Operation, found: unknown, { least, most }: Range): An
     title: 'impossible count',
     happened: `${actor(read)} read ${text}, but the changes allow only ${allowed}`,
     because: [
-      `the changes that had completed before the read, and those that had begun before its end, give ${allowed}`,
+      `the changes that completed before the read began, plus any that began before it completed, give ${allowed}`,
     ],
     operations: [read],
     evidence: { found: text, least, most },

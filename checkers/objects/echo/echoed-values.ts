@@ -10,9 +10,9 @@ export const echoedValues: ObjectAnalysis = {
   name: 'echo',
   kinds: ['changed'],
   counts: ['replies'],
-  promise: 'every reply has the value of its request',
+  promise: 'every reply echoes its request',
   isWhole: true,
-  refuses: allowedCalls('node that echoes', { echo: 'a value' }),
+  refuses: allowedCalls('echo service', { echo: 'a value' }),
   analyse: analyseEchoes,
 };
 
@@ -26,8 +26,8 @@ function analyseEchoes({ operations }: ObjectOperations, found: Anomalies): stri
     found.find('changed', () => ({
       shape: 'never-written',
       title: 'wrong echo',
-      happened: `${actor(operation)} got ${valueText(call.value)} and sent back ${valueText(value)}`,
-      because: ['a reply has the value of its request'],
+      happened: `${actor(operation)} received ${valueText(call.value)} but replied with ${valueText(value)}`,
+      because: ['a reply must echo its request'],
       operations: [operation],
       evidence: { element: value },
     }));

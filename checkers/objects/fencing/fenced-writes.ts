@@ -11,7 +11,7 @@ export const fencedWrites: ObjectAnalysis = {
   name: 'fencing',
   kinds: ['stale', 'reused'],
   counts: ['writes'],
-  promise: 'no write of a stale holder was accepted',
+  promise: 'no write from a stale lock holder was accepted',
   refuses: allowedCalls(
     'fenced register',
     { acquire: undefined, put: 'its token, an integer', release: undefined },
@@ -31,9 +31,11 @@ function analyseFencing({ history, operations }: ObjectOperations, found: Anomal
     const { operation, token, newest } = stale;
     found.find('stale', () => ({
       shape: 'stale-write',
-      title: 'write of a stale holder accepted',
+      title: 'write accepted from a stale lock holder',
       happened: `${actor(operation)} accepted a write with token ${token}, ${before(stale)} accepted one with token ${newest.token}`,
-      because: [`after a write with token ${newest.token}, only tokens from ${newest.token} on may write`],
+      because: [
+        `after a write with token ${newest.token}, only tokens of ${newest.token} or higher may write`,
+      ],
       operations: [newest.operation, operation],
       evidence: { found: String(token), least: newest.token },
     }));
@@ -42,9 +44,9 @@ function analyseFencing({ history, operations }: ObjectOperations, found: Anomal
     const { operation, token, newest } = reused;
     found.find('reused', () => ({
       shape: 'token-went-back',
-      title: 'fencing token that does not grow',
-      happened: `${actor(operation)} gave token ${token}, ${before(reused)} given ${newest.token}`,
-      because: ['each holder needs a larger token than all before'],
+      title: 'fencing token did not increase',
+      happened: `${actor(operation)} issued token ${token}, ${before(reused)} issued ${newest.token}`,
+      because: ['each holder must get a larger token than all earlier holders'],
       operations: [newest.operation, operation],
       evidence: { found: String(token), least: newest.token + 1 },
     }));

@@ -13,9 +13,9 @@ export const uniqueIds: ObjectAnalysis = {
   name: 'ids',
   kinds: ['duplicated'],
   counts: ['ids'],
-  promise: 'all ids are unique',
+  promise: 'all IDs are unique',
   isWhole: true,
-  refuses: allowedCalls('generator of ids', { generate: undefined }),
+  refuses: allowedCalls('unique ID generator', { generate: undefined }),
   analyse: analyseIds,
 };
 
@@ -29,9 +29,9 @@ function analyseIds({ history, operations }: ObjectOperations, found: Anomalies)
     if (first === undefined) known.set(registerKey(id), operation);
     else found.find('duplicated', () => duplicated(history, id, first, operation));
   }
-  if (known.size === 0) return 'no id was generated';
+  if (known.size === 0) return 'no ID was generated';
   const empty = operations.filter(({ result }) => result !== undefined && (result.value ?? null) === null);
-  return empty.length === 0 ? undefined : `${counted(empty.length, 'successful generate')} returned no id`;
+  return empty.length === 0 ? undefined : `${counted(empty.length, 'successful generate')} returned no ID`;
 }
 
 function duplicated(history: History, id: Json, first: Operation, second: Operation): Anomaly {

@@ -40,7 +40,7 @@ const absent: KeyState = { value: undefined, version: undefined, previous: undef
 
 export function kv(initial?: Json): Model<KeyState> {
   if (initial !== undefined)
-    throw refuseInitial('key-value store', initial, 'nothing, since it is empty at first');
+    throw refuseInitial('key-value store', initial, 'no initial value, since it starts out empty');
   const model: Model<KeyState> = {
     name: 'kv',
     keyed: true,

@@ -39,7 +39,7 @@ function twoHolders<State>({ history, all, shrunk }: ExplanationInput<State>): E
       shape: 'two-holders',
       title: 'two holders of one lock',
       happened: `${acted(second)}, though ${actor(first)} had acquired it${when(history, first, second)} and no release had begun since`,
-      because: ['only a release frees the lock for the second of the two'],
+      because: ['the second acquire can succeed only after a release'],
     };
   }
   return undefined;
@@ -74,7 +74,7 @@ function releasedByAnother<State>(input: ExplanationInput<State>): Explanation |
       : { title: 'lock released without holding it', why: 'that owner did not hold it' };
   return {
     shape: 'released-by-another',
-    title: holder === undefined ? notHeld.title : 'lock released by another than its holder',
+    title: holder === undefined ? notHeld.title : 'lock released by a non-holder',
     happened: `${acted(culprit)}, though ${holder === undefined ? notHeld.why : `${actor(holder)} had acquired it${earlier(input.history, holder, culprit)}`}`,
     because: [
       `by ${timeAt(input, culprit.completedAt)} ${by} had ${counted(acquired.length, 'acquire')} and ${counted(released.length, 'release')}, and each release needs an acquire before it`,
@@ -90,9 +90,9 @@ function tokenWentBack<State>({ history, shrunk }: ExplanationInput<State>): Exp
     if (first === undefined) continue;
     return {
       shape: 'token-went-back',
-      title: 'fencing token went back',
-      happened: `${acted(later)}, though${earlier(history, first, later)} ${actor(first)} had got ${token(first)}`,
-      because: [`the token of ${noun(later)} has to be larger than all before it`],
+      title: 'fencing token went backward',
+      happened: `${acted(later)}, though${earlier(history, first, later)} ${actor(first)} had received ${token(first)}`,
+      because: [`the token returned by ${noun(later)} must be larger than all earlier tokens`],
     };
   }
   return undefined;

@@ -48,7 +48,8 @@ function lock(
   make: (initial?: Json) => Model<LockState>,
   initial: Json | undefined,
 ): Model<LockState> {
-  if (initial !== undefined) throw refuseInitial(name, initial, 'nothing, since it is free at first');
+  if (initial !== undefined)
+    throw refuseInitial(name, initial, 'no initial value, since a lock starts out free');
   const tokenOf = ({ value }: Call, result: Result | undefined): Json | undefined => {
     const returned = make === fencedLock ? (result?.value ?? undefined) : undefined;
     return typeof returned !== 'number' && sameValue(returned, value) ? undefined : returned;
@@ -100,11 +101,11 @@ function step(
   if (f === 'acquire' ? holder !== undefined : holder === undefined || !sameValue(holder.owner, value)) {
     return result === undefined
       ? legal(state)
-      : illegal(() => `it ${f}d what was ${describe({ holder, token: undefined })}`);
+      : illegal(() => `it ${f}d a lock that was ${describe({ holder, token: undefined })}`);
   }
   if (f === 'release') return legal({ holder: undefined, token });
   if (returned === undefined) return legal({ holder: { owner: value }, token });
-  if (!isInteger(returned)) return illegal(() => `its token ${canonicalJson(returned)} is no integer`);
+  if (!isInteger(returned)) return illegal(() => `its token ${canonicalJson(returned)} is not an integer`);
   return token === undefined || returned > token
     ? legal({ holder: { owner: value }, token: returned })
     : illegal(() => `it got the token ${returned} after ${token}`);

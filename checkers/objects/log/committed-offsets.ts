@@ -27,8 +27,8 @@ export function findUncommitted(operations: readonly Operation[], found: Anomali
     found.find('uncommitted', () => ({
       title: 'wrong committed offset',
       shape: 'impossible-count',
-      happened: `${actor(read)} found offset ${offset} committed, though ${known}`,
-      because: ['a consumer that starts after the committed offset misses no record'],
+      happened: `${actor(read)} found committed offset ${offset}, though ${known}`,
+      because: ['a consumer that resumes from the committed offset must not miss any record'],
       operations: [last, read],
       evidence: { found: String(offset), least: 0, most: max },
     }));

@@ -158,7 +158,7 @@ class Log {
           // Another consumer had it, so this one may have continued there.
           const isReordered = recordsOf(record.by).some(([offset]) => offset === missing.offset);
           if (!isFirst && !isReordered)
-            this.#find('skipped', seen, `${what}, and ${next} without it`, missing.by);
+            this.#find('skipped', seen, `${what}, but ${next} without it`, missing.by);
         } else {
           this.#lost.add(missing.offset);
           this.#find('lost', seen, `${what}, and no poll returned it, though ${next}`, missing.by);
@@ -222,17 +222,17 @@ const words = {
   conflicting: {
     title: 'two records at one offset',
     shape: 'reads-disagree',
-    because: 'an offset has one record',
+    because: 'each offset holds one record',
   },
   unexpected: {
     title: 'unexpected record',
     shape: 'never-written',
-    because: 'a log has only what was sent',
+    because: 'a log contains only records that were sent',
   },
   reordered: {
     title: 'records out of order',
     shape: 'out-of-order',
-    because: 'offsets rise in the order in which records are appended',
+    because: 'offsets increase in the order in which records are appended',
   },
   duplicated: {
     title: 'duplicated record',
@@ -245,9 +245,9 @@ const words = {
     because: 'a consumer gets every record after its position',
   },
   repeated: {
-    title: 'consumer went back',
+    title: 'consumer went backward',
     shape: 'out-of-order',
-    because: 'a consumer that continues gets only records after its position',
+    because: 'a consumer that keeps polling gets only records after its position',
   },
 } satisfies Record<string, Words>;
 

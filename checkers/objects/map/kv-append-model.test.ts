@@ -30,11 +30,11 @@ it('appends to the current string, and reads exactly that string', () => {
 });
 
 it('only starts from a string', () => {
-  expect(() => kvAppend(3)).toThrow('a kv-append cannot start from 3; allowed: a string');
+  expect(() => kvAppend(3)).toThrow('a kv-append cannot start from 3; expected a string');
 });
 
 it('explains why it cannot check a call', () => {
-  expect(model.refuses?.({ f: 'cas', value: [1, 2] })).toBe('a kv-append has get, put and append only');
+  expect(model.refuses?.({ f: 'cas', value: [1, 2] })).toBe('a kv-append supports only get, put and append');
   expect(model.refuses?.({ f: 'append', value: 3 })).toBe('an append needs a string');
   expect(model.refuses?.({ f: 'put' })).toBe('a put needs a string');
   expect(model.refuses?.({ f: 'get' })).toBeUndefined();

@@ -19,7 +19,7 @@ export const queueElements: ObjectAnalysis = {
   name: 'queue',
   kinds: ['lost', 'unexpected', 'duplicated'],
   counts: ['elements', 'delivered', 'remaining'],
-  promise: 'every element that was enqueued was delivered or is still there',
+  promise: 'every enqueued element was delivered or is still in the queue',
   refuses: allowedCalls('queue', { enqueue: 'a value', dequeue: undefined, drain: undefined }, undefined, {
     drain: { allowed: 'a list of elements', fits: (answer) => answer === null || Array.isArray(answer) },
   }),
@@ -121,7 +121,7 @@ function unexpected(object: ObjectOperations, { value, enqueues }: Element, dequ
   const enqueue = refusedCall(object, 'enqueue', value);
   const why =
     enqueue !== undefined
-      ? `though ${actor(enqueue)} had refused it`
+      ? `though ${actor(enqueue)} had rejected it`
       : enqueues.length > 0
         ? 'which was enqueued only later'
         : 'which was never enqueued';

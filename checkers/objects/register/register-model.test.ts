@@ -82,7 +82,7 @@ describe.each(registers)('the model $name', ({ make }) => {
   });
 
   it('explains why it cannot check an unsupported call', () => {
-    expect(model.refuses?.({ f: 'append', value: 1 })).toMatch(/has read/u);
+    expect(model.refuses?.({ f: 'append', value: 1 })).toMatch(/supports only read/u);
     expect(model.refuses?.({ f: 'write' })).toBe('a write needs a value');
     expect(model.refuses?.({ f: 'read' })).toBeUndefined();
   });

@@ -40,7 +40,7 @@ describe('a failed cas without a reported value', () => {
     const found = await counterexample(golden, 0);
     expect(found.shape).toBe('failed-cas');
     expect(found.sentence).toBe(
-      'cas failed without a reason: process 0 failed the cas from 0 to 1, though the value was 0 throughout',
+      'spurious cas failure: process 0 failed the cas from 0 to 1, though the value was 0 throughout',
     );
     expect(found.operations.map(({ id }) => id)).toEqual([0]);
     expect(found.deadEnds[0]?.remaining).toEqual([
@@ -85,7 +85,7 @@ describe('a failed cas without a reported value', () => {
       3 ok read 0
       1 ok write 5`);
     expect(found.shape).toBe('failed-cas');
-    expect(found.sentence).toContain('cas failed without a reason: n3 failed the cas from 0 to 1');
+    expect(found.sentence).toContain('spurious cas failure: n3 failed the cas from 0 to 1');
     expect(found.operations.map(({ id }) => id)).toContain(3);
     expect(found.operations.map(({ id }) => id)).toContain(5);
   });

@@ -47,7 +47,7 @@ export function versionedRegister(initial?: Json): Model<VersionedState> {
 export function initialVersion(model: string, initial: Json | undefined): VersionedState {
   const start = versioned(initial);
   if (initial === undefined || start !== undefined) return start;
-  throw refuseInitial(model, initial, '[version, value], the version an integer from 0');
+  throw refuseInitial(model, initial, '[version, value], where the version is a non-negative integer');
 }
 
 /** See {@link Model.refuses}. */

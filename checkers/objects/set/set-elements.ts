@@ -26,7 +26,7 @@ export const setElements: ObjectAnalysis = {
   name: 'set',
   kinds: ['lost', 'unexpected', 'duplicated', 'stale'],
   counts: ['elements', 'stable', 'unread', 'unpropagated'],
-  promise: 'every element that was added is in all later reads',
+  promise: 'every added element appears in all later reads',
   refuses: allowedCalls(
     'set',
     { add: 'a value', remove: 'a value', contains: 'a value', read: undefined },
@@ -64,7 +64,7 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
   const reads: Operation[] = [];
   for (const operation of operations) {
     const { call, result } = operation;
-    if (call.f === 'remove') return 'elements are removed; the model set can check that';
+    if (call.f === 'remove') return 'the history removes elements; check it with --model set';
     if (call.f === 'read' && result !== undefined) reads.push(operation);
     if (call.f !== 'add' || call.value === undefined || elements.has(registerKey(call.value))) continue;
     elements.set(registerKey(call.value), {
@@ -170,11 +170,11 @@ function unexpected(object: ObjectOperations, read: Operation, value: Json): Ano
   return {
     shape: add === undefined ? 'never-written' : 'failed-took-effect',
     title: add === undefined ? 'unexpected element' : 'failed add took effect',
-    happened: `${acted(read)}, but ${valueText(value)} ${add === undefined ? 'had not been added' : `had been refused by ${actor(add)}`}`,
+    happened: `${acted(read)}, but ${valueText(value)} ${add === undefined ? 'had not been added' : `had been rejected by ${actor(add)}`}`,
     because: [
       add === undefined
         ? `no add of ${valueText(value)} had begun when the read completed`
-        : `the add of ${valueText(value)} had failed, so it may never take effect`,
+        : `the add of ${valueText(value)} had failed, so it must never take effect`,
     ],
     operations: [add, read],
     evidence: { element: value, addedBy: add },
@@ -186,7 +186,7 @@ function duplicated({ value, add }: Element, read: Operation): Anomaly {
     shape: 'appended-twice',
     title: 'duplicated element',
     happened: `${acted(read)}, in which ${valueText(value)} appears more than once`,
-    because: ['a set has each element once'],
+    because: ['a set contains each element only once'],
     operations: [add, read],
     evidence: { element: value, addedBy: add },
   };

@@ -111,10 +111,9 @@ function meaningOf(
   const missed = edges.find(({ kind }) => kind === RW);
   if (edges.length !== 2 || missed === undefined) return '';
   const [reader, writer] = [names.of(missed.from), names.of(missed.to)];
-  if (name === 'lost update')
-    return `, in which ${reader} changed ${key} without having seen the change of ${writer}`;
+  if (name === 'lost update') return `, in which ${reader} changed ${key} without seeing ${writer}'s change`;
   const isPart = name === 'read skew' && edges.some(({ kind }) => kind === WR);
-  return isPart ? `, in which ${reader} saw only a part of what ${writer} wrote` : '';
+  return isPart ? `, in which ${reader} saw only part of what ${writer} wrote` : '';
 }
 
 function explainDirectly(

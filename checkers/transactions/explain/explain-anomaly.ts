@@ -41,7 +41,10 @@ export function explainAnomaly(
     case 'G1a':
       return { seen, but: `${writer}, which ${wrote} it, was aborted` };
     case 'G1b':
-      return { seen, but: `${writer} ${wrote} more to ${key} after ${value}, and must be seen as a whole` };
+      return {
+        seen,
+        but: `${writer} ${wrote} more to ${key} after ${value}, and its writes must become visible together`,
+      };
     case 'internal':
       return {
         seen: isList ? `${reader} read ${key} as ${readText(read)}` : seen,
@@ -55,14 +58,14 @@ export function explainAnomaly(
     case 'garbage read':
       return {
         seen,
-        but: `no transaction ${wrote} ${value} to ${key}${isList ? ', and lists are empty at first' : ` (if it is the initial value: --initial ${JSON.stringify(codes.valueOf(code))})`}`,
+        but: `no transaction ${wrote} ${value} to ${key}${isList ? ', and lists start out empty' : ` (if it is the initial value: --initial ${JSON.stringify(codes.valueOf(code))})`}`,
       };
     case 'duplicate elements':
       return { seen: `${reader} read ${key} with ${value} twice`, but: `${writer} appended it once` };
     case 'incompatible order':
       return {
         seen: `${reader} read ${key} as ${readText(read)}`,
-        but: `${other === undefined ? 'another transaction' : nameOf(other)} read it as ${readText(other)}, and neither list continues the other`,
+        but: `${other === undefined ? 'another transaction' : nameOf(other)} read it as ${readText(other)}, and neither list is a prefix of the other`,
       };
     case 'dirty update':
       return {
@@ -90,9 +93,9 @@ export function explainAnomaly(
     }
     const text = listText([...(list ?? []), ...appended].map((each) => codes.valueOf(each)));
     if (list === undefined)
-      return `${reader} itself had appended ${text} just before, so that it must end with these`;
+      return `${reader} itself had just appended ${text}, so the list must end with that`;
     const cause = appended.length === 0 ? 'had read it' : 'had read and changed it';
-    return `${reader} itself ${cause} just before, which makes it ${text}`;
+    return `${reader} itself ${cause} just before, so it must be ${text}`;
   }
 
   function before(op: number): string {

@@ -54,15 +54,15 @@ export function explainEdge(
       const shown = reader === undefined ? 'a transaction' : names.of(reader);
       const before = appendedBy(table, from, write);
       if (kind === WW_UNREAD)
-        return `${shown} read ${key} with ${before} of ${a} and without the ${value} that ${b} appended`;
-      if (isList) return `${shown} read ${key} with the ${value} of ${b} behind ${before} of ${a}`;
+        return `${shown} read ${key} with ${before} from ${a} but without the ${value} that ${b} appended`;
+      if (isList) return `${shown} read ${key} with the ${value} from ${b} after ${before} from ${a}`;
       const last = inferredFrom.at(-1);
       return last === undefined
         ? `${a} wrote ${key} before ${b}`
         : `${names.of(last.to)} still read ${key} as ${value}, which ${b} wrote, after ${a} had changed it${inBrackets}`;
     }
     default:
-      return `${a} and ${b} both changed ${key}, and ${a} had read it without the ${value} of ${b}`;
+      return `${a} and ${b} both changed ${key}, and ${a} had read it without the ${value} from ${b}`;
   }
 }
 

@@ -89,7 +89,7 @@ it('names the other read of an incompatible order', async () => {
     [6, 7, [['r', 'x', [2, 1]]]],
   ]);
   expect(counterexamples?.[0]?.sentence).toBe(
-    'incompatible order: T2 read x as [2 1], but T1 read it as [1 2], and neither list continues the other',
+    'incompatible order: T2 read x as [2 1], but T1 read it as [1 2], and neither list is a prefix of the other',
   );
 });
 

@@ -58,7 +58,7 @@ class ListChecker {
       cycles: this.#cycles,
       writeOf: (edge: CycleEdge) => this.#writeOf(edge),
     };
-    const late = { ...analysis, isOutOfTime: true, reason: 'the time for the check ended' };
+    const late = { ...analysis, isOutOfTime: true, reason: 'the check ran out of time' };
     if (isOver()) return late;
     if (isProof(this.#serial, true) && anomalies.names.length === 0) {
       this.#verdicts.set('strict-serializable', 'holds');

@@ -84,8 +84,8 @@ export function checkRegisters(
     ...(verdicts.isOpen(wanted) && {
       isOutOfTime: isLate,
       reason: isLate
-        ? 'the time for the check ended'
-        : `registers do not record the order of their writes, and more than ${maxForVersionOrders.toLocaleString('en-US')} transactions are too many to try every order; lists (append) are always decided`,
+        ? 'the check ran out of time'
+        : `registers do not reveal the order of their writes, and with more than ${maxForVersionOrders.toLocaleString('en-US')} transactions there are too many orders to try; list-append histories can always be decided`,
     }),
   };
 

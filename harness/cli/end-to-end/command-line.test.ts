@@ -161,10 +161,10 @@ describe('check', () => {
     [
       'type.jsonl',
       `${valid[0]}\n${line('okay', 0, 'write', 1, 1)}\n`,
-      /type\.jsonl:2: .*invoke, ok, fail, info/,
+      /type\.jsonl:2: .*invoke, ok, fail or info/,
     ],
     ['process.jsonl', '{"type":"invoke","process":-4,"f":"read","time":0}\n', /process\.jsonl:1: /],
-    ['orphan.jsonl', `${line('ok', 0, 'read', 3)}\n`, /orphan\.jsonl:1: .*without an invocation/],
+    ['orphan.jsonl', `${line('ok', 0, 'read', 3)}\n`, /orphan\.jsonl:1: .*without invoking it/],
     ['binary.jsonl', new Uint8Array([0, 159, 146, 150, 10, 0]), /binary\.jsonl:1: /],
     [
       'huge.jsonl',
@@ -220,7 +220,7 @@ describe('check', () => {
     const dash = await place.start('check', '--model', 'register', '--', '-dash.jsonl');
     expect([dash.stdout.slice(0, 6), dash.exitCode]).toEqual(['VALID:', exitCodes.valid]);
     expect(await complaint('check', './-dash.jsonl', '--model', 'queue')).toContain(
-      'but a queue has enqueue and dequeue only; allowed: register, cas-register',
+      'but a queue supports only enqueue and dequeue; allowed: register, cas-register',
     );
   });
 

@@ -30,7 +30,7 @@ const fromOldValue = [
   'reads going backwards',
   'reads disagree',
   'two successful cas from one value',
-  'cas failed without a reason',
+  'spurious cas failure',
   'wrong in every order',
   'no valid order',
 ];

@@ -94,7 +94,7 @@ describe('a program of Maelstrom', { timeout: 300_000 }, () => {
 
   it('that repeats what was lost converges', async () => {
     const ended = await decided(() => test('broadcast', 'gossip', '--nodes', '3', '--latency', '20ms'));
-    expect(ended.stdout).toMatch(/^VALID: all nodes agree in the end/);
+    expect(ended.stdout).toMatch(/^VALID: all nodes converged/);
     expect(ended.exitCode).toBe(exitCodes.valid);
     expect(await processesIn(place.path)).toEqual([]);
   });
@@ -104,7 +104,7 @@ describe('a program of Maelstrom', { timeout: 300_000 }, () => {
       test('broadcast', 'once', '--nodes', '3', '--nemesis-interval', '300ms'),
     );
     expect(ended.stdout).toMatch(
-      /^INVALID: nodes disagree on key s1: in the end, n\d has \d+ and n\d does not/,
+      /^INVALID: nodes disagree on key s1: in the final reads, n\d has \d+ but n\d does not/,
     );
     expect(ended.exitCode).toBe(exitCodes.violation);
   });
@@ -113,7 +113,7 @@ describe('a program of Maelstrom', { timeout: 300_000 }, () => {
     ['logs', /^VALID: every acknowledged record was delivered in order/],
     [
       'ahead',
-      /^INVALID: .*wrong committed offset on key l\d: n0 found offset \d+ committed, though clients had/,
+      /^INVALID: .*wrong committed offset on key l\d: n0 found committed offset \d+, though clients had/,
     ],
   ])('with committed offsets: %s', async (program, line) => {
     const ended = await decided(() => test('kafka', program, '--nodes', '1', '--rate', '200'));
