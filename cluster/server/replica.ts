@@ -25,6 +25,7 @@ import { decodeSnapshot } from '../register/snapshot.ts';
 import { type CommandResult, StateMachine } from '../register/state-machine.ts';
 import type { Host, Timer } from './host.ts';
 import { LogClock } from './log-clock.ts';
+import { RaftEventLog } from './raft-event-log.ts';
 import type { ServerRules } from './server-rules.ts';
 import { DiskQueue } from './storage/disk-queue.ts';
 import { SnapshotTaker } from './storage/snapshot-taker.ts';
@@ -69,6 +70,7 @@ export class Replica {
   readonly #options: ReplicaOptions;
   readonly #events: ReplicaEvents;
   readonly #clock: LogClock;
+  readonly #eventLog: RaftEventLog;
   readonly raft: Raft;
   readonly storage: ReplicaOptions['storage'];
   state = new StateMachine();
@@ -95,6 +97,7 @@ export class Replica {
     this.#options = options;
     this.#events = events;
     this.#clock = new LogClock(options.host.clock);
+    this.#eventLog = new RaftEventLog(options.raft, (line) => options.host.log(line));
     this.raft = options.raft;
     this.storage = options.storage;
     this.membership = options.membership;
@@ -216,7 +219,12 @@ export class Replica {
     const now = host.clock.now();
     const leaseNow = serverRules.leaseTimeMs(host);
     this.counters.batches += 1;
-    this.#carryOut(serverRules.merged(inputs.map((input) => raft.step(now, input, leaseNow))));
+    const effects = inputs.map((input) => {
+      const stepEffects = raft.step(now, input, leaseNow);
+      this.#eventLog.stepped(input, stepEffects);
+      return stepEffects;
+    });
+    this.#applyEffects(serverRules.merged(effects));
     this.#events.stepped();
     const isDue = this.applied - this.#snapshots.index >= this.#options.snapshotEvery;
     if (isDue && this.#knowsMembers) this.#snapshots.begin();
@@ -229,7 +237,7 @@ export class Replica {
     this.#takeTurn();
   }
 
-  #carryOut(effects: Effects): void {
+  #applyEffects(effects: Effects): void {
     this.#disk.take(effects);
     for (const what of effects.forgotten ?? []) this.#events.forgotten(what);
     if (effects.restore !== undefined) this.#events.membership(effects.restore.membership);

@@ -171,7 +171,7 @@ export class Server {
     const knownPeers = await KnownPeers.open(host.disk, dataDirectory, (...met) =>
       serverRules.checkIdentity(...met),
     );
-    if (tornBytes > 0) host.log(`cut ${tornBytes} bytes of an interrupted write off the log`);
+    if (tornBytes > 0) host.log(`truncated a torn write of ${tornBytes} bytes from the log`);
     const membership = snapshot?.membership ?? this.#firstMembership();
     const raft = new Raft({
       id,
@@ -229,8 +229,10 @@ export class Server {
     this.#reach(entries.findLast((entry) => entry.membership !== undefined)?.membership ?? membership);
     this.#running = { replica, requests, storage, peerIdentity };
     this.#onAcquaintance(peerIdentity);
-    const from = snapshot === undefined ? '' : `a snapshot of ${snapshot.index} and `;
-    host.log(`serves with ${from}${entries.length} entries, term ${hardState.term}, ${peers.size} peers`);
+    const from = snapshot === undefined ? '' : `a snapshot at index ${snapshot.index} and `;
+    host.log(
+      `started in term ${hardState.term} with ${from}${entries.length} log entries, ${peers.size} peers`,
+    );
   }
 
   /** The initial membership, or the current one for a node that is being added. */

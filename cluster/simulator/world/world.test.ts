@@ -92,7 +92,10 @@ describe('a simulated cluster of the real server', () => {
     await made.pass(1_000);
     expect(await time.runFor(made.get(first, 'x'))).toBe(2);
     expect(made.world.machine(first).log.map(({ text }) => text)).toContainEqual(
-      expect.stringContaining('serves with 2 entries'),
+      expect.stringContaining('with 2 log entries'),
+    );
+    expect(made.world.machine(second).log.map(({ text }) => text)).toContainEqual(
+      expect.stringContaining('elected leader for term'),
     );
   });
 

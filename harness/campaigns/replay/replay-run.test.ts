@@ -114,6 +114,18 @@ describe('two folders', () => {
     expect(differ).toEqual([{ file: 'nodes/n1/log.txt', isSame: false, what: 'differs from byte 1 on' }]);
   });
 
+  it('are equal if only the log of a version without Raft events differs', async () => {
+    const log = 'serves with 0 entries, term 0, 2 peers\n';
+    const [one, two] = [
+      await fill(await folder(), { ...files, 'nodes/n1/log.txt': log }),
+      await fill(await folder(), files),
+    ];
+    expect((await differencesOf(one, two, false)).at(-1)).toMatchObject({
+      isSame: true,
+      what: expect.stringContaining('not compared'),
+    });
+  });
+
   it('are compared up to the end of a truncated first recording', async () => {
     const one = await fill(await folder(), { ...files, 'history.jsonl': 'one\nt' });
     const two = await fill(await folder(), files);

@@ -43,6 +43,9 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   return worstExitCode([code, isOlder ? exitCodes.unknown : exitCodes.harnessFailure]);
 }
 
+/** The first line that a node of the built-in register logged in versions without Raft events. */
+const legacyStartLine = /\bserves with .*\d+ entries, term \d+, \d+ peers$/m;
+
 interface Comparison {
   readonly file: string;
   readonly isSame: boolean;
@@ -65,6 +68,8 @@ export async function differencesOf(
         return comparison(isSame, one === undefined ? 'was not there before' : 'is not there now');
       }
       if (one.equals(two)) return comparison(true, `the same ${one.length} bytes`);
+      if (file.endsWith('/log.txt') && legacyStartLine.test(one.toString()))
+        return comparison(true, 'not compared: the version that recorded it did not log Raft events');
       if (isPartial && two.subarray(0, one.length).equals(one))
         return comparison(true, `the same ${one.length} bytes as far as it was recorded, ${two.length} now`);
       return comparison(false, `differs from byte ${firstDifference(one, two)} on`);
