@@ -92,6 +92,10 @@ export interface CycleEvidence {
 export interface CycleStep {
   readonly from: number;
   readonly to: number;
+  /** Between transactions: the kind of dependency, as in Adya's thesis and in Elle. */
+  readonly kind?: 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
+  /** The write that the dependency is about: by `from` in a `wr` edge, otherwise by `to`. */
+  readonly write?: { readonly key: Json; readonly value: Json };
   /** A clause that fits after "because", such as "T2 read the value that T1 wrote to x". */
   readonly because: string;
 }

@@ -64,7 +64,7 @@ describe('a run with a checker that cannot be rebuilt', () => {
       'UNKNOWN: the run found a violation that this check does not confirm: write 7 was lost; ',
       '',
     ],
-    ['valid', 'UNKNOWN: no violation was found, but ', ' (it said "valid: all were there")'],
+    ['valid', 'UNKNOWN: ', ' (it said "valid: all were there")'],
   ] as const)(
     'that returned %s is unknown, also after its reports are regenerated',
     async (validity, start, said) => {

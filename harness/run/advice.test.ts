@@ -54,7 +54,7 @@ describe('advice on an unknown verdict', () => {
     const result = await checked('time', '', 'unique-queue');
     expect(result.summary).toContain('no algorithm unique-queue for a cas-register');
     expect(adviceFor({ result, partial: false })).toEqual([
-      'leave out --algorithm, so that others can decide',
+      'omit --algorithm, so that the checker can choose one',
     ]);
   });
 

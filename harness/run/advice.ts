@@ -1,4 +1,4 @@
-// What to change to get a verdict in place of an unknown one, a line each.
+// Advice for an unknown verdict: what to change to get a definite one, most useful first.
 
 import type { UnknownReason } from '../../checkers/checker.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';
@@ -42,24 +42,24 @@ function adviceOn(
         ...(plan ? ['make the run cheaper to check: --values unique, or a smaller --ops-per-key'] : []),
       ];
     case 'algorithm':
-      return 'leave out --algorithm, so that others can decide';
+      return 'omit --algorithm, so that the checker can choose one';
     case 'success':
       return plan === undefined
         ? 'record a history in which at least one operation succeeds'
-        : "look at the nodes' logs in the run directory (nodes/) for the reason";
+        : 'look for the cause in the node logs (nodes/ in the run directory)';
     case 'final-polls':
       return plan === undefined
         ? 'poll again at the end of the history until all records have arrived, or accept them with --allow unseen'
         : 'use a longer --final-timeout, or accept undelivered records with --allow unseen';
     case 'recovery':
-      return "look at the nodes' logs in the run directory (nodes/); if the store needs longer, raise --recovery-timeout";
+      return 'check the node logs (nodes/ in the run directory); if the store needs more time, raise --recovery-timeout';
     case 'fault':
       return lack.tries === 0
         ? 'use a longer --time-limit, or a shorter --nemesis-interval'
         : 'use fewer faults in --nemesis, or a longer --time-limit';
     case 'links':
       return [
-        'make the nodes connect to each other only at the addresses in `peers`: `start` has to pass them to the process',
+        'make the nodes connect to each other only at the addresses in `peers`: `start` must pass them to the process',
         ...(plan?.environment === 'local' ? [announcedAddressAdvice] : []),
       ];
     case 'function':
@@ -67,7 +67,7 @@ function adviceOn(
   }
 }
 
-/** The next limit is this many times as large, because searches grow fast. */
+/** The factor by which the suggested budget grows. */
 const growth = 4;
 
 function moreOf(lack: 'time' | 'memory' | 'heap', repetition: Repetition | undefined): string {
@@ -90,20 +90,20 @@ function moreOf(lack: 'time' | 'memory' | 'heap', repetition: Repetition | undef
 function onFunction(when: 'before' | 'during' | 'after' | 'ever', plan: PlanSummary | undefined): string {
   if (when === 'before') return 'use a longer --warm-up, or a higher --rate';
   if (when === 'during' && plan?.nodes.length === 2)
-    return 'use three or more nodes (--nodes): one of two has no majority';
+    return 'use three or more nodes (--nodes): one node out of two is not a majority';
   return 'use a longer --time-limit, or a higher --rate';
 }
 
 /** Longer initial values are not written out. */
 const LONG_VALUE = 60;
 
-/** The option under which the first violation is none, as a clause; at most one. Only recordings of other programs are looked at for it. */
+/** For imported histories: the option, if any, under which the first violation disappears. */
 export function assumptionAdvice(found: readonly Counterexample[]): readonly string[] {
   const [first] = found;
   if (first?.validIf === undefined) return [];
   if (first.validIf.of === 'nil-reads') {
     return [
-      'Knossos takes a read of nil for a read of an unknown value, and --nil-reads unknown does the same',
+      'Knossos treats a read of nil as a read of an unknown value, and --nil-reads unknown does the same',
     ];
   }
   const { object, canBeUnknown } = first.validIf;

@@ -7,7 +7,7 @@ import { adviceFor, assumptionAdvice } from './advice.ts';
 import type { Conclusion, Ending, Verdict } from './finished-run.ts';
 import { faultsText } from './nemesis/process/version-pair.ts';
 
-/** A violation outranks all; then the harness's own failures, which make a pass worthless; then the interruption. */
+/** Precedence: a violation, then a harness failure (which makes a valid result meaningless), then an interruption. */
 export function conclude(ending: Ending): Verdict {
   const conclusion = conclusionOf(ending);
   const advice = conclusion === 'unknown' ? adviceFor(ending) : [];
@@ -19,10 +19,10 @@ export function conclude(ending: Ending): Verdict {
   };
 }
 
-/** A run with a mutant has to detect it: without a violation it is no pass. */
+/** A run with a mutant is never valid: it must detect the injected bug. */
 function conclusionOf({ result, problems, interrupted, partial, plan, violation }: Ending): Conclusion {
   if (result.validity === 'invalid') return 'violation';
-  // A violation that was found once is never turned into a pass.
+  // A violation that was found once is never turned into a valid result.
   if (violation !== undefined) return 'unknown';
   if (problems.length > 0) return 'harness-failure';
   if (interrupted) return 'interrupted';
@@ -49,7 +49,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
   const stall = result.parts?.[liveness];
   switch (conclusion) {
     case 'valid':
-      return passOf(result);
+      return workloadSummary(result);
     case 'violation':
       return [
         result.summary,
@@ -61,13 +61,12 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
         return `the run found a violation that this check does not confirm: ${violation}${besides}`;
       if (endedEarly !== undefined)
         return `--fail-fast stopped the run (${endedEarly}), but the final check does not confirm it: ${result.summary}`;
-      if (cutOff === true)
-        return `${soFar}, but the run did not finish (it was killed, or it is still running)${besides}`;
+      if (cutOff === true) return `the run did not finish (it was killed, or is still running)${besides}`;
       if (stall !== undefined) return stall.summary;
       if (result.validity === 'valid' && !partial)
-        return `the injected bug was not detected: ${passOf(result)}`;
-      if (result.validity === 'valid') return `${soFar}, but the history is partial`;
-      return `${soFar}, but ${result.summary}`;
+        return `the injected bug was not detected: ${workloadSummary(result)}`;
+      if (result.validity === 'valid') return 'the history is partial, so only a part of the run was checked';
+      return result.summary;
     case 'harness-failure': {
       const first = problems[0];
       const more = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
@@ -80,7 +79,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
 }
 
 /** The workload's own checker comes first. */
-function passOf(result: CheckResult): string {
+function workloadSummary(result: CheckResult): string {
   return Object.values(result.parts ?? {})[0]?.summary ?? result.summary;
 }
 

@@ -127,6 +127,8 @@ export interface TestRun {
   readonly measures?: HarnessMeasures;
   /** Wall-clock start, ISO 8601. */
   readonly startedAt: string;
+  /** The real start of a simulated run, whose `startedAt` is in simulated time. ISO 8601. */
+  readonly madeAt?: string;
   readonly versions: { readonly [what: string]: string };
   /** What the nodes sent each other; absent where that was not seen. */
   readonly messageCounts?: readonly MessageCount[];

@@ -250,7 +250,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       result,
       ...ended,
       ...(messageCounts && { messageCounts }),
-      startedAt: this.#startedAt,
+      ...this.#dates,
       versions: this.#versions,
     };
   }
@@ -265,19 +265,21 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     return [overloadNote(overload(), { needsHigherRate }) ?? []].flat();
   }
 
-  get #startedAt(): string {
-    return new Date(this.#plan.environment.epochMs ?? this.#madeAt).toISOString();
+  get #dates(): Pick<TestRun, 'startedAt' | 'madeAt'> {
+    const madeAt = this.#madeAt.toISOString();
+    const { epochMs } = this.#plan.environment;
+    return epochMs === undefined
+      ? { startedAt: madeAt }
+      : { startedAt: new Date(epochMs).toISOString(), madeAt };
   }
 
   #write(more: object): void {
-    const madeAt = this.#madeAt.toISOString();
     try {
       this.folder.writeRun({
         format: 1,
         plan: this.#plan.summary,
         checker: this.#plan.checker.name,
-        startedAt: this.#startedAt,
-        ...(this.#startedAt === madeAt ? {} : { madeAt }),
+        ...this.#dates,
         versions: this.#versions,
         unexpectedExits: this.findings,
         ...this.seen,

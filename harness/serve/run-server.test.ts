@@ -186,7 +186,7 @@ describe('trends', () => {
     const { status, body } = await get('/trends?workload=register');
     expect(status).toBe(200);
     expect(body).toMatch(
-      /bbbbbbbbb &lt;b&gt;2&lt;\/b&gt;<\/strong>: .*violation in 1 of 1 run: it is violation/,
+      /bbbbbbbbb &lt;b&gt;2&lt;\/b&gt;<\/strong>: .*invalid in 1 of 1 run: it is violation/,
     );
     expect(body).not.toContain('<b>');
     expect(body).not.toMatch(/NaN|Infinity|undefined/);
@@ -230,7 +230,7 @@ describe('a run', () => {
     await truncate(join(folder, 'nodes', 'n1', 'out.log'), 2 ** 32);
     const { status, body } = await get('/runs/large/2026-01-04T000000-000Z/run.zip');
     expect(status).toBe(501);
-    expect(body).toContain(`copy the folder ${folder}`);
+    expect(body).toContain(`copy the directory ${folder}`);
     await rm(join(root, 'large'), { recursive: true });
   });
 
@@ -265,7 +265,7 @@ describe('a run', () => {
     );
     const { status, body } = await get(`/compare?${one}&${other}`);
     expect(status).toBe(500);
-    expect(body).toMatch(/The recording of changed\/2026-01-05T000000-000Z cannot be read: .*history.jsonl/);
+    expect(body).toMatch(/The history of changed\/2026-01-05T000000-000Z cannot be read: .*history.jsonl/);
     expect(body).toContain('href="/runs/changed/2026-01-05T000000-000Z/"');
     expect(body.slice(body.indexOf('<main>'))).not.toMatch(/--\w/);
     await rm(join(root, 'changed'), { recursive: true });

@@ -49,9 +49,9 @@ export function serveRuns(root: string, port: number): Promise<Server> {
       const text = reasonForPage(error);
       if (response.headersSent) response.destroy();
       else if ((error as NodeJS.ErrnoException).code === 'EACCES') {
-        const why = `The user that runs faultline serve may not read this: ${text}`;
+        const why = `The user that runs faultline serve is not allowed to read this: ${text}`;
         refuse(response, 403, 'Not readable', why);
-      } else refuse(response, 500, 'This page could not be made', text);
+      } else refuse(response, 500, 'This page could not be rendered', text);
     });
   });
   return new Promise((resolve, reject) => {
@@ -65,10 +65,10 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
   response.setHeader('Cache-Control', 'no-store');
   response.setHeader('Referrer-Policy', 'no-referrer');
   if (!isOurName(request.headers.host))
-    return refuse(response, 403, 'Not here', 'Runs are shown at 127.0.0.1 and localhost only.');
+    return refuse(response, 403, 'Forbidden', 'Runs are served only at 127.0.0.1 and localhost.');
   if (request.method !== 'GET' && request.method !== 'HEAD') {
     response.setHeader('Allow', 'GET, HEAD');
-    return refuse(response, 405, 'Not allowed', 'Runs can be read and nothing else.');
+    return refuse(response, 405, 'Method not allowed', 'This server is read-only.');
   }
   const url = readUrl(request.url);
   const [first, name, time, ...rest] = url?.parts ?? [];
@@ -142,7 +142,7 @@ async function zipped(folder: string, response: ServerResponse): Promise<void> {
   const name = basename(folder);
   const files = await filesOf(folder);
   if (!fitsIntoZip(files)) {
-    const why = `A zip file holds 4 GB, and this run has more. Save its files one by one, or copy the folder ${folder}.`;
+    const why = `This run exceeds the 4 GB limit of a zip file. Download its files one by one, or copy the directory ${folder}.`;
     return refuse(response, 501, 'Too large for a zip file', why);
   }
   response.writeHead(200, {
@@ -156,15 +156,15 @@ async function compare(root: string, query: URLSearchParams, response: ServerRes
   const ids = query.getAll('run');
   const [a, b] = ids;
   if (a === undefined || b === undefined || ids.length > 2) {
-    const why = `Choose two runs in the list; ${ids.length} were chosen.`;
-    return refuse(response, 400, 'Two runs are compared', why);
+    const why = `Select exactly two runs in the list, not ${ids.length}.`;
+    return refuse(response, 400, 'Select two runs', why);
   }
   const runs: (ComparedRun | undefined)[] = [];
   for (const id of [a, b]) {
     try {
       runs.push(await comparedRun(root, id));
     } catch (error) {
-      const body = html`<p>The recording of ${id} cannot be read: ${prose(reasonForPage(error))}</p>
+      const body = html`<p>The history of ${id} cannot be read: ${prose(reasonForPage(error))}</p>
 <p><a href="${runPath(id)}">Its report and its other files</a> · <a href="/">All runs</a></p>`;
       return page(response, browsePage({ title: 'This run cannot be compared', body }), 500);
     }

@@ -1,4 +1,4 @@
-// Encodes the view of the timeline in the fragment of the page's address, so that a link restores it: `#op=8123`,
+// Encodes the view of the timeline in the fragment of the page's address, so that a link restores it: `#op=8123&view=key`,
 // `#t=12.4-13.1&rows=key&find=f:cas`. A fragment without `=` is a section of the page.
 
 import { type RowKind, rowKinds } from '../timeline/rows.ts';
@@ -10,6 +10,8 @@ export interface TimelineView {
   readonly to?: number;
   readonly rows?: RowKind;
   readonly find?: string;
+  /** Shows only the key of the selected operation. */
+  readonly isKeyView?: boolean;
 }
 
 /** Undefined for the address of a section. Invalid parts are ignored. */
@@ -25,14 +27,16 @@ export function parseAddress(hash: string): TimelineView | undefined {
     ...(from < to && { from, to }),
     ...(rows !== undefined && { rows }),
     ...(find !== null && { find }),
+    ...(words.get('view') === 'key' && { isKeyView: true }),
   };
 }
 
 /** Empty for the default view: the whole run by threads, with nothing selected. */
-export function formatAddress({ op, from, to, rows, find = '' }: TimelineView): string {
+export function formatAddress({ op, from, to, rows, find = '', isKeyView }: TimelineView): string {
   const window = [from, to].map((micros = 0) => Math.round(micros) / 1e6).join('-');
   const words = new URLSearchParams({
     ...(op !== undefined && { op: String(op) }),
+    ...(isKeyView === true && { view: 'key' }),
     ...(to !== undefined && { t: window }),
     ...(rows !== undefined && rows !== 'thread' && { rows }),
     ...(find !== '' && { find }),

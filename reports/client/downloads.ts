@@ -14,12 +14,15 @@ export function downloads(host: HTMLElement, operations: Operations): void {
   const note =
     leftOut === 0
       ? 'Times in these files are rounded down to microseconds.'
-      : `${leftOut.toLocaleString('en')} operations are missing in these files; all of them are in history.jsonl of the run directory.`;
+      : `${leftOut.toLocaleString('en')} operations are missing from these files; all of them are in history.jsonl of the run directory.`;
   host.append(
     make(
       'p',
       { class: 'downloads' },
-      ...files.flatMap(([name, content]) => [button(name, `Save ${name}`, () => save(name, content())), ' ']),
+      ...files.flatMap(([name, content]) => [
+        button(name, `Download ${name}`, () => save(name, content())),
+        ' ',
+      ]),
     ),
     make('p', { class: 'quiet' }, note),
   );

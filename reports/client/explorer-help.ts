@@ -3,7 +3,7 @@
 import { make } from './elements.ts';
 
 const keys = {
-  '← →': 'move in time',
+  '← →': 'pan',
   '+ −': 'zoom in, zoom out',
   '0': 'show the whole run',
   '↑ ↓': 'scroll the rows',
@@ -24,13 +24,13 @@ const searches = {
 
 export function explorerHelp(): HTMLElement {
   const about =
-    'Drag the timeline to move it; hold Ctrl and turn the wheel to zoom; drag over the whole run to select a part. Keys, with the timeline in focus: ';
+    'Drag to pan, Ctrl+scroll to zoom, or drag over the whole run to select a range. With the timeline in focus: ';
   return make(
     'details',
     {},
-    make('summary', {}, 'Keys and search'),
+    make('summary', {}, 'Keyboard shortcuts and search syntax'),
     make('p', { class: 'quiet', id: 'explorer-help' }, about, ...listed(keys)),
-    make('p', { class: 'quiet' }, 'Search terms, all of which must match. Operations: ', ...listed(searches)),
+    make('p', { class: 'quiet' }, 'All search terms must match. Find operations: ', ...listed(searches)),
   );
 }
 

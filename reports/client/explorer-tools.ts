@@ -8,6 +8,8 @@ export interface ExplorerTools {
   readonly element: HTMLElement;
   readonly search: HTMLInputElement;
   readonly rows: HTMLSelectElement;
+  /** Shows the current key, and hides the controls that the key view lacks. */
+  readonly update: () => void;
 }
 
 export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonElement[]): ExplorerTools {
@@ -37,14 +39,50 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
     button('+', 'Zoom in', () => state.zoom(0.5)),
     button('Whole run', 'Show the whole run', () => state.show(0, state.whole)),
   );
+  const keys = keySelect(state);
+  const rowsTool = labelled('Rows', rows);
+  const update = (): void => {
+    keys.update();
+    rowsTool.hidden = zoom.hidden = state.isKeyView;
+  };
   const element = make(
     'div',
     {},
     make('div', { class: 'tools' }, labelled('Search', search, 'tool wide'), ...buttons),
     problem,
-    make('div', { class: 'tools' }, labelled('Rows', rows), zoom),
+    make('div', { class: 'tools' }, labelled('Key', keys.element), rowsTool, zoom),
   );
-  return { element, search, rows };
+  return { element, search, rows, update };
+}
+
+/** Longer lists are slow to open. Links reach the other keys. */
+const maxListedKeys = 500;
+
+/** The value of an option is the operation to select: the culprit of a violation, or the first one on the key. */
+function keySelect(state: ViewState): { element: HTMLSelectElement; update: () => void } {
+  const { operations } = state;
+  const element = make('select', { id: 'explorer-key' }, make('option', { value: '' }, 'all keys'));
+  const options = new Map<string | undefined, HTMLOptionElement>();
+  const optionFor = (op: number): HTMLOptionElement => {
+    const key = operations.key(op);
+    const known = options.get(key);
+    if (known !== undefined) return known;
+    const option = make('option', { value: String(op) }, key?.slice(0, 30) ?? '(no key)');
+    options.set(key, option);
+    return element.appendChild(option);
+  };
+  for (const {
+    operations: [culprit],
+  } of operations.data.violations)
+    if (culprit !== undefined) optionFor(culprit);
+  for (let op = 0; op < operations.length && options.size < maxListedKeys; op++) optionFor(op);
+  element.addEventListener('change', () =>
+    state.showKeyOf(element.value === '' ? undefined : Number(element.value)),
+  );
+  const update = (): void => {
+    element.value = state.isKeyView ? optionFor(state.selected ?? 0).value : '';
+  };
+  return { element, update };
 }
 
 function labelled(name: string, control: HTMLElement, look = 'tool'): HTMLElement {

@@ -10,6 +10,7 @@ import { parseAddress } from './address.ts';
 import { button, element, make } from './elements.ts';
 import { explorerHelp } from './explorer-help.ts';
 import { type ExplorerTools, explorerTools } from './explorer-tools.ts';
+import { KeyView } from './key-view.ts';
 import { operationTable } from './operation-table.ts';
 import { panWithPointer, selectRangeWithPointer } from './pointer.ts';
 import { ViewState } from './view-state.ts';
@@ -25,6 +26,13 @@ export class Explorer {
   readonly #whole: HTMLElement;
   readonly #status = make('p', { id: 'explorer-status', class: 'selection', role: 'status' });
   readonly #table = make('div', { id: 'explorer-table' });
+  readonly #tableHost = make(
+    'details',
+    { id: 'explorer-operations' },
+    make('summary', {}, 'Table of operations'),
+    this.#table,
+  );
+  readonly #keyView: KeyView;
   readonly #tools: ExplorerTools;
   readonly #threads: Rows;
   #violation = 0;
@@ -36,6 +44,7 @@ export class Explorer {
     this.#state = new ViewState(operations, () => this.#draw());
     this.#timeline = host.querySelector('.scroll') ?? host;
     this.#whole = whole;
+    this.#keyView = new KeyView(this.#state);
     const next = button('Next violation', 'Show the next violation', () =>
       this.#showViolation(this.#violation + 1),
     );
@@ -51,8 +60,8 @@ export class Explorer {
       this.#timeline.setAttribute(name, value);
     }
     host.prepend(this.#tools.element);
-    host.append(this.#status);
-    whole.after(explorerHelp(), this.#table);
+    host.append(this.#keyView.element, this.#status);
+    whole.after(this.#tableHost, explorerHelp());
     this.#listen();
     const linked = parseAddress(location.hash);
     if (linked !== undefined) this.#restore(linked);
@@ -65,6 +74,20 @@ export class Explorer {
   }
 
   #draw(): void {
+    const state = this.#state;
+    this.#tools.update();
+    this.#keyView.draw();
+    this.#timeline.hidden = state.isKeyView;
+    if (state.isKeyView) {
+      this.#whole.hidden = true;
+      this.#status.textContent = '';
+    } else this.#drawAllKeys();
+    clearTimeout(this.#timer);
+    if (this.#tableHost.open)
+      this.#timer = setTimeout(() => this.#table.replaceChildren(...operationTable(state)), restMs);
+  }
+
+  #drawAllKeys(): void {
     const state = this.#state;
     const { from, to, rows, firstRow, selected } = state;
     const width = this.#width;
@@ -85,8 +108,6 @@ export class Explorer {
     this.#whole.querySelector('.scroll')?.replaceChildren(element(timelinePicture(this.#operations, run)));
     this.#status.textContent =
       selected === undefined ? '' : `${operationSentence(this.#operations, selected)}.`;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.#table.replaceChildren(...operationTable(state)), restMs);
   }
 
   #showViolation(number: number): void {
@@ -108,7 +129,7 @@ export class Explorer {
     history.replaceState(null, '', address === '' ? location.pathname : address);
     try {
       await navigator.clipboard.writeText(location.href);
-      this.#status.textContent = 'The link is copied.';
+      this.#status.textContent = 'Link copied.';
     } catch {
       this.#status.textContent = 'The link is in the address bar.';
     }
@@ -118,9 +139,15 @@ export class Explorer {
     const state = this.#state;
     const timeline = this.#timeline;
     addEventListener('resize', () => state.changed());
-    addEventListener('hashchange', () => {
+    this.#tableHost.addEventListener('toggle', () => state.changed());
+    const follow = (): void => {
       const place = parseAddress(location.hash);
       if (place !== undefined) this.#restore(place);
+    };
+    addEventListener('hashchange', follow);
+    // A link to the current address fires no hashchange event.
+    document.addEventListener('click', ({ target }) => {
+      if (target instanceof Element && target.closest('a')?.getAttribute('href') === location.hash) follow();
     });
     const timeAt = (window: Window, x: number): number =>
       timelineScale(this.#operations, window, this.#width).timeAt(x);

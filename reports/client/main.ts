@@ -18,9 +18,20 @@ async function unpack(element: HTMLElement): Promise<Operations> {
   return new Operations(unpackPage(await new Response(stream).arrayBuffer()));
 }
 
+/** On a phone, the operation that matters most would be beyond the right edge of its diagram. */
+function scrollToCulprits(): void {
+  for (const culprit of document.querySelectorAll('[data-culprit]')) {
+    const frame = culprit.closest('.scroll');
+    if (frame === null) continue;
+    const hidden = culprit.getBoundingClientRect().right - frame.getBoundingClientRect().right;
+    if (hidden > 0) frame.scrollLeft = hidden + 12;
+  }
+}
+
 async function begin(): Promise<void> {
   copyButtons();
   openLinkedSections();
+  scrollToCulprits();
   const host = document.getElementById('explorer');
   const whole = document.getElementById('whole-run');
   const data = document.getElementById('operations-data');
@@ -36,7 +47,7 @@ async function begin(): Promise<void> {
       make(
         'p',
         { class: 'note' },
-        `The timeline cannot be moved because of an error in the page’s script: ${message}`,
+        `The timeline is not interactive because the page’s script failed: ${message}`,
       ),
     );
   }

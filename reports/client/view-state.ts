@@ -14,6 +14,8 @@ export class ViewState {
   from = 0;
   to: number;
   selected: number | undefined;
+  /** Whether only the key of the selected operation is shown. */
+  isKeyView = false;
   find = '';
   search: Search;
   rows: Rows;
@@ -60,6 +62,17 @@ export class ViewState {
     this.show(at - share * length, at - share * length + length);
   }
 
+  /** Shows the key of this operation, or all keys. */
+  showKeyOf(op: number | undefined): void {
+    this.isKeyView = op !== undefined;
+    this.select(op ?? this.selected);
+  }
+
+  /** Whether the operation matches the search and, in the key view, is on that key. */
+  readonly matches = (op: number): boolean =>
+    this.search.holds(op) &&
+    (!this.isKeyView || this.operations.key(op) === this.operations.key(this.selected ?? 0));
+
   setRows(kind: RowKind): void {
     if (kind !== this.rows.kind) this.rows = rowsBy(kind, this.operations);
     this.firstRow = 0;
@@ -79,13 +92,13 @@ export class ViewState {
 
   /** Selects the next or previous operation that matches the search, also outside the window. */
   selectMatch(step: 1 | -1): void {
-    const { operations, search, find, selected } = this;
+    const { operations, find, selected } = this;
     const count = operations.length;
     if (find === '') return;
     const start = selected ?? (operations.between(this.from, this.to)[0] ?? 0) - step;
     for (let i = 1; i <= count; i++) {
       const op = (start + step * i + count * 2) % count;
-      if (search.holds(op)) return this.select(op);
+      if (this.matches(op)) return this.select(op);
     }
   }
 
@@ -114,17 +127,19 @@ export class ViewState {
     return formatAddress({
       rows: this.rows.kind,
       find: this.find,
+      isKeyView: this.isKeyView,
       ...(this.selected === undefined ? {} : { op: this.operations.number(this.selected) }),
       ...(this.#isWhole ? {} : { from: this.from, to: this.to }),
     });
   }
 
-  restore({ op, from, to, rows, find }: TimelineView): void {
+  restore({ op, from, to, rows, find, isKeyView = false }: TimelineView): void {
     if (rows !== undefined) this.setRows(rows);
     if (find !== undefined) this.setFind(find);
     if (from !== undefined && to !== undefined) this.show(from, to);
     const chosen = op === undefined ? undefined : this.operations.withNumber(op);
-    if (chosen === undefined) return;
+    this.isKeyView = isKeyView && chosen !== undefined;
+    if (chosen === undefined) return this.changed();
     if (this.#isWhole) {
       const { from: begin, to: end } = windowAround(this.operations, [chosen]);
       const room = Math.max(end - begin, this.whole / 2_000);

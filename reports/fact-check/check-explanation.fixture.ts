@@ -56,14 +56,14 @@ const moreElements = form`${integer} more`(() => true);
 /** By heading. */
 const sections: readonly (readonly [RegExp, readonly Form[]])[] = [
   [/^Observed$/, [...observations, ...transactionObservations]],
-  [/^Why /, reasons],
+  [/^Why |^Explanation$/, reasons],
   [/^Other operations mentioned$/, mentions],
   [/^Longest valid order$/, orderLines],
   [/^Cycle \(/, [...transactionLines, ...guaranteeLines]],
   [/^Wrong element$|wrong elements of this kind$/, [...elementLines, moreElements]],
   [/^Allowed: /, rangeLines],
   [/^Faults at that time$/, faultLines],
-  [/^State of the nodes$/, nodeLines],
+  [/^Node states$/, nodeLines],
   [/^Possible causes /, guesses],
 ];
 

@@ -2,7 +2,14 @@
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle, furtherViolations } from '../model/describe-violation.ts';
-import { factLines, incidentParts, type Part, verdictParts, violationParts } from '../model/verdict-parts.ts';
+import {
+  factLines,
+  incidentParts,
+  type Part,
+  repeatedSections,
+  verdictParts,
+  violationParts,
+} from '../model/verdict-parts.ts';
 import { diagramOf } from '../model/verdict-text.ts';
 import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
@@ -31,7 +38,7 @@ function summary(run: TestRun): string {
     ...found.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
       codeBlock(diagramOf(each, run)),
-      ...violationParts(each, run).map(markdownOf),
+      ...violationParts(each, run, repeatedSections(each)).map(markdownOf),
     ]),
     ...furtherViolations(result, found.length, 'report.html'),
   ]);

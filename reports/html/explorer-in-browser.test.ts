@@ -23,6 +23,8 @@ describeInBrowser('the timeline in a browser', ({ open }) => {
     const run = staleRun({ operations: 3_000 });
     const { page, incidents } = await open(run);
     const status = page.locator('#explorer-status');
+    expect(await page.locator('#explorer-table').isVisible()).toBe(false);
+    await page.getByText('Table of operations').click();
     await page.keyboard.press('n');
     const culprit = culpritOf(run);
     await expect
@@ -62,6 +64,7 @@ describeInBrowser('the timeline in a browser', ({ open }) => {
   it('shows the part selected in the whole run, and operations that are clicked', async () => {
     const run = staleRun({ operations: 600 });
     const { page, incidents } = await open(run);
+    await page.getByText('Table of operations').click();
     await page.getByRole('button', { name: 'Whole run' }).click();
     await expect.poll(() => counted(page).innerText()).toMatch(/^603 of 603 /);
     await page.getByRole('button', { name: '+' }).click();
@@ -71,7 +74,10 @@ describeInBrowser('the timeline in a browser', ({ open }) => {
     const status = page.locator('#explorer-status');
     await page.getByRole('link', { name: 'Show in the timeline' }).first().click();
     const culprit = culpritOf(run);
+    await expect.poll(() => counted(page).innerText()).toMatch(/^3 of 603 operations are on this key/);
+    await page.locator('#explorer-key').selectOption({ label: 'all keys' });
     await expect.poll(() => status.innerText()).toContain(`Operation ${culprit},`);
+    await expect.poll(() => counted(page).innerText()).toContain('in this window');
     await page.locator('#explorer-table a').first().click();
     await expect.poll(() => status.innerText()).not.toContain(`Operation ${culprit},`);
     const read = page.locator('#explorer-timeline [data-op]', { hasText: 'read → 1' }).last();

@@ -41,7 +41,7 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     const { page, incidents } = await open(run);
     expect(await page.title()).toBe(run.verdict.sentence);
     expect(await page.locator('h1').textContent()).toBe(run.verdict.sentence);
-    expect(await page.locator('.banner').innerText()).toContain('Violation found');
+    expect(await page.locator('.banner').innerText()).toContain('Invalid');
     expect(await page.locator('.banner').innerText()).toContain('Mutant stale-read');
     const violation = page.locator('#violation');
     expect(await violation.innerText()).toContain('Write 2 must come before the read');
@@ -49,26 +49,24 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     const label = await violation.locator('svg.picture').first().getAttribute('aria-label');
     expect(label).toContain('process 12: read → 1');
     expect(await page.locator('section > h2').allInnerTexts()).toEqual([
-      'What went wrong',
+      'Violation',
       'Timeline',
-      'Faults and availability',
+      'Nodes',
+      'Reproduce',
     ]);
     expect(await page.locator('summary > h2').allInnerTexts()).toEqual([
-      'Nodes',
-      'Latency and rate',
+      'Latency and throughput',
+      'Faults and availability',
       'Keys',
       'Operations',
       'Checks',
       'Node logs',
       'Harness',
       'Environment',
-      'Reproduce and download',
     ]);
-    await page.locator('nav a[href="#nodes"]').click();
-    await expect.poll(() => page.locator('#nodes .picture').isVisible()).toBe(true);
-    expect(await page.locator('#nodes').innerText()).toContain(
-      'Leadership is drawn as each node reported it',
-    );
+    await page.locator('nav a[href="#keys"]').click();
+    await expect.poll(() => page.locator('#keys table').isVisible()).toBe(true);
+    expect(await page.locator('#nodes').innerText()).toContain('Leadership is as each node reported it');
     expect(await page.locator('#nodes svg').first().textContent()).toContain('term 4, 0.00 s to');
     const log = await page.locator('#logs tbody tr').allTextContents();
     expect(log.map((row) => /n[23]|nemesis|violation/.exec(row)?.[0])).toEqual([
@@ -84,10 +82,10 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     await page.close();
   });
 
-  it('a pass shows its coverage and has no section for violations', async () => {
+  it('a valid run shows its faults and has no section for violations', async () => {
     const { page, incidents } = await open(validRun());
     const banner = await page.locator('.banner').innerText();
-    expect(banner).toContain('Coverage');
+    expect(banner).toContain('Valid');
     expect(banner).toMatch(/Faults applied\s+3\s+partition 1, kill 1, pause 1/);
     expect(await page.locator('#violation').count()).toBe(0);
     expect(incidents).toEqual([]);
@@ -207,7 +205,8 @@ describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
     ],
   ])('a run that ended with %s has a page', async (_, run) => {
     const { page, incidents } = await open(run);
-    expect(await page.locator('h1').textContent()).toBe(run.verdict.sentence);
+    const prefix = run.verdict.conclusion === 'unknown' ? 'Inconclusive: ' : '';
+    expect(await page.locator('h1').textContent()).toBe(prefix + run.verdict.sentence);
     expect(await page.locator('.broken').count()).toBe(0);
     expect(incidents).toEqual([]);
     await page.close();

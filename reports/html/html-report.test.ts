@@ -37,7 +37,7 @@ describe('report.html', () => {
     });
     const content = rendered({ ...run, history });
     expect(content).toContain(`<title>${run.verdict.sentence}</title>`);
-    expect(content).toContain('Violation found');
+    expect(content).toContain('<p class="word">Invalid</p>');
     expect(content).toContain('the history is gone');
     expect(content).toContain('1 of 6 keys is not linearizable');
     expect(content.replaceAll(/<\/?span>/g, '')).toContain(run.plan.command);
@@ -53,7 +53,7 @@ describe('report.html', () => {
       'write',
     ]);
     const reads = History.of([...history].filter(({ f }) => f === 'read'));
-    expect(rendered({ ...run, history: reads })).not.toContain('over time, by call');
+    expect(rendered({ ...run, history: reads })).not.toContain('over time, by function');
   });
 
   it('the policy allows only the style sheet and the script by their hashes, and generated images', () => {
@@ -131,10 +131,10 @@ describe('report.html', () => {
         ok: '100',
         failed: '1',
         unknown: '2',
-        all: '103',
+        total: '103',
         'ok share': '97.1 %',
-        median: '50 ms',
-        '99th percentile': '99 ms',
+        'median latency': '50 ms',
+        'p99 latency': '99 ms',
       },
     ]);
     expect(tableRows(content, 'Errors')).toMatchObject([
@@ -176,8 +176,8 @@ describe('report.html', () => {
     const content = rendered({ ...run, result: { ...run.result, counterexamples: many } });
     expect(content.match(/<article/g)).toHaveLength(10);
     expect(content).toContain('11 more violations');
-    expect(content).toContain('Violation number 0.');
-    expect(content).toContain('Violation number 11.');
+    expect(content).toContain('violation number 0');
+    expect(content).toContain('violation number 11');
   });
 
   it('the page of a run of 6,000 operations stays below 1.5 MB', () => {

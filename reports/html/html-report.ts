@@ -2,10 +2,10 @@
 // and without its script, which only adds a way to explore. A section that fails is replaced by a note, and the verdict is
 // always shown.
 
-import type { TestRun } from '../../harness/run/finished-run.ts';
+import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
-import { type Html, html } from './escape.ts';
+import { html } from './escape.ts';
 import { conclusionLooks } from './icons.ts';
 import { wholePage } from './page.ts';
 import { pageScript } from './page-script.ts';
@@ -18,11 +18,12 @@ import { consistencySection } from './sections/consistency-section.ts';
 import { environmentSection, reproduceSection } from './sections/environment-section.ts';
 import { faultSchedule } from './sections/fault-table.ts';
 import { harnessSection } from './sections/harness-section.ts';
+import { isolationSection } from './sections/isolation-section.ts';
 import { nodeLogs } from './sections/logs-section.ts';
 import { messages } from './sections/messages-section.ts';
 import { nodes } from './sections/nodes-section.ts';
 import { operationTables } from './sections/operation-tables.ts';
-import { performance, performanceByCall } from './sections/performance-charts.ts';
+import { performance } from './sections/performance-charts.ts';
 import { statusSection } from './sections/status-section.ts';
 import { timeline } from './sections/timeline.ts';
 import { checkTable, keyTable } from './sections/verdict-tables.ts';
@@ -39,34 +40,20 @@ export const htmlReport: Report = {
 /** Sections that are omitted for imported histories, whose circumstances are unknown. */
 const ofRunsOnly: ReadonlySet<string> = new Set(['faults', 'nodes', 'harness', 'environment']);
 
-/** The cause of the verdict comes first: the section of the harness if the harness failed. */
-function sectionsOf(view: RunView): readonly Section[] {
+/** Every section, in the order of the collapsed ones. */
+function allSections(view: RunView): readonly Section[] {
   const { run } = view;
-  const harness = { id: 'harness', title: 'Harness', body: () => harnessSection(view) };
-  const isHarnessFirst = run.verdict.conclusion === 'harness-failure';
-  const internals: readonly Section[] = [
-    { id: 'invariants', title: 'Node status', body: () => statusSection(view) },
-    { id: 'assertions', title: 'Assertions', body: () => assertionsSection(view) },
-  ];
-  const isViolated = ({ id }: Section): boolean => run.result.parts?.[id]?.validity === 'invalid';
-  const details: readonly Section[] = [
-    { id: 'consistency', title: 'What still holds', body: () => consistencySection(run.result, run.history) },
+  return [
+    { id: 'violation', title: 'Violation', body: () => violation(view) },
+    { id: 'isolation', title: 'Isolation levels', body: () => isolationSection(run.result) },
+    {
+      id: 'consistency',
+      title: 'Weaker guarantees',
+      body: () => consistencySection(run.result, run.history),
+    },
     { id: 'nodes', title: 'Nodes', body: () => nodes(view) },
-    ...internals.filter((section) => !isViolated(section)),
-    { id: 'messages', title: 'Messages', body: () => messages(view) },
-    { id: 'performance', title: 'Latency and rate', body: () => latencyAndRate(view) },
-    { id: 'keys', title: 'Keys', body: () => keyTable(view) },
-    { id: 'operations', title: 'Operations', body: () => operationTables(view) },
-    { id: 'checks', title: 'Checks', body: () => checkTable(run.result) },
-    { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
-    ...(isHarnessFirst ? [] : [harness]),
-    { id: 'environment', title: 'Environment', body: () => environmentSection(view) },
-    { id: 'reproduce', title: 'Reproduce and download', body: () => reproduceSection(view) },
-  ];
-  const sections: readonly Section[] = [
-    ...(isHarnessFirst ? [harness] : []),
-    { id: 'violation', title: 'What went wrong', body: () => violation(view) },
-    ...internals.filter(isViolated),
+    { id: 'performance', title: 'Latency and throughput', body: () => performance(view) },
+    { id: 'reproduce', title: 'Reproduce', body: () => reproduceSection(view) },
     { id: 'timeline', title: 'Timeline', body: () => timeline(view) },
     {
       id: 'faults',
@@ -74,18 +61,43 @@ function sectionsOf(view: RunView): readonly Section[] {
       body: () => html`${guarded(() => faultSchedule(view))}
 ${guarded(() => availability(view))}`,
     },
-    ...details.map((section) => ({ ...section, isFolded: true })),
+    { id: 'invariants', title: 'Node status', body: () => statusSection(view) },
+    { id: 'assertions', title: 'Assertions', body: () => assertionsSection(view) },
+    { id: 'messages', title: 'Messages', body: () => messages(view) },
+    { id: 'keys', title: 'Keys', body: () => keyTable(view) },
+    { id: 'operations', title: 'Operations', body: () => operationTables(view) },
+    { id: 'checks', title: 'Checks', body: () => checkTable(run.result) },
+    { id: 'logs', title: 'Node logs', body: () => nodeLogs(view) },
+    { id: 'harness', title: 'Harness', body: () => harnessSection(view) },
+    { id: 'environment', title: 'Environment', body: () => environmentSection(view) },
   ];
-  return sections.filter(({ id }) => !isImported(run) || !ofRunsOnly.has(id));
 }
 
-function latencyAndRate(view: RunView): Html | undefined {
-  const charts = performance(view);
-  return (
-    charts &&
-    html`${charts}
-${performanceByCall(view)}`
-  );
+const overview = ['nodes', 'performance', 'isolation', 'reproduce', 'timeline', 'faults'];
+const evidence = ['isolation', 'timeline', 'nodes', 'reproduce'];
+const diagnosis = ['checks', 'faults', 'isolation', 'nodes', 'performance', 'reproduce', 'timeline'];
+
+/** The sections that are open, in order. The cause of the verdict comes first. */
+function openSections({ verdict, result }: TestRun): readonly string[] {
+  const violated = ['invariants', 'assertions'].filter((id) => result.parts?.[id]?.validity === 'invalid');
+  const orders: Record<Conclusion, readonly string[]> = {
+    valid: overview,
+    violation: ['violation', ...violated, ...(result.counterexamples === undefined ? overview : evidence)],
+    unknown: diagnosis,
+    'harness-failure': ['harness', ...overview],
+    interrupted: overview,
+  };
+  return orders[verdict.conclusion];
+}
+
+function sectionsOf(view: RunView): readonly Section[] {
+  const { run } = view;
+  const sections = allSections(view).filter(({ id }) => !isImported(run) || !ofRunsOnly.has(id));
+  const open = openSections(run);
+  return [
+    ...open.flatMap((id) => sections.filter((section) => section.id === id)),
+    ...sections.filter(({ id }) => !open.includes(id)).map((section) => ({ ...section, isFolded: true })),
+  ];
 }
 
 /** Exported for tests with a section that throws. */
@@ -97,7 +109,7 @@ export function page(run: TestRun, sections: readonly Section[], view = new RunV
 <main>
 ${rendered.map(({ markup }) => markup)}</main>
 </div>
-<footer>Made by Faultline. This file is complete in itself and makes no requests.</footer>`;
+<footer>Generated by Faultline. This file is self-contained and makes no network requests.</footer>`;
   const { conclusion, sentence } = run.verdict;
   const head = { title: shownSentence(sentence), look: conclusionLooks[conclusion] };
   return wholePage(head, content, pageScript(view));

@@ -16,10 +16,10 @@ export interface Look {
 }
 
 export const conclusionLooks: Readonly<Record<Conclusion, Look>> = {
-  valid: { mark: 'tick', word: 'Pass', tone: 'good' },
-  violation: { mark: 'cross', word: 'Violation found', tone: 'bad' },
-  unknown: { mark: 'question', word: 'Not decided', tone: 'info' },
-  'harness-failure': { mark: 'warning', word: 'The test itself failed', tone: 'info' },
+  valid: { mark: 'tick', word: 'Valid', tone: 'good' },
+  violation: { mark: 'cross', word: 'Invalid', tone: 'bad' },
+  unknown: { mark: 'question', word: 'Unknown', tone: 'info' },
+  'harness-failure': { mark: 'warning', word: 'Harness failure', tone: 'info' },
   interrupted: { mark: 'stop', word: 'Interrupted', tone: 'info' },
 };
 
@@ -28,6 +28,12 @@ export const validityLooks: Readonly<Record<Validity, Look>> = {
   unknown: { mark: 'question', word: 'unknown', tone: 'info' },
   invalid: { mark: 'cross', word: 'invalid', tone: 'bad' },
 };
+
+/** For a guarantee or an isolation level, whose verdict is `holds`, `broken` or `unknown`. */
+export function guaranteeLook(verdict: unknown): Look {
+  if (verdict === 'holds') return validityLooks.valid;
+  return verdict === 'broken' ? validityLooks.invalid : validityLooks.unknown;
+}
 
 export function faultLook({ status, kind }: FaultAction): Look {
   if (status === 'applied') {

@@ -31,6 +31,17 @@ export interface LineLook {
   readonly dash: string;
 }
 
+const seriesColors: readonly Colour[] = ['ok', 'infoMark', 'good', 'pink', 'violet', 'teal', 'text', 'fail'];
+const seriesDashes = ['none', '7 3', '2 3', '10 3 2 3', '4 4'];
+
+/** The line for the i-th node or function. Colors and dash patterns repeat at different periods. */
+export function seriesLook(i: number): Omit<LineLook, 'text'> {
+  return {
+    stroke: seriesColors[i % seriesColors.length] ?? 'text',
+    dash: seriesDashes[i % seriesDashes.length] ?? 'none',
+  };
+}
+
 export function lineLegend(lines: readonly LineLook[]): Html {
   return legend(
     lines.map(({ text, stroke, dash }) => [

@@ -25,6 +25,15 @@ const colours = {
   badTint: ['#fde5e6', '#4a1c22'],
   good: ['#13713f', '#56cf8f'],
   goodTint: ['#ddf3e5', '#133a27'],
+  violet: ['#7446c9', '#b79aff'],
+  violetTint: ['#e9e0fb', '#35265c'],
+  teal: ['#0a7f86', '#4fd0d6'],
+  tealTint: ['#c9f1f1', '#0f3f43'],
+  pink: ['#b8337f', '#f48ac3'],
+  pinkTint: ['#fbdcee', '#4d1c38'],
+  orangeTint: ['#ffc98a', '#7a4308'],
+  yellow: ['#8a7a00', '#d9cb52'],
+  yellowTint: ['#fbf7cf', '#37340f'],
 } as const;
 
 export type Colour = keyof typeof colours;

@@ -6,6 +6,7 @@ import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '..
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
 import { Operations } from '../timeline/operations.ts';
 import { pageData } from '../timeline/page-data.ts';
+import { withDistinctColors } from './distinct-colors.ts';
 
 export class RunView {
   readonly run: TestRun;
@@ -15,7 +16,7 @@ export class RunView {
   #operations: Operations | undefined;
 
   constructor(run: TestRun) {
-    this.run = run;
+    this.run = { ...run, plan: { ...run.plan, faults: withDistinctColors(run.plan.faults) } };
   }
 
   get facts(): RunFacts {

@@ -22,7 +22,9 @@ h1 .claim,h1 .story{display:block}
 h1 .capital::first-letter{text-transform:uppercase}
 h1 .story{margin-top:6px;font-size:17px;line-height:1.5;font-weight:400;max-width:92ch}
 .banner .warnings{margin:16px 0 0;padding:8px 16px;background:var(--infoTint);border:1px solid var(--info);border-radius:8px}
-.quiet-title{margin:18px 0 6px;font-size:13px;font-weight:600;color:var(--muted)}
+.banner .facts{margin-top:18px}
+.warnings details{margin:2px 0 0}
+.warnings>li+li{margin-top:4px}
 .facts{display:flex;flex-wrap:wrap;gap:8px 34px;margin:0}
 .facts dt{color:var(--muted);font-size:12.5px}
 .facts dd{margin:0;font-size:19px;font-weight:600;font-variant-numeric:tabular-nums;overflow-wrap:anywhere}
@@ -53,15 +55,32 @@ section li{margin:4px 0;overflow-wrap:anywhere}
 .folded>details>summary{color:var(--text);font-size:15px}
 .folded>details>summary strong{color:var(--bad)}
 section>.further:first-of-type{margin-top:26px}
-.violation>h3{color:var(--bad);font-size:18px;margin-top:4px}
+.violation h3{margin:18px 0 4px;font-size:15px}
+.violation h3+ul{margin-top:4px}
+.cycle{list-style:none;margin:12px 0;padding:0;max-width:56rem;position:relative}
+section .cycle>li{margin:0}
+section .cited>li{margin:6px 0}
+.transaction{border:1px solid var(--edge);border-radius:8px;padding:6px 12px;line-height:1.9;display:flow-root}
+.transaction code,.transaction mark{display:inline-block;line-height:1.5}
+.transaction mark{color:var(--text);background:var(--tint);border:1px solid var(--tone);border-radius:5px;padding-right:.35em}
+.transaction mark code{background:none;font-weight:700}
+.origin{float:right;margin-left:12px;font-size:13px;color:var(--muted)}
+.ww{--tone:var(--violet);--tint:var(--violetTint)}.wr{--tone:var(--teal);--tint:var(--tealTint)}.rw{--tone:var(--info);--tint:var(--infoTint)}
+.process,.realtime{--tone:var(--fail);--tint:var(--failTint)}
+.dependency{font-weight:700;font-size:13px;padding:1px 8px;border-radius:99px;border:1px solid var(--tone);background:var(--tint)}
+.edge{position:relative;margin:0 0 0 22px;padding:10px 0 12px 14px;border-left:2px solid var(--text);font-size:14px}
+.edge::after,.closed::after{content:"";position:absolute;border:6px solid transparent}
+.edge::after{left:-7px;bottom:-7px;border-top:9px solid var(--text)}
+.closed{padding-left:24px}
+.closed::before{content:"";position:absolute;left:0;top:20px;bottom:0;width:20px;border:2px solid var(--bad);border-right:0}
+.closed::after{left:15px;top:15px;border-left:9px solid var(--bad)}
+.closed>li:last-child .edge{border-color:var(--bad)}
+.closed>li:last-child .edge::after{left:-28px;bottom:0;width:28px;border:0;border-bottom:2px solid var(--bad)}
 .columns{display:grid;grid-template-columns:1fr 1fr;gap:0 36px}
 .columns:has(>div:empty){grid-template-columns:1fr}
-.columns ol{margin:4px 0 0}
-h4+ol,h4+ul{margin-top:4px}
-.columns h4{margin-top:10px}
 ul.plain,.warnings{list-style:none;margin:2px 0;padding:0}
 .guesses{margin:16px 0;padding:2px 16px 10px;border:1px dashed var(--muted);border-radius:8px}
-.guesses h4{margin-top:10px}
+.guesses h3{margin-top:10px}
 .guesses ul{margin:4px 0}
 .scroll{overflow-x:auto;overscroll-behavior-x:contain;margin:8px 0;border-radius:8px}
 .scroll:focus-visible,a:focus-visible,summary:focus-visible{outline:2px solid var(--accent);outline-offset:2px}
@@ -113,10 +132,17 @@ button{cursor:pointer}
 button:hover{background:var(--sunken)}
 :is(button,input,select):focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 #explorer-timeline{touch-action:pan-y;cursor:grab;user-select:none}
+.key-view{display:flex;align-items:flex-start;margin:8px 0}
+.key-view>svg{flex:none}
+.key-view .scroll{margin:0;min-width:0}
+.key-view [data-op]:hover>path:first-of-type{stroke-width:3}
+#key-state{min-height:3.1em;font-weight:400}
+[hidden]{display:none!important}
 #explorer-table .scroll{max-height:26rem;overflow-y:auto}
 html[data-ready] #whole-run .scroll{touch-action:none;cursor:crosshair}
 [data-op]{cursor:pointer}
-.selection{min-height:1.55em;margin:6px 0;font-weight:600;overflow-wrap:anywhere}
+.selection:empty{display:none}
+.selection{margin:6px 0;font-weight:600;overflow-wrap:anywhere}
 kbd{font-family:ui-monospace,monospace;font-size:.9em;border:1px solid var(--border);border-bottom-width:2px;border-radius:4px;padding:0 .35em;background:var(--sunken)}
 .downloads button{margin:0 4px 6px 0}
 footer{color:var(--muted);font-size:13px;text-align:center;padding:4px 0 12px}
@@ -163,7 +189,7 @@ table{width:auto;min-width:100%}
 .evidence{min-width:0}
 }
 .scripted{display:none}
-@media screen{html[data-ready] .scripted{display:block}}
+@media screen{html[data-ready] .scripted{display:block}html[data-ready] .scripted.inline{display:inline}}
 @media (prefers-reduced-motion:reduce){html{scroll-behavior:auto}}
 @media (forced-colors:active){
 svg{forced-color-adjust:none}
@@ -177,7 +203,7 @@ const print = `
 @media print{
 body{zoom:.7;background:var(--surface)}
 .page{padding:0;max-width:none}
-nav,#saves,.tools,#explorer-table,.copied button{display:none}
+nav,#saves,.tools,#explorer-operations,.copied button{display:none}
 li,p,ul,ol{margin-top:2px;margin-bottom:2px}
 .below{display:block;margin:0}
 section,.banner{border:0;border-top:1px solid var(--border);border-radius:0;padding:8px 0;margin:0}

@@ -21,18 +21,18 @@ const shapeNames: Partial<Record<ViolationShape, string>> = {
   'failed-took-effect': 'Failed operation that took effect',
   'reads-backwards': 'Reads going backwards',
   'double-cas': 'Two successful cas from one value',
-  'failed-cas': 'Cas that should have succeeded',
+  'failed-cas': 'Failed cas that should have succeeded',
   'taken-twice': 'Value taken twice',
   'out-of-order': 'Values out of order',
-  'wrongly-empty': 'Empty result although a value was there',
-  'resurrected-element': 'Removed element that came back',
+  'wrongly-empty': 'Empty result despite a stored value',
+  'resurrected-element': 'Resurrected element',
   'reads-disagree': 'Reads that contradict each other',
   'two-holders': 'Lock held twice',
   'released-by-another': 'Lock released by a client that did not hold it',
   'token-went-back': 'Fencing token went backwards',
-  'stale-write': 'Write of a stale holder accepted',
+  'stale-write': 'Write accepted from a stale lock holder',
   'appended-twice': 'Value appended twice',
-  cycle: 'Cycle of transactions',
+  cycle: 'Dependency cycle',
   other: 'No valid order',
 };
 
@@ -70,7 +70,7 @@ export function violationSections(found: Counterexample, run: TestRun, isWhole =
     ['mentioned', 'Other operations mentioned', mentionedOperations(found, run.history)],
     ['details', title, lines],
     ['faults', 'Faults at that time', faults.length > 0 || isImported(run) ? faults : ['none']],
-    ['nodes', 'State of the nodes', describeNodeStates(run.history, found, states)],
+    ['nodes', 'Node states', describeNodeStates(run.history, found, states)],
     ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, found, states)],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
@@ -120,7 +120,7 @@ export function furtherViolations(result: CheckResult, shown: number, where: str
   const are = others === 1 ? 'is' : 'are';
   return [
     more > 0 ? `${plural(more, 'more violation')} in ${where}.` : [],
-    others > 0 ? `${plural(others, 'more key')} ${are} not linearizable (not analysed further).` : [],
+    others > 0 ? `${plural(others, 'more key')} ${are} not linearizable.` : [],
   ].flat();
 }
 

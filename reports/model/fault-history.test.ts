@@ -78,7 +78,7 @@ describe('the fault schedule', () => {
       ['rule: bytesPerSecond 125000, kind limit'],
       ['rule: kind loss, share 0.2'],
       ['left to other faults: n1→n2 slow', 'rule: kind reset'],
-      ['clocks are ahead by seconds: n1, n3: 0; n2 -29.998', 'clock of this machine moved by ms: 0'],
+      ['clock offsets (s): n1, n3: 0; n2 -29.998', 'host clock change (ms): 0'],
       ['cut off from clients: n1'],
     ]);
     expect(actions[4]?.target).toBe('by -30 seconds, targets primaries: n2');

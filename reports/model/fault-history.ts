@@ -97,8 +97,8 @@ const subjects: ReadonlyMap<string, string> = new Map([
   ['grudge', 'blocked senders'],
   ['clients', 'cut off from clients'],
   ['left to', 'left to other faults'],
-  ['clock-offsets', 'clocks are ahead by seconds'],
-  ['host-moved-ms', 'clock of this machine moved by ms'],
+  ['clock-offsets', 'clock offsets (s)'],
+  ['host-moved-ms', 'host clock change (ms)'],
 ]);
 
 export interface FaultTotals {
@@ -153,6 +153,8 @@ export interface ShadedSpan {
   readonly harms: number;
   /** The distinct targets or shapes of the fault. */
   readonly met: readonly string[];
+  /** Short names of the targets, for labels: `n5`, or `bridge` for a partition that isolates no minority. */
+  readonly targets: readonly string[];
 }
 
 /** The spans of all faults by start. Overlapping spans of a fault are merged, because darker shading would have no meaning. */
@@ -161,6 +163,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
   const shaded: ShadedSpan[] = [];
   for (const { fault, from, to, endIndex, outcome } of faultSpans(history, bands)) {
     const met = metWords(outcome);
+    const targets = targetNames(outcome);
     const isHealed = endIndex !== undefined;
     const at = last.get(fault);
     const before = at === undefined ? undefined : shaded[at];
@@ -171,12 +174,13 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
         isHealed: before.isHealed && isHealed,
         harms: before.harms + 1,
         met: [...new Set([...before.met, ...met])],
+        targets: [...new Set([...before.targets, ...targets])],
       };
       continue;
     }
     last.set(fault, shaded.length);
     const colour = bands.find((band) => band.name === fault)?.colour ?? '';
-    shaded.push({ name: fault, colour, from, to, isHealed, harms: 1, met });
+    shaded.push({ name: fault, colour, from, to, isHealed, harms: 1, met, targets });
   }
   return shaded;
 }
@@ -202,8 +206,32 @@ function metWords(outcome: FaultSpan['outcome']): string[] {
   return [typeof program === 'string' ? `${wordsOf(program)} on ${words}` : words];
 }
 
+function targetNames(outcome: FaultSpan['outcome']): string[] {
+  const { grudge, shape } = outcome.evidence;
+  const targets = isJsonObject(grudge) ? (isolatedNodes(grudge) ?? [shape]) : [affectedTargets(outcome)];
+  return targets
+    .flat()
+    .filter((name) => typeof name === 'string')
+    .map((name) => safeLine(shortened(name, 40)));
+}
+
+/** The nodes that lose the most peers, if they are fewer than the others. `grudge` lists the blocked senders of each node. */
+function isolatedNodes(grudge: { readonly [node: string]: Json | undefined }): Json[] | undefined {
+  const lostPeers = new Map<Json, Set<Json>>();
+  const cut = (node: Json, peer: Json) => lostPeers.set(node, (lostPeers.get(node) ?? new Set()).add(peer));
+  for (const [node, senders] of Object.entries(grudge)) {
+    for (const sender of Array.isArray(senders) ? (senders as readonly Json[]) : []) {
+      cut(node, sender);
+      cut(sender, node);
+    }
+  }
+  const max = Math.max(...[...lostPeers.values()].map(({ size }) => size));
+  const worst = [...lostPeers].filter(([, peers]) => peers.size === max).map(([node]) => node);
+  return worst.length > 0 && worst.length * 2 < lostPeers.size ? worst : undefined;
+}
+
 /** `partition: n1 is alone (12.6 s to 14.8 s)`. */
-export function spanText(span: Omit<ShadedSpan, 'colour' | 'harms'>): string {
+export function spanText(span: Omit<ShadedSpan, 'colour' | 'harms' | 'targets'>): string {
   const until = span.isHealed ? momentText(span.to, 1) : 'the end, not healed';
   const targets = span.met.length === 0 ? '' : `: ${shortened(span.met.join('; '), 300)}`;
   return `${span.name}${targets} (${momentText(span.from, 1)} to ${until})`;

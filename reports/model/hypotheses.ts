@@ -9,8 +9,9 @@ import { isImported } from './run-facts.ts';
 
 /** One sentence for each cause, the most likely first. */
 export function hypotheses(run: TestRun, found: Counterexample, states: NodeStates): string[] {
-  // A record that a consumer missed may still be in the log.
-  if (/^(?:skipped|undelivered) record/.test(found.sentence)) return noFault(run, found);
+  // A record that a consumer missed may still be in the log, and so may an event that a watch missed.
+  const isWatch = run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(found.culprit));
+  if (isWatch || /^(?:skipped|undelivered) record/.test(found.sentence)) return noFault(run, found);
   const specific = [...missingWriteBack(run, found), ...causesOnNodes(found, states)];
   return [...(specific.length > 0 ? specific : commonCauses(found)), ...noFault(run, found)];
 }

@@ -57,7 +57,7 @@ describe('operations that are mentioned but not shown', () => {
     ]);
     expect(drawn.map(outcomeOf)).toEqual(['fail', 'info', 'ok']);
     const several = history.operations();
-    expect(drawnOperations(alone, several, history)).toBe(several);
+    expect(drawnOperations(alone, several, history, [])).toBe(several);
   });
 
   it('do not include shown ones, faults and unknown ids', () => {
@@ -86,9 +86,7 @@ describe('invalid keys without a counterexample', () => {
 
   it('are counted for all checks together', () => {
     expect(invalidKeysWithoutCounterexample(result)).toBe(2);
-    expect(furtherViolations(result, 1, 'report.html')).toEqual([
-      '2 more keys are not linearizable (not analysed further).',
-    ]);
+    expect(furtherViolations(result, 1, 'report.html')).toEqual(['2 more keys are not linearizable.']);
     expect(furtherViolations(result, 0, 'report.html')[0]).toBe('1 more violation in report.html.');
     expect(furtherViolations({ validity: 'valid', summary: '' }, 1, 'report.html')).toEqual([]);
   });

@@ -9,7 +9,6 @@ import { momentText } from '../text/time-text.ts';
 import { openWriters } from './open-writers.ts';
 
 const listed = 12;
-const drawn = 3;
 
 /** One clause for each operation, by invocation. */
 export function mentionedOperations(found: Counterexample, history: History): string[] {
@@ -19,19 +18,16 @@ export function mentionedOperations(found: Counterexample, history: History): st
   return more > 0 ? [...lines, plural(more, 'more operation')] : lines;
 }
 
-/**
- * The operations for a picture, with writes in progress whose values were read. If there is only one, the first mentioned ones
- * are drawn with it, because it explains nothing alone.
- */
+/** The operations for a diagram: `operations`, the `cited` ones, and writes in progress whose values were read. */
 export function drawnOperations(
   found: Counterexample,
   operations: readonly Operation[],
   history: History,
+  cited: readonly number[] = mentionedIds(found, history).slice(0, listed),
 ): readonly Operation[] {
   const shown = new Set([...found.operations, ...operations].map(({ id }) => id));
   const writers = openWriters(found, history).map(({ writer }) => writer.id);
-  const mentioned = operations.length > 1 ? [] : mentionedIds(found, history).slice(0, drawn);
-  const others = [...new Set([...writers, ...mentioned])].filter((id) => !shown.has(id));
+  const others = [...new Set([...writers, ...cited])].filter((id) => !shown.has(id));
   if (others.length === 0) return operations;
   return [...others.map((id) => operationAt(history, id)), ...operations].sort(
     (a, b) => a.invokedAt - b.invokedAt,
@@ -39,7 +35,7 @@ export function drawnOperations(
 }
 
 /** Checkers ignore failed operations. Here such an operation is shown with only the information that it failed. */
-function operationAt(history: History, id: number): Operation {
+export function operationAt(history: History, id: number): Operation {
   const { process, node, f, value } = history.op(id);
   return (
     history.operation(id) ?? {
@@ -62,6 +58,11 @@ export function mentionedIds(found: Counterexample, history: History): number[] 
   const isCall = (id: number): boolean =>
     id < history.length && history.type(id) === 'invoke' && !history.isNemesis(id);
   return [...ids].filter((id) => !shown.has(id) && isCall(id)).sort((a, b) => a - b);
+}
+
+/** The mentioned operations without those that only tell a stale read from a lost write. */
+export function proofIds(found: Counterexample, history: History): number[] {
+  return mentionedIds(found, history).filter((id) => found.context?.includes(id) !== true);
 }
 
 function clause(history: History, id: number): string {

@@ -25,9 +25,12 @@ function numbersOf(history: History): Int32Array {
   return numbers;
 }
 
-/** Converts the ids in a text of a checker, as in `operation 26` and `operations 26, 28`. */
+/** `operation 26` or `operations 26, 28`. */
+export const operationReference = /\b(operation \d+|operations \d+(?:(?:, | and )\d+)*)\b(?! more)/gi;
+
+/** Replaces the ids in a checker's text with operation numbers. */
 export function withOperationNumbers(text: string, history: History): string {
-  return text.replace(/\b(operation \d+|operations \d+(?:(?:, | and )\d+)*)\b(?! more)/gi, (ids) =>
+  return text.replace(operationReference, (ids) =>
     ids.replace(/\d+/g, (id) => String(operationNumber(history, Number(id)))),
   );
 }

@@ -60,9 +60,10 @@ const always = { validateStream: false } as const;
 function fittingDiagram(run: TestRun, columns: number): string[] {
   const [found] = run.result.counterexamples ?? [];
   if (found === undefined) return [];
-  const lines = diagramOf(found, run).map((line) => `  ${line}`);
-  const fits = lines.length <= maxDiagramLines && lines.every((line) => line.length <= columns);
-  return fits ? [...lines, ''] : [];
+  const fitting = [false, true]
+    .map((isMinimal) => diagramOf(found, run, isMinimal).map((line) => `  ${line}`))
+    .find((lines) => lines.length <= maxDiagramLines && lines.every((line) => line.length <= columns));
+  return fitting === undefined ? [] : [...fitting, ''];
 }
 
 /** What else a user needs to check the verdict. */

@@ -3,10 +3,11 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { countText, plural, safeLine, shortened } from '../text/safe-text.ts';
-import { asSentence, reductionText, violationSections } from './describe-violation.ts';
+import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { isImported, operationTotals, type RunFacts, runFacts } from './run-facts.ts';
+import { uncheckedText } from './unchecked-operations.ts';
 
 /** A paragraph, or a list with a title. All text is safe to print. */
 export type Part = string | { readonly title: string; readonly lines: readonly string[] };
@@ -15,18 +16,27 @@ export type Part = string | { readonly title: string; readonly lines: readonly s
 export function verdictParts({ verdict: { partial, advice = [] }, result }: TestRun): Part[] {
   return [
     ...(result.consistency === undefined ? [] : [safeLine(result.consistency.summary)]),
-    ...(partial ? ['The history is partial: it ends before the run was planned to end.'] : []),
+    ...(partial ? ['The history is partial: it ends before the planned end of the run.'] : []),
     ...list('To get a verdict, try', advice),
   ];
 }
 
-/** The sentence is omitted if the verdict already contains it. */
-export function violationParts(found: Counterexample, run: TestRun, withCauses = true): Part[] {
+/** The sentence is omitted if the verdict already contains it. `omitted` names sections to leave out. */
+export function violationParts(
+  found: Counterexample,
+  run: TestRun,
+  omitted: readonly ViolationSection['name'][] = [],
+): Part[] {
   return [
     ...(run.verdict.sentence.includes(found.sentence) ? [] : [lineOf(found.sentence)]),
-    ...violationSections(found, run).filter(({ name }) => withCauses || name !== 'causes'),
+    ...violationSections(found, run).filter(({ name }) => !omitted.includes(name)),
     reductionText(found, run.history),
   ];
+}
+
+/** The sections that repeat the proof: short texts omit them, and `faultline explain` prints them. */
+export function repeatedSections({ evidence, because }: Counterexample): ViolationSection['name'][] {
+  return evidence === undefined && because.length > 0 ? ['mentioned', 'details'] : [];
 }
 
 /** Problems, notes and log lines that must never appear. */
@@ -72,6 +82,7 @@ export function factLines(run: TestRun): string[] {
   const keys = count === 0 ? '' : `; ${plural(count, 'key')}, median ${plural(perKey, 'operation')}`;
   return [
     `Operations: ${countText(facts.operations)}: ${countText(ok)} ok (${okShare}), ${countText(fail)} failed, ${countText(info)} unknown${keys}.`,
+    ...[uncheckedText(run, facts) ?? []].flat(),
     ...frequentError(facts),
     ...costLine(run),
     ...(isImported(run) ? [] : [`Faults: ${faultsText(run)}.`]),

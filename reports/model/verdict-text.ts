@@ -6,7 +6,7 @@ import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, safeText, shortened, singleLine } from '../text/safe-text.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
-import { drawnOperations } from './mentioned-operations.ts';
+import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
 import { textDiagram } from './text-diagram.ts';
@@ -15,18 +15,24 @@ import {
   incidentParts,
   lineOf,
   type Part,
+  repeatedSections,
   verdictParts,
   violationParts,
 } from './verdict-parts.ts';
 
 const listed = 10;
+/** A text diagram has little room for operations outside the counterexample. */
+const maxCited = 3;
 
 /** Several lines without a final newline. `folder` is the run directory, if there is one. Never throws. */
 export function verdictText(run: TestRun, folder?: string): string {
   const [first] = run.result.counterexamples ?? [];
   return joined([
     () => summaryLines(run),
-    () => (first === undefined ? [] : ['', ...plainLines(violationParts(first, run, false))]),
+    () =>
+      first === undefined
+        ? []
+        : ['', ...plainLines(violationParts(first, run, ['causes', ...repeatedSections(first)]))],
     () => (first === undefined ? [] : furtherLines(run, 1)),
     () => incidentParts(run).flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...factLines(run)],
@@ -42,7 +48,7 @@ export function explanationText(run: TestRun): string {
     const isInvalid = run.result.validity === 'invalid';
     const why = isInvalid
       ? 'This check gives no counterexample.'
-      : 'Nothing to explain: no violation was found.';
+      : 'Nothing to explain: the verdict is not invalid.';
     return joined([() => [...summaryLines(run), '', why]]);
   }
   const otherLines = others.map((each) => `${counterexampleTitle(each)}: ${lineOf(withoutShape(each))}`);
@@ -77,8 +83,10 @@ export function plainLines(parts: readonly Part[]): string[] {
   );
 }
 
-export function diagramOf(found: Counterexample, { history }: TestRun): string[] {
-  const operations = drawnOperations(found, found.operations, history);
+/** `isMinimal` omits the operations that the proof only cites. */
+export function diagramOf(found: Counterexample, { history }: TestRun, isMinimal = false): string[] {
+  const proof = isMinimal && found.operations.length > 1 ? [] : proofIds(found, history);
+  const operations = drawnOperations(found, found.operations, history, proof.slice(0, maxCited));
   return textDiagram({ operations, culprit: found.culprit }, (id) => operationNumber(history, id)).map(
     safeText,
   );

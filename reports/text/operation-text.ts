@@ -3,6 +3,7 @@
 import type { Call, Operation, Outcome } from '../../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../../checkers/json.ts';
 import { readableJson } from '../../checkers/readable-json.ts';
+import { kvArgumentText, kvReplyText } from './kv-text.ts';
 import { safeText, shortened } from './safe-text.ts';
 
 /** A value as JSON with at most about `limit` characters. `undefined` is an absent key. */
@@ -28,6 +29,8 @@ export type DescribedOperation = Pick<Operation, 'call' | 'result'>;
 export function callText(call: Call, limit?: number): string {
   const f = safeText(shortened(call.f, 40));
   if (call.value === undefined) return f;
+  const argument = kvArgumentText(call);
+  if (argument !== undefined) return `${f} ${safeText(shortened(argument, limit ?? 40))}`;
   const steps = stepsOf(call.value);
   if (call.f === 'txn' && steps !== undefined) return `txn ${shortened(steps, limit ?? 40)}`;
   const pair =
@@ -43,7 +46,8 @@ export function answerText(operation: DescribedOperation, limit?: number): strin
   if (result.untold === true) return 'failed';
   if (result.mismatch === true) return `found ${valueText(result.value, limit)}`;
   if (call.f !== 'read' && (result.value === undefined || sameText(result.value, call.value))) return 'ok';
-  return valueText(result.value, limit);
+  const reply = kvReplyText(call.f, result.value);
+  return reply === undefined ? valueText(result.value, limit) : safeText(shortened(reply, 2 * (limit ?? 40)));
 }
 
 function sameText(a: Json, b: Json | undefined): boolean {

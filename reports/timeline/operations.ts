@@ -34,6 +34,18 @@ export interface OperationColumns {
   readonly answer: Column;
 }
 
+/** One order of the operations on a key. */
+export interface KeyLinearization {
+  /** Positions in the columns, in linearization order. */
+  readonly operations: readonly number[];
+  /** The initial state, then the state after each operation. */
+  readonly states: readonly string[];
+  /** Indexes into `operations` of those that cannot be linearized. They leave the state unchanged. */
+  readonly illegal: readonly number[];
+  /** False if the order covers only the earlier operations. */
+  readonly isComplete: boolean;
+}
+
 export interface PageData {
   readonly columns: OperationColumns;
   readonly names: readonly string[];
@@ -50,11 +62,13 @@ export interface PageData {
   readonly spans: readonly {
     readonly name: string;
     readonly colour: string;
+    readonly targets: readonly string[];
     readonly from: number;
     readonly to: number;
   }[];
   /** `operations` are positions in the columns, the culprit's first. */
   readonly violations: readonly { readonly sentence: string; readonly operations: readonly number[] }[];
+  readonly linearizations: readonly KeyLinearization[];
   /** The contents of results.json and counterexample.jsonl. */
   readonly results: string;
   readonly counterexample: string;

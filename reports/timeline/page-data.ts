@@ -8,6 +8,7 @@ import { resultsJson } from '../files/results-json.ts';
 import { faultColour } from '../html/palette.ts';
 import type { RunView } from '../html/run-view.ts';
 import { outcomeAt } from '../model/run-facts.ts';
+import { keyLinearizations } from './key-linearizations.ts';
 import { type OpData, outcomes, type PageData } from './operations.ts';
 
 /** If a run has more than `limit` operations, the page has those around the first violation, and says so. */
@@ -27,8 +28,9 @@ export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): Pag
     others: nemesisOps(history),
     threads: plan.concurrency,
     end: microseconds(facts.end),
-    spans: spans.map(({ name, colour, from, to }) => ({
+    spans: spans.map(({ name, colour, targets, from, to }) => ({
       name,
+      targets,
       colour: faultColour(colour),
       from: microseconds(from),
       to: microseconds(Math.min(to, facts.end)),
@@ -39,6 +41,8 @@ export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): Pag
         (id) => positions.get(id) ?? [],
       ),
     })),
+    // A linearization starts from the first operation of its key.
+    linearizations: chosen.length === facts.operations ? keyLinearizations(run, chosen) : [],
     results: resultsJson(run),
     counterexample: counterexampleLines(run) ?? '',
   };

@@ -14,7 +14,7 @@ export function noOrder(found: Counterexample): ShownViolation {
       lines: isWhole ? deadEndLines(found, 3, 20) : deadEndLines(found, 1, 6),
     }),
     picture: (input) => counterexamplePicture(found, input),
-    hint: 'Each bar runs from the invocation of an operation to its completion; the operation took effect at some moment between them. The numbers are the longest valid order, and the operation with the cross cannot follow it. The arrow connects an operation that had completed with one that started later. Distances are not to scale.',
+    hint: `Bars run from invocation to completion (not to scale), and the arrow is real-time order. The operation with the cross cannot be linearized${found.longestOrder.length > 1 ? ' after the numbered ones' : ''}.`,
   };
 }
 

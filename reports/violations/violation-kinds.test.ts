@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { htmlReport } from '../html/html-report.ts';
+import { counterexampleTitle } from '../model/describe-violation.ts';
 import { explanationText } from '../model/verdict-text.ts';
 import { renderAll } from '../registry.ts';
 import { runWith } from '../testdata/violation-examples.ts';
@@ -8,7 +9,6 @@ describe.each([
   [
     'cycle',
     [
-      'Cycle of transactions:',
       'Cycle (G2-item):',
       'Operation 1 did not see the value 2 that operation 2 wrote to x, so operation 1 comes before operation 2.',
     ],
@@ -17,7 +17,6 @@ describe.each([
   [
     'elements',
     [
-      'Lost element:',
       '12 wrong elements of this kind:',
       '7 is missing in the result of operation 3; it comes from operation 1.',
       '9 is unexpected in the result of operation 3.',
@@ -43,8 +42,9 @@ describe.each([
     const markup = page?.content ?? '';
     for (const line of words) {
       expect(text).toContain(line);
-      expect(markup).toContain(line.replace(/:$/, ''));
+      expect(markup.replaceAll(/<\/?a\b[^>]*>/g, '')).toContain(line.replace(/:$/, ''));
     }
+    expect(text).toContain(`${counterexampleTitle(run.result.counterexamples![0]!)}:`);
     expect(markup).toContain(`aria-label="${picture}`);
     expect(text).not.toContain('Longest valid order');
     expect(markup).not.toMatch(/note broken|Place in the longest|linearizable<\/dfn>/);

@@ -24,8 +24,6 @@ export interface PictureInput {
   readonly operations: readonly Operation[];
   readonly history: History;
   readonly bands: readonly Band[];
-  /** For the screen of a phone. */
-  readonly isNarrow: boolean;
 }
 
 export function shownViolation(found: Counterexample): ShownViolation {

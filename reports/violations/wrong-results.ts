@@ -14,14 +14,14 @@ import { durationText } from '../text/time-text.ts';
 import type { ShownViolation } from './violation-kinds.ts';
 
 export const wrongResultHint =
-  'Each bar runs from the invocation of an operation to its completion. The result of the operation with the cross is wrong. Distances are not to scale.';
+  'Bars run from invocation to completion (not to scale). The operation with the cross returned a wrong result.';
 
 export function elements(
   found: Counterexample,
   { elements: listed, total }: ElementsEvidence,
 ): ShownViolation {
   return {
-    reasonsTitle: 'Why this is impossible',
+    reasonsTitle: 'Explanation',
     details: (isWhole) => {
       const shown = listed.slice(0, isWhole ? 100 : 6);
       const more = total - shown.length;
@@ -58,7 +58,7 @@ export function range(
   // Bounds that include the value do not explain why it is wrong.
   const isInRange = Number(number) >= (least ?? -Infinity) && Number(number) <= (most ?? Infinity);
   return {
-    reasonsTitle: 'Why this is impossible',
+    reasonsTitle: 'Explanation',
     details: () => ({
       title: `Allowed: ${allowed(least, most)}`,
       lines: isInRange ? [] : [`operation ${read} ${isRead ? 'read' : 'has'} ${number}`],
@@ -89,6 +89,6 @@ export function staleRead(
       ],
     }),
     picture: (input) => counterexamplePicture(found, input, newer),
-    hint: 'Each bar runs from the invocation of an operation to its completion. The read with the cross started after the newer write had completed. Distances are not to scale.',
+    hint: 'Bars run from invocation to completion (not to scale). The read with the cross started after the newer write had completed.',
   };
 }

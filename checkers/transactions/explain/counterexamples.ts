@@ -10,6 +10,7 @@ import type { AssumedCycle, IsolationAnalysis, LevelCycle } from '../isolation-a
 import { impliedBy, type Level, levels } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { commonName, cycleName } from './cycle-name.ts';
+import { dependencyOf } from './dependency.ts';
 import { describeTransaction } from './describe-transaction.ts';
 import { directAnomalyTitles, explainAnomaly } from './explain-anomaly.ts';
 import { explainEdge, TransactionNames, witnessesOf } from './explain-edge.ts';
@@ -67,6 +68,7 @@ function explainCycle(
   const steps = edges.map((edge) => ({
     from: table.invoked[edge.from]!,
     to: table.invoked[edge.to]!,
+    ...dependencyOf(analysis, edge),
     because: explainEdge(analysis, edge, names),
   }));
   const anomaly = cycleName(edges);

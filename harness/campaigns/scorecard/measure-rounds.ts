@@ -144,7 +144,7 @@ function recoveryOf(
   { earliest, from, since, latest }: Moments,
 ): Omit<Repair, 'allServedMs'> {
   const counted = successes.filter((each) => each.to < since || each.from >= since);
-  const moment = { name: '', colour: '', isHealed: true, harms: 1, met: [] };
+  const moment = { name: '', colour: '', isHealed: true, harms: 1, met: [], targets: [] };
   const [, impact] = faultImpacts(
     Float64Array.from(counted, ({ to }) => to),
     [

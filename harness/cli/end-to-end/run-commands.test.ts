@@ -141,7 +141,7 @@ describe('faultline check', () => {
     expect(again.stdout).toMatch(/^INTERRUPTED: stopped early; no violation /);
     const cutOff = await place.start('check', await makeRun({ day: 2 }));
     expect(cutOff.exitCode).toBe(exitCodes.unknown);
-    expect(cutOff.stdout).toMatch(/^UNKNOWN: .* the run did not finish/);
+    expect(cutOff.stdout).toMatch(/^UNKNOWN: the run did not finish/);
   });
 });
 

@@ -114,7 +114,7 @@ describe('a read of nil', () => {
 
   it('means an absent key, with a note that Knossos differs', async () => {
     expect(await sentenceOf('register', calls)).toMatch(
-      /^INVALID: .* Knossos takes a read of nil for a read of an unknown value, and --nil-reads unknown does the same/u,
+      /^INVALID: .* Knossos treats a read of nil as a read of an unknown value, and --nil-reads unknown does the same/u,
     );
   });
 

@@ -65,6 +65,7 @@ const runSchema = v.object({
   format: v.literal(1),
   plan: planSchema,
   startedAt: v.string(),
+  madeAt: v.exactOptional(v.string()),
   versions: v.record(v.string(), v.string()),
   /** Missing if the run was killed. */
   completed: v.optional(v.boolean()),

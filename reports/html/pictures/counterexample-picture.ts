@@ -5,13 +5,14 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
 import { laidOut, nodesOfProcess } from '../../model/text-diagram.ts';
-import { operationText, outcomeOf } from '../../text/operation-text.ts';
+import { keyText, operationText, outcomeOf } from '../../text/operation-text.ts';
 import { decimalsFor, momentText } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';
 import { type Html, html, svgProse } from '../escape.ts';
+import { operationAddress } from '../operation-links.ts';
 import { type Colour, paint } from '../palette.ts';
 import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
-import { picture, place } from './time-axis.ts';
+import { forEachScreen, linkedPicture, place } from './time-axis.ts';
 import { cross } from './violation-marks.ts';
 
 interface Layout {
@@ -31,6 +32,7 @@ interface Bar {
   readonly operation: Operation;
   readonly number: number;
   readonly label: string;
+  readonly address: string;
   readonly from: number;
   readonly to: number;
   /** The middle of its row. */
@@ -44,10 +46,15 @@ interface Event {
 }
 
 /** The arrow to the culprit starts at `arrowFrom`, by default at the last operation that had completed before. */
-export function counterexamplePicture(
+export function counterexamplePicture(found: Counterexample, input: PictureInput, arrowFrom?: number): Html {
+  return forEachScreen((isNarrow) => diagram(found, input, isNarrow, arrowFrom));
+}
+
+function diagram(
   found: Counterexample,
-  { operations, history, bands, isNarrow }: PictureInput,
-  arrowFrom?: number,
+  { operations, history, bands }: PictureInput,
+  isNarrow: boolean,
+  arrowFrom: number | undefined,
 ): Html {
   const { rowHeight } = isNarrow ? narrow : defaultLayout;
   const processes = [...new Set(operations.map(({ process }) => process))];
@@ -57,13 +64,16 @@ export function counterexamplePicture(
     [invokedAt, completedAt].filter(Number.isFinite).map((at) => history.time(at)),
   );
   const decimals = decimalsFor(times);
-  const labels = new Map(operations.map((each) => [each.id, operationText(each, 24)]));
-  // A bar has its number in front of the label, and events are far enough apart for their times.
-  const widths = new Map([...labels].map(([id, label]) => [id, label.length + 5]));
+  const labels = labelsOf(operations, isNarrow);
+  // A bar has room for its badge and its label, and events are far enough apart for their times.
+  const hasBadge = (id: number): boolean => id === found.culprit || rankOf(id, found) !== -1;
+  const widths = new Map(
+    [...labels].map(([id, label]) => [id, Math.max(11, label.length + (hasBadge(id) ? 5 : 1))]),
+  );
   const gap = momentText(Math.max(...times), decimals).length * 0.85 + 1.8;
   const { begin, end, right } = laidOut(operations, widths, gap);
   const x = (column: number): number => place(gutter + 14 + column * characterWidth);
-  const active = bands.filter((span) => span.from <= found.to && span.to >= found.from);
+  const active = bands.filter((span) => span.from <= Math.max(...times) && span.to >= Math.min(...times));
   const top = 10 + lanesHeight(active);
   const bottom = top + processes.length * rowHeight + 8;
   const width = Math.ceil(Math.max(x(right) + 24, gutter + 300));
@@ -74,6 +84,7 @@ export function counterexamplePicture(
       operation,
       number: operationNumber(history, id),
       label: labels.get(id) ?? '',
+      address: operationAddress(history, id),
       from: x(begin.get(id) ?? 0),
       to: x(end.get(id) ?? right),
       y: middleOf(process),
@@ -98,11 +109,23 @@ export function counterexamplePicture(
 ${processes.map((process) => html`<path d="M${gutter} ${middleOf(process)}H${width}" stroke-dasharray="1 5" fill="none" ${paint({ stroke: 'muted' })}/>${(isNarrow ? nameAbove : nameBeside)(process, bars, middleOf(process), gutter)}`)}
 <g font-size="11" text-anchor="middle" ${paint({ fill: 'muted' })}>${events.map((event) => html`<path d="M${event.x} ${event.y}V${bottom + 4}" stroke-opacity="0.45" stroke-dasharray="2 3" ${paint({ stroke: 'muted' })}/><text x="${event.x}" y="${bottom + 18}">${momentText(event.time, decimals)}</text>`)}</g>
 ${bars.map((bar) => barPicture(bar, found))}
-${arrow(bars, found.culprit, arrowFrom)}`;
+${arrow(bars, found, arrowFrom)}`;
   const label = `${operations.length} operations of ${processes.length} processes in order of time: ${bars
     .map((bar) => `process ${bar.operation.process}: ${bar.label}`)
     .join('; ')}`;
-  return picture(label, width, bottom + 30, content, isNarrow);
+  return linkedPicture(label, width, bottom + 30, content, isNarrow);
+}
+
+/** A few operations have room for longer values. Keys are shown if they differ. */
+function labelsOf(operations: readonly Operation[], isNarrow: boolean): Map<number, string> {
+  const limit = operations.length <= 2 && !isNarrow ? 60 : 24;
+  const hasSeveralKeys = new Set(operations.map(({ call }) => call.key)).size > 1;
+  return new Map(
+    operations.map((each) => {
+      const key = hasSeveralKeys && each.call.key !== undefined ? `${keyText(each.call.key, 20)}: ` : '';
+      return [each.id, `${key}${operationText(each, limit)}`];
+    }),
+  );
 }
 
 function nameOf(process: number): string {
@@ -129,21 +152,32 @@ function nodesOf(process: number, bars: readonly Bar[]): string | undefined {
 }
 
 /** An arrow to the culprit from an operation that had completed before it started. */
-function arrow(bars: readonly Bar[], culprit: number, from: number | undefined): Html | undefined {
+function arrow(
+  bars: readonly Bar[],
+  { culprit, operations }: Counterexample,
+  from: number | undefined,
+): Html | undefined {
   const later = bars.find(({ operation }) => operation.id === culprit);
+  const isCandidate = (id: number): boolean =>
+    from === undefined ? operations.length === 1 || operations.some((each) => each.id === id) : id === from;
   const earlier = bars
     .filter(
       ({ operation: { id, completedAt } }) =>
-        completedAt < (later?.operation.invokedAt ?? 0) && (from === undefined || id === from),
+        completedAt < (later?.operation.invokedAt ?? 0) && isCandidate(id),
     )
     .sort((a, b) => b.to - a.to)[0];
   if (later === undefined || earlier === undefined) return undefined;
   const [x0, x1] = [place(earlier.to + 3), place(later.from - 4)];
   const bend = place((x0 + x1) / 2);
-  return html`<g><title>operation ${earlier.number} had completed before operation ${later.number} started</title><path d="M${x0} ${earlier.y}C${bend} ${earlier.y} ${bend} ${later.y} ${x1} ${later.y}m-7 -4.5l7 4.5l-7 4.5" stroke-width="1.8" stroke-linecap="round" stroke-linejoin="round" fill="none" ${paint({ stroke: 'text' })}/></g>`;
+  // If other bars begin in between, the arrow runs along the gap above the culprit's row.
+  const gapY = later.y - barHeight / 2 - 8;
+  const route = bars.some(({ from: x }) => x > x0 && x < x1)
+    ? `H${x0 + 12}V${gapY}H${x1 - 16}V${later.y}H${x1}`
+    : `C${bend} ${earlier.y} ${bend} ${later.y} ${x1} ${later.y}`;
+  return html`<g><title>operation ${earlier.number} had completed before operation ${later.number} started</title><path d="M${x0} ${earlier.y}${route}m-7 -4.5l7 4.5l-7 4.5" stroke-width="1.8" stroke-linecap="round" stroke-linejoin="round" fill="none" ${paint({ stroke: 'text' })}/></g>`;
 }
 
-function barPicture({ operation, number, label, from, to, y }: Bar, found: Counterexample): Html {
+function barPicture({ operation, number, label, address, from, to, y }: Bar, found: Counterexample): Html {
   const isCulprit = operation.id === found.culprit;
   const outcome = outcomeOf(operation);
   const colour: Colour = isCulprit ? 'bad' : outcome;
@@ -151,17 +185,23 @@ function barPicture({ operation, number, label, from, to, y }: Bar, found: Count
   const outline = Number.isFinite(operation.completedAt)
     ? `M${from} ${top}H${to}V${bottom}H${from}Z`
     : `M${to - 14} ${top}H${from}V${bottom}H${to - 14}L${to} ${y}Z`;
+  const mark = badge(from + 18, y, rankOf(operation.id, found), isCulprit);
   const dash = { ok: 'none', fail: '2 3', info: '6 4' }[outcome];
-  return html`<g><title>operation ${number}, process ${operation.process}: ${operationText(operation, 300)}</title>
+  return html`<g${isCulprit ? html` data-culprit` : undefined}><title>operation ${number}, process ${operation.process}: ${operationText(operation, 300)}</title>
 <path d="${outline}" stroke-linejoin="round" stroke-width="${isCulprit ? 2.5 : 1.5}" stroke-dasharray="${dash}" ${paint({ fill: `${colour}Tint`, stroke: colour })}/>
-${badge(from + 18, y, found.longestOrder.indexOf(operation.id), isCulprit)}
-<text x="${from + 34}" y="${y + 4.5}" font-family="ui-monospace, monospace" font-size="12.5" ${paint({ fill: 'text' })}>${svgProse(label)}</text>
-<text x="${from + 1}" y="${bottom + 11}" font-size="10.5" ${paint({ fill: 'muted' })}>operation ${number}</text></g>`;
+${mark}
+<text x="${from + (mark === undefined ? 8 : 34)}" y="${y + 4.5}" font-family="ui-monospace, monospace" font-size="12.5" ${paint({ fill: 'text' })}>${svgProse(label)}</text>
+<a href="${address}"><text x="${from + 1}" y="${bottom + 12}" font-size="11" text-decoration="underline" ${paint({ fill: 'accent' })}>operation ${number}</text></a></g>`;
+}
+
+/** -1 if the operation is not in the longest valid order, or if that order is too short to need numbers. */
+function rankOf(id: number, { longestOrder }: Counterexample): number {
+  return longestOrder.length > 1 ? longestOrder.indexOf(id) : -1;
 }
 
 /** The operation's position in the longest valid order. The culprit has a cross if it has no position. */
-function badge(x: number, y: number, rank: number, isCulprit: boolean): Html {
-  if (rank === -1 && !isCulprit) return html`<circle cx="${x}" cy="${y}" r="3" ${paint({ fill: 'muted' })}/>`;
+function badge(x: number, y: number, rank: number, isCulprit: boolean): Html | undefined {
+  if (rank === -1 && !isCulprit) return undefined;
   if (rank === -1) return cross(x, y);
   return html`<circle cx="${x}" cy="${y}" r="9" ${paint({ fill: 'surface', stroke: isCulprit ? 'bad' : 'muted' })}/><text x="${x}" y="${y + 4}" text-anchor="middle" font-size="11" font-weight="600" ${paint({ fill: 'text' })}>${rank + 1}</text>`;
 }

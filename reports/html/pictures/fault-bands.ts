@@ -11,6 +11,7 @@ const laneHeight = 18;
 export interface Band {
   readonly name: string;
   readonly colour: string;
+  readonly targets: readonly string[];
   readonly from: number;
   readonly to: number;
 }
@@ -32,11 +33,12 @@ function laneNames(spans: readonly Band[]): string[] {
   return [...new Set(spans.map((span) => span.name))];
 }
 
-export function faultBands(spans: readonly Band[], at: BandPlacement): Html {
+/** `isShaded`: whether the bands continue through the chart below the lanes. */
+export function faultBands(spans: readonly Band[], at: BandPlacement, isShaded = true): Html {
   const names = laneNames(spans);
   // If one bar is too short for its name, all names are next to the lanes, for a consistent look.
-  const beside = spans.some((span) => laneLabel(span, at) !== span.name);
-  return html`${spans.map((span) => shade(span, at))}${names.map((name, lane) => {
+  const beside = spans.some((span) => !laneLabel(span, at).startsWith(span.name));
+  return html`${isShaded ? spans.map((span) => shade(span, at)) : undefined}${names.map((name, lane) => {
     const top = at.top + lane * laneHeight;
     const bars = spans.filter((span) => span.name === name);
     return html`${beside ? html`<text x="${at.left - 8}" y="${top + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(name, 17))}</text>` : undefined}
@@ -48,19 +50,29 @@ function shade(span: Band, at: BandPlacement): Html {
   const x = place(at.x(span.from));
   const width = place(Math.max(1, at.x(span.to) - at.x(span.from)));
   const colour = faultColour(span.colour);
-  return html`<rect x="${x}" y="${at.top}" width="${width}" height="${at.bottom - at.top}" fill="${colour}" fill-opacity="0.13"/><path d="M${x} ${at.top}V${at.bottom}M${place(x + width)} ${at.top}V${at.bottom}" stroke="${colour}" stroke-opacity="0.5" fill="none"/>`;
+  return html`<rect x="${x}" y="${at.top}" width="${width}" height="${at.bottom - at.top}" fill="${colour}" fill-opacity="0.1"/><path d="M${x} ${at.top}V${at.bottom}M${place(x + width)} ${at.top}V${at.bottom}" stroke="${colour}" stroke-opacity="0.35" fill="none"/>`;
 }
 
-function laneLabel(span: Band, at: BandPlacement): string {
-  const room = Math.floor((at.x(span.to) - at.x(span.from) - 8) / 6.4);
-  return room >= span.name.length ? span.name : '';
+/** The longest label that fits: `kill n2 n5`, `n2 n5`, `n2,5`, `2 nodes` or `n2+1`. */
+function laneLabel({ name, targets, from, to }: Band, at: BandPlacement): string {
+  const room = (at.x(to) - at.x(from) - 4) / 6.2;
+  const [first, ...others] = targets;
+  const shorter =
+    first === undefined
+      ? []
+      : [
+          targets.join(' '),
+          targets.join(',').replaceAll(/,n(?=\d)/g, ','),
+          ...(others.length === 0 ? [] : [`${targets.length} nodes`, `${first}+${others.length}`]),
+        ];
+  return [[name, ...targets].join(' '), ...shorter].find((label) => label.length <= room) ?? '';
 }
 
 function laneBar(span: Band, top: number, at: BandPlacement): Html {
   const x = at.x(span.from);
   const width = Math.max(3, at.x(span.to) - x);
-  const tip = `${span.name}, ${durationText(span.to - span.from)}`;
-  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColour(span.colour)}" fill-opacity="0.38" stroke="${faultColour(span.colour)}"/><text x="${place(x + 5)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, at))}</text></g>`;
+  const tip = `${[span.name, ...span.targets].join(' ')}, ${durationText(span.to - span.from)}`;
+  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColour(span.colour)}" fill-opacity="0.38" stroke="${faultColour(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, at))}</text></g>`;
 }
 
 export function fitting(text: string, characters: number): string {

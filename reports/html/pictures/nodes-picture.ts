@@ -1,9 +1,9 @@
-// Draws the state of each node over time, with a lane for its program, its leadership, its links and its clock, and the legend.
+// Draws the state of each node over time, with lanes for its process, leadership, network and clock.
 
 import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
 import type { NodeStrip } from '../../model/node-timelines.ts';
-import { momentText } from '../../text/time-text.ts';
+import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
 import { type Colour, paint } from '../palette.ts';
@@ -11,10 +11,10 @@ import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
 import { frame, picture, place, type TimeAxis, timeAxis, timeGrid } from './time-axis.ts';
 import { type Mark, violationMarks } from './violation-marks.ts';
 
-const laneHeight = 15;
-const barHeight = 11;
+const laneHeight = 16;
+const barHeight = 13;
 const gap = 10;
-const lanes = ['program', 'version', 'leads', 'network', 'clock', 'other'] as const;
+const lanes = ['process', 'version', 'leader', 'network', 'clock', 'other'] as const;
 
 interface BarLook {
   readonly lane: (typeof lanes)[number];
@@ -24,25 +24,26 @@ interface BarLook {
   readonly meaning: string;
 }
 
-const looks: Readonly<Record<NodeFaultKind | 'leads' | 'version', BarLook>> = {
-  dead: { lane: 'program', fill: 'badTint', stroke: 'bad', meaning: 'down' },
-  paused: { lane: 'program', fill: 'failTint', stroke: 'fail', dash: '4 3', meaning: 'paused' },
-  version: { lane: 'version', fill: 'infoTint', stroke: 'info', meaning: 'version of the program' },
-  leads: { lane: 'leads', fill: 'goodTint', stroke: 'good', meaning: 'leader, as the node reported' },
-  'cut-off': { lane: 'network', fill: 'infoTint', stroke: 'info', meaning: 'cut off from the majority' },
+/** No two states share a color. */
+export const stateLooks: Readonly<Record<NodeFaultKind | 'leader' | 'version', BarLook>> = {
+  leader: { lane: 'leader', fill: 'goodTint', stroke: 'good', meaning: 'leader' },
+  dead: { lane: 'process', fill: 'badTint', stroke: 'bad', meaning: 'down' },
+  paused: { lane: 'process', fill: 'okTint', stroke: 'ok', dash: '4 3', meaning: 'paused' },
+  'cut-off': { lane: 'network', fill: 'orangeTint', stroke: 'info', meaning: 'cut off from the majority' },
   links: {
     lane: 'network',
-    fill: 'failTint',
-    stroke: 'fail',
+    fill: 'yellowTint',
+    stroke: 'yellow',
     dash: '3 2',
     meaning: 'some links cut or slow',
   },
-  clock: { lane: 'clock', fill: 'infoTint', stroke: 'info', meaning: 'clock wrong' },
-  other: { lane: 'other', fill: 'failTint', stroke: 'fail', meaning: 'other fault' },
+  clock: { lane: 'clock', fill: 'tealTint', stroke: 'teal', meaning: 'clock skewed' },
+  version: { lane: 'version', fill: 'violetTint', stroke: 'violet', meaning: 'software version' },
+  other: { lane: 'other', fill: 'pinkTint', stroke: 'pink', meaning: 'other fault' },
 };
 
 interface Bar {
-  readonly kind: keyof typeof looks;
+  readonly kind: keyof typeof stateLooks;
   readonly text: string;
   readonly from: number;
   readonly to: number;
@@ -59,26 +60,29 @@ export function nodesPicture(
   const rows = strips.map(({ node, ...strip }) => ({ node, bars: barsOf(strip) }));
   const kinds = new Set(rows.flatMap(({ bars }) => bars.map(({ kind }) => kind)));
   const drawn = lanes.filter(
-    (lane) => lane === 'program' || [...kinds].some((kind) => looks[kind].lane === lane),
+    (lane) => lane === 'process' || [...kinds].some((kind) => stateLooks[kind].lane === lane),
   );
-  const top = 22 + lanesHeight(spans);
+  const used = Object.entries(stateLooks).flatMap(([kind, look]) =>
+    kinds.has(kind as Bar['kind']) ? look : [],
+  );
+  const top = 28 + lanesHeight(spans);
   const stride = drawn.length * laneHeight + gap;
   const bottom = top + rows.length * stride;
   const content = html`${timeGrid(axis, top, bottom)}
-${faultBands(spans, { left: frame.left, right: frame.right, top: 18, bottom, x: axis.x })}
+${faultBands(spans, { left: frame.left, right: frame.right, top: 18, bottom, x: axis.x }, false)}
 ${rows.map(({ node, bars }, row) => {
   const y = top + row * stride + gap / 2;
   return html`<path d="M0 ${y + stride - gap / 2}H${frame.right}" fill="none" ${paint({ stroke: 'grid' })}/><text x="8" y="${y + 10}" font-size="12.5" font-weight="600" ${paint({ fill: 'text' })}>${svgProse(fitting(node, 10))}</text>
-${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeight + 9.5}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
-<path d="M${frame.left} ${y + barHeight / 2}H${frame.right}" fill="none" stroke-width="2" ${paint({ stroke: 'ok' })}/>
-${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(looks[bar.kind].lane) * laneHeight))}`;
+${drawn.map((lane, i) => html`<text x="${frame.left - 8}" y="${y + i * laneHeight + 10}" text-anchor="end" font-size="10" ${paint({ fill: 'muted' })}>${lane}</text>`)}
+<path d="M${frame.left} ${y + barHeight / 2}H${frame.right}" fill="none" stroke-width="2" ${paint({ stroke: 'edge' })}/>
+${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind].lane) * laneHeight))}`;
 })}
 ${violationMarks(
   marks.map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
 )}`;
   return html`${picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content)}
-${legend([...kinds].map((kind) => [box(looks[kind], 1, 3, 28), looks[kind].meaning]))}`;
+${legend(used.map((look) => [box(look, 1, 3, 28), look.meaning]))}`;
 }
 
 function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly Bar[] {
@@ -86,8 +90,8 @@ function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly B
     ...spans.map(({ kind, what, from, to }) => ({ kind, text: what.replace(/^clock /, ''), from, to })),
     ...versions.map(({ version, from, to }) => ({ kind: 'version' as const, text: version, from, to })),
     ...leads.map(({ term, from, to }) => ({
-      kind: 'leads' as const,
-      text: term === 0 ? 'leads' : `term ${term}`,
+      kind: 'leader' as const,
+      text: term === 0 ? 'leader' : `term ${term}`,
       from,
       to,
     })),
@@ -97,11 +101,21 @@ function barsOf({ spans, leads, versions }: Omit<NodeStrip, 'node'>): readonly B
 function barPicture({ kind, text, from, to }: Bar, axis: TimeAxis, y: number): Html {
   const x = place(axis.x(from));
   const width = place(Math.max(2, axis.x(to) - x));
-  // The whole text if it fits, otherwise its most important word.
-  const shown = [text, text.replace(/^term /, '').replace(/ .*/, '')].find(
-    (each) => each.length * 5.6 + 7 <= width,
-  );
-  return html`<g><title>${text}, ${momentText(from, 2)} to ${momentText(to, 2)}</title>${box(looks[kind], x, y, width)}${shown && html`<text x="${x + 4}" y="${y + 9}" font-size="9.5" ${paint({ fill: 'text' })}>${svgProse(shown)}</text>`}</g>`;
+  const shown = [text, abbreviated(text)].find((each) => each.length * 5.8 + 6 <= width);
+  return html`<g><title>${text}, ${momentText(from, 2)} to ${momentText(to, 2)}</title>${box(stateLooks[kind], x, y, width)}${shown && html`<text x="${x + 4}" y="${y + 10}" font-size="10" ${paint({ fill: 'text' })}>${svgProse(shown)}</text>`}</g>`;
+}
+
+/** For narrow bars: `+30 s` for `ahead by 30 s`, `×2` for a clock rate, and `n2` for `cut from n2`. */
+function abbreviated(text: string): string {
+  return text
+    .replace(/^back and forth by /, '±')
+    .replace(/^ahead by /, '+')
+    .replace(/^back by /, '−')
+    .replace(/^at ([\d.]+) times .*/, '×$1')
+    .replace(/^cut from all nodes.*/, 'isolated')
+    .replace(/^(?:term|cut from) |: .*/, '')
+    .replaceAll(/, n(?=\d)/g, ',')
+    .replace(/[\d.]+ s$/, (seconds) => durationText(Number.parseFloat(seconds) * 1e9));
 }
 
 function box({ fill, stroke, dash }: BarLook, x: number, y: number, width: number): Html {

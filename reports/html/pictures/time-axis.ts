@@ -90,11 +90,31 @@ const smallPicture = 640;
 const enlarged = 1.2;
 /** Pictures for a phone are made smaller, but no smaller than this. */
 const reduced = 0.72;
+/** The width of a section on a desktop screen. */
+const contentWidth = 980;
 
 /** An SVG picture in a container that scrolls horizontally if the page is too narrow. `label` describes it for screen readers. */
 export function picture(label: string, width: number, height: number, content: Html, isNarrow = false): Html {
-  const scale = isNarrow ? reduced : width <= smallPicture ? enlarged : 1;
-  return scrolling(label, drawing(label, width, height, content, scale));
+  return scrolling(
+    label,
+    drawing(label, width, height, content, { scale: isNarrow ? reduced : scaleFor(width) }),
+  );
+}
+
+/** A picture that contains links. If it is only a little too wide for the page, it shrinks instead of scrolling. */
+export function linkedPicture(
+  label: string,
+  width: number,
+  height: number,
+  content: Html,
+  isNarrow: boolean,
+): Html {
+  const scale = isNarrow ? reduced : Math.max(reduced, Math.min(scaleFor(width), contentWidth / width));
+  return scrolling(label, drawing(label, width, height, content, { scale, role: 'group' }));
+}
+
+function scaleFor(width: number): number {
+  return width <= smallPicture ? enlarged : 1;
 }
 
 /** The same picture for a wide screen and for a phone, of which the page shows the one that fits. */
@@ -107,9 +127,15 @@ export function scrolling(label: string, content: Html): Html {
   return html`<div class="scroll" tabindex="0" role="group" aria-label="${label} (scrolls sideways)">${content}</div>`;
 }
 
-export function drawing(label: string, width: number, height: number, content: Html, scale = 1): Html {
+export function drawing(
+  label: string,
+  width: number,
+  height: number,
+  content: Html,
+  { scale = 1, role = 'img' } = {},
+): Html {
   const look = scale > 1 ? 'picture small' : width === frame.width ? 'picture fit' : 'picture';
-  return html`<svg class="${look}" role="img" aria-label="${label}" viewBox="0 0 ${width} ${height}" width="${place(width * scale)}" height="${place(height * scale)}" font-family="ui-sans-serif, system-ui, sans-serif" font-size="12">${content}</svg>`;
+  return html`<svg class="${look}" role="${role}" aria-label="${label}" viewBox="0 0 ${width} ${height}" width="${place(width * scale)}" height="${place(height * scale)}" font-family="ui-sans-serif, system-ui, sans-serif" font-size="12">${content}</svg>`;
 }
 
 /** Path commands as an attribute value. They need no escaping, because they consist only of generated numbers and letters. */

@@ -32,7 +32,7 @@ ${picture && html`<section><h2>Over time</h2>${picture}</section>`}
 <section class="sides">
 ${table(
   'Two runs',
-  ['Figure', shortened(a.id, 80), shortened(b.id, 80)],
+  ['Metric', shortened(a.id, 80), shortened(b.id, 80)],
   Object.keys({ ...left, ...right }).map((name) => {
     // Measurements always differ, so only different settings are marked, and what only one run has.
     const isSame = name === 'Verdict' ? word(a) === word(b) : settings[name] === others[name];
@@ -49,7 +49,7 @@ ${table(
   { captioned: false },
 )}
 </section>
-<p class="quiet">Differences in the verdict and the settings are bold. Rates and latencies are marked as better if they differ by half or more.</p>`;
+<p class="quiet">Differences in the verdict and the settings are bold. Throughput or latency is marked as better if the runs differ by a factor of 1.5 or more.</p>`;
   return browsePage({ title: 'Two runs compared', body });
 }
 
@@ -79,10 +79,10 @@ function measurementsOf({ history }: ComparedRun): Readonly<Record<string, Measu
   const latencies = quantiles(latenciesOf(history, facts.invocations)) ?? { p50: 0, p99: 0, max: 0 };
   const latency = (value: number): Measurement => ({ value, text: durationText(value), isLessBetter: true });
   return {
-    'Answers per second': { value: rate, text: rate.toFixed(1), isLessBetter: false },
+    'Responses per second': { value: rate, text: rate.toFixed(1), isLessBetter: false },
     'Median latency': latency(latencies.p50),
-    '99th percentile': latency(latencies.p99),
-    'Longest latency': latency(latencies.max),
+    'p99 latency': latency(latencies.p99),
+    'Max latency': latency(latencies.max),
   };
 }
 

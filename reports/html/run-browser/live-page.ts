@@ -22,8 +22,8 @@ const count = (n) => n.toLocaleString('en');
 const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 const moment = (s) => (s.toFixed(1) + ' s').padStart(8);
 const name = ({ node, term }) => node + (term === 0 ? '' : ' (term ' + term + ')');
-const leader = ({ isWatched, now }) => !isWatched ? 'not known' : now.length === 0 ? 'none' : now.map(name).join(', ');
-const goesOn = 'The run is in progress. The verdict comes at its end.';
+const leader = ({ isWatched, now }) => !isWatched ? 'unknown' : now.length === 0 ? 'none' : now.map(name).join(', ');
+const goesOn = 'The run is in progress. The verdict follows when it ends.';
 const source = new EventSource('events');
 source.onmessage = ({ data }) => {
   const f = JSON.parse(data);
@@ -34,9 +34,9 @@ source.onmessage = ({ data }) => {
   put('rate', count(f.rates.length > 1 ? f.rates[f.rates.length - 2] : 0) + ' /s');
   put('faults', f.faults.length === 0 ? 'none' : f.faults.join(', '));
   put('leader', leader(f.leaders));
-  put('changes', f.leaders.isWatched ? count(f.leaders.changes) : 'not known');
+  put('changes', f.leaders.isWatched ? count(f.leaders.changes) : 'unknown');
   put('leaders', f.leaders.latest.map((claim) => moment(claim.since) + '  ' + name(claim)).join('\\n'));
-  put('deposed', f.leaders.now.length > 1 ? 'More than one node reports to be leader. Only the one with the highest term can commit; the others have been deposed.' : '');
+  put('deposed', f.leaders.now.length > 1 ? 'More than one node claims leadership. Only the one with the highest term can commit; the others have been deposed.' : '');
   put('nemesis', f.nemesis.map((line) => line.replace(/^([\\d.]+) s/, (_, s) => moment(Number(s)))).join('\\n'));
   const most = Math.max(1, ...f.rates);
   // The last second is not counted to its end: drawn, it would always look like a breakdown.
@@ -44,7 +44,7 @@ source.onmessage = ({ data }) => {
   const points = rates.map((rate, i) => (i * 600 / Math.max(1, rates.length - 1)).toFixed(1) + ',' + (79 - 75 * rate / most).toFixed(1));
   document.getElementById('line').setAttribute('points', points.join(' '));
   document.getElementById('area').setAttribute('points', ['0,79', ...points, '600,79'].join(' '));
-  put('most', 'The last ' + rates.length + ' seconds, from 0 to ' + count(most) + ' operations a second.');
+  put('most', 'Last ' + rates.length + ' seconds; peak ' + count(most) + ' operations per second.');
   if (!f.ended) put('state', f.quietSeconds < 30 ? goesOn : 'No new data for ' + f.quietSeconds + ' seconds: the run is being checked, or it was killed. In that case run “faultline report”.');
   if (f.ended) { source.close(); put('state', 'The run has ended.'); document.getElementById('report').hidden = false; }
 };
@@ -54,11 +54,11 @@ source.onopen = () => put('state', goesOn);
 
 export function livePage(id: string): string {
   const figure = (name: string, place: string) => html`<div><dt>${name}</dt><dd id="${place}">–</dd></div>`;
-  const body = html`<p class="crumbs"><a href="/">All runs</a> · <a href="./">Its files</a><span id="report" hidden> · <a href="report.html">Its report</a></span></p>
+  const body = html`<p class="crumbs"><a href="/">All runs</a> · <a href="./">Files</a><span id="report" hidden> · <a href="report.html">Report</a></span></p>
 <section>
 <p id="state" class="quiet" role="status">Waiting for data.</p>
 <p id="verdict" class="live" role="status">–</p>
-<dl class="facts">${figure('Time', 'seconds')}${figure('Operations', 'operations')}${figure('Outcomes', 'outcomes')}${figure('Rate', 'rate')}${figure('Active faults', 'faults')}${figure('Leader', 'leader')}${figure('Leader changes', 'changes')}</dl>
+<dl class="facts">${figure('Time', 'seconds')}${figure('Operations', 'operations')}${figure('Outcomes', 'outcomes')}${figure('Throughput', 'rate')}${figure('Active faults', 'faults')}${figure('Leader', 'leader')}${figure('Leader changes', 'changes')}</dl>
 <p id="deposed" class="quiet"></p>
 <h2>Completed operations per second</h2>
 <svg viewBox="0 0 600 80" preserveAspectRatio="none" class="rates" role="img" aria-label="Completed operations per second, last two minutes"><polygon id="area" points="" class="f-okTint"/><path d="M0 79.5H600" class="s-edge" vector-effect="non-scaling-stroke"/><polyline id="line" points="" fill="none" stroke-width="2" class="s-ok" vector-effect="non-scaling-stroke"/></svg>

@@ -12,7 +12,7 @@ type Values = (run: RunListing) => readonly string[];
 
 /** Fields that can be filtered by exact value. */
 const fields: Readonly<Record<string, Values>> = {
-  verdict: ({ conclusion }) => [conclusion],
+  verdict: (run) => [lookOf(run).word],
   workload: ({ kind, workload }) => (kind === 'gate' ? workload.split(',') : [workload]),
   system: ({ kind, system }) => (kind === 'gate' ? system.split(',') : [system]),
   fault: ({ faults }) => faults,
@@ -24,8 +24,11 @@ function filteredRuns(runs: readonly RunListing[], query: URLSearchParams): read
   const words = (query.get('text') ?? '').toLowerCase().split(/\s+/);
   const fitting = runs.filter((run) => {
     const about = `${run.id} ${run.sentence} ${run.mutant ?? ''} ${run.seed ?? ''}`.toLowerCase();
+    // Saved links may have the verdict as it is named in JSON.
     const isFitting = ([name, of]: readonly [string, Values]): boolean =>
-      !query.get(name) || of(run).includes(query.get(name) ?? '');
+      !query.get(name) ||
+      of(run).includes(query.get(name) ?? '') ||
+      (name === 'verdict' && query.get(name) === run.conclusion);
     return Object.entries(fields).every(isFitting) && words.every((word) => about.includes(word));
   });
   const order = query.get('sort') ?? '';
@@ -47,7 +50,7 @@ ${
     ? html`<p>${runs.length === 0 ? 'There are no runs yet.' : 'No run matches.'}</p>`
     : html`${table(
         'Runs',
-        ['Compare', 'Run, started (UTC)', 'Verdict', 'What was found', 'What was tested'],
+        ['Compare', 'Run, started (UTC)', 'Verdict', 'Result', 'System and faults'],
         found.map((run, i) => row(run, i)),
         { limit: shownRuns, captioned: false, stacked: true },
       )}`
@@ -73,7 +76,7 @@ function row(run: RunListing, i: number): Html[] {
     run.kind === 'gate'
       ? html`<small class="quiet">gate</small>`
       : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
-    html`<a class="whole" href="${folder}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start not known' : started)} · <a href="${folder}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
+    html`<a class="whole" href="${folder}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start time unknown' : started)} · <a href="${folder}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),
     html`<span class="claim">${prose(shortened(claim, 200))}</span>${story === '' ? undefined : html`<small class="quiet story">${prose(shortened(story, 200))}</small>`}`,
     html`<span class="whole">${prose(shortened(system, 60))}</span><br><small class="quiet">${prose(circumstances.join(' · '))}</small>`,
@@ -83,8 +86,8 @@ function row(run: RunListing, i: number): Html[] {
 function lookOf({ conclusion }: RunListing): Look {
   if (conclusion === 'unfinished' || conclusion === 'unreadable')
     return { mark: 'dash', word: conclusion, tone: 'plain' };
-  const words = { 'harness-failure': 'harness failed', violation: 'violation' } as const;
-  return { ...conclusionLooks[conclusion], word: words[conclusion as keyof typeof words] ?? conclusion };
+  const look = conclusionLooks[conclusion];
+  return { ...look, word: look.word.toLowerCase() };
 }
 
 function filterForm(runs: readonly RunListing[], query: URLSearchParams): Html {

@@ -15,7 +15,7 @@ export function assertionsSection({ run }: RunView): Html | undefined {
   const rank = ({ example, passes }: Assertion): number =>
     example === undefined ? 1 + Math.sign(passes) : 0;
   return table(
-    'Assertions inside the store',
+    'Assertions in the store',
     ['Assertion', 'Kind', 'Result', 'Location'],
     (assertions as readonly Assertion[])
       .toSorted((a, b) => rank(a) - rank(b))

@@ -16,8 +16,8 @@ export function availability({ run, facts, spans }: RunView): Html | undefined {
   const impacts = faultImpacts(answerTimes(run.history, facts), spans, facts.end);
   if (impacts.length === 0) return undefined;
   const shown = impactTable(impacts);
-  return html`<h3>Availability</h3>${impacts.length > openedImpacts ? folded(`During ${plural(impacts.length, 'fault')}`, shown) : shown}
-<p class="quiet">An answer is an ok operation, or a cas that found another value. Rates are answers per second; before and after a fault they cover up to ${durationText(aroundNanos)} without a change of another fault.</p>`;
+  return html`<h3>Availability</h3>${impacts.length > openedImpacts ? folded(`Show ${plural(impacts.length, 'fault')}`, shown) : shown}
+<p class="quiet">Throughput counts responses: ok operations, and cas operations that found another value. Before and after a fault, it is measured over up to ${durationText(aroundNanos)} in which no other fault starts or ends.</p>`;
 }
 
 function impactTable(impacts: readonly FaultImpact[]): Html {
@@ -28,16 +28,16 @@ function impactTable(impacts: readonly FaultImpact[]): Html {
       ...numbers(
         'From',
         'Healed',
-        'Rate before',
-        'during',
-        'after',
+        'Throughput before',
+        'During',
+        'After',
         'Longest gap',
-        'First answer after',
-        '90 % of the rate after',
+        'First response',
+        'Back to 90 %',
       ),
     ],
     impacts.map(({ span, before, during, after, longestGap, firstAnswer, recovered }) => [
-      html`${swatch(span.colour)} ${prose(span.name)}`,
+      html`${swatch(span.colour)} ${prose([span.name, ...span.targets].join(' '))}`,
       momentText(span.from, 1),
       span.isHealed ? momentText(span.to, 1) : 'not seen',
       rateText(before),
@@ -50,7 +50,7 @@ function impactTable(impacts: readonly FaultImpact[]): Html {
         : recovered === undefined
           ? 'not seen'
           : recovered === 0
-            ? 'at once'
+            ? 'immediately'
             : durationText(recovered),
     ]),
     { limit: 200, captioned: false },

@@ -3,17 +3,18 @@
 import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
 import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
-import { sentenceParts } from '../../model/sentence-parts.ts';
+import { uncheckedText } from '../../model/unchecked-operations.ts';
 import { withNpx } from '../../text/npx-commands.ts';
 import { countText, plural, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
-import { conclusionLooks, icon } from '../icons.ts';
+import { conclusionLooks } from '../icons.ts';
+import { operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
-import { factList } from '../table.ts';
+import { factList, folded } from '../table.ts';
+import { verdictHeading } from '../verdict-heading.ts';
 
 /** The sentence as shown in the banner and in the page's title. */
 export function shownSentence(sentence: string): string {
@@ -23,58 +24,62 @@ export function shownSentence(sentence: string): string {
 export function banner(view: RunView): Html {
   const { verdict, result } = view.run;
   const { consistency } = result;
-  const look = conclusionLooks[verdict.conclusion];
-  return html`<header class="banner ${look.tone}">
+  return html`<header class="banner ${conclusionLooks[verdict.conclusion].tone}">
 <p class="eyebrow">${guarded(() => origin(view.run))}</p>
-<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>
-<h1>${headline(shownSentence(verdict.sentence))}</h1></div></div>
+${verdictHeading(verdict.conclusion, shownSentence(verdict.sentence))}
 ${consistency === undefined ? undefined : html`<p>${prose(consistency.summary)} <a href="#consistency">Details</a>${oldestRead(view)}</p>`}
 ${guarded(() => warnings(view))}
-${guarded(() => worth(view))}
+${guarded(() => totals(view))}
 </header>`;
 }
 
 function oldestRead({ run }: RunView): Html | undefined {
   const id = run.result.consistency?.staleReads?.oldest;
   if (id === undefined) return undefined;
-  return html`<a class="scripted" href="#op=${operationNumber(run.history, id)}">Show the oldest read</a>`;
+  return html`<span class="scripted inline"> · <a href="${operationAddress(run.history, id)}">Show the oldest read</a></span>`;
 }
 
 function origin(run: TestRun): Html {
-  const { plan, startedAt } = run;
+  const { plan } = run;
   const name = (text: string): Html => prose(shortened(text, 80));
   if (isImported(run))
     return html`Faultline · history ${prose(shortened(plan.name, 200))} · model ${prose(plan.model)}`;
-  const started = startedAt === '' ? '' : ` · ${momentOfDay(startedAt)}`;
-  return html`Faultline · workload ${name(plan.workload)} · system ${name(plan.system.name)} · environment ${name(plan.environment)}${started}${isSimulated(run) ? ' (simulated time)' : ''}`;
+  return html`Faultline · workload ${name(plan.workload)} · system ${name(plan.system.name)} · environment ${name(plan.environment)}${datesText(run)}`;
 }
 
-/**
- * The complete sentence, with its claim emphasized. Parts that the banner shows elsewhere are hidden visually, but kept for
- * screen readers and copying.
- */
-function headline(sentence: string): Html {
-  const { word, claim, joint, story, circumstances } = sentenceParts(sentence);
-  const part = (look: string, text: string): Html =>
-    html`<span class="${look}${capitalized(text) === text ? '' : ' capital'}">${prose(text)}</span>`;
-  return html`<span class="unseen">${word}</span>${part('claim', claim)}${
-    story === '' ? undefined : html`<span class="unseen">${joint}</span>${part('story', story)}`
-  }<span class="unseen">${circumstances}</span>`;
+/** Node logs of a simulated run have the simulated date, so both are shown. */
+function datesText(run: TestRun): string {
+  const { startedAt, madeAt } = run;
+  if (startedAt === '') return '';
+  if (!isSimulated(run)) return ` · ${momentOfDay(startedAt)}`;
+  const simulated = `simulated date ${startedAt.slice(0, 10)}`;
+  return madeAt === undefined ? ` · ${simulated}` : ` · ${momentOfDay(madeAt)} (${simulated})`;
 }
 
-function warnings({ run: { plan, verdict, problems, notes = [] } }: RunView): Html | undefined {
-  const { partial, advice = [] } = verdict;
-  const changes = advice.map((line) => html`<li>${withCommand(line)}</li>`);
+function warnings({ run, actions }: RunView): Html | undefined {
+  const { plan, verdict, problems, notes = [] } = run;
+  const [advice, ...otherAdvice] = verdict.advice ?? [];
+  const unapplied = faultTotals(actions, plan.faults).filter(({ applied }) => applied === 0);
   const lines = [
+    unapplied.length > 0 &&
+      html`<strong>Requested but never applied</strong>: ${prose(unapplied.map(({ name }) => shortened(name, 60)).join(', '))}. See <a href="#faults">Faults</a>.`,
+    advice !== undefined &&
+      html`<strong>To get a verdict</strong>: ${withCommand(advice)}${
+        otherAdvice.length === 0
+          ? undefined
+          : folded(
+              'Other options',
+              html`<ul>${otherAdvice.map((line) => html`<li>${withCommand(line)}</li>`)}</ul>`,
+            )
+      }`,
     plan.mutant !== undefined &&
       html`<strong>Mutant ${code(plan.mutant)}</strong>: this system has an injected bug that the test should detect.`,
     plan.timeless &&
-      html`<strong>No times were recorded</strong>: events are shown one millisecond apart, in the order of the file.`,
-    partial &&
-      html`<strong>Partial history</strong>: it ends before the run was planned to end. The verdict covers only what was recorded.`,
-    advice.length > 0 && html`<strong>To get a verdict, try</strong><ul>${changes}</ul>`,
+      html`<strong>No times were recorded</strong>: events are shown one millisecond apart, in file order.`,
+    verdict.partial &&
+      html`<strong>Partial history</strong>: it ends before the planned end of the run. The verdict covers only what was recorded.`,
     problems.length > 0 &&
-      html`<strong>${plural(problems.length, 'harness problem')}</strong>, see <a href="#harness">Harness</a>.`,
+      html`<strong>${plural(problems.length, 'harness problem')}</strong>: see <a href="#harness">Harness</a>.`,
     ...notes.map((note) => html`<strong>Note</strong>: ${prose(asSentence(shortened(note, 1_000)))}`),
   ].flatMap((line) => (line ? html`<li>${line}</li>` : []));
   return lines.length === 0 ? undefined : html`<ul class="warnings">${lines}</ul>`;
@@ -89,28 +94,26 @@ function withCommand(line: string): Html {
 }
 
 /** Facts that do not apply to this history are omitted. */
-function worth({ facts, actions, run }: RunView): Html {
-  const totals = operationTotals(facts);
+function totals({ facts, actions, run }: RunView): Html {
+  const { okShare, perKey } = operationTotals(facts);
   const keys = facts.byKey.length;
   const nodes = run.plan.nodes.length;
   const entries: ([string, Content] | false)[] = [
     [
       'Operations',
-      html`${countText(facts.operations)} <small>${facts.operations === 0 ? 'none recorded' : `${totals.okShare} ok`}</small>`,
+      html`${countText(facts.operations)} <small>${facts.operations === 0 ? 'none recorded' : `${okShare} ok`}</small>`,
     ],
-    keys > 0 && [
-      'Keys',
-      html`${countText(keys)} <small>median ${plural(totals.perKey, 'operation')}</small>`,
-    ],
+    keys > 0 && ['Keys', html`${countText(keys)} <small>median ${plural(perKey, 'operation')}</small>`],
     !isImported(run) && ['Faults applied', effectiveFaults(actions)],
     !run.plan.timeless && [
-      isSimulated(run) ? 'Simulated time' : 'Time',
+      isSimulated(run) ? 'Simulated time' : 'Duration',
       html`${durationText(facts.end)} <small>${nodes === 0 ? '' : plural(nodes, 'node')}</small>`,
     ],
     !isImported(run) && ['Seed', html`<span class="seed">${run.plan.seed}</span>`],
   ];
-  const title = run.verdict.conclusion === 'valid' ? 'Coverage' : 'Recorded';
-  return html`<h2 class="quiet-title">${title}</h2>${factList(entries.filter((entry) => entry !== false))}`;
+  const unchecked = uncheckedText(run, facts);
+  return html`${factList(entries.filter((entry) => entry !== false))}
+${unchecked === undefined ? undefined : html`<p class="quiet">${unchecked}</p>`}`;
 }
 
 function effectiveFaults(actions: readonly FaultAction[]): Html {

@@ -16,7 +16,8 @@ import { keyText } from '../../text/operation-text.ts';
 import { countText, plural } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
-import { badge, validityLooks } from '../icons.ts';
+import { badge, guaranteeLook } from '../icons.ts';
+import { linkedProse } from '../operation-links.ts';
 import { table } from '../table.ts';
 
 /** Undefined if there was no such violation, or nothing could be checked. */
@@ -25,10 +26,8 @@ export function consistencySection({ consistency }: CheckResult, history: Histor
   const { staleReads, convergence } = consistency;
   return html`${guaranteeTable(consistency.guarantees)}
 ${staleReads === undefined ? undefined : ageTable(staleReads)}
-${convergence === undefined ? undefined : html`<p>${convergenceText(convergence, history)}</p>`}`;
+${convergence === undefined ? undefined : html`<p>${linkedProse(convergenceText(convergence, history))}</p>`}`;
 }
-
-const looks = { holds: validityLooks.valid, broken: validityLooks.invalid, unknown: validityLooks.unknown };
 
 function guaranteeTable(verdicts: GuaranteeVerdicts): Html {
   return table(
@@ -38,7 +37,7 @@ function guaranteeTable(verdicts: GuaranteeVerdicts): Html {
       const { verdict, reason } = verdicts[each];
       return [
         capitalized(guaranteeNames[each]),
-        badge({ ...looks[verdict], word: verdict === 'unknown' ? 'not checked' : verdict }),
+        badge(guaranteeLook(verdict)),
         html`${guaranteeMeanings[each]}${reason === undefined ? undefined : html` <span class="quiet">Not checked, because ${prose(reason)}.</span>`}`,
       ];
     }),
@@ -56,7 +55,14 @@ function ageTable({ byNode, byFault, ...all }: AgeStatistics): Html {
     countText(versions.p50),
     countText(versions.max),
   ];
-  const titles = ['Stale reads', 'Age, median', '95 %', 'Most', 'Versions, median', 'Most'];
+  const titles = [
+    'Stale reads',
+    'Median age',
+    'p95 age',
+    'Max age',
+    'Median versions behind',
+    'Max versions behind',
+  ];
   return html`<p>A read is stale if a newer write had certainly taken effect before it began. Its age is the time since then.</p>
 ${table(
   'Stale reads',
@@ -72,8 +78,7 @@ ${table(
 
 function convergenceText({ judged: checked, apart }: Convergence, history: History): string {
   const objects = plural(checked, 'object');
-  if (apart.length === 0)
-    return `After the last write and the last fault, all nodes returned the same for ${objects}.`;
+  if (apart.length === 0) return `After the last write and the last fault, all nodes agreed on ${objects}.`;
   const names = apart.slice(0, 10).map(({ key, reads }) => {
     const where = `operations ${reads.map((id) => operationNumber(history, id)).join(' and ')}`;
     return key === undefined ? where : `${keyText(key)} (${where})`;

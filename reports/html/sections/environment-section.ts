@@ -1,13 +1,14 @@
 // The environment of the run, and the commands that repeat it.
 
 import type { Json } from '../../../checkers/json.ts';
+import type { PlanSummary } from '../../../harness/run/finished-run.ts';
 import { isImported, isSimulated } from '../../model/run-facts.ts';
 import { wordsOf } from '../../text/evidence-text.ts';
 import { safeText, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { commandBlock, type Html, html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';
-import { pairs } from '../table.ts';
+import { folded, pairs } from '../table.ts';
 
 export function environmentSection({ run }: RunView): Html {
   const { plan, versions } = run;
@@ -16,7 +17,7 @@ export function environmentSection({ run }: RunView): Html {
       ([name, value]) => [prose(shortened(name, 80)), prose(wordsOf(value, 500))] as const,
     );
   return html`${pairs(
-    'Plan',
+    'Test',
     wordPairs({
       Model: plan.model,
       Nodes: plan.nodes,
@@ -30,27 +31,31 @@ ${pairs('System under test', wordPairs(plan.system))}
 ${pairs('Versions', wordPairs(versions))}`;
 }
 
-/** The page's script fills `saves` with buttons for the files. */
+/** The page's script fills `saves` with download buttons. */
 export function reproduceSection({ run }: RunView): Html {
   const { plan, result } = run;
-  const model = shortened(safeText(plan.model), 100);
-  const check = (file: string) => `faultline check ${file} --model ${model}`;
-  const ofRun = {
-    'Run the test again': plan.command,
-    'Check the recorded history again, in the run directory': 'faultline check .',
-    'With this file only: save history.jsonl and check it': check('history.jsonl'),
-    'Check only the operations of the violation': result.counterexamples ? check('counterexample.jsonl') : '',
-  };
-  const commands = Object.entries(isImported(run) ? { 'Check the history again': plan.command } : ofRun);
+  const command = (text: string): Html => commandBlock(shortened(text, 4_000));
+  const saves = html`<div id="saves"></div>`;
+  if (isImported(run)) return html`${plan.command === '' ? undefined : command(plan.command)}${saves}`;
   const repetition = isSimulated(run)
     ? `With seed ${plan.seed}, the same version of Faultline repeats this run exactly.`
-    : `Seed ${plan.seed} repeats the same operations and faults, but not their exact timing: a violation may take several runs to appear again.`;
-  return html`${isImported(run) ? undefined : html`<p>${repetition}</p>`}
-${commands
-  .filter(([, command]) => command !== '')
-  .map(
-    ([what, command]) => html`<p>${what}:</p>
-${commandBlock(shortened(command, 4_000))}
-`,
-  )}<div id="saves"></div>`;
+    : `Seed ${plan.seed} repeats the operations and faults, but not their exact timing, so a violation may take several runs to reappear.`;
+  const checks = {
+    'In the run directory': 'faultline check .',
+    'From the downloaded history': `faultline check history.jsonl${checkerFlag(plan)}`,
+    ...(result.counterexamples && {
+      'Only the operations of the violation': `faultline check counterexample.jsonl${checkerFlag(plan)}`,
+    }),
+  };
+  return html`${plan.command === '' ? undefined : command(plan.command)}
+<p class="quiet">${repetition}</p>
+${folded(
+  'Download the history or check it again',
+  html`${saves}${Object.entries(checks).map(([what, text]) => html`<p>${what}:</p>${command(text)}`)}`,
+)}`;
+}
+
+function checkerFlag({ checker, model, workload }: PlanSummary): string {
+  const isModel = checker === undefined || checker.checker === 'linearizable';
+  return ` ${isModel ? '--model' : '--workload'} ${shortened(safeText(isModel ? model : workload), 100)}`;
 }

@@ -29,7 +29,7 @@ export function faultSchedule({ actions, spans, run }: RunView): Html {
     ]),
     { captioned: false },
   )}
-${actions.length === 0 ? html`<p class="quiet">No step was recorded.</p>` : folded(`All ${plural(actions.length, 'step')}`, schedule(actions))}`;
+${actions.length === 0 ? html`<p class="quiet">The nemesis recorded no operations.</p>` : folded(`Nemesis log (${plural(actions.length, 'operation')})`, schedule(actions))}`;
 }
 
 function schedule(actions: readonly FaultAction[]): Html {

@@ -29,10 +29,10 @@ function measured(
   { eventLoopLagMs: { p50, p99, max }, achievedRate, lateReplies }: NonNullable<RunView['run']['measures']>,
   rate: number,
 ): Html {
-  const [median, most, longest] = [p50, p99, max].map((ms) => durationText(ms * 1e6));
+  const [median, p99Text, longest] = [p50, p99, max].map((ms) => durationText(ms * 1e6));
   return html`${factList([
-    ['Longest stall of the harness', html`${longest} <small>median ${median}, 99 % below ${most}</small>`],
-    ['Rate', html`${countText(achievedRate)} /s <small>of ${countText(rate)} /s requested</small>`],
+    ['Longest event-loop stall', html`${longest} <small>median ${median}, p99 ${p99Text}</small>`],
+    ['Throughput', html`${countText(achievedRate)} /s <small>of ${countText(rate)} /s requested</small>`],
     [
       'Late replies',
       html`${countText(lateReplies)} <small>arrived after the operation had been recorded as unknown</small>`,

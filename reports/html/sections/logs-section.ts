@@ -50,8 +50,8 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
   const leftOut = logs.reduce((sum, log) => sum + log.leftOut, 0);
   const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
   const isExact = historyBegan(run, watched?.leaders ?? [])?.isExact === true;
-  return html`${messages.length === 0 ? undefined : html`<p>${plural(messages.length, 'message')} between nodes carried what the first violation is about.</p>`}
-<p class="quiet">Log lines of the nodes from ${times}, with the faults and violations of that time. Nodes stamp their lines by their own clocks; where a fault had moved a clock, the time is corrected.${isExact ? '' : ' The start of the history is estimated, so these times may be off by a second or two.'} The whole logs are in the run directory, such as ${code(logs[0]?.file ?? '')}.</p>
+  return html`${messages.length === 0 ? undefined : html`<p>${plural(messages.length, 'message')} between nodes concern the first violation.</p>`}
+<p class="quiet">Node logs from ${times}, interleaved with faults and violations. Timestamps are corrected for injected clock skew.${isExact ? '' : ' The start of the history is estimated, so these times may be off by a second or two.'} The full logs are in the run directory, for example ${code(logs[0]?.file ?? '')}.</p>
 ${folded(
   plural(lines.length + passed.length, 'line'),
   table(
@@ -62,5 +62,5 @@ ${folded(
   ),
   lines.length <= 200,
 )}
-${leftOut > 0 ? html`<p class="quiet">${countText(leftOut)} more lines of that time are in the files.</p>` : undefined}`;
+${leftOut > 0 ? html`<p class="quiet">${countText(leftOut)} more lines from that period are in the log files.</p>` : undefined}`;
 }

@@ -20,10 +20,10 @@ export function messages({ run }: RunView): Html | undefined {
     (all) => [all[0]?.type ?? '', sumOf(all), sumOf(all, 'duringFaults')] as const,
   );
   return html`${matrix(counts)}
-<p class="quiet">A row for each sender and a column for each receiver, darker with more messages. Those of clients are left out.</p>
+<p class="quiet">Rows are senders and columns are receivers; a stronger color means more messages. Client messages are omitted.</p>
 ${table(
   'Messages by type',
-  ['Type', ...numbers('Messages', 'While a link had a fault')],
+  ['Type', ...numbers('Messages', 'During network faults')],
   byType
     .toSorted(([, a], [, b]) => b - a)
     .map(([type, count, during]) => [

@@ -21,9 +21,9 @@ export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined
   }));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
   return html`${nodesPicture(shown, spans, marks, end)}
-<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from the start of its injection to its confirmed heal. ${
+<p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
     watched?.leaders.length
-      ? 'Leadership is drawn as each node reported it, up to half a second late. Of two leaders at once, the one with the lower term has been deposed.'
-      : 'The leaders were not recorded in this run.'
+      ? 'Leadership is as each node reported it, up to half a second late; if two nodes claim it, the one with the lower term has been deposed.'
+      : 'Leadership was not recorded in this run.'
   }</p>`;
 }

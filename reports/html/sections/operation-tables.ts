@@ -18,7 +18,7 @@ ${facts.errors.length === 0 ? undefined : errorTable(view)}`;
 function functionTable({ facts, run: { history, plan } }: RunView): Html {
   return table(
     'Operations by function',
-    ['Function', ...numbers('ok', 'failed', 'unknown', 'all', 'ok share', 'median', '99th percentile')],
+    ['Function', ...numbers('ok', 'failed', 'unknown', 'total', 'ok share', 'median latency', 'p99 latency')],
     [...facts.byFunction].map(([f, { ok, fail, info }]) => {
       const own = facts.invocations.filter((index) => !plan.timeless && history.f(index) === f);
       const latency = quantiles(latenciesOf(history, own));

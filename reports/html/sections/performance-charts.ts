@@ -1,11 +1,11 @@
-// Charts of latency (logarithmic) and rate over time with the faults: of all operations, and of each kind of call where there are several.
+// Charts of latency (logarithmic) and throughput over time with the faults: of all operations, and of each function where there are several.
 
 import { performanceWindows, type Window } from '../../model/performance.ts';
 import { outcomeAt } from '../../model/run-facts.ts';
 import { safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Html, html } from '../escape.ts';
-import { type LineLook, lineLegend } from '../legend.ts';
+import { lineLegend, seriesLook } from '../legend.ts';
 import { paint } from '../palette.ts';
 import { faultBands, lanesHeight } from '../pictures/fault-bands.ts';
 import { frame, pathData, picture, timeAxis, timeGrid } from '../pictures/time-axis.ts';
@@ -18,8 +18,9 @@ import {
   type ValueScale,
 } from '../pictures/value-lines.ts';
 import type { RunView } from '../run-view.ts';
+import { folded } from '../table.ts';
 
-const plotHeight = 190;
+const plotHeight = 150;
 /** Points within this many pixels are drawn as one. */
 const pointGrid = 3;
 /** More than a chart has. */
@@ -27,8 +28,8 @@ const cellRows = 1000;
 
 const latencyLines: readonly Omit<PlottedLine, 'windows'>[] = [
   { text: 'median', stroke: 'text', dash: 'none', valueIn: ({ latency }) => latency?.p50 },
-  { text: '95th percentile', stroke: 'text', dash: '7 3', valueIn: ({ latency }) => latency?.p95 },
-  { text: '99th percentile', stroke: 'text', dash: '2 3', valueIn: ({ latency }) => latency?.p99 },
+  { text: 'p95', stroke: 'violet', dash: '7 3', valueIn: ({ latency }) => latency?.p95 },
+  { text: 'p99', stroke: 'pink', dash: '2 3', valueIn: ({ latency }) => latency?.p99 },
 ];
 
 const rateOf =
@@ -50,10 +51,11 @@ export function performance(view: RunView): Html | undefined {
   return html`<h3>Latency</h3>
 ${latencyChart(view, windows)}
 ${lineLegend(latencyLines)}
-<p class="quiet">Each mark is an operation at its completion: a dot is ok, a dash failed, a cross unknown. The lines are percentiles of the ok operations in windows of ${length}.</p>
-<h3>Rate</h3>
+<p class="quiet">One mark per operation: a dot is ok, a dash failed, a cross unknown. Percentiles are of ok operations, in windows of ${length}.</p>
+<h3>Throughput</h3>
 ${rateChart(view, windows)}
-${lineLegend(rateLines)}`;
+${lineLegend(rateLines)}
+${performanceByFunction(view)}`;
 }
 
 interface Chart extends ValueScale {
@@ -65,7 +67,7 @@ interface Chart extends ValueScale {
 function chart({ facts, spans }: RunView, content: Chart): Html {
   const { label, lines, points } = content;
   const { x, left, right } = timeAxis(0, facts.end);
-  const top = 8 + lanesHeight(spans);
+  const top = 14 + lanesHeight(spans);
   const bottom = top + plotHeight;
   const drawn = plot(lines, content, x, { bottom, height: plotHeight }, points && ((y) => points(x, y)));
   return picture(
@@ -127,28 +129,22 @@ function latencyChart(view: RunView, windows: readonly Window[]): Html {
   });
 }
 
-/** One for each kind of call; the rarest of more kinds are left out. */
-const looks: readonly Omit<LineLook, 'text'>[] = [
-  { stroke: 'ok', dash: 'none' },
-  { stroke: 'infoMark', dash: '7 3' },
-  { stroke: 'good', dash: '2 3' },
-  { stroke: 'bad', dash: '10 3 2 3' },
-  { stroke: 'text', dash: '4 4' },
-];
+/** The least frequent functions are omitted. */
+const maxFunctions = 8;
 
-export function performanceByCall(view: RunView): Html | undefined {
+function performanceByFunction(view: RunView): Html | undefined {
   const { history } = view.run;
   const { facts } = view;
   const calls = [...facts.byFunction]
     .sort(([, a], [, b]) => b.ok - a.ok)
     .filter(([, { ok }]) => ok > 0)
-    .slice(0, looks.length)
+    .slice(0, maxFunctions)
     .map(([f]) => f);
   if (calls.length < 2) return undefined;
   const lines = calls.map((f, i) => {
     const invocations = facts.invocations.filter((index) => history.f(index) === f);
     const windows = performanceWindows(history, { ...facts, invocations }, 60);
-    return { text: shortened(safeLine(f), 40), ...(looks[i] as (typeof looks)[number]), windows };
+    return { text: shortened(safeLine(f), 40), ...seriesLook(i), windows };
   });
   const medians = lines
     .flatMap(({ windows }) => windows.flatMap(({ latency }) => latency?.p50 ?? []))
@@ -160,9 +156,10 @@ export function performanceByCall(view: RunView): Html | undefined {
     scale: ReturnType<typeof rateScale>,
     valueIn: (w: Window) => number | undefined,
   ) => chart(view, { label, ...scale, lines: lines.map((line) => ({ ...line, valueIn })) });
-  return html`<h3>By call</h3>
-<p class="quiet">The median latency and the rate of the ok operations.</p>
-${chartOf('Median latency over time, by call, logarithmic', latencyScale(medians[0], medians.at(-1)), ({ latency }) => latency?.p50)}
-${chartOf('Successful operations per second over time, by call', rateScale(highest), rate)}
+  const charts = html`<h4>Median latency of ok operations</h4>
+${chartOf('Median latency over time, by function, logarithmic', latencyScale(medians[0], medians.at(-1)), ({ latency }) => latency?.p50)}
+<h4>Throughput of ok operations</h4>
+${chartOf('Successful operations per second over time, by function', rateScale(highest), rate)}
 ${lineLegend(lines)}`;
+  return folded('By function', charts);
 }

@@ -12,7 +12,7 @@ import type { StatusSample } from '../../../harness/run/status/status-file.ts';
 import { asSentence } from '../../model/describe-violation.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';
-import { type LineLook, lineLegend } from '../legend.ts';
+import { type LineLook, lineLegend, seriesLook } from '../legend.ts';
 import { paint } from '../palette.ts';
 import { faultBands, lanesHeight } from '../pictures/fault-bands.ts';
 import { frame, pathData, picture, place, ticks, timeAxis, timeGrid } from '../pictures/time-axis.ts';
@@ -22,14 +22,6 @@ import type { RunView } from '../run-view.ts';
 const plotHeight = 150;
 /** A line is interrupted where its node did not answer for this long. */
 const gapNanos = 1.5e9;
-
-const looks: readonly Omit<LineLook, 'text'>[] = [
-  { stroke: 'ok', dash: 'none' },
-  { stroke: 'infoMark', dash: '7 3' },
-  { stroke: 'good', dash: '2 3' },
-  { stroke: 'fail', dash: '10 3 2 3' },
-  { stroke: 'text', dash: '4 4' },
-];
 
 interface NodeLine extends LineLook {
   readonly samples: readonly StatusSample[];
@@ -44,16 +36,16 @@ export function statusSection(view: RunView): Html | undefined {
   const broken =
     checked.validity === 'invalid' ? (checked.details as unknown as readonly BrokenInvariant[]) : [];
   const lines = plan.nodes.map((text, i) => ({
-    ...(looks[i % looks.length] as Omit<LineLook, 'text'>),
+    ...seriesLook(i),
     text,
     samples: samples.filter(({ node }) => node === text),
   }));
   const reported = counters.filter((counter) => samples.some((sample) => sample[counter] !== undefined));
   const sentences =
     broken.length === 0 ? [checked.summary] : broken.slice(0, 10).map(({ sentence }) => sentence);
-  return html`<ul>${sentences.map((sentence) => html`<li>${prose(shortened(broken.length === 0 ? sentence : asSentence(sentence), 500))}</li>`)}</ul>
+  return html`<ul>${sentences.map((sentence) => html`<li>${prose(shortened(asSentence(sentence), 500))}</li>`)}</ul>
 ${reported.map((counter) => html`<h3>${titleOf(counter)}</h3>${chart(view, counter, lines, broken)}`)}
-${reported.length === 0 ? undefined : html`${lineLegend(lines)}<p class="quiet">A line is interrupted where its node restarted or did not answer. A dot on a term is a sample in which the node was the leader. A vertical red line is a violation.</p>`}`;
+${reported.length === 0 ? undefined : html`${lineLegend(lines)}<p class="quiet">A line has a gap where its node restarted or did not respond.${reported.includes('term') ? ' Dots on the term mark the leader.' : ''}${broken.length > 0 ? ' A vertical red line marks a violation.' : ''}</p>`}`;
 }
 
 function titleOf(counter: Counter): string {
@@ -77,15 +69,19 @@ function chart(
   const top = 14 + lanesHeight(spans);
   const bottom = top + plotHeight;
   const x: Scale = (time) => place(axis.x(time));
-  const y: Scale = (value) => place(bottom - 4 - ((value - low) / (high - low)) * (plotHeight - 8));
+  const y: Scale = (value) => place(bottom - 8 - ((value - low) / (high - low)) * (plotHeight - 16));
   const marks = ticks(low, high, Math.min(4, high - low)).map((value) => [value, countText(value)] as const);
-  const drawn = lines.map(({ samples, stroke, dash }) => {
+  const drawn = lines.map(({ samples, stroke, dash }, line) => {
+    // Nodes usually agree, so each line is shifted a little to keep it visible.
+    const shift = (line - (lines.length - 1) / 2) * Math.min(2.5, 10 / lines.length);
     const known = samples.filter((sample) => sample[counter] !== undefined);
-    const point = (sample: StatusSample): string => `${x(sample.time)} ${y(sample[counter] ?? 0)}`;
+    const point = (sample: StatusSample): string =>
+      `${x(sample.time)} ${place(y(sample[counter] ?? 0) + shift)}`;
     const path = known.map((sample, i) => {
       const before = known[i - 1];
       const isJoined = before?.incarnation === sample.incarnation && sample.time - before.time < gapNanos;
-      return isJoined ? `L${point(sample)}` : `M${point(sample)}h.1`;
+      if (!isJoined) return `M${point(sample)}h.1`;
+      return `${counter === 'term' ? `H${x(sample.time)}` : ''}L${point(sample)}`;
     });
     const dots = counter === 'term' ? known.filter(isLeader).map((sample) => `M${point(sample)}h.1`) : [];
     return html`<g fill="none" stroke-linecap="round" ${paint({ stroke })}><path d="${pathData(path)}" stroke-width="1.8" stroke-dasharray="${dash}"/><path d="${pathData(dots)}" stroke-width="6"/></g>`;

@@ -1,6 +1,6 @@
 // The verdicts of the checks, and those of the keys, worst first.
 
-import type { CheckResult } from '../../../checkers/checker.ts';
+import { type CheckResult, gravity } from '../../../checkers/checker.ts';
 import { keyVerdicts } from '../../model/key-verdicts.ts';
 import { type KeyCounts, shareText } from '../../model/run-facts.ts';
 import { keyText } from '../../text/operation-text.ts';
@@ -13,12 +13,13 @@ import { numbers, table } from '../table.ts';
 
 export function checkTable(result: CheckResult): Html {
   const checks = Object.entries(result.parts ?? {});
+  checks.sort(([, a], [, b]) => gravity[b.validity] - gravity[a.validity]);
   const rows = checks.length === 0 ? [['all', result] as const] : checks;
   return html`${table(
     'Checks',
     ['Check', 'Verdict', 'Result'],
     rows.map(([name, { validity, summary }]) => [
-      prose(keyText(name, 80)),
+      html`<span class="whole">${prose(keyText(name, 80))}</span>`,
       badge(validityLooks[validity]),
       prose(shortened(summary, 600)),
     ]),

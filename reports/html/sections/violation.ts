@@ -1,7 +1,8 @@
-// The violations: each counterexample with its picture, the observations, and the reasons why they are impossible. The first
-// one is open, and the others are folded.
+// The violations. The banner states the first one, so this section adds only its diagram, its proof and its context. Anything
+// that repeats them is collapsed, as are the other violations.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
+import { liveness, type StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import {
   asSentence,
@@ -14,11 +15,10 @@ import {
 import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
 import { drawnOperations } from '../../model/mentioned-operations.ts';
-import { operationNumber } from '../../model/operation-numbers.ts';
 import { countText, plural, shortened } from '../../text/safe-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
-import { forEachScreen } from '../pictures/time-axis.ts';
+import { linkedProse, operationAddress } from '../operation-links.ts';
 import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 import { folded } from '../table.ts';
@@ -26,21 +26,15 @@ import { folded } from '../table.ts';
 const shownInFull = 10;
 const shownInOneLine = 50;
 /** A picture with more operations than this is hard to read. */
-const drawn = 24;
+const drawn = 60;
 
 export function violation(view: RunView): Html | undefined {
   const found = view.run.result.counterexamples ?? [];
   const [first, ...others] = found.slice(0, shownInFull);
-  if (first === undefined) {
-    if (view.run.result.validity !== 'invalid') return undefined;
-    return html`<p>${prose(shortened(view.run.result.summary, 2_000))}</p>
-${logExcerpts(view)}
-<p class="quiet">This check gives no counterexample; see <a href="#checks">Checks</a>.</p>`;
-  }
+  if (first === undefined) return withoutCounterexample(view);
   const more = found.slice(shownInFull);
   const otherKeys = invalidKeysWithoutCounterexample(view.run.result);
   return html`${logExcerpts(view)}
-${first.evidence === undefined ? definition : undefined}
 ${guarded(() => firstArticle(first, view))}
 ${others.length === 0 ? undefined : html`<h3 class="further">${plural(found.length - 1, 'more violation')}</h3>`}
 ${others.map((each) => guarded(() => html`<article class="violation folded">${folded(inOneLine(each), explanation(each, view))}</article>`))}
@@ -50,28 +44,42 @@ ${
     : html`<ul>${more.slice(0, shownInOneLine).map((each) => html`<li>${inOneLine(each)}</li>`)}</ul>
 ${more.length > shownInOneLine ? html`<p class="quiet">${countText(more.length - shownInOneLine)} more are in results.json.</p>` : undefined}`
 }
-${otherKeys > 0 ? html`<p>${plural(otherKeys, 'more key')} ${otherKeys === 1 ? 'is' : 'are'} not linearizable either (not analysed further); see <a href="#keys">Keys</a>.</p>` : undefined}`;
+${otherKeys > 0 ? html`<p>${plural(otherKeys, 'more key')} ${otherKeys === 1 ? 'is' : 'are'} also not linearizable; see <a href="#keys">Keys</a>.</p>` : undefined}`;
 }
 
-const definition = html`<p>A store is <dfn>linearizable</dfn> if it behaves like a single copy of the data: each operation takes effect at one moment between its invocation and its completion. The results below cannot come from such a store.</p>`;
+/** A crash, a stall or a forbidden log line: the evidence is in the logs. Undefined if the banner has said it all. */
+function withoutCounterexample(view: RunView): Html | undefined {
+  const { result, verdict } = view.run;
+  if (result.validity !== 'invalid') return undefined;
+  const stall = result.parts?.[liveness]?.details as Partial<StallEvidence> | undefined;
+  const logs = [
+    ...logExcerpts(view),
+    ...Object.entries(stall?.lastLines ?? {}).flatMap(([node, lines]) =>
+      lines.length === 0 ? [] : logExcerpt(`End of the log of ${node}`, lines),
+    ),
+  ];
+  const isInBanner = verdict.sentence.includes(result.summary);
+  if (isInBanner && logs.length === 0) return undefined;
+  return html`${isInBanner ? undefined : html`<p>${prose(asSentence(shortened(result.summary, 2_000)))}</p>`}${logs}`;
+}
 
 function inOneLine(found: Counterexample): Html {
-  return html`<strong>${prose(counterexampleTitle(found))}</strong>: ${prose(asSentence(shortened(withoutShape(found), 500)))}`;
+  return html`<strong>${prose(counterexampleTitle(found))}</strong>: ${prose(shortened(withoutShape(found), 500))}`;
 }
 
 function logExcerpts({ run }: RunView): Html[] {
-  return forbiddenLogExcerpts(run.result).map(
-    ({ place, lines }) => html`<h3>Log of ${prose(place)}</h3>
-<pre tabindex="0"><bdi>${lines.map((line) => shortened(line, 500)).join('\n')}</bdi></pre>`,
-  );
+  return forbiddenLogExcerpts(run.result).map(({ place, lines }) => logExcerpt(`Log of ${place}`, lines));
 }
 
-/** Shows the sentence only if the banner does not have it. */
+function logExcerpt(title: string, lines: readonly string[]): Html {
+  return html`<h3>${prose(title)}</h3>
+<pre tabindex="0"><bdi>${lines.map((line) => shortened(line, 500)).join('\n')}</bdi></pre>`;
+}
+
 function firstArticle(found: Counterexample, view: RunView): Html {
   const isInBanner = view.run.verdict.sentence.includes(found.sentence);
   return html`<article class="violation">
-<h3>${prose(counterexampleTitle(found))}</h3>
-${isInBanner ? undefined : html`<p class="lead">${prose(asSentence(shortened(found.sentence, 2_000)))}</p>`}
+${isInBanner ? undefined : html`<p class="lead">${inOneLine(found)}</p>`}
 ${explanation(found, view)}
 </article>`;
 }
@@ -82,28 +90,33 @@ function explanation(found: Counterexample, view: RunView): Html {
   const operations = nearCulprit(found);
   const left = found.operations.length - operations.length;
   const sections = violationSections(found, view.run, true);
-  const section = (name: ViolationSection['name'], show: (section: ViolationSection) => Html): Html[] =>
-    sections.filter((each) => each.name === name).map(show);
+  const lists = (...names: readonly ViolationSection['name'][]): Html[] =>
+    sections.filter(({ name }) => names.includes(name)).map(list);
   const input = { operations: drawnOperations(found, operations, history), history, bands: view.spans };
-  return html`${guarded(() => forEachScreen((isNarrow) => picture({ ...input, isNarrow })))}
-<p class="quiet">${hint}${left > 0 ? ` The picture leaves out ${plural(left, 'operation')}; the timeline frames all of them.` : undefined}</p>
-<p class="scripted"><a href="#op=${operationNumber(history, found.culprit)}">Show in the timeline</a></p>
-<div class="columns"><div>${section('observed', list)}</div><div>${section('reasons', list)}</div></div>
-${found.evidence === undefined ? undefined : section('details', list)}
-${section('mentioned', list)}
-${section('faults', list)}
-${section('nodes', list)}
-${section('causes', (each) => html`<div class="guesses">${list(each)}</div>`)}
-${found.evidence === undefined ? section('details', ({ title, lines }) => folded(title, html`<ol>${items(lines)}</ol>`, found.shape === 'other')) : undefined}
-<p class="quiet">${reductionText(found, history)}</p>`;
+  const isOpen = addsToDiagram(found);
+  const causes = lists('causes');
+  return html`${guarded(() => picture(input))}
+<p class="quiet">${hint}${left > 0 ? ` The diagram omits ${plural(left, 'operation')}; the timeline marks all of them.` : undefined}</p>
+<p class="scripted"><a href="${operationAddress(history, found.culprit)}">Show in the timeline</a></p>
+${lists('reasons')}
+${isOpen ? lists('details') : undefined}
+${lists('faults', 'nodes')}
+${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
+${folded(
+  'The operations as text',
+  html`${lists('observed', 'mentioned')}${isOpen ? undefined : lists('details')}
+<p class="quiet">${reductionText(found, history)}</p>`,
+)}`;
+}
+
+/** Whether the details of the evidence say something that the diagram and the proof do not. */
+function addsToDiagram({ evidence, because }: Counterexample): boolean {
+  if (evidence?.kind === 'cycle') return false;
+  return because.length === 0 || (evidence?.kind === 'elements' && evidence.total > 1);
 }
 
 function list({ title, lines }: ViolationSection): Html {
-  return html`<h4>${title}</h4><ul>${items(lines)}</ul>`;
-}
-
-function items(lines: readonly string[]): Html[] {
-  return lines.slice(0, 80).map((line) => html`<li>${prose(line)}</li>`);
+  return html`<h3>${title}</h3><ul>${lines.slice(0, 80).map((line) => html`<li>${linkedProse(line)}</li>`)}</ul>`;
 }
 
 /** The last operations up to the culprit and some after it, limited to the number that can be drawn. */

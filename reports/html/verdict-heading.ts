@@ -1,0 +1,33 @@
+// The icon, the name and the sentence of a verdict at the top of a page.
+
+import type { Conclusion } from '../../harness/run/finished-run.ts';
+import { capitalized } from '../model/describe-violation.ts';
+import { sentenceParts } from '../model/sentence-parts.ts';
+import { type Html, html, prose } from './escape.ts';
+import { conclusionLooks, icon } from './icons.ts';
+
+export function verdictHeading(conclusion: Conclusion, sentence: string): Html {
+  const look = conclusionLooks[conclusion];
+  return html`<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>
+<h1>${conclusion === 'unknown' ? inconclusive(sentence) : headline(sentence)}</h1></div></div>`;
+}
+
+/** The whole sentence with its claim emphasized. Parts that the banner shows elsewhere are visible only to screen readers. */
+function headline(sentence: string): Html {
+  const { word, claim, joint, story, circumstances } = sentenceParts(sentence);
+  return html`${hidden(word)}${part('claim', claim)}${story === '' ? undefined : html`${hidden(joint)}${part('story', story)}`}${hidden(circumstances)}`;
+}
+
+/** The reason is never the headline, because a clause such as "12 keys are linearizable" would read as a valid result. */
+function inconclusive(sentence: string): Html {
+  const { claim, joint, story, circumstances } = sentenceParts(sentence);
+  return html`${part('claim', 'Inconclusive')}${hidden(': ')}${part('story', claim + joint + story)}${hidden(circumstances)}`;
+}
+
+function part(role: 'claim' | 'story', text: string): Html {
+  return html`<span class="${role}${capitalized(text) === text ? '' : ' capital'}">${prose(text)}</span>`;
+}
+
+function hidden(text: string): Html {
+  return html`<span class="unseen">${text}</span>`;
+}

@@ -1,0 +1,29 @@
+// Explains why a verdict counts fewer operations than the run recorded.
+
+import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { plural } from '../text/safe-text.ts';
+import type { RunFacts } from './run-facts.ts';
+
+/** Undefined if the verdict states no count, or if failed operations do not account for the difference. */
+export function uncheckedText({ result, verdict }: TestRun, facts: RunFacts): string | undefined {
+  // The workload's own checker comes first.
+  const { details } = Object.values(result.parts ?? {})[0] ?? result;
+  const { operations: checked, keys } = isJsonObject(details) ? details : {};
+  if (typeof checked !== 'number' || !verdict.sentence.includes(` ${plural(checked, 'operation')} checked`))
+    return undefined;
+  const rejected = facts.operations - checked;
+  if (rejected <= 0 || rejected > facts.outcomes.fail) return undefined;
+  const mismatches = facts.outcomes.fail - rejected;
+  const idleKeys =
+    isJsonObject(keys) && typeof keys['total'] === 'number' ? facts.byKey.length - keys['total'] : 0;
+  return [
+    `${plural(rejected, 'rejected operation')} had no effect and ${rejected === 1 ? 'needs' : 'need'} no check.`,
+    ...(mismatches > 0
+      ? [
+          `${plural(mismatches, 'other')} failed on a condition and ${mismatches === 1 ? 'was' : 'were'} checked.`,
+        ]
+      : []),
+    ...(idleKeys > 0 ? [`${plural(idleKeys, 'key')} had no result to check.`] : []),
+  ].join(' ');
+}
