@@ -32,7 +32,7 @@ describe('the verdict of a gate', () => {
 
   it('is a pass if a budget left out cells, unless it left out all', () => {
     expect(verdictOf(gateWith(['valid', undefined], { ended: 'budget' }))).toBe(
-      'PASSED: 2 cells: 1 valid, 1 not run (left out on purpose)',
+      'VALID: 2 tests: 1 valid, 1 not run (skipped by --budget)',
     );
     expect(concludeGate(gateWith([undefined], { ended: 'budget' }), '').conclusion).toBe('unknown');
   });
@@ -46,35 +46,35 @@ describe('the verdict of a gate', () => {
 
   it('is about the cells of its shard', () => {
     const gate = gateWith(['valid', undefined, undefined, 'valid'], { shard: { index: 1, count: 2 } });
-    expect(verdictOf(gate)).toBe('PASSED: part 1 of 2: 2 cells: 2 valid');
+    expect(verdictOf(gate)).toBe('VALID: part 1 of 2: 2 tests: 2 valid');
   });
 });
 
 describe('the policy of a gate', () => {
   it.each<readonly [Policy, string]>([
-    [{ leastAvailability: 0.9, longestRecoveryMs: 500 }, 'PASSED: 1 cell: 1 valid'],
-    [{ leastAvailability: 0.95 }, 'FAILED: 1 cell: 1 below a limit'],
-    [{ longestRecoveryMs: 499 }, 'FAILED: 1 cell: 1 below a limit'],
-    [{ requiredWorkloads: ['register'], requiredFaults: ['partition'] }, 'PASSED: 1 cell: 1 valid'],
+    [{ leastAvailability: 0.9, longestRecoveryMs: 500 }, 'VALID: 1 test: 1 valid'],
+    [{ leastAvailability: 0.95 }, 'INVALID: 1 test: 1 missed a threshold'],
+    [{ longestRecoveryMs: 499 }, 'INVALID: 1 test: 1 missed a threshold'],
+    [{ requiredWorkloads: ['register'], requiredFaults: ['partition'] }, 'VALID: 1 test: 1 valid'],
     [
       { requiredWorkloads: ['set'], requiredFaults: ['kill'] },
-      'UNKNOWN: 1 cell: 1 valid; missing: the required workload set, the required fault kill',
+      'UNKNOWN: 1 test: 1 valid; missing: the required workload set, the required fault kill',
     ],
   ])('%j', (policy, sentence) => expect(verdictOf(gateWith(['valid'], { policy }))).toBe(sentence));
 
   it.each<readonly [Policy, string]>([
-    [{ leastAvailability: 0.95 }, '90.0 % of the operations were answered, required are 95 %'],
-    [{ longestRecoveryMs: 499 }, 'recovery took 500 ms, allowed are 499 ms'],
+    [{ leastAvailability: 0.95 }, 'availability was 90 %, below the required 95 %'],
+    [{ longestRecoveryMs: 499 }, 'recovery took 500 ms, more than the allowed 499 ms'],
   ])('%j says by how much it was missed', (policy, note) => {
     expect(concludeGate(gateWith(['valid'], { policy }), '').cells[0]).toMatchObject({ note });
   });
 
   it.each([
-    ['sha256:0123456789ab', 'PASSED: 1 cell: 1 valid'],
-    ['0123456789ab', 'PASSED: 1 cell: 1 valid'],
+    ['sha256:0123456789ab', 'VALID: 1 test: 1 valid'],
+    ['0123456789ab', 'VALID: 1 test: 1 valid'],
     [
       'sha256:ffffffffffff',
-      'UNKNOWN: 1 cell: 1 valid; missing: a test of the image sha256:ffffffffffff instead of store:1 (sha256:0123456789abcdef)',
+      'UNKNOWN: 1 test: 1 valid; missing: a test of the image sha256:ffffffffffff instead of store:1 (sha256:0123456789abcdef)',
     ],
   ])('needs a test of the image %s that is to be released', (image, sentence) => {
     const tested = attempt('valid', { image: 'store:1 (sha256:0123456789abcdef)' });
@@ -136,7 +136,7 @@ describe('an expected violation', () => {
 
   it('of another kind comes with the entry that would accept it', () => {
     expect(checked(['stale-read', 'lost-element'], entry)).toMatchObject({
-      note: 'expected was "ticket 123", which does not accept the kind lost-element',
+      note: 'the expected violation "ticket 123" does not cover lost-element',
       entries: [{ ...entry, kind: 'lost-element' }],
     });
   });

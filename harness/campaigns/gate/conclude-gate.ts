@@ -1,5 +1,5 @@
 // The verdict of a gate: violation > harness failure > unknown > valid. The policy can accept a known violation, and never turns
-// anything else into a pass.
+// anything else into a valid result.
 
 import { plural } from '../../../reports/text/safe-text.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
@@ -8,7 +8,7 @@ import { acceptanceOf } from './expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
 import type { Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
 
-/** `missed-limit`: valid, but below a limit of the policy. `expected`: a violation that the policy accepts. */
+/** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: a violation that the policy accepts. */
 export type CellState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
 
 export interface CellOutcome {
@@ -30,9 +30,10 @@ export interface GateVerdict {
   readonly part?: string;
   readonly sentence: string;
   readonly cells: readonly CellOutcome[];
+  readonly policy: Policy;
   /** What the policy requires and the gate did not do. */
   readonly missing: readonly string[];
-  /** What became of the kept findings, a line each. */
+  /** One line for each saved finding. */
   readonly findings: readonly string[];
   /** Observations that do not change the verdict, such as an unexpected pass. */
   readonly notes: readonly string[];
@@ -61,14 +62,15 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const isLacking = missing.length > 0 || isIncomplete(cells, gate);
   const conclusion = conclusionOf(states, gate.ended === 'interrupted', isLacking);
   const absent = cells.filter(({ state }) => state === 'not-run').length;
-  const counts = `${plural(cells.length, gate.isRepetition === true ? 'run' : 'cell')}: ${countsText(cells)}`;
+  const counts = `${plural(cells.length, gate.isRepetition === true ? 'run' : 'test')}: ${countsText(cells)}`;
   const left = absent > 0 && (gate.ended === 'budget' || gate.ended === 'failure');
   const lacking = missing.length === 0 ? '' : `; missing: ${missing.join(', ')}`;
   return {
     conclusion,
     ...(part !== undefined && { part }),
-    sentence: `${words[conclusion]}: ${part === undefined ? '' : `${part}: `}${counts}${left ? ' (left out on purpose)' : ''}${lacking}`,
+    sentence: `${words[conclusion]}: ${part === undefined ? '' : `${part}: `}${counts}${left ? ` (skipped by ${gate.ended === 'budget' ? '--budget' : '--until-failure'})` : ''}${lacking}`,
     cells,
+    policy: gate.policy,
     missing,
     findings: findingLines(cells, today),
     notes: unexpectedPasses(cells, gate.policy, today),
@@ -104,18 +106,23 @@ function missedLimit(
   { leastAvailability, longestRecoveryMs }: Policy,
 ): Pick<CellOutcome, 'state' | 'note'> | undefined {
   if (leastAvailability !== undefined && (availability ?? 0) < leastAvailability) {
-    const answered = `${((availability ?? 0) * 100).toFixed(1)} % of the operations were answered`;
-    return { state: 'missed-limit', note: `${answered}, required are ${leastAvailability * 100} %` };
+    const note = `availability was ${percentText(availability ?? 0)}, below the required ${percentText(leastAvailability)}`;
+    return { state: 'missed-limit', note };
   }
   if (longestRecoveryMs !== undefined && recoveryMs !== undefined && recoveryMs > longestRecoveryMs)
     return {
       state: 'missed-limit',
-      note: `recovery took ${recoveryMs} ms, allowed are ${longestRecoveryMs} ms`,
+      note: `recovery took ${recoveryMs} ms, more than the allowed ${longestRecoveryMs} ms`,
     };
   return undefined;
 }
 
-function isAbout(known: ExpectedViolation, cell: Cell): boolean {
+/** Rounded down, so that a value below a threshold never looks equal to it. */
+export function percentText(share: number): string {
+  return `${Math.floor(share * 1e4 + 1e-6) / 100} %`;
+}
+
+export function isAbout(known: ExpectedViolation, cell: Cell): boolean {
   return (
     (['test', 'workload', 'system', 'environment'] as const).every(
       (name) => known[name] === undefined || known[name] === cell[name],
@@ -137,12 +144,12 @@ function missingNames(
   cells: readonly CellOutcome[],
   namesOf: (cell: Cell) => readonly string[],
 ): readonly string[] {
-  const covered = new Set(
-    cells
-      .filter(({ state }) => state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown')
-      .flatMap(({ cell }) => namesOf(cell)),
-  );
+  const covered = new Set(cells.filter(hasVerdict).flatMap(({ cell }) => namesOf(cell)));
   return required.filter((name) => !covered.has(name)).map((name) => `the required ${what} ${name}`);
+}
+
+export function hasVerdict({ state }: CellOutcome): boolean {
+  return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
 }
 
 /** The Docker images that were tested, with their IDs. */
@@ -150,7 +157,7 @@ export function imagesOf(cells: readonly CellOutcome[]): readonly string[] {
   return [...new Set(cells.flatMap(({ attempt }) => attempt?.image ?? []))];
 }
 
-function missingImage(released: string | undefined, cells: readonly CellOutcome[]): readonly string[] {
+export function missingImage(released: string | undefined, cells: readonly CellOutcome[]): readonly string[] {
   if (released === undefined) return [];
   const tested = imagesOf(cells);
   const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
@@ -170,18 +177,18 @@ function conclusionOf(
 }
 
 const words: Readonly<Record<Conclusion, string>> = {
-  valid: 'PASSED',
-  violation: 'FAILED',
+  valid: 'VALID',
+  violation: 'INVALID',
   unknown: 'UNKNOWN',
   'harness-failure': 'HARNESS FAILURE',
   interrupted: 'INTERRUPTED',
 };
 
 /** The worst first. */
-const stateNames: Readonly<Record<CellState, string>> = {
+export const stateNames: Readonly<Record<CellState, string>> = {
   violation: 'invalid',
-  'missed-limit': 'below a limit',
-  'harness-failure': 'harness failed',
+  'missed-limit': 'missed a threshold',
+  'harness-failure': 'harness failure',
   interrupted: 'interrupted',
   unknown: 'unknown',
   expected: 'invalid as expected',
@@ -191,7 +198,7 @@ const stateNames: Readonly<Record<CellState, string>> = {
 
 const gravity: readonly CellState[] = Object.keys(stateNames) as CellState[];
 
-/** The cells that did not simply pass, the worst first. */
+/** The tests that ran and are not valid, worst first. */
 export function troubledCells(cells: readonly CellOutcome[]): readonly CellOutcome[] {
   return cells
     .filter(({ state }) => state !== 'valid' && state !== 'not-run')

@@ -37,7 +37,7 @@ export function acceptanceOf(
   const others = missing.filter((kind) => kind !== undefined);
   return {
     isAccepted: false,
-    note: `expected was "${entry.reason}", which does not accept the kind ${others.join(', ') || 'of this violation'}`,
+    note: `the expected violation "${entry.reason}" does not cover ${others.join(', ') || 'this kind of violation'}`,
     entries: others.map((kind) => {
       const { reason, until, ...about } = entry;
       return { ...about, kind, reason, until };

@@ -21,12 +21,12 @@ describe('refuseMisshapenGate', () => {
     [{ tests: { a: { workloads: 'register' } } }, "did you mean 'workload'?"],
     [{ tests: { a: { timeLimitMs: '5s' } } }, 'tests.a: timeLimitMs is text; allowed: a number'],
     [{ tests, requiredFaults: ['kil'] }, "requiredFaults: unknown 'kil'; did you mean 'kill'? Allowed: "],
-    [{ tests, leastAvailability: 90 }, 'leastAvailability: 90; allowed: a share from 0 to 1'],
+    [{ tests, leastAvailability: 90 }, 'leastAvailability: 90; it must be a fraction from 0 to 1'],
     [
       { tests, expectedViolations: [{ ...known, until: '2027-02-30' }] },
-      'until is 2027-02-30; allowed: a day',
+      'until is 2027-02-30; it must be a date',
     ],
-    [{ tests, expectedViolations: [{ reason: 'r', until: '2027-02-03' }] }, 'names no cells'],
+    [{ tests, expectedViolations: [{ reason: 'r', until: '2027-02-03' }] }, 'selects no tests'],
   ])('refuses %j', (config, message) => {
     expect(() => refuseMisshapenGate(config as GateConfig)).toThrow(message);
   });

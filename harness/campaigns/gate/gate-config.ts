@@ -84,7 +84,7 @@ export function refuseMisshapenGate(config: GateConfig): void {
   refuseUnknownNames('requiredFaults', config.requiredFaults, faultNames);
   if (leastAvailability !== undefined && !(leastAvailability >= 0 && leastAvailability <= 1))
     throw new UsageError(
-      `leastAvailability: ${leastAvailability}; allowed: a share from 0 to 1, such as 0.9`,
+      `leastAvailability: ${leastAvailability}; it must be a fraction from 0 to 1, such as 0.9`,
     );
   for (const [i, expected] of expectedViolations.entries()) {
     const where = `expectedViolations[${i}]`;
@@ -94,10 +94,13 @@ export function refuseMisshapenGate(config: GateConfig): void {
     refuseUnknownNames(`${where}.test`, test, Object.keys(tests));
     refuseUnknownNames(`${where}.workload`, workload, workloadNames);
     refuseUnknownNames(`${where}.fault`, fault, faultNames);
-    if (!isDay(until)) throw new UsageError(`${where}: until is ${until}; allowed: a day such as 2027-03-31`);
+    if (!isDay(until))
+      throw new UsageError(`${where}: until is ${until}; it must be a date such as 2027-03-31`);
     if (reason === undefined || reason.trim() === '') throw new UsageError(`${where}: reason is missing`);
     if (Object.keys(about).length === 0)
-      throw new UsageError(`${where}: names no cells; allowed: test, workload, system, environment, fault`);
+      throw new UsageError(
+        `${where}: selects no tests; add at least one of test, workload, system, environment, fault`,
+      );
   }
 }
 
@@ -154,6 +157,6 @@ function faultSets(name: string, nemesis: NonNullable<GateTest['nemesis']>): rea
   if (sets.length === 0) return [nemesis.join(',')];
   if (sets.length === nemesis.length) return sets.map((set) => set.join(',') || 'none');
   throw new UsageError(
-    `tests.${name}: nemesis has names and lists; allowed: ['partition', 'kill'], or [['partition'], ['kill']]`,
+    `tests.${name}: nemesis mixes names and lists; use ['partition', 'kill'], or [['partition'], ['kill']]`,
   );
 }

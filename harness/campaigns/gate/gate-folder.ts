@@ -56,7 +56,7 @@ export async function readGate(folder: string): Promise<Gate> {
   const text = await readFile(path, 'utf8').catch(({ code, message }: NodeJS.ErrnoException) => {
     const isNone = code === 'ENOENT';
     throw new UsageError(
-      isNone ? `${folder}: is not the folder of a gate (no ${gateFile})` : `${path}: ${message}`,
+      isNone ? `${folder}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
     );
   });
   const gate = jsonOf(text, path);

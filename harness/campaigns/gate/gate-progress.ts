@@ -3,17 +3,17 @@
 import { plural } from '../../../reports/text/safe-text.ts';
 import { durationText } from '../../plan/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import type { CellOutcome } from './conclude-gate.ts';
+import { type CellOutcome, stateNames } from './conclude-gate.ts';
 import { cellName } from './reports/cell-groups.ts';
 
 export function gateProgress(cells: number, folder: string) {
   const begun = performance.now();
   const line = new StatusLine();
   let finished = 0;
-  line.print(`${plural(cells, 'cell')}; results in ${folder}`);
+  line.print(`${plural(cells, 'test')}; results in ${folder}`);
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
-    line.wait(`${plural(finished, 'cell')} finished, ${durationText(seconds * 1000)}`);
+    line.wait(`${plural(finished, 'test')} finished, ${durationText(seconds * 1000)}`);
   }, 1000);
   return {
     say: (text: string) => line.print(text),
@@ -21,7 +21,7 @@ export function gateProgress(cells: number, folder: string) {
       finished++;
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       line.print(
-        `${String(done).padStart(String(all).length)}/${all}  ${state}: ${cellName(cell)} (${seconds} s)`,
+        `${String(done).padStart(String(all).length)}/${all}  ${stateNames[state]}: ${cellName(cell)} (${seconds} s)`,
       );
     },
     end() {

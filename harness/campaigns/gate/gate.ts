@@ -1,4 +1,4 @@
-// A gate: many runs, called cells, that get one verdict. This is the content of gate.json.
+// A gate: many tests with one verdict. This is the content of gate.json, whose format calls a test of the matrix a cell.
 
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';

@@ -14,5 +14,7 @@ it('finds the configuration of a folder above, and none that came with results',
   expect(findConfig(run)).toBe(join(place, 'faultline.config.json'));
   const sent = join(run, 'nodes', 'faultline.config.mjs');
   await writeFile(sent, '');
-  expect(() => findConfig(join(run, 'nodes'))).toThrow(`${sent}: is in the results ${run}; to use it`);
+  expect(() => findConfig(join(run, 'nodes'))).toThrow(
+    `${sent}: is inside the results directory ${run}; to use it`,
+  );
 });

@@ -33,7 +33,7 @@ export function refuseAmongResults(config: string): void {
   );
   if (folder === undefined) return;
   throw new UsageError(
-    `${config}: is in the results ${folder}; to use it nevertheless, add --config ${config}`,
+    `${config}: is inside the results directory ${folder}; to use it anyway, add --config ${config}`,
   );
 }
 
@@ -47,7 +47,8 @@ export function foldersFrom(start: string): readonly string[] {
 export async function loadConfig(path: string): Promise<GateConfig> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (found === undefined) throw new UsageError(`--config: ${path} does not exist`);
-  if (found.isDirectory()) throw new UsageError(`--config: ${path} is a folder; name the file in it`);
+  if (found.isDirectory())
+    throw new UsageError(`--config: ${path} is a directory; pass the configuration file`);
   const config = path.endsWith('.json')
     ? jsonOf(await readFile(path, 'utf8'), path)
     : await defaultExportOf(path, '--config');

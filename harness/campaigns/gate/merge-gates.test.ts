@@ -26,21 +26,21 @@ function verdictOf(...gates: readonly (readonly [string, Gate])[]): string {
 
 describe('mergedGate', () => {
   it('joins the results of all shards', () => {
-    expect(verdictOf(shard(1, ['a', 'c']), shard(2, ['b']))).toBe('PASSED: 3 cells: 3 valid');
+    expect(verdictOf(shard(1, ['a', 'c']), shard(2, ['b']))).toBe('VALID: 3 tests: 3 valid');
   });
 
   it('is no pass if a shard is missing, also if the others had a budget', () => {
     const budget = { ended: 'budget' } as const;
-    expect(verdictOf(shard(1, ['a'], budget))).toBe('UNKNOWN: 3 cells: 1 valid, 2 not run');
+    expect(verdictOf(shard(1, ['a'], budget))).toBe('UNKNOWN: 3 tests: 1 valid, 2 not run');
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(
-      /^PASSED: .* \(left out on purpose\)$/,
+      /^VALID: .* \(skipped by --budget\)$/,
     );
   });
 
   it('refuses gates with other cells', () => {
     const other = gateOf([[cell('x'), undefined]]);
     expect(() => mergedGate([shard(1, []), ['other', other]])).toThrow(
-      'merge: other has other cells or requirements than shard-1',
+      'merge: other has different tests or requirements than shard-1',
     );
   });
 });

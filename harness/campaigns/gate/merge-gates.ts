@@ -14,9 +14,9 @@ const deepest = 5;
 /** The folders with a gate in or below `path`. Throws UsageError if there is none. */
 export async function gateFolders(path: string): Promise<readonly string[]> {
   if ((await stat(path).catch(() => undefined))?.isDirectory() !== true)
-    throw new UsageError(`merge ${path}: is not a folder`);
+    throw new UsageError(`merge ${path}: is not a directory`);
   const found = await search(path, deepest);
-  if (found.length === 0) throw new UsageError(`merge ${path}: no gate is there (no ${gateFile})`);
+  if (found.length === 0) throw new UsageError(`merge ${path}: contains no gate results (no ${gateFile})`);
   return found;
 }
 
@@ -40,13 +40,13 @@ export async function readGates(folders: readonly string[]): Promise<readonly (r
 /** Throws UsageError if they are not parts of the same gate. */
 export function mergedGate(gates: readonly (readonly [folder: string, gate: Gate])[]): Gate {
   const [first, ...others] = gates;
-  if (first === undefined) throw new UsageError('merge: no gate is given');
+  if (first === undefined) throw new UsageError('merge: no gate directory was given');
   const [firstFolder, { cells, policy }] = first;
   const plan = JSON.stringify([cells, policy]);
   for (const [folder, gate] of others) {
     if (JSON.stringify([gate.cells, gate.policy]) !== plan)
       throw new UsageError(
-        `merge: ${folder} has other cells or requirements than ${firstFolder}; merge the shards of one gate`,
+        `merge: ${folder} has different tests or requirements than ${firstFolder}; merge the shards of one gate`,
       );
   }
   const results: Record<string, Gate['results'][string]> = {};

@@ -72,8 +72,7 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
   const wish = `upgrade:${everyPair}`;
   if (!faults.some((fault) => fault.trim() === wish)) return [combination];
   const file = String(flags['system'] ?? '');
-  if (!isSystemFile(file))
-    throw new UsageError(`--nemesis: ${wish} needs the file of a store: --system FILE`);
+  if (!isSystemFile(file)) throw new UsageError(`--nemesis: ${wish} needs an adapter: --system FILE`);
   return versionPairs(await systemFromFile(file, String(flags['env'] ?? 'local'))).map(({ from, to }) => {
     const named = faults.map((fault) => (fault.trim() === wish ? `upgrade:${from}..${to}` : fault));
     return { ...combination, flags: { ...flags, nemesis: named.join(',') } };

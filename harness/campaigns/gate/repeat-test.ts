@@ -41,7 +41,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
   };
   const status = new StatusLine();
   status.print(`${runs} runs in ${folder}`);
-  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const verdict = await runGate(gate, folder, {
     budgetMs: Number.POSITIVE_INFINITY,
     retries: 0,

@@ -6,11 +6,11 @@ import { repetitionSummary, seedOfRound } from './repeated-test.ts';
 const violation = (shape: string) => attempt('violation', { violations: [{ shape, sentence: '' }] });
 
 it.each([
-  [[], 'No violation in 0 runs (1 not run)'],
-  [[attempt('valid'), attempt('valid')], 'No violation in 2 runs (1 not run)'],
+  [[], 'Valid in 0 of 0 runs (1 not run)'],
+  [[attempt('valid'), attempt('valid')], 'Valid in 2 of 2 runs (1 not run)'],
   [
     [violation('lost-write'), violation('stale-read'), attempt('harness-failure'), violation('stale-read')],
-    'Violation in 3 of 4 runs: stale read 2, lost write 1 (1 with a failure of the harness, 1 not run)',
+    'Invalid in 3 of 4 runs: stale read 2, lost write 1 (1 with a harness failure, 1 not run)',
   ],
 ])('the violations of repeated runs are counted by kind (%#)', (attempts, expected) => {
   const gate = gateOf([...attempts, undefined].map((each, i) => [cell(`run-${i}`), each]));

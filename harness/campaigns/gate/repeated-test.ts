@@ -33,7 +33,7 @@ export function seedOfRound(
   return isChosen && !traitsOf(environment).isDeterministic ? seed : seed + round;
 }
 
-/** `Violation in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */
+/** `Invalid in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */
 export function repetitionSummary(cells: readonly CellOutcome[]): string {
   const ran = cells.filter(({ state }) => state !== 'not-run');
   const kinds = new Map<string, number>();
@@ -46,15 +46,15 @@ export function repetitionSummary(cells: readonly CellOutcome[]): string {
   const found = counts.reduce((sum, [, count]) => sum + count, 0);
   const others = troubledCells(ran).filter(({ state }) => state !== 'violation');
   const unclear = [
-    ...countOf(others, 'harness-failure', 'with a failure of the harness'),
+    ...countOf(others, 'harness-failure', 'with a harness failure'),
     ...countOf(others, 'unknown', 'unknown'),
     ...countOf(cells, 'not-run', 'not run'),
   ];
   const runs = plural(ran.length, 'run');
   const words =
     found === 0
-      ? `No violation in ${runs}`
-      : `Violation in ${found} of ${runs}: ${counts.map(([kind, count]) => `${kind} ${count}`).join(', ')}`;
+      ? `Valid in ${ran.filter(({ state }) => state === 'valid').length} of ${runs}`
+      : `Invalid in ${found} of ${runs}: ${counts.map(([kind, count]) => `${kind} ${count}`).join(', ')}`;
   return unclear.length === 0 ? words : `${words} (${unclear.join(', ')})`;
 }
 

@@ -17,7 +17,7 @@ export function comparisonPage(comparison: Comparison, scorecards: readonly Scor
   return promisesPage({
     look: { mark: 'dash', word: 'compared', tone: 'info' },
     title: `Compared: ${systems.join(', ')}`,
-    eyebrow: 'scorecards side by side',
+    eyebrow: 'scorecard comparison',
     facts: factList(
       scorecards.map(({ setting, startedAt }, i) => [
         systems[i] ?? '',
@@ -25,7 +25,7 @@ export function comparisonPage(comparison: Comparison, scorecards: readonly Scor
       ]),
     ),
     sections: [
-      { id: 'promises', title: 'Promises', body: () => promiseTable(comparison) },
+      { id: 'promises', title: 'Guarantees', body: () => promiseTable(comparison) },
       ...rows.map((row) => ({
         id: row.name,
         title: row.title,
@@ -33,14 +33,14 @@ export function comparisonPage(comparison: Comparison, scorecards: readonly Scor
       })),
     ],
     footer:
-      'Values are medians. In brackets is the range in which another run of the same system on the same machine is expected to find the median. Systems are different where these ranges do not overlap.',
+      'Values are medians, with a prediction interval in parentheses: the range expected for the median of another run on the same machine. Systems differ where the intervals do not overlap.',
   });
 }
 
 function promiseTable({ systems, rows, note }: Comparison): Html {
   return html`${note === undefined ? undefined : html`<p class="note">${note}</p>`}${table(
-    'Promises by system',
-    ['Promise', ...systems, differencesTitle].map((title) => ({ title })),
+    'Guarantees by system',
+    ['Guarantee', ...systems, differencesTitle].map((title) => ({ title })),
     rows.flatMap((row) => [
       [
         html`<a href="#${row.name}">${row.title}</a>${row.measured === undefined ? undefined : html`<br><small class="quiet">${row.measured}</small>`}`,

@@ -27,11 +27,7 @@ export function comparisonText({ systems, rows, note }: Comparison): string {
   const hasBetter = rows.some(({ cells }) =>
     cells.some(({ figures }) => figures.some((each) => each.isBetter)),
   );
-  return [
-    ...texts,
-    ...(hasBetter ? ['* better, by more than two runs of one system differ'] : []),
-    note ?? [],
-  ]
+  return [...texts, ...(hasBetter ? ['* better by more than run-to-run variation'] : []), note ?? []]
     .flat()
     .join('\n');
 }

@@ -27,11 +27,11 @@ it('has a row for each promise, and says where systems differ beyond the spread'
   expect(comparisonText(comparison)).toBe(
     `
            register                  mine.mjs             etcd                      different
-Safe       held                      not shown            not shown
-Available  held                      held                 held
-  Time (in ms or s, less is better)
+Safe       met                       unknown              unknown
+Available  met                       met                  met
+  Time (in ms or s, lower is better)
   kill     300 ms (174 to 516 ms) *  2 s (1.2 to 3.33 s)  290 ms (145 to 582 ms) *  columns 1 and 2, 2 and 3
-* better, by more than two runs of one system differ`.slice(1),
+* better by more than run-to-run variation`.slice(1),
   );
   expect(comparison.rows[1]?.plot?.groups.map(({ label }) => label)).toEqual([
     'kill: register',

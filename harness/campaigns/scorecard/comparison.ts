@@ -84,7 +84,7 @@ const units: Readonly<Record<Unit, string>> = {
 
 /** `Time until 90 % of the healthy rate, by round (in ms or s, less is better)`. */
 function measuredText(plot: Plot): string {
-  return `${plot.title} (${units[plot.unit]}, ${isLessBetter(plot) ? 'less' : 'more'} is better)`;
+  return `${plot.title} (${units[plot.unit]}, ${isLessBetter(plot) ? 'lower' : 'higher'} is better)`;
 }
 
 /** Ratios with an upper bound are those of something that should not grow. */
@@ -95,7 +95,7 @@ function isLessBetter({ unit, limit }: Plot): boolean {
 /** `plots`: those of all systems, if the figures can be compared with theirs. */
 function cellOf(row: Row | undefined, isSimulated: boolean, plots: Plots = []): ComparedCell {
   if (row === undefined)
-    return { standing: 'not-shown', sentence: 'this scorecard has no such promise', figures: [] };
+    return { standing: 'not-shown', sentence: 'this scorecard does not cover this guarantee', figures: [] };
   const { standing, sentence, plot } = row;
   const { unit = 'ms' } = plot ?? {};
   const groups = plot?.groups.filter(({ values }) => values.length > 0) ?? [];

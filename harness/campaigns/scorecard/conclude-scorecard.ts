@@ -6,16 +6,16 @@ import { promises } from './promises/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 
 export const standingWords: Readonly<Record<Standing, string>> = {
-  held: 'held',
-  broken: 'broken',
-  'not-shown': 'not shown',
+  held: 'met',
+  broken: 'not met',
+  'not-shown': 'unknown',
 };
 
-/** `register: 4 promises held, 1 promise not shown`. */
+/** `register: 4 guarantees met, 1 guarantee unknown`. */
 export function summaryOf({ rows, setting }: Scorecard): string {
   const counts = (Object.keys(standingWords) as Standing[]).flatMap((standing) => {
     const count = rows.filter((row) => row.standing === standing).length;
-    return count === 0 ? [] : [`${plural(count, 'promise')} ${standingWords[standing]}`];
+    return count === 0 ? [] : [`${plural(count, 'guarantee')} ${standingWords[standing]}`];
   });
   const mutant = setting.mutant === undefined ? '' : ` [mutant ${setting.mutant}]`;
   return `${setting.system}${mutant}: ${counts.join(', ')}`;

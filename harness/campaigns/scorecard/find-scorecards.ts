@@ -23,8 +23,8 @@ export async function findScorecard(wanted: string, out: string): Promise<Scorec
   }
   throw new UsageError(
     isFolder
-      ? `${wanted}: the folder has no scorecard.json`
-      : `${wanted}: no such folder, and no scorecard of this system in ${root}; make one with: faultline scorecard --system ${wanted}`,
+      ? `${wanted}: the directory has no scorecard.json`
+      : `${wanted}: no such directory, and no scorecard of this system in ${root}; create one with: faultline scorecard --system ${wanted}`,
   );
 }
 

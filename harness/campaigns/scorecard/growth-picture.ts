@@ -7,7 +7,7 @@ import { valueText } from './measured-values.ts';
 import { lawText, rateBy } from './scalability-law.ts';
 import type { Plot } from './scorecard.ts';
 
-const title = 'Rate by number of clients';
+const title = 'Throughput by number of clients';
 const [left, top, bottom] = [74, 10, 250];
 
 export function growthPicture(growth: NonNullable<Plot['growth']>): Html {

@@ -124,11 +124,11 @@ function conclusionOf(
     );
   const isUnharmed = plan.mutant !== undefined && result.validity === 'valid';
   if (isUnharmed)
-    return { conclusion: 'valid', sentence: 'no violation: the planted bug has no effect here' };
+    return { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' };
   if (!lacksOnlyTheOutage) return { conclusion, sentence };
   return {
     conclusion: 'valid',
-    sentence: 'no violation; as planned, nothing succeeded while too few nodes were up',
+    sentence: 'as expected, no operation succeeded without a quorum',
   };
 }
 

@@ -67,7 +67,7 @@ function rowOf(
   const missing = experiments.length - results.length;
   const assessment = assess(results);
   if (missing === 0 || assessment.standing === 'broken') return { name, title, ...assessment, results };
-  const sentence = `${missing} of ${experiments.length} experiments were not made`;
+  const sentence = `${missing} of ${experiments.length} experiments were not run`;
   return { name, title, standing: 'not-shown', sentence, results };
 }
 
@@ -83,7 +83,7 @@ export function readScorecard(folder: string): Scorecard {
   try {
     read = JSON.parse(readFileSync(path, 'utf8')) as Partial<Scorecard>;
   } catch (error) {
-    throw new UsageError(`${path}: is no scorecard (${(error as Error).message})`);
+    throw new UsageError(`${path}: is not a scorecard (${(error as Error).message})`);
   }
   if (read.format !== scorecardFormat || !Array.isArray(read.rows))
     throw new UsageError(`${path}: is not a scorecard of this version of Faultline`);

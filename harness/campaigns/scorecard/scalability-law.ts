@@ -58,8 +58,8 @@ export function lawText(law: ScalabilityLaw): string {
   const agreement =
     law.coherency === 0
       ? 'clients do not slow each other beyond that (coherency 0)'
-      : `each further client slows each other one by ${share(law.coherency)} (coherency), so the fitted curve is highest at ${Math.round(bestClients(law))} clients`;
-  return `By the universal scalability law ${share(law.contention)} of the work waits for other work (contention), and ${agreement}`;
+      : `each additional client slows every other one by ${share(law.coherency)} (coherency), so the fitted curve peaks at ${Math.round(bestClients(law))} clients`;
+  return `By the Universal Scalability Law, ${share(law.contention)} of the work waits for other work (contention), and ${agreement}`;
 }
 
 interface Equation {

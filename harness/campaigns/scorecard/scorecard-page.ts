@@ -1,4 +1,4 @@
-// report.html of a scorecard: the promises with their results, and for each the measured values and its runs. It has no script and
+// report.html of a scorecard: the guarantees with their results, and for each the measured values and its runs. It has no script and
 // makes no requests.
 
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
@@ -29,7 +29,7 @@ export function scorecardPage(scorecard: Scorecard): string {
     eyebrow: `scorecard · ${momentOfDay(scorecard.startedAt)}`,
     facts: facts(scorecard),
     sections: [
-      { id: 'promises', title: 'Promises', body: () => promiseTable(rows) },
+      { id: 'promises', title: 'Guarantees', body: () => promiseTable(rows) },
       ...rows.map((row) => ({
         id: row.name,
         title: row.title,
@@ -37,8 +37,7 @@ export function scorecardPage(scorecard: Scorecard): string {
       })),
       { id: 'runs', title: 'Runs', body: () => runTable(rows) },
     ],
-    footer:
-      'The links lead to the reports of the runs, in folders beside this file; scorecard.json has all values.',
+    footer: 'The linked reports are in directories next to this file; scorecard.json has all values.',
   });
 }
 
@@ -74,13 +73,13 @@ function facts(scorecard: Scorecard): Html {
     ...(nodes === undefined ? [] : [['Nodes', String(nodes)] as const]),
     ['Runs', new Set(scorecard.rows.flatMap(({ results }) => results.map(({ name }) => name))).size],
   ])}
-${leftOut.length === 0 ? undefined : html`<p class="quiet">Short form. Left out: ${leftOut.join('; ')}.</p>`}`;
+${leftOut.length === 0 ? undefined : html`<p class="quiet">Skipped by --short: ${leftOut.join('; ')}.</p>`}`;
 }
 
 function promiseTable(rows: readonly Row[]): Html {
   const promises = table(
-    'Promises and whether they were held',
-    [{ title: 'Promise' }, { title: 'Result' }, { title: 'What was seen' }],
+    'Guarantees and whether they were met',
+    [{ title: 'Guarantee' }, { title: 'Result' }, { title: 'Evidence' }],
     rows.map((row) => [
       hasValues(row) ? html`<a href="#${row.name}">${row.title}</a>` : row.title,
       badge(standingLooks[row.standing]),
@@ -102,7 +101,7 @@ function measuredValues(row: Row, isSimulated: boolean): Html | undefined {
 ${valuesPicture(plot, isSimulated)}`;
 }
 
-/** Each run once, although several promises may be checked by it. Those that show a problem come first. */
+/** Each run once, although several guarantees may be checked by it. Those that show a problem come first. */
 function runTable(rows: readonly Row[]): Html | undefined {
   const results = [
     ...new Map(rows.flatMap((row) => row.results).map((result) => [result.name, result])).values(),
@@ -124,10 +123,9 @@ function runTable(rows: readonly Row[]): Html | undefined {
   );
 }
 
-/** A run without a violation may be undecided in its own report, where a planned outage left nothing to check. */
+/** A valid experiment may be unknown in its own report, if a planned outage left nothing to check. Its sentence says so. */
 function runLook(conclusion: ExperimentResult['conclusion']): Look {
-  if (conclusion === 'refused') return { mark: 'dash', word: 'not possible', tone: 'plain' };
-  return conclusion === 'valid'
-    ? { mark: 'dash', word: 'no violation', tone: 'plain' }
-    : conclusionLooks[conclusion];
+  if (conclusion === 'refused') return { mark: 'dash', word: 'not supported', tone: 'plain' };
+  const look = conclusionLooks[conclusion];
+  return { ...look, word: look.word.toLowerCase() };
 }

@@ -22,14 +22,14 @@ const axisWidth = 340;
 const characterWidth = 6.4;
 
 /** Once on a page. */
-export const valuesLegend = html`<p class="quiet">In the pictures below, a dot is a round, the line the median, and the bar the range in which another run is expected to find the median.</p>`;
+export const valuesLegend = html`<p class="quiet">In the charts below, each dot is one round, the line is the median, and the bar is the range expected for the median of another run.</p>`;
 
 export function valuesPicture(plot: Plot, isSimulated: boolean): Html | undefined {
   const { title, unit, limit, groups } = plot;
   if (groups.every(({ values }) => values.length === 0)) return undefined;
   return html`<h3>${title}</h3>
 ${forEachScreen((isNarrow) => drawn(plot, isNarrow, isSimulated))}
-${limit === undefined ? undefined : html`<p class="quiet">The dashed line is the bound of ${limit}.</p>`}
+${limit === undefined ? undefined : html`<p class="quiet">The dashed line is the threshold of ${limit}.</p>`}
 ${folded(
   'As a table',
   table(
@@ -40,7 +40,7 @@ ${folded(
         title: name,
         numeric: true as const,
       })),
-      { title: 'Another run' },
+      { title: 'Prediction interval' },
     ],
     groups.map(({ label, values }) => [
       label,

@@ -16,7 +16,7 @@ export interface Measure {
 
 export const measures: readonly Measure[] = [
   {
-    title: 'Operations without an answer',
+    title: 'Unanswered operations',
     of: ({ availability: { answered } }) => (answered === undefined ? undefined : 1 - answered),
     text: (share) => shareText(share, 1),
     spread: { scatter: 0.5, betweenRuns: 0.2, smallest: 0.02 },
@@ -34,7 +34,7 @@ export const measures: readonly Measure[] = [
     spread: { scatter: 0.15, betweenRuns: 0.15, smallest: 0.1 },
   },
   {
-    title: '99th percentile of latency',
+    title: 'p99 latency',
     of: ({ latencyMs }) => latencyMs?.p99,
     text: msText,
     spread: { scatter: 0.4, betweenRuns: 0.2, smallest: 1 },

@@ -33,7 +33,7 @@ export function trendPage({ workloads, workload, trends, older }: TrendPageInput
 </form>
 ${compared.length === 0 ? html`<section><p>A trend needs runs of the same test on two commits or versions. ${workload === '' ? 'There are no runs yet.' : ''}</p></section>` : undefined}
 ${compared.slice(0, shownTrends).map(trendSection)}
-<p class="quiet">Runs are of one trend if workload, system, environment, faults, nodes, clients and rate are the same. A change is marked where the median is outside of what another run of the version before would be expected to measure.${single === 0 ? '' : ` ${plural(single, 'other test')} ran on one version only.`}${compared.length > shownTrends ? ` ${compared.length - shownTrends} older trends are not shown.` : ''}${older === 0 ? '' : ` ${countText(older)} older runs are not counted.`}</p>`;
+<p class="quiet">Runs form a trend if they share workload, system, environment, faults, nodes, clients and rate. A change is marked when the median falls outside the range expected from the previous version.${single === 0 ? '' : ` ${plural(single, 'other test')} ran on one version only.`}${compared.length > shownTrends ? ` ${compared.length - shownTrends} older trends are not shown.` : ''}${older === 0 ? '' : ` ${countText(older)} older runs are not counted.`}</p>`;
   return browsePage({ title: 'Trends', body });
 }
 

@@ -58,9 +58,9 @@ it('names the version that brought a violation, and the one that ended it', () =
   ).toEqual([
     ['aaa'],
     ['bbb'],
-    ['ccc', 'violation in 1 of 2 runs: lost write on key k1'],
+    ['ccc', 'invalid in 1 of 2 runs: lost write on key k1'],
     ['ddd'],
-    ['eee', 'no violation any more in 1 run'],
+    ['eee', 'no longer invalid in 1 run'],
   ]);
 });
 

@@ -50,7 +50,7 @@ function testText({ workload, system, mutant, environment, faults, plan }: Teste
     faults.length === 0 ? 'no faults' : faults.toSorted().join(' + '),
     plural(plan.nodes.length, 'node'),
     plural(plan.concurrency, 'client'),
-    `${plan.rate} operations a second`,
+    `${plan.rate} operations per second`,
   ].join(', ');
 }
 
@@ -98,8 +98,8 @@ function verdictChanges(versions: readonly Runs[]): Changes {
     const tried = plural(runs.length, 'run');
     const text =
       first === undefined
-        ? `no violation any more in ${tried}`
-        : `violation in ${failed.length} of ${tried}: ${sentenceParts(first.sentence).claim}`;
+        ? `no longer invalid in ${tried}`
+        : `invalid in ${failed.length} of ${tried}: ${sentenceParts(first.sentence).claim}`;
     return { isBetter: before.isValid, text, since: earlier.since };
   });
 }

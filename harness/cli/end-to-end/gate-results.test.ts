@@ -24,7 +24,7 @@ it('a failed gate stands for its first failing run', { timeout: 300_000 }, async
   expect(await opened()).toMatch(/gate\/[^/]+\/register-register-stale-[^/]+\/[^/]+\/report\.html$/);
   const explained = await place.start('explain');
   expect(explained.stdout).toMatch(/^INVALID: stale read/);
-  expect(explained.stderr).toContain('Gate: FAILED: 2 cells: 1 invalid, 1 valid');
+  expect(explained.stderr).toContain('Gate: INVALID: 2 tests: 1 invalid, 1 valid');
 
   const [gate, run] = JSON.parse((await place.start('runs', '--json')).stdout);
   expect(gate).toMatchObject({ kind: 'gate', conclusion: 'violation', system: 'register,register-stale' });
@@ -34,7 +34,7 @@ it('a failed gate stands for its first failing run', { timeout: 300_000 }, async
   const page = async (path: string) =>
     (await fetch(`http://127.0.0.1:${(server.address() as { port: number }).port}${path}`)).text();
   expect(await page('/?system=register-stale')).toContain(`href="/runs/${gate.id}/report.html"`);
-  expect(await page(`/runs/${gate.id}/report.html`)).toContain('2 cells');
+  expect(await page(`/runs/${gate.id}/report.html`)).toContain('2 tests');
 
   expect((await place.start('keep', '--name', 'stale', '--tries', '5')).stdout).toMatch(/^Kept as /);
   const planned = async (...flags: string[]) =>
@@ -55,7 +55,7 @@ it('a gate that fails although its runs are valid is never explained as valid', 
   expect(await readFile(await opened(), 'utf8')).toContain('the required fault kill');
   const { exitCode, stderr } = await place.start('explain');
   expect(stderr).toContain(
-    'no single run explains this gate (UNKNOWN: 1 cell: 1 valid; missing: the required',
+    'no single run explains this gate (UNKNOWN: 1 test: 1 valid; missing: the required',
   );
   expect(exitCode).toBe(exitCodes.usage);
 });

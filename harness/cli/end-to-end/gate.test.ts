@@ -35,7 +35,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     await writeFile(join(place.path, 'faultline.config.json'), JSON.stringify({ tests }));
     const env = { GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: join(place.path, 'step.md') };
     const { exitCode, stdout, stderr } = await place.startWith(env, 'gate', '-j', '2', '--out', 'all');
-    expect(stdout).toContain('FAILED: 4 cells: 1 invalid, 1 harness failed, 1 unknown, 1 valid');
+    expect(stdout).toContain('INVALID: 4 tests: 1 invalid, 1 harness failure, 1 unknown, 1 valid');
     expect(exitCode).toBe(exitCodes.violation);
     expect(stderr.match(/^::error title=fails/gm)).toHaveLength(1);
     expect(stderr.match(/^::warning title=/gm)).toHaveLength(2);
@@ -70,16 +70,16 @@ describe('a gate', { timeout: 300_000 }, () => {
     });
     running.kill('SIGINT');
     const { exitCode, stdout } = await running;
-    expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 cells: .*not run$/m);
+    expect(stdout).toMatch(/^INTERRUPTED: part 1 of 2: 3 tests: .*not run$/m);
     expect(exitCode).toBe(exitCodes.interrupted);
     const resumed = await place.start('gate', '--resume', '--out', 'one');
-    expect(resumed.stdout).toMatch(/ 3 cells: /);
+    expect(resumed.stdout).toMatch(/ 3 tests: /);
     expect(resumed.stderr).not.toMatch(/^1\/3/m);
     await place.start('gate', ...flags, '--shard', '2/2', '--out', 'two');
     const alone = await place.start('merge', 'two', '--out', 'merged');
-    expect(alone.stdout).toMatch(/^UNKNOWN: 5 cells: .*3 not run$/m);
+    expect(alone.stdout).toMatch(/^UNKNOWN: 5 tests: .*3 not run$/m);
     const merged = await place.start('merge', 'one', 'two', '--out', 'merged');
-    expect(merged.stdout).toMatch(/ 5 cells: /);
+    expect(merged.stdout).toMatch(/ 5 tests: /);
     expect(merged.stdout).not.toContain('not run');
     const { results } = JSON.parse(await latest('merged', 'gate.json')) as Gate;
     for (const { attempts } of Object.values(results)) {
@@ -111,7 +111,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     // The real cells would take a minute.
     const quick = `${command} --env sim --seeds 1 --time-limit 3s`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
-    expect(stdout).toMatch(/^[A-Z]+: 1 cell: 1 (valid|unknown)/m);
+    expect(stdout).toMatch(/^[A-Z]+: 1 test: 1 (valid|unknown)/m);
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
     const [, kept = ''] = /path: \|\s+(\S+)/.exec(workflow) ?? [];
     expect(await realpath(join(project, kept, 'latest/report.html'))).toContain(project);

@@ -33,14 +33,14 @@ it('a violation is explained, kept, and tried by the gate until it is gone', {
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: it failed at try \d of 4/);
   const failing = await place.start(...gate, '--jobs', '1');
-  expect(failing.stdout).toMatch(/^old-leader: still fails, in 1 of \d$/m);
+  expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');
   const text = await readFile(file, 'utf8');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
-  expect(passing.stdout).toMatch(/^old-leader: failed until \d+ \w+, passes 4 of 4 now$/m);
+  expect(passing.stdout).toMatch(/^old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs$/m);
   expect(passing.exitCode).toBe(exitCodes.valid);
 });
 

@@ -14,22 +14,25 @@ it('a finding that fails no more is a pass', () => {
   const valid = attempt('valid');
   expect(concluded([valid, valid])).toMatchObject({
     conclusion: 'valid',
-    findings: ['lost-write: failed until 12 March, passes 2 of 2 now'],
+    findings: ['lost-write: last invalid on 12 March, now valid in 2 of 2 runs'],
   });
   expect(concluded([valid], '2028-01-01').findings).toEqual([
-    'lost-write: failed until 12 March 2027, passes 1 of 1 now',
+    'lost-write: last invalid on 12 March 2027, now valid in 1 of 1 run',
   ]);
 });
 
 it('one failure decides, and the tries after it are left out', () => {
   const failed = concluded([attempt('valid'), attempt('violation'), undefined, undefined]);
-  expect(failed).toMatchObject({ conclusion: 'violation', findings: ['lost-write: still fails, in 1 of 2'] });
+  expect(failed).toMatchObject({
+    conclusion: 'violation',
+    findings: ['lost-write: still invalid in 1 of 2 runs'],
+  });
   expect(failed.cells).toHaveLength(2);
 });
 
 it('a try without a verdict is no pass', () => {
   expect(concluded([attempt('valid'), attempt('unknown')])).toMatchObject({
     conclusion: 'unknown',
-    findings: ['lost-write: failed until 12 March, passes 1 of 2 now'],
+    findings: ['lost-write: last invalid on 12 March, now valid in 1 of 2 runs'],
   });
 });

@@ -1,5 +1,6 @@
-// What became of the kept findings, a line each: "lost-write: failed until 12 March, passes 20 of 20 now".
+// One line for each saved finding: "lost-write: last invalid on 12 March, now valid in 20 of 20 runs".
 
+import { plural } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { Cell } from '../gate.ts';
 
@@ -14,9 +15,9 @@ export function findingLines(cells: readonly TriedCell[], today: string): readon
     const passed = ran.filter(({ state }) => state === 'valid').length;
     const failed = ran.filter(({ state }) => state === 'violation' || state === 'expected').length;
     if (name === undefined || ran.length === 0) return [];
-    if (failed > 0) return [`${name}: still fails, in ${failed} of ${ran.length}`];
+    if (failed > 0) return [`${name}: still invalid in ${failed} of ${plural(ran.length, 'run')}`];
     const since = dayText(tried[0]?.cell.finding?.failedOn ?? today, today);
-    return [`${name}: failed until ${since}, passes ${passed} of ${tried.length} now`];
+    return [`${name}: last invalid on ${since}, now valid in ${passed} of ${plural(tried.length, 'run')}`];
   });
 }
 

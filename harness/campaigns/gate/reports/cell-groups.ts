@@ -46,7 +46,7 @@ export function explanationOf({ attempt, state, note, retries }: CellOutcome): r
     attempt?.sentence ?? state,
     ...(note === undefined ? [] : [note]),
     ...(attempt?.advice === undefined ? [] : [`To get a verdict: ${attempt.advice}`]),
-    ...(retries === 0 ? [] : [`${plural(retries, 'earlier attempt')} ended in a failure of the harness.`]),
+    ...(retries === 0 ? [] : [`${plural(retries, 'earlier attempt')} ended in a harness failure.`]),
   ];
 }
 

@@ -40,7 +40,7 @@ function troubleOf(checked: CellOutcome, ended: Gate['ended']): RunCase['trouble
   if (state === 'valid') return undefined;
   if (attempt === undefined) {
     const isOnPurpose = ended === 'budget' || ended === 'failure';
-    const message = isOnPurpose ? 'left out: the gate ended before this cell' : 'not run';
+    const message = isOnPurpose ? 'skipped: the gate ended before this test' : 'not run';
     return { kind: isOnPurpose ? 'skipped' : 'error', message, text: message };
   }
   const text = [

@@ -1,12 +1,13 @@
-// report.html of a gate: the verdict, a table of all cells with links to the reports of their runs, and what did not pass. It makes no
-// requests.
+// report.html of a gate: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
 
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
-import { badge, conclusionLooks, icon, type Look } from '../../../../reports/html/icons.ts';
+import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
 import { summaryPage } from '../../../../reports/html/page.ts';
 import { renderSection } from '../../../../reports/html/section.ts';
-import { factList, pairs, table } from '../../../../reports/html/table.ts';
-import { wordsOf } from '../../../../reports/text/evidence-text.ts';
+import { factList, table } from '../../../../reports/html/table.ts';
+import { verdictHeading } from '../../../../reports/html/verdict-heading.ts';
+import { asSentence } from '../../../../reports/model/describe-violation.ts';
+import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { durationText } from '../../../plan/duration.ts';
@@ -19,18 +20,21 @@ import {
 } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
+import { type Requirement, requirementsOf } from '../requirements.ts';
 import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
 
 const cellStyle = `.cells{display:flex;flex-wrap:wrap;gap:6px}
 .cells a{text-decoration:none}
 .cells a:hover{text-decoration:underline}
+.test+.test{border-top:1px solid var(--border);margin-top:18px}
+.test h3{margin-top:14px}
 `;
 
 const looks: Readonly<Record<CellState, Look>> = {
   valid: { mark: 'tick', word: 'valid', tone: 'good' },
-  violation: { mark: 'cross', word: 'violation', tone: 'bad' },
-  'missed-limit': { mark: 'cross', word: 'below a limit', tone: 'bad' },
-  expected: { mark: 'tick', word: 'expected violation', tone: 'plain' },
+  violation: { mark: 'cross', word: 'invalid', tone: 'bad' },
+  'missed-limit': { mark: 'cross', word: 'missed a threshold', tone: 'bad' },
+  expected: { mark: 'tick', word: 'invalid as expected', tone: 'plain' },
   unknown: { mark: 'question', word: 'unknown', tone: 'info' },
   'harness-failure': { mark: 'warning', word: 'harness failure', tone: 'info' },
   interrupted: { mark: 'stop', word: 'interrupted', tone: 'info' },
@@ -39,15 +43,21 @@ const looks: Readonly<Record<CellState, Look>> = {
 
 export function gatePage(gate: Gate, verdict: GateVerdict): string {
   const { cells, conclusion, sentence } = verdict;
-  const troubled = troubledCells(cells);
+  const failures = troubledCells(cells).filter(({ state }) => state !== 'expected');
+  const expected = cells.filter(({ state }) => state === 'expected');
   const sections = [
-    { id: 'cells', title: unitsOf(gate), body: () => cellTable(cells) },
     {
-      id: 'trouble',
-      title: 'What did not pass',
-      body: () => (troubled.length === 0 ? undefined : html`${troubled.map(troubleOf)}`),
+      id: 'failures',
+      title: 'Failures',
+      body: () => (failures.length === 0 ? undefined : html`${failures.map(testDetails)}`),
     },
-    { id: 'policy', title: 'Requirements', body: () => policyTable(gate) },
+    { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, cells) },
+    {
+      id: 'expected',
+      title: 'Expected violations',
+      body: () => (expected.length === 0 ? undefined : html`${expected.map(testDetails)}`),
+    },
+    { id: 'tests', title: `All ${unitsOf(gate).toLowerCase()}`, body: () => cellTable(cells) },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
     title: sentence,
@@ -55,7 +65,7 @@ export function gatePage(gate: Gate, verdict: GateVerdict): string {
     addedStyle: cellStyle,
     banner: banner(gate, verdict),
     sections,
-    footer: 'The links lead to the reports of the runs, in folders beside this file.',
+    footer: 'The linked reports are in directories next to this file.',
   });
 }
 
@@ -64,25 +74,22 @@ function banner(gate: Gate, { cells, conclusion, part, sentence, findings, notes
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
   const retries = cells.reduce((sum, each) => sum + each.retries, 0);
   const images = imagesOf(cells);
-  // The line above the heading has the same word.
-  const [word = ''] = /^[A-Z ]+: /.exec(sentence) ?? [];
   return html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${gate.isRepetition === true ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part === undefined ? '' : ` · ${part}`}</p>
-<div class="verdict">${icon(look, 52)}<div><p class="word">${look.word}</p>
-<h1><span class="unseen">${word}</span>${prose(sentence.slice(word.length))}</h1></div></div>
+${verdictHeading(conclusion, sentence)}
 ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(note)}</li>`)}</ul>`}
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
   [unitsOf(gate), cells.length],
-  ['Time of all runs', durationText(attempts.reduce((sum, { ms }) => sum + ms, 0))],
-  ['Repeated after a harness failure', retries],
+  ['Total run time', durationText(attempts.reduce((sum, { ms }) => sum + ms, 0))],
+  ['Retries after harness failures', retries],
 ])}
 ${images.length === 0 ? undefined : html`<p>Tested images: ${images.map((image) => html`${code(image)} `)}</p>`}
 </header>`;
 }
 
 function unitsOf({ isRepetition }: Gate): string {
-  return isRepetition === true ? 'Runs' : 'Cells';
+  return isRepetition === true ? 'Runs' : 'Tests';
 }
 
 function cellTable(cells: readonly CellOutcome[]): Html {
@@ -112,15 +119,33 @@ function reportOf(folder: string): string {
   return `${folder.split('/').map(encodeURIComponent).join('/')}/report.html`;
 }
 
-function troubleOf(checked: CellOutcome): Html {
-  const { cell, state, attempt } = checked;
-  return html`<h3>${badge(looks[state])} ${prose(cellName(cell))}</h3>
-${explanationOf(checked).map((line) => html`<p>${prose(shortened(line, 2_000))}</p>`)}
-${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Report of this run</a></p>`}
-${commandBlock(commandOf(cell))}${entryLines(checked.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}`;
+function testDetails(outcome: CellOutcome): Html {
+  const { cell, state, attempt } = outcome;
+  // The badge has the verdict. The run of a test that missed a threshold is valid, so its note comes first.
+  const [sentence = '', ...notes] = explanationOf(outcome);
+  const { claim, joint, story } = sentenceParts(sentence);
+  const lines = state === 'missed-limit' ? notes : [claim + joint + story, ...notes];
+  return html`<article class="test"><h3>${badge(looks[state])} ${prose(cellName(cell))}</h3>
+${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
+${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Open the report</a></p>`}
+${commandBlock(commandOf(cell))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
 }
 
-function policyTable({ policy }: Gate): Html | undefined {
-  const rows = Object.entries(policy).map(([name, value]) => [name, prose(wordsOf(value))] as const);
-  return rows.length === 0 ? undefined : pairs('Settings of the configuration file', rows);
+const requirementLooks: Readonly<Record<Requirement['status'], Look>> = {
+  met: { mark: 'tick', word: 'met', tone: 'good' },
+  'not met': { mark: 'cross', word: 'not met', tone: 'bad' },
+  'not checked': { mark: 'dash', word: 'not checked', tone: 'plain' },
+};
+
+function requirementTable({ policy }: Gate, cells: readonly CellOutcome[]): Html | undefined {
+  const rows = requirementsOf(policy, cells).map(({ text, status, evidence }) => [
+    prose(shortened(text, 400)),
+    badge(requirementLooks[status]),
+    prose(shortened(evidence, 400)),
+  ]);
+  if (rows.length === 0) return undefined;
+  return table('Requirements', ['Requirement', 'Status', 'Result'], rows, {
+    captioned: false,
+    stacked: true,
+  });
 }

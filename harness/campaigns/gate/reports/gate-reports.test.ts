@@ -48,7 +48,7 @@ describe('junit.xml of a gate', () => {
 
   it('skips what a budget left out', () => {
     const ended = { ...gate, ended: 'budget' } as const;
-    expect(gateJunit(ended, concludeGate(ended, '2026-05-01'))).toContain('<skipped message="left out');
+    expect(gateJunit(ended, concludeGate(ended, '2026-05-01'))).toContain('<skipped message="skipped');
   });
 });
 
@@ -64,7 +64,7 @@ it('all reports have the same row for each combination', () => {
   const rows = [
     ['register', 'sim', 'partition', '1 valid, 1 not run'],
     ['register', 'sim', 'partition, kill', '1 invalid'],
-    ['register on a-system-with-quite-a-long-name', 'sim', 'partition', '1 harness failed'],
+    ['register on a-system-with-quite-a-long-name', 'sim', 'partition', '1 harness failure'],
   ];
   const inPage = tableRows(gatePage(gate, verdict), 'Runs by combination');
   expect(inPage.map(({ Test, Environment, Faults, Result }) => [Test, Environment, Faults, Result])).toEqual(
@@ -72,7 +72,7 @@ it('all reports have the same row for each combination', () => {
   );
   expect(inPage.map(({ Runs }) => Runs)).toEqual([
     'seed 1seed 4: not run',
-    'seed 2: violation',
+    'seed 2: invalid',
     'seed 3: harness failure',
   ]);
   const summary = gateSummary(verdict);
@@ -87,15 +87,48 @@ it('the page has the time of all runs and the repetitions', () => {
   const page = gatePage({ ...gate, results }, concludeGate({ ...gate, results }, '2026-05-01'));
   const facts = [...page.matchAll(/<dt>(.*?)<\/dt><dd>(.*?)<\/dd>/g)].map(([, name, value]) => [name, value]);
   expect(facts).toEqual([
-    ['Cells', '4'],
-    ['Time of all runs', '6s'],
-    ['Repeated after a harness failure', '1'],
+    ['Tests', '4'],
+    ['Total run time', '6s'],
+    ['Retries after harness failures', '1'],
   ]);
+});
+
+it('failures come first, then each requirement with its status', () => {
+  const policy = { requiredFaults: ['partition', 'clock'], leastAvailability: 0.9, longestRecoveryMs: 500 };
+  const strict = gateOf(
+    [
+      [cell('a'), attempt('valid', { availability: 0.8, recoveryMs: 100 })],
+      [cell('b', { seed: 2 }), attempt('valid', { availability: 0.95, recoveryMs: 400 })],
+    ],
+    {
+      policy: { ...policy, expectedViolations: [{ workload: 'set', reason: 'bug 7', until: '2027-01-01' }] },
+    },
+  );
+  const concluded = concludeGate(strict, '2026-05-01');
+  const page = gatePage(strict, concluded);
+  expect([...page.matchAll(/<section id="(\w+)"/g)].map(([, id]) => id)).toEqual([
+    'failures',
+    'requirements',
+    'tests',
+  ]);
+  const rows = [
+    ['Fault clock is tested', 'not met', 'no test with a verdict'],
+    ['Availability is at least 90 %', 'not met', 'missed by 1 of 2 tests; worst: 80 %'],
+    [
+      'No violation other than the one expected until 2027-01-01 (bug 7)',
+      'not checked',
+      'no test with a verdict',
+    ],
+    ['Fault partition is tested', 'met', '2 tests with a verdict'],
+    ['Recovery takes at most 500 ms', 'met', 'worst of 2 tests: 400 ms'],
+  ];
+  expect(tableRows(page, 'Requirements').map((row) => Object.values(row))).toEqual(rows);
+  for (const row of rows) expect(gateSummary(concluded)).toContain(`| ${row.join(' | ')} |`);
 });
 
 it('the summary has the verdict, the violation and its command', () => {
   const summary = gateSummary(verdict);
-  expect(summary).toContain('## ❌ FAILED: 4 cells: 1 invalid');
+  expect(summary).toContain('## ❌ INVALID: 4 tests: 1 invalid');
   expect(summary).toContain('Repeat: `faultline test register --env sim --seed 1`');
   expect(summary).not.toContain('<b>');
 });
@@ -116,7 +149,7 @@ it('a part of a gate never looks like the whole', () => {
     shard: { index: 1, count: 2 },
   };
   const passed = concludeGate(part, '2026-05-01');
-  expect(annotations(passed)).toEqual(['::notice title=Faultline::PASSED: part 1 of 2: 1 cell: 1 valid']);
+  expect(annotations(passed)).toEqual(['::notice title=Faultline::VALID: part 1 of 2: 1 test: 1 valid']);
   const reports = [
     gateText(passed, 'f'),
     gateSummary(passed),

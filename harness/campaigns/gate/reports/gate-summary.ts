@@ -9,23 +9,34 @@ import {
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { type CellOutcome, type GateVerdict, imagesOf, troubledCells } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
+import { requirementsOf } from '../requirements.ts';
 import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
 
 const shownCells = 20;
 
-export function gateSummary({ conclusion, sentence, cells, findings, notes }: GateVerdict): string {
+export function gateSummary({ conclusion, sentence, cells, findings, notes, policy }: GateVerdict): string {
   const troubled = troubledCells(cells);
   const images = imagesOf(cells);
   const rows = cellGroups(cells).map(
     ({ texts: [title, ...others] }) => `| ${[escapedMarkdown(title), ...others].join(' | ')} |`,
   );
+  const requirements = requirementsOf(policy, cells).map(
+    ({ text, status, evidence }) => `| ${[text, status, evidence].map(escapedMarkdown).join(' | ')} |`,
+  );
   return fittingMarkdown([
     `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
     ...findings.map((line) => escapedMarkdown(line)),
     ...notes.map((note) => `Note: ${escapedMarkdown(note)}`),
-    ['| Test | Environment | Faults | Result |', '|---|---|---|---|', ...rows].join('\n'),
     ...troubled.slice(0, shownCells).flatMap(cellParts),
     ...(troubled.length > shownCells ? [`${troubled.length - shownCells} more in report.html.`] : []),
+    ...(requirements.length === 0
+      ? []
+      : [
+          '### Requirements',
+          ['| Requirement | Status | Result |', '|---|---|---|', ...requirements].join('\n'),
+        ]),
+    '### All tests',
+    ['| Test | Environment | Faults | Result |', '|---|---|---|---|', ...rows].join('\n'),
     ...(images.length === 0 ? [] : [`Tested images: ${images.map(inCode).join(', ')}`]),
   ]);
 }

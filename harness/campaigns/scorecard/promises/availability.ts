@@ -1,4 +1,4 @@
-// Available while a majority can talk: minorities are killed, paused and cut off in rounds, and then majorities.
+// Available while a majority is connected: minorities are killed, paused and cut off in rounds, and then majorities.
 
 import { plural } from '../../../../reports/text/safe-text.ts';
 import { type FaultRound, hasFewRounds, roundsOf } from '../fault-rounds.ts';
@@ -30,9 +30,8 @@ const schedulesName = 'availability-random-schedules';
 
 export const availability: PromiseType = {
   name: 'availability',
-  title: 'Available while a majority can talk',
-  leftOut: (setting) =>
-    hasFewRounds(true, setting) ? 'two thirds of the rounds on availability' : undefined,
+  title: 'Available while a majority is connected',
+  leftOut: (setting) => (hasFewRounds(true, setting) ? 'two thirds of the availability rounds' : undefined),
   experiments: (isShort, setting) => [
     ...randomSchedules('availability', ['liveness'], isShort, setting),
     ...(hasFewRounds(isShort, setting) ? [inOneRun] : faults.map(inItsOwnRun)),
@@ -85,7 +84,7 @@ function assessRounds(results: readonly ExperimentResult[]): Assessment {
   if (first !== undefined)
     return {
       standing: 'broken',
-      sentence: `in ${stuck.length} of ${plural(kept.length, 'round')} the rate did not come back to 90 % within ${msText(TIMEOUT_MS)} while a majority could talk, such as under ${first.fault} (${first.target})`,
+      sentence: `in ${stuck.length} of ${plural(kept.length, 'round')} throughput did not return to 90 % within ${msText(TIMEOUT_MS)} although a majority was connected, for example under ${first.fault} (${first.target})`,
       plot,
     };
   const progress = lost.reduce((sum, { withoutMajority }) => sum + withoutMajority, 0);
@@ -96,11 +95,14 @@ function assessRounds(results: readonly ExperimentResult[]): Assessment {
   }
   if (trouble !== undefined) return trouble;
   if (kept.length === 0 || lost.length === 0)
-    return { standing: 'not-shown', sentence: 'no fault left a majority, or none took it away' };
+    return {
+      standing: 'not-shown',
+      sentence: 'the faults did not cover both cases, with and without a majority',
+    };
   const interruptions = kept.map(({ interruptionMs }) => interruptionMs);
   return {
     standing: 'held',
-    sentence: `longest time without a success in ${plural(kept.length, 'round')}: ${spreadText(interruptions)}. Without a majority nothing succeeded`,
+    sentence: `longest unavailability in ${plural(kept.length, 'round')}: ${spreadText(interruptions)}. Without a majority nothing succeeded`,
     plot,
   };
 }
@@ -111,7 +113,7 @@ function recoveryTime({ recoveredMs = TIMEOUT_MS }: Round): number {
 
 function recoveryPlot(rounds: readonly Round[]): Plot {
   return {
-    title: 'Time until 90 % of the healthy rate, by round',
+    title: 'Time to 90 % of healthy throughput, by round',
     unit: 'ms',
     groups: figuresOf(rounds, kindOfRound, recoveryTime),
   };

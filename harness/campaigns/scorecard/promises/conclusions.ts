@@ -34,7 +34,7 @@ export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
   if (trouble !== undefined) return trouble;
   return {
     standing: 'held',
-    sentence: `no violation in ${plural(made.length, 'experiment')}${refusals(results)}`,
+    sentence: `valid in ${plural(made.length, 'experiment')}${refusals(results)}`,
   };
 }
 
@@ -42,17 +42,17 @@ export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
 export function shownIfSafe(results: readonly ExperimentResult[]): Assessment {
   const assessment = safeUnderAll(results);
   if (assessment.standing !== 'broken') return assessment;
-  return { standing: 'not-shown', sentence: 'a run is not safe, see the promise on safety' };
+  return { standing: 'not-shown', sentence: 'a run is invalid; see the safety guarantee' };
 }
 
-/** `. Not shown: …`, or nothing. */
+/** `. Not tested: …`, or nothing. */
 export function refusals(results: readonly ExperimentResult[]): string {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
-  return refused.length === 0 ? '' : `. Not shown: ${reasons(refused)}`;
+  return refused.length === 0 ? '' : `. Not tested: ${reasons(refused)}`;
 }
 
 function reasons(results: readonly ExperimentResult[]): string {
-  if (results.length === 0) return 'the experiments were not made';
+  if (results.length === 0) return 'the experiments were not run';
   const texts = results.map(({ name, conclusion, sentence }) =>
     // What is not possible names its fault.
     conclusion === 'refused' ? sentence : `${name.replace(/-again-\d+$/, '')}: ${sentence}`,

@@ -21,7 +21,7 @@ const brief = { faultMs: 4_000, healthyMs: 3_000 };
 
 export const reads: PromiseType = {
   name: 'reads',
-  title: 'Strong against weak: linearizable, unless less is asked for',
+  title: 'Linearizable unless weaker consistency is requested',
   leftOut: () => 'repeated partitions of strong and weak variants',
   experiments: (isShort, setting) => {
     const { system } = setting;
@@ -82,7 +82,7 @@ function assessReads([first, ...others]: readonly ExperimentResult[]): Assessmen
       loads.length === 0
         ? []
         : [
-            `In the same run it did ${(own / usual).toFixed(2)} times as much (${ownText}, against ${defaultText})`,
+            `Its throughput in the same run was ${(own / usual).toFixed(2)} times the default (${ownText} vs. ${defaultText})`,
           ];
     return `${nameOf(result)}: ${[whatItKeeps(result), ...gain].join(' ').replace(/\.$/, '')}`;
   });
@@ -93,7 +93,7 @@ function assessReads([first, ...others]: readonly ExperimentResult[]): Assessmen
       ? {}
       : {
           plot: {
-            title: 'Rate compared with the system itself, with one client for each node, at the same time',
+            title: 'Throughput relative to the default mode, measured concurrently with one client per node',
             unit: 'ratio',
             groups: weak.map((result, i) => ({ label: nameOf(result), values: gains(i) })),
           },
@@ -111,7 +111,7 @@ function nameOf({ name }: ExperimentResult): string {
 }
 
 function whatItKeeps({ conclusion, sentence, consistency, elements }: ExperimentResult): string {
-  if (!hasVerdict(conclusion)) return `not shown, ${sentence}.`;
+  if (!hasVerdict(conclusion)) return `unknown: ${sentence}.`;
   const lost =
     elements === undefined
       ? ''

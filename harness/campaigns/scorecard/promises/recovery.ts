@@ -14,7 +14,7 @@ const down = { faultMs: 1_500, healthyMs: 7_000 };
 export const recovery: PromiseType = {
   name: 'recovery',
   title: 'Recovers from stable storage',
-  leftOut: (setting) => (hasFewRounds(true, setting) ? 'repeated rounds on recovery' : undefined),
+  leftOut: (setting) => (hasFewRounds(true, setting) ? 'repeated recovery rounds' : undefined),
   experiments: (isShort, setting) =>
     hasFewRounds(isShort, setting)
       ? [
@@ -70,7 +70,7 @@ const labelsOfAll: Readonly<Record<string, string>> = {
 function assessRecovery(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds);
   const plot: Plot = {
-    title: 'Time from the restart until every node served again, by round',
+    title: 'Time from restart until every node served requests, by round',
     unit: 'ms',
     groups: figuresOf(
       rounds,
@@ -80,7 +80,7 @@ function assessRecovery(results: readonly ExperimentResult[]): Assessment {
   };
   const stuck = rounds.find(({ repair }) => repair.allServedMs === undefined);
   if (stuck !== undefined) {
-    const sentence = `not every node served again within ${msText(down.healthyMs)} after ${stuck.fault} (${stuck.target})`;
+    const sentence = `not every node recovered within ${msText(down.healthyMs)} after ${stuck.fault} (${stuck.target})`;
     return { standing: 'broken', sentence, plot };
   }
   const assessment = shownIfSafe(results);
@@ -88,10 +88,10 @@ function assessRecovery(results: readonly ExperimentResult[]): Assessment {
   const whole = rounds
     .filter(({ hasMajority }) => !hasMajority)
     .flatMap(({ repair }) => repair.firstMs ?? []);
-  if (whole.length === 0) return { standing: 'not-shown', sentence: 'all nodes never failed at once' };
+  if (whole.length === 0) return { standing: 'not-shown', sentence: 'no fault stopped all nodes at once' };
   return {
     standing: 'held',
-    sentence: `every node served again in ${plural(rounds.length, 'round')}. First success after a restart of all nodes: ${spreadText(whole)}${refusals(results)}`,
+    sentence: `every node recovered in ${plural(rounds.length, 'round')}. First success after a restart of all nodes: ${spreadText(whole)}${refusals(results)}`,
     plot,
   };
 }

@@ -36,7 +36,7 @@ const BUSY = 0.9;
 
 export const scaling: PromiseType = {
   name: 'scaling',
-  title: 'Scales with clients, nodes and replicas that answer reads',
+  title: 'Scales with clients, nodes and read replicas',
   leftOut: ({ environment }) =>
     traitsOf(environment).hasVirtualTime ? undefined : 'clusters of other sizes',
   experiments(isShort, setting) {
@@ -188,8 +188,8 @@ function growthByNodes(groups: Plot['groups']) {
         ? []
         : [
             comparisons.length === 0
-              ? 'Rates with more nodes that serve were not measured'
-              : 'More nodes that serve were not seen to raise the rate',
+              ? 'Throughput with more serving nodes was not measured'
+              : 'More serving nodes did not measurably raise throughput',
           ]),
     ],
   };
@@ -211,6 +211,6 @@ function labelOf({ label, atLeader }: LoadResult): string {
 function limitOf({ processors }: ExperimentResult): readonly string[] {
   if (processors === undefined) return [];
   const { cores, machine, clients } = processors;
-  if (machine >= BUSY) return [`All ${cores} cores of this machine were busy, which limits the rates`];
-  return clients >= BUSY ? ['The process of the clients was busy, which limits the rates'] : [];
+  if (machine >= BUSY) return [`All ${cores} cores of this machine were busy, which limits throughput`];
+  return clients >= BUSY ? ['The client process was CPU-bound, which limits throughput'] : [];
 }

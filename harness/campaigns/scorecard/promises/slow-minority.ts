@@ -13,7 +13,7 @@ const MIN_ROUNDS = 3;
 const slowLinks = { targets: 'follower', bytesPerSecond: 8_000 };
 const brief = { faultMs: 2_000, healthyMs: 2_000 };
 const measures = [
-  { label: 'time for each success', isSteady: true, of: ({ perSecond }: Speed) => 1 / perSecond },
+  { label: 'time per successful operation', isSteady: true, of: ({ perSecond }: Speed) => 1 / perSecond },
   { label: 'median latency', isSteady: true, of: ({ p50Ms = NaN }: Speed) => p50Ms },
   // A few slow operations decide it in a short round.
   { label: '99th percentile', isSteady: false, of: ({ p99Ms = NaN }: Speed) => p99Ms },
@@ -22,7 +22,7 @@ const measures = [
 export const slowMinority: PromiseType = {
   name: 'slow-minority',
   title: 'A slow minority does not slow the rest',
-  leftOut: () => 'delayed links and slow processors of a minority',
+  leftOut: () => 'delayed links and slow CPUs on a minority',
   experiments: (isShort) =>
     (isShort ? ['slow'] : ['slow', 'delay', 'slow-cpu']).map((fault) => ({
       name: `slow-minority-${fault}`,
@@ -60,7 +60,7 @@ function assessSpeed(results: readonly ExperimentResult[]): Assessment {
   if (worst === undefined)
     return { standing: 'not-shown', sentence: 'the slow node was the leader in most rounds' };
   const medians = worst.groups.map(({ label, values }) => `${label} ${medianOf(values).toFixed(2)}`);
-  const unsure = worst.standing === 'not-shown' ? '. The rounds differ too much to tell' : '';
+  const unsure = worst.standing === 'not-shown' ? '. The rounds vary too much for a conclusion' : '';
   const groups = measures.map(({ label }) => ({
     label,
     values: checked.flatMap((each) => each.groups.find((group) => group.label === label)?.values ?? []),

@@ -11,8 +11,7 @@ const long = { faultMs: 3_000, healthyMs: 3_000 };
 export const timing: PromiseType = {
   name: 'timing',
   title: 'Timing costs availability, never safety',
-  leftOut: (setting) =>
-    `clocks that go too fast or too slow${hasFewRounds(true, setting) ? '; repeated rounds on timing' : ''}`,
+  leftOut: (setting) => `clock drift${hasFewRounds(true, setting) ? '; repeated timing rounds' : ''}`,
   experiments: (isShort, setting) => [
     // A lease that lasts too long shows only when another leader was elected meanwhile.
     ...(isShort ? ['clock'] : ['clock', 'monotonic']).map((fault) => ({
@@ -50,7 +49,7 @@ export const timing: PromiseType = {
 function assessTiming(results: readonly ExperimentResult[]): Assessment {
   const rounds = results.flatMap((result) => result.rounds).filter(({ fault }) => fault !== 'partition');
   const plot: Plot = {
-    title: 'Longest time without a success while the fault was in force, by round',
+    title: 'Longest unavailability during the fault, by round',
     unit: 'ms',
     groups: figuresOf(rounds, kindOfRound, ({ interruptionMs }) => interruptionMs),
   };

@@ -1,0 +1,119 @@
+// The requirements of a gate's configuration, each with whether the tests met it.
+
+import { plural } from '../../../reports/text/safe-text.ts';
+import {
+  type CellOutcome,
+  hasVerdict,
+  imagesOf,
+  isAbout,
+  missingImage,
+  percentText,
+} from './conclude-gate.ts';
+import type { ExpectedViolation, Policy } from './gate.ts';
+
+export interface Requirement {
+  readonly text: string;
+  readonly status: 'met' | 'not met' | 'not checked';
+  /** What the tests showed. */
+  readonly evidence: string;
+}
+
+/** Those that are not met come first. */
+export function requirementsOf(policy: Policy, tests: readonly CellOutcome[]): readonly Requirement[] {
+  const { requiredWorkloads = [], requiredFaults = [], expectedViolations = [], image } = policy;
+  const decided = tests.filter(hasVerdict);
+  const tested = (text: string, { length }: readonly CellOutcome[]): Requirement => ({
+    text,
+    status: length > 0 ? 'met' : 'not met',
+    evidence: length > 0 ? `${plural(length, 'test')} with a verdict` : 'no test with a verdict',
+  });
+  const requirements = [
+    ...requiredWorkloads.map((name) =>
+      tested(
+        `Workload ${name} is tested`,
+        decided.filter(({ cell }) => cell.workload === name),
+      ),
+    ),
+    ...requiredFaults.map((name) =>
+      tested(
+        `Fault ${name} is tested`,
+        decided.filter(({ cell }) => cell.faults.includes(name)),
+      ),
+    ),
+    ...thresholds(policy, tests),
+    ...(image === undefined ? [] : [imageRequirement(image, tests)]),
+    ...expectedViolations.map((entry) => exception(entry, tests)),
+  ];
+  const order = ['not met', 'not checked', 'met'];
+  return requirements.sort((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
+}
+
+/** Thresholds apply to valid runs, except those of saved findings. */
+function thresholds(
+  { leastAvailability: min, longestRecoveryMs: maxMs }: Policy,
+  tests: readonly CellOutcome[],
+): Requirement[] {
+  const runs = tests.flatMap(({ cell, attempt }) =>
+    attempt?.conclusion === 'valid' && cell.finding === undefined ? [attempt] : [],
+  );
+  const threshold = (
+    text: string,
+    values: readonly number[],
+    isMissed: (value: number) => boolean,
+    worst: string,
+  ): Requirement => {
+    if (values.length === 0) return { text, status: 'not checked', evidence: 'no valid test measured it' };
+    const missed = values.filter(isMissed).length;
+    return missed === 0
+      ? { text, status: 'met', evidence: `worst of ${plural(values.length, 'test')}: ${worst}` }
+      : {
+          text,
+          status: 'not met',
+          evidence: `missed by ${missed} of ${plural(values.length, 'test')}; worst: ${worst}`,
+        };
+  };
+  const shares = runs.map(({ availability }) => availability ?? 0);
+  const times = runs.flatMap(({ recoveryMs }) => recoveryMs ?? []);
+  return [
+    min === undefined
+      ? []
+      : threshold(
+          `Availability is at least ${percentText(min)}`,
+          shares,
+          (share) => share < min,
+          percentText(Math.min(...shares)),
+        ),
+    maxMs === undefined
+      ? []
+      : threshold(
+          `Recovery takes at most ${maxMs} ms`,
+          times,
+          (ms) => ms > maxMs,
+          `${Math.max(...times)} ms`,
+        ),
+  ].flat();
+}
+
+function imageRequirement(image: string, tests: readonly CellOutcome[]): Requirement {
+  return {
+    text: `Only the image ${image} is tested`,
+    status: missingImage(image, tests).length === 0 ? 'met' : 'not met',
+    evidence: `tested: ${imagesOf(tests).join(', ') || 'no image'}`,
+  };
+}
+
+function exception(entry: ExpectedViolation, tests: readonly CellOutcome[]): Requirement {
+  const text = `No violation other than the one expected until ${entry.until} (${entry.reason})`;
+  const covered = tests.filter((each) => hasVerdict(each) && isAbout(entry, each.cell));
+  if (covered.length === 0) return { text, status: 'not checked', evidence: 'no test with a verdict' };
+  const rejected = covered.filter(({ state }) => state === 'violation');
+  const accepted = covered.filter(({ state }) => state === 'expected').length;
+  const [first] = rejected;
+  if (first !== undefined)
+    return {
+      text,
+      status: 'not met',
+      evidence: `${plural(rejected.length, 'invalid test')}${first.note === undefined ? '' : `: ${first.note}`}`,
+    };
+  return { text, status: 'met', evidence: `occurred in ${accepted} of ${plural(covered.length, 'test')}` };
+}
