@@ -194,7 +194,7 @@ describe('coverage', () => {
     const up = fault('start', 'applied');
     expect(await alone(read, down, failedRead, up, read)).toMatchObject({
       validity: 'valid',
-      summary: 'read succeeded before and after faults, of one node; applied: kill (1)',
+      summary: 'read succeeded before and after faults, on a single node; applied: kill (1)',
     });
     expect(await alone(read, down, failedRead, up, failedRead)).toMatchObject({
       validity: 'unknown',

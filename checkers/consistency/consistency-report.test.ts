@@ -29,15 +29,15 @@ describe('what a history that is not linearizable still keeps', () => {
   it.each([
     [
       ['n1 write 1', 'n2 read 1', 'n1 write 2', 'n3 read 2', 'n2 read 1', 'n3 read 2'],
-      'Not linearizable: the results differ from those of a single copy of the data. Still holds: sequential consistency. Reads were up to 19 ms (1 version) old, at n2.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: sequential consistency. Reads were up to 19 ms (1 version) old, on n2.',
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n2 read 2', 'n2 read 1', 'n1 read 2'],
-      'Not linearizable: the results differ from those of a single copy of the data. Still holds: read your writes. Not checked: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, at n2.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: read your writes. Not checked: monotonic writes, writes follow reads. Reads were up to 19 ms (1 version) old, on n2.',
     ],
     [
       ['n1 write 1', 'n1 write 2', 'n1 read 1', 'n2 read 2'],
-      'Not linearizable: the results differ from those of a single copy of the data. Still holds: monotonic reads, monotonic writes, writes follow reads. Reads were up to 9 ms (1 version) old, at n1.',
+      'Not linearizable: the results differ from those of a single copy of the data. Still holds: monotonic reads, monotonic writes, writes follow reads. Reads were up to 9 ms (1 version) old, on n1.',
     ],
     [
       ['n1 write 1', 'n2 read 7'],
