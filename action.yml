@@ -1,11 +1,11 @@
 name: Faultline
-description: Tests a replicated store while its network and processes fail, and fails the job unless the verdict is valid
+description: Tests a distributed system under injected faults, and fails the job unless the verdict is valid
 inputs:
   run:
-    description: A command with its flags, such as `test register --system ./my-store.mjs`. The words are split at spaces.
+    description: A command with its flags, such as `test register --system ./store.mjs`. Arguments are split at spaces.
     default: gate
   artifact:
-    description: The name under which the results are kept. Jobs of one workflow need different names.
+    description: The name of the artifact with the results. Each job in a workflow needs its own.
     default: faultline-runs
 runs:
   using: composite
@@ -16,8 +16,8 @@ runs:
     - run: npm ci
       shell: bash
       working-directory: ${{ github.action_path }}
-    # The words come from the environment, so that the shell runs nothing that stands in them. With exec, a cancelled job repairs its
-    # faults before it ends.
+    # The arguments come from a variable, so that the shell does not evaluate them. exec forwards the signal of a canceled job, so
+    # that faults are healed.
     - run: set -f; exec node "$GITHUB_ACTION_PATH/dist/harness/cli/main.js" $FAULTLINE_RUN
       shell: bash
       env:

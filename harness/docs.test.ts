@@ -53,7 +53,7 @@ describe('the documents', () => {
 
   it('name commands, flags and values that exist', async () => {
     const help = new Map<string, string>();
-    for (const command of commandNames) help.set(command, await printed([command, '--help']));
+    for (const command of commandNames) help.set(command, await printed([command, '--help-all']));
     const names = namesByFlag(await printed(['list']));
     const unknown = pages.flatMap((page) =>
       callsOf(page).flatMap(([command = '', ...words]) => {
@@ -69,7 +69,7 @@ describe('the documents', () => {
         return wrong.map((word) => `${page.path}: faultline ${command}: ${word}`);
       }),
     );
-    const all = [...help.values(), nodeFlags(), '--network'].join('\n');
+    const all = [...help.values(), nodeFlags(), '--network --help --help-all --version'].join('\n');
     const flags = pages.flatMap((page) =>
       flagsOf(page).flatMap((flag) => (hasFlag(all, flag) ? [] : [`${page.path}: ${flag}`])),
     );

@@ -47,6 +47,18 @@ export async function ensureBase(
   );
 }
 
+/** The image that `ensureBase` would pull; undefined if the engine already has a base image. */
+export async function baseToPull(
+  engine: Engine,
+  asked: string | undefined,
+  byDefault: string,
+): Promise<string | undefined> {
+  const chosen = asked ?? process.env[baseVariable] ?? '';
+  const candidates = chosen === '' ? [byDefault, homemadeBase] : [chosen];
+  const found = await Promise.all(candidates.map((name) => imageOnEngine(engine, name)));
+  return found.some((image) => image !== undefined) ? undefined : candidates[0];
+}
+
 interface BaseOptions {
   readonly asked?: string | undefined;
   readonly byDefault: string;

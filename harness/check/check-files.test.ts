@@ -59,9 +59,9 @@ describe('of many files', () => {
     [
       'is killed',
       'process.kill(process.pid, "SIGKILL");',
-      /^its process was killed \(SIGKILL\), as a system does that is short of memory$/u,
+      /^its process was killed \(SIGKILL\), probably because the machine ran out of memory$/u,
     ],
-    ['ends', 'process.exit(7);', /^its process ended unexpectedly \(exit code 7\)$/u],
+    ['ends', 'process.exit(7);', /^its process crashed \(exit code 7\)$/u],
   ])(
     'a file whose process %s is unknown, and all others are checked',
     { timeout: 120_000 },
@@ -76,7 +76,7 @@ describe('of many files', () => {
         'stale.jsonl: INVALID',
         'fine.jsonl: VALID',
       ]);
-      const start = 'deadly.jsonl: UNKNOWN: no violation was found, but ';
+      const start = 'deadly.jsonl: UNKNOWN: the check did not finish: ';
       expect(lines[1]?.slice(0, start.length)).toBe(start);
       expect(lines[1]?.slice(start.length)).toMatch(why);
       expect([stderr, exitCode]).toEqual(['', exitCodes.violation]);

@@ -38,7 +38,7 @@ export async function checkFiles(
     } else {
       const isUndecided = 'undecided' in verdict;
       const sentence = isUndecided
-        ? `UNKNOWN: no violation was found, but ${verdict.undecided}`
+        ? `UNKNOWN: the check did not finish: ${verdict.undecided}`
         : verdict.sentence;
       codes.push(isUndecided ? exitCodes.unknown : verdict.code);
       if (!json) process.stdout.write(`${safeLine(`${path}: ${sentence}`)}\n`);
@@ -49,7 +49,7 @@ export async function checkFiles(
   }
   if (json) process.stdout.write(`${JSON.stringify(results, undefined, 2)}\n`);
   for (const [note, of] of noted) {
-    const whose = of.length === 1 ? of[0] : `${of.length} files, ${of[0]} the first`;
+    const whose = of.length === 1 ? of[0] : `${of[0]} and ${of.length - 1} more`;
     process.stderr.write(`${safeLine(`${whose}: ${note}`)}\n`);
   }
   for (const message of refused) process.stderr.write(`faultline: ${singleLine(message)}\n`);
@@ -88,15 +88,15 @@ async function* inOrder(
   });
 }
 
-/** A clause that follows "but" in the verdict. */
+/** Why the check did not finish. */
 function crashReason({ isOutOfMemory, signal, exit }: WorkerCrash): string {
   if (isOutOfMemory) {
     const allowed = Math.round(heapLimitBytes() / 2 ** 20).toLocaleString('en-US');
     return `its process ran out of memory (${allowed} MB of heap allowed by Node.js)`;
   }
   if (signal === 'SIGKILL')
-    return 'its process was killed (SIGKILL), as a system does that is short of memory';
-  return `its process ended unexpectedly (${signal ?? exit})`;
+    return 'its process was killed (SIGKILL), probably because the machine ran out of memory';
+  return `its process crashed (${signal ?? exit})`;
 }
 
 /** For a run directory, the size of its history counts. */

@@ -89,12 +89,12 @@ async function checkByItsCalls(
     );
   const { consistency } = options;
   if (consistency === undefined && isKeyValueHistory(loaded)) {
-    listener.note('is checked as a key-value store; --model for another object');
+    listener.note('checked as a key-value store; use --model to override');
     return checkRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
   }
   const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
   if (model === undefined) throw noTransactions(path, loaded, options);
-  listener.note(`is checked as a ${model}; --model for another object`);
+  listener.note(`checked as a ${model}; use --model to override`);
   if (consistency === undefined) return checkRecorded(path, recorded, { ...options, model }, listener);
   const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
   return checkRecorded(path, recorded, { ...options, spec }, listener);
@@ -105,7 +105,7 @@ function noTransactions(path: string, loaded: LoadedHistory, { consistency }: Ch
   const allowed = checkersOf(loaded);
   return new UsageError(
     consistency === undefined
-      ? `--model: ${name} is a history file, which needs one; allowed: ${allowed}`
+      ? `--model is required, because it cannot be inferred from ${name}; allowed: ${allowed}`
       : `--consistency: ${name} has no transactions; add --model with one of: ${allowed}`,
   );
 }

@@ -7,7 +7,7 @@ import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import type { TransactionChecker } from '../../checkers/registry.ts';
 import { stats } from '../../checkers/stats.ts';
 import { shellWords } from '../core/process/shell-words.ts';
-import { wordsFor } from '../plan/flag-values.ts';
+import { valuesToArgv } from '../plan/flag-values.ts';
 import { standardStream } from '../plan/input-name.ts';
 import { conclude } from '../run/conclude.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
@@ -31,7 +31,7 @@ export async function checkLoadedHistory(
   for (const note of notes) listener.note(note);
   if (timeless) listener.note('reports show its events one millisecond apart');
   if (truncated !== undefined) {
-    listener.note('the last line is cut off and was left out', truncated.line);
+    listener.note('the last line is truncated and was ignored', truncated.line);
   }
   const budget = budgetOf(options, listener);
   const checked = await compose({ [checker.name]: checker, stats: stats() }).check(history, budget);
@@ -89,7 +89,7 @@ function repeatCommand(path: string, model: string, options: CheckFileOptions): 
     'check',
     path === standardStream ? '-' : path,
     ...checkerFlags(model, options),
-    ...wordsFor({
+    ...valuesToArgv({
       initial: typeof initial === 'object' ? JSON.stringify(initial.value) : initial,
       'nil-reads': nilReads,
       format,
@@ -104,10 +104,10 @@ export function checkerFlags(
   model: string | undefined,
   { checker, spec, consistency, allow }: CheckFileOptions,
 ): readonly string[] {
-  if (checker !== undefined) return wordsFor({ checker });
-  if (spec?.checker === 'consistency') return wordsFor({ model: spec.model, consistency: spec.level });
+  if (checker !== undefined) return valuesToArgv({ checker });
+  if (spec?.checker === 'consistency') return valuesToArgv({ model: spec.model, consistency: spec.level });
   // Each of these checkers belongs to the workload of the same name.
-  if (spec !== undefined) return wordsFor({ workload: spec.checker, allow: spec.allow?.join(',') });
+  if (spec !== undefined) return valuesToArgv({ workload: spec.checker, allow: spec.allow?.join(',') });
   const named = model === transactionChecker ? undefined : model;
-  return wordsFor({ model: named, consistency, allow: allow?.join(',') });
+  return valuesToArgv({ model: named, consistency, allow: allow?.join(',') });
 }

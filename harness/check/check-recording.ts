@@ -14,13 +14,9 @@ export async function checkRecording(
   listener: CheckListener,
 ): Promise<TestRun> {
   if (!(await isRunFolder(path))) {
-    if (options.allow !== undefined)
-      throw new UsageError(
-        '--allow: only with --workload, which names what is checked, or for a run directory',
-      );
+    if (options.allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
     const file = historyOfJepsen(path);
-    if (file?.endsWith('.jepsen') === false)
-      listener.note(`is a folder of Jepsen, of which ${file} is checked`);
+    if (file?.endsWith('.jepsen') === false) listener.note(`is a Jepsen store directory; checking ${file}`);
     return checkHistoryFile(file ?? path, options, listener);
   }
   const { read, initial, nilReads } = options;
@@ -32,5 +28,5 @@ export async function checkRecording(
     const { checkRunFolder } = await import('./check-run-folder.ts');
     return checkRunFolder(path, options, listener);
   }
-  throw new UsageError(`${path}: a run directory says itself what it holds; --${flag} is for history files`);
+  throw new UsageError(`${path}: is a run directory, and --${flag} is only for history files`);
 }

@@ -69,7 +69,7 @@ export async function checkRunFolder(
     partial,
     cutOff,
     ...(endedEarly === undefined ? {} : { endedEarly }),
-    // What broke the promise of the run may keep another one.
+    // A history that violated the run's guarantee may satisfy a different one.
     ...(flags.length > 0 && own === undefined ? {} : violationOf(saved)),
     operations,
     plan,
@@ -77,7 +77,7 @@ export async function checkRunFolder(
   });
   // An unknown verdict says it itself.
   if (own !== undefined && verdict.conclusion === 'violation') {
-    const remedy = own.file === undefined ? '' : `; to run its code: ${checkerCommand(path, own.file)}`;
+    const remedy = own.file === undefined ? '' : `; to run it: ${checkerCommand(path, own.file)}`;
     listener.note(`${whyNotChecked(own)}${remedy}`);
   }
   return {

@@ -88,7 +88,8 @@ function initialOf(
   const unused = Object.entries({ 'nil-reads': nilReads, algorithm, threads, orders }).find(
     ([, value]) => value !== undefined,
   );
-  if (unused !== undefined) throw new UsageError(`--${unused[0]}: only with --model, not for transactions`);
+  if (unused !== undefined)
+    throw new UsageError(`--${unused[0]} needs --model and does not apply to transactions`);
   if (initial === 'unknown') throw new UsageError('--initial: transactions need a value, such as 0 or null');
   return initial?.value ?? null;
 }
@@ -96,7 +97,7 @@ function initialOf(
 function refuseInitialList({ dataType }: TransactionTable, { initial }: CheckFileOptions): void {
   const value = typeof initial === 'object' ? initial.value : null;
   if (dataType === 'lists' && value !== null && !sameValue(value, []))
-    throw new UsageError('--initial: lists in transactions always start empty; leave it out');
+    throw new UsageError('--initial: lists in transactions always start empty; remove the flag');
 }
 
 function tableOf(path: string, { history, lineOf }: LoadedHistory, initial: Json): TransactionTable {

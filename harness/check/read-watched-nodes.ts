@@ -27,7 +27,7 @@ export async function readWatchedNodes(
     const statuses = (await readStatusLines(folder))?.filter(isSample);
     return { leaders, logs, ...(statuses && { statuses }), ...(messages.length > 0 && { messages }) };
   } catch (error) {
-    say(`the logs of the nodes cannot be read: ${(error as Error).message}`);
+    say(`the node logs cannot be read: ${(error as Error).message}`);
     return { leaders, logs: [] };
   }
 }

@@ -29,7 +29,7 @@ export function startOf(model: ModelEntry, initial: CheckFileOptions['initial'])
     if (model.makeFromUnknown !== undefined) return model.makeFromUnknown();
     const able = models.filter(({ makeFromUnknown }) => makeFromUnknown !== undefined);
     throw new UsageError(
-      `--initial: a ${model.name} cannot start from what is unknown; allowed: a value in JSON, ` +
+      `--initial: a ${model.name} cannot start from an unknown value; allowed: a JSON value, ` +
         `or unknown with --model ${able.map(({ name }) => name).join(' or ')}`,
     );
   }

@@ -83,7 +83,7 @@ export function checkersOf(loaded: LoadedHistory): string {
   if (fitting.length > 0) return fitting.join(', ');
   return hasTransactions(loaded.history)
     ? 'none, because it has transactions; omit --model, or use --consistency'
-    : 'none takes all of its calls, so rename them or change their values';
+    : 'none supports all of its operations; rename them or change their values';
 }
 
 /** Jepsen's workload for Kafka also has calls named txn, which send and poll. */

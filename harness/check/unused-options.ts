@@ -39,6 +39,6 @@ export function reportReadOptions(
     spec.checker === 'consistency' ? ['eventual consistency', spec.model] : [spec.checker, spec.checker];
   const fix = ['set', 'queue', 'counter'].includes(model)
     ? `use --model ${model} alone to check linearizability from that value`
-    : 'leave it out';
+    : 'remove the flag';
   throw new UsageError(`--initial: the ${checker} checker always starts from an empty object; ${fix}`);
 }

@@ -8,7 +8,7 @@ import { openRunFolder } from '../run/run-folder/run-folder.ts';
 /** Throws UsageError for names that are not a page's, because an existing file is replaced. */
 export function pageFile(path: string): string {
   if (/[^/\\]\.html?$/i.test(path)) return path;
-  const found = path === '' ? 'the name is empty' : `${path} is no name of a page`;
+  const found = path === '' ? 'the name is empty' : `${path} is not an HTML file name`;
   throw new UsageError(`--report: ${found}; allowed: a file that ends in .html`);
 }
 

@@ -26,7 +26,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
     throw new UsageError('check: the path of a run directory or history file is missing');
   if (others.length > 0) {
     for (const flag of ['orders', 'report'] as const) {
-      if (args[flag] !== undefined) throw new UsageError(`--${flag}: only with a single path`);
+      if (args[flag] !== undefined) throw new UsageError(`--${flag} works only with a single path`);
     }
     const { checkFiles } = await import('../check/check-files.ts');
     return checkFiles(args.paths, options, args.json);
@@ -34,7 +34,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
   const folder = (await isRunFolder(only)) ? only : undefined;
   const page = args.report === undefined ? undefined : pageFile(args.report);
   if (page !== undefined && folder !== undefined)
-    throw new UsageError(`--report: only for history files; for a run use: faultline report ${only}`);
+    throw new UsageError(`--report is only for history files; for a run, use: faultline report ${only}`);
   const run = await checkedWithOrders(only, options, args.orders);
   // The verdict is printed even if the page cannot be written.
   if (args.json) {

@@ -12,7 +12,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 export const allUndoers = { ...undoers, ...hostUndoers, ...podUndoers };
 
 interface CleanOptions {
-  /** The folder of runs. */
+  /** The results directory. */
   readonly out: string;
   /** Includes clusters that were kept running with --keep. */
   readonly kept: boolean;
@@ -33,7 +33,10 @@ export async function cleanCommand(options: CleanOptions): Promise<number> {
     ...swept.left.map(({ what, why }) => `could not remove ${what}: ${why}`),
   ];
   const live = report.runs.filter((run) => run.state === 'live').length;
-  if (live > 0) lines.push(`${live} run${live === 1 ? ' is' : 's are'} still running, not touched.`);
+  if (live > 0)
+    lines.push(
+      `${live} run${live === 1 ? ' is' : 's are'} still in progress and ${live === 1 ? 'was' : 'were'} skipped.`,
+    );
   if (lines.length === 0 && !isQuiet) {
     const where = existsSync(directory) ? '' : `: ${directory} does not exist`;
     lines.push(`Nothing to clean${where}.`);

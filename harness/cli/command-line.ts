@@ -20,7 +20,7 @@ function end(code: number): void {
 
 process.on('uncaughtException', (error) => end(reportError(error)));
 process.on('unhandledRejection', (error) => end(reportError(error)));
-// If the reader of the output leaves early (`faultline test … | head`), the run goes on, and its exit code still counts.
+// If the reader of the output leaves early (`faultline test … | head`), the run continues, and its exit code still counts.
 process.stderr.on('error', () => {});
 process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
   if (code === 'EPIPE' || resultsAreLost) return;

@@ -1,9 +1,9 @@
-// Every command: its line in the help, what it takes, and its program, which is loaded when it runs.
+// Every command: its summary, its arguments, and its implementation, which is loaded on demand.
 
-import { ciServers } from '../campaigns/gate/ci-files.ts';
-import { choice, type Flags, list, text, toggle, type ValuesOf } from '../plan/flag.ts';
+import { choice, type Flags, list, showingDefault, text, toggle, type ValuesOf } from '../plan/flag.ts';
 import type { Syntax } from '../plan/parse-args.ts';
 import { runningOptions, testOptions, testSyntax } from '../plan/test-options.ts';
+import { ciServers } from '../templates/ci-files.ts';
 import { type ClientLanguage, clientPrograms } from '../templates/clients.ts';
 import { type FirstObjectName, firstObjects } from '../templates/objects.ts';
 import { checkSyntax, convertSyntax } from './arguments/check-arguments.ts';
@@ -14,32 +14,32 @@ import { injectSyntax } from './arguments/inject-arguments.ts';
 import * as ofRuns from './arguments/run-arguments.ts';
 import { scorecardSyntax } from './arguments/scorecard-arguments.ts';
 
-interface Described<Places extends Flags = Flags, Options extends Flags = Flags>
-  extends Syntax<Places, Options> {
+interface Described<Positionals extends Flags = Flags, Options extends Flags = Flags>
+  extends Syntax<Positionals, Options> {
   readonly about: string;
-  /** By the titles of the help. */
+  /** Keyed by the section titles of the help. */
   readonly groups?: Readonly<Record<string, Flags>>;
 }
 
 export interface Command extends Described {
-  /** `words` is the whole command line. Resolves to the exit code. */
-  readonly run: (args: never, words: readonly string[]) => Promise<number> | number;
+  /** `argv` is the whole command line. Resolves to the exit code. */
+  readonly run: (args: never, argv: readonly string[]) => Promise<number> | number;
 }
 
-function command<Places extends Flags, Options extends Flags>(
-  syntax: Described<Places, Options>,
-  run: (args: ValuesOf<Places & Options>, words: readonly string[]) => Promise<number> | number,
+function command<Positionals extends Flags, Options extends Flags>(
+  syntax: Described<Positionals, Options>,
+  run: (args: ValuesOf<Positionals & Options>, argv: readonly string[]) => Promise<number> | number,
 ): Command {
   return { ...syntax, run };
 }
 
 const mergeSyntax = {
   name: 'merge',
-  about: 'join the results of the shards of a gate or of a fuzz campaign',
-  places: {
-    folders: list(
-      'folders of gates, or folders that contain them; or files with the output of "faultline fuzz --json"',
-      'the folders of the gates are missing',
+  about: 'combine the shards of a gate or a fuzz campaign',
+  positionals: {
+    paths: list(
+      'gate directories or their parents, or files with the output of "faultline fuzz --json"',
+      'the gate directories are missing',
     ),
   },
   flags: { out: testOptions.out },
@@ -47,59 +47,68 @@ const mergeSyntax = {
 
 export const initSyntax = {
   name: 'init',
-  about: 'write the files of a first test: for a new store, for a CI server, or a copy of those of a system',
-  places: {
+  about: 'write an adapter and a first test for your system',
+  positionals: {
     name: text(
-      'a system whose file is copied, to change it; hashicorp-raft for a server in Go; or a lab of MIT: mit-raft, mit-kvraft, mit-shardkv',
+      'start from the adapter of a built-in system, from hashicorp-raft (a Go server), or from an MIT 6.5840 lab: mit-raft, mit-kvraft, mit-shardkv',
     ),
   },
   flags: {
-    ci: choice('the CI server', ciServers),
-    system: text('file that describes your store'),
-    object: choice('what a new store keeps', Object.keys(firstObjects) as FirstObjectName[]),
-    language: choice('the language of its clients', Object.keys(clientPrograms) as ClientLanguage[]),
-    force: toggle('replace existing files'),
+    object: showingDefault(
+      choice('data type to test', Object.keys(firstObjects) as FirstObjectName[]),
+      'register',
+    ),
+    language: showingDefault(
+      choice('client language', Object.keys(clientPrograms) as ClientLanguage[]),
+      'javascript',
+    ),
+    ci: choice('write a CI workflow (and no adapter, unless --object or --language is given)', ciServers),
+    system: { ...text('with --ci: an existing adapter for the workflow to test'), placeholder: 'FILE' },
+    force: toggle('overwrite existing files'),
   },
 };
 
 const demoSyntax = {
   name: 'demo',
-  about: 'show a consensus problem step by step in a simulated cluster; without a name, list the demos',
-  places: { name: text('name of the demo') },
+  about: 'walk through a consensus bug in a simulated cluster',
+  positionals: { name: text('the demo to show; omit it to list all') },
   flags: {},
 };
 
 export const healSyntax = {
   name: 'heal',
-  about: 'undo every fault in running clusters, also of tests that still run',
-  places: {},
+  about: 'heal all faults in running clusters, even during a test',
+  positionals: {},
   flags: {
     ...runningOptions,
     out: testOptions.out,
-    env: choice(
-      'heal one cluster only, such as --env compose --project NAME, or --env ssh --nodes HOST,HOST',
-      ['compose', 'containers', 'ssh', 'kubernetes'],
-    ),
-    'dry-run': toggle('print what would be undone, and change nothing'),
+    env: choice('heal only one cluster, of this kind (kubernetes is experimental)', [
+      'compose',
+      'containers',
+      'ssh',
+      'kubernetes',
+    ]),
+    'dry-run': toggle('show what would be healed, without changing anything'),
   },
 };
 
-const doctorSyntax = {
+export const doctorSyntax = {
   name: 'doctor',
-  about: 'check what can run on this machine, and how to get the rest',
-  places: {},
+  about: 'show which environments and faults work on this machine',
+  positionals: {},
   flags: {
     ...runningOptions,
+    yes: toggle('pull the base image without asking, if Docker does not have it'),
     json: toggle('print the results as one JSON object'),
     out: testOptions.out,
-    env: text('check a running cluster instead: compose, containers, ssh, kubernetes'),
+    env: text('check a running cluster instead: compose, containers, ssh or kubernetes (experimental)'),
   },
 };
 
 const cleanSyntax = {
   name: 'clean',
   about: 'clean up after crashed runs',
-  places: {},
+  positionals: {},
   flags: {
     out: testOptions.out,
     kept: toggle('also remove clusters that --keep left running'),
@@ -114,37 +123,34 @@ export type ListName = (typeof listNames)[number];
 const listSyntax = {
   name: 'list',
   about: 'list workloads, systems, faults, environments, models or mutants',
-  places: {
-    what: choice('names to list [workloads, systems, faults and environments]', [
-      ...listNames,
-      'all',
-    ] as const),
+  positionals: {
+    what: choice('what to list', [...listNames, 'all'] as const),
   },
   flags: {},
 };
 
 const completionSyntax = {
   name: 'completion',
-  about: 'print a script that completes commands in bash and zsh',
-  places: { shell: choice('both get the same script', ['bash', 'zsh']) },
+  about: 'print a shell completion script for bash and zsh',
+  positionals: { shell: choice('optional; one script serves both shells', ['bash', 'zsh']) },
   flags: {},
 };
 
-/** By the titles of the help. */
+/** Keyed by the section titles of the help. */
 export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
-  Test: [
+  Testing: [
     command(testSyntax, async (args, argv) => {
       const { resolveNamedTest } = await import('./arguments/named-test.ts');
       return (await import('./test-command.ts')).testCommand(await resolveNamedTest(args, argv));
     }),
     command(gateSyntax, async (args) => (await import('./gate-command.ts')).gateCommand(args)),
-    command(mergeSyntax, async ({ folders, out }) =>
-      (await import('./merge-command.ts')).mergeCommand(folders, out),
+    command(mergeSyntax, async ({ paths, out }) =>
+      (await import('./merge-command.ts')).mergeCommand(paths, out),
     ),
     command(scorecardSyntax, async (args) => (await import('./scorecard-command.ts')).scorecardCommand(args)),
     command(initSyntax, async (args) => (await import('./init-command.ts')).initCommand(args)),
   ],
-  'Look at runs': [
+  Results: [
     command(ofRuns.runsSyntax, async (args) => (await import('./runs-command.ts')).runsCommand(args)),
     command(ofRuns.openSyntax, async (args) => (await import('./open-command.ts')).openCommand(args)),
     command(ofRuns.explainSyntax, async (args) =>
@@ -155,24 +161,24 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
     command(ofRuns.serveSyntax, async (args) => (await import('./serve-command.ts')).serveCommand(args)),
     command(ofRuns.reportSyntax, async (args) => (await import('./report-command.ts')).reportCommand(args)),
   ],
-  'Recorded histories': [
+  Histories: [
     command(checkSyntax, async (args) => (await import('./check-command.ts')).checkCommand(args)),
     command(convertSyntax, async (args) => (await import('./convert-command.ts')).convertCommand(args)),
   ],
-  Simulator: [
+  Simulation: [
     command(fuzzSyntax, async (args) => (await import('./fuzz-command.ts')).fuzzCommand(args)),
     command(replaySyntax, async (args) => (await import('./replay-command.ts')).replayCommand(args)),
     command(shrinkSyntax, async (args) => (await import('./shrink-command.ts')).shrinkCommand(args)),
     command(demoSyntax, async ({ name }) => (await import('./demo-command.ts')).demoCommand(name)),
   ],
-  'Clusters by hand': [
+  'Manual faults': [
     command(clusterSyntax, async (args) =>
       (await import('./cluster/cluster-command.ts')).clusterCommand(args),
     ),
     command(injectSyntax, async (args) => (await import('./inject-command.ts')).injectCommand(args)),
     command(healSyntax, async (args) => (await import('./heal-command.ts')).healCommand(args)),
   ],
-  'This machine': [
+  Setup: [
     command(doctorSyntax, async ({ env, ...args }) =>
       env === undefined
         ? (await import('./doctor-command.ts')).doctorCommand(args)

@@ -24,7 +24,7 @@ const listOf: Readonly<Record<string, ListName>> = {
   workload: 'workloads',
 };
 
-/** `words`: the command line up to the word to complete, without the program; none for the script. */
+/** `words` is the command line after `faultline`, up to the word to complete. Without words, prints the script. */
 export async function completionCommand(
   commands: readonly Command[],
   words: readonly string[] = [],
@@ -45,9 +45,9 @@ export async function completions(
   const command = commands.find(({ name }) => name === words[0]);
   if (command === undefined) return [];
   if (current.startsWith('-')) return flagNames(command.flags);
-  const [place] = Object.keys(command.places);
-  const name = (words.length === 2 ? place : undefined) ?? before.replace(/^--/, '');
-  const choices = { ...command.flags, ...command.places }[name]?.choices;
+  const [positional] = Object.keys(command.positionals);
+  const name = (words.length === 2 ? positional : undefined) ?? before.replace(/^--/, '');
+  const choices = { ...command.flags, ...command.positionals }[name]?.choices;
   if (choices !== undefined) return choices;
   const list = listOf[name];
   if (list === undefined) return [];

@@ -19,11 +19,11 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
   const { in: from, out, force } = args;
   if (from === '')
     throw new UsageError('in: the name is empty; allowed: a history file, or - for standard input');
-  if (out !== standardStream) await checkPlace(out, force);
-  else if (force) throw new UsageError('--force: only with a file, not with standard output');
+  if (out !== standardStream) await validateOutput(out, force);
+  else if (force) throw new UsageError('--force needs an output file, not standard output');
   const to = args.to ?? formatByName(out);
   if (args.versioned !== undefined && to !== 'jsonl')
-    throw new UsageError('--versioned: only with --to jsonl; other formats keep values unchanged');
+    throw new UsageError('--versioned needs --to jsonl; other formats keep values unchanged');
   const { format, keyed } = args;
   using waiting = new StatusLine();
   waiting.wait(`converting ${inputName(from)} …`);
@@ -31,7 +31,7 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
     from === standardStream
       ? await readForConversion(process.stdin, 'stdin', { format, keyed })
       : await readFileForConversion(from, { format, keyed });
-  const loaded = to === 'jsonl' ? withVersionsTold(asFound, args) : asFound;
+  const loaded = to === 'jsonl' ? withVersionsResolved(asFound, args) : asFound;
   for (const note of notesOn(inputName(from), loaded, to)) waiting.print(note);
   const chunks = inChunks(writeHistory(loaded.history, to));
   if (out !== standardStream) await writeWhole(out, chunks, force);
@@ -40,7 +40,7 @@ export async function convertCommand(args: ConvertArguments): Promise<number> {
 }
 
 /** In our format, Jepsen's `[nil 7]`, which has an unknown version, is 7: that is how the model versioned-register reads it. */
-function withVersionsTold(
+function withVersionsResolved(
   loaded: LoadedHistory,
   { in: from, keyed, versioned }: ConvertArguments,
 ): LoadedHistory {
@@ -53,10 +53,8 @@ function withVersionsTold(
 function formatByName(path: string): WrittenFormat {
   const format = writtenFormats.find((name) => path.toLowerCase().endsWith(`.${name}`));
   if (format !== undefined) return format;
-  const place = path === standardStream ? 'standard output' : path;
-  throw new UsageError(
-    `--to: the format does not follow from ${place}; allowed: ${writtenFormats.join(', ')}`,
-  );
+  const target = path === standardStream ? 'standard output' : path;
+  throw new UsageError(`--to: cannot infer the format of ${target}; allowed: ${writtenFormats.join(', ')}`);
 }
 
 /** Ambiguous values can be written to formats that keep the ambiguity. Ours does not. */
@@ -93,7 +91,7 @@ async function writeWhole(path: string, chunks: Iterable<string>, force: boolean
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') throw taken(path);
-    if (code === 'ENOENT') throw new UsageError(`${path}: cannot be written: its folder does not exist`);
+    if (code === 'ENOENT') throw new UsageError(`${path}: cannot be written: its directory does not exist`);
     if (code !== undefined) throw new UsageError(`${path}: cannot be written: ${message}`);
     throw error;
   } finally {
@@ -102,7 +100,7 @@ async function writeWhole(path: string, chunks: Iterable<string>, force: boolean
 }
 
 /** Only regular files may be replaced, never devices. Throws UsageError. */
-async function checkPlace(path: string, force: boolean): Promise<void> {
+async function validateOutput(path: string, force: boolean): Promise<void> {
   if (path === '') throw new UsageError('out: the name is empty; allowed: a file, or - for standard output');
   const there = await stat(path).catch(() => undefined);
   if (there === undefined) return;

@@ -1,21 +1,30 @@
-// `faultline doctor --env compose`: which faults will work in a running cluster. Joins it without any fault.
+// `faultline doctor --env compose`: which faults will work in a running cluster. Attaches to it without injecting any.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { defined } from '../core/defined.ts';
+import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { tableLines } from '../doctor/doctor-lines.ts';
+import { openEngine } from '../doctor/engine-checks.ts';
 import { assumedTrial, faultTable, needsOf } from '../doctor/faults-by-environment.ts';
+import { podSettings } from '../plan/running-cluster.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { faultDescriptions, needsOfRunning, whyExcluded } from '../run/nemesis/registry.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
+import { canPrompt, confirm } from '../terminal/prompt.ts';
 import { type ClusterFlags, findCluster } from './arguments/find-cluster.ts';
+import { declinedPull } from './arguments/pull-consent.ts';
 
-export async function doctorOfRunning(flags: ClusterFlags & { readonly json: boolean }): Promise<number> {
+type DoctorFlags = ClusterFlags & { readonly json: boolean; readonly yes: boolean };
+
+export async function doctorOfRunning(flags: DoctorFlags): Promise<number> {
   const { provider, nodes } = await findCluster(flags);
+  await requirePullConsent(flags);
   const seen = await provider.attached?.look(nodes);
   const directory = await mkdtemp(join(tmpdir(), 'faultline-doctor-'));
   const say = (text: string) => void process.stderr.write(`${text}\n`);
-  const interruption = onInterrupt(say, () => undefined, 'leaving the cluster');
+  const interruption = onInterrupt(say, () => undefined, 'detaching from the cluster');
   try {
     const environment = await provider.up({
       nodes,
@@ -43,4 +52,19 @@ export async function doctorOfRunning(flags: ClusterFlags & { readonly json: boo
     interruption.release();
     await rm(directory, { recursive: true, force: true });
   }
+}
+
+/** Helper containers need an image. Throws UsageError if the user does not agree to pull it. */
+async function requirePullConsent({ env, yes, 'base-image': baseImage }: DoctorFlags): Promise<void> {
+  let image: string | undefined;
+  if (env === 'kubernetes') {
+    // Only the cluster knows which images it has, so scripts are not stopped.
+    const helper = podSettings(defined({ baseImage })).image;
+    if (!yes && canPrompt() && !(await confirm(`The cluster may pull ${helper}. Continue?`))) image = helper;
+  } else if (env !== 'ssh') {
+    const engine = await openEngine();
+    if (typeof engine === 'string') throw new EnvironmentError(engine);
+    image = await declinedPull(engine, { baseImage, yes });
+  }
+  if (image !== undefined) throw new UsageError(`doctor needs the image ${image}; add --yes to pull it`);
 }

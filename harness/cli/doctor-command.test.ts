@@ -38,6 +38,15 @@ describe('faultline doctor without an engine', () => {
 });
 
 await describeDocker('faultline doctor with an engine', (engine) => {
+  it('does not pull an image without consent', async () => {
+    const image = 'localhost/faultline-absent:1';
+    const { stdout, stderr, exitCode } = await doctor({}, '--base-image', image);
+    expect(exitCode).toBe(0);
+    expect(stdout).toMatch(/missing +base image +localhost\/faultline-absent:1 was not pulled/);
+    expect(stdout).toContain('doctor --yes');
+    expect(stderr).not.toContain('pulling');
+  }, 120_000);
+
   it('tests everything that runs need and removes its containers', async () => {
     const before = await bench(engine);
     const { stdout, exitCode } = await doctor({}, '--json');

@@ -1,4 +1,4 @@
-// `faultline explain`: the violation in words and as a diagram.
+// `faultline explain`: describes a violation, with a diagram.
 
 import { explanationText } from '../../reports/model/verdict-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';

@@ -8,11 +8,13 @@ import { durationMs } from '../plan/duration.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { StatusLine } from '../terminal/status-line.ts';
+import { isLive } from '../terminal/terminal.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
 import { fuzzPlan } from './arguments/fuzz-plan.ts';
 
 /** Between progress lines in a log. A terminal shows every trial. */
 const LOG_INTERVAL_MS = 10_000;
+const LOG_DELAY_MS = 3_000;
 const storeFlags = ['workload', 'nemesis', 'nodes', 'settings', 'consistency', 'allow', 'trial-cpu'] as const;
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
@@ -27,16 +29,20 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
   for (const line of target.introduction) status.print(line);
   const startedAt = performance.now();
   let loggedAt = startedAt;
+  let pendingLog: NodeJS.Timeout | undefined;
   const tally = await fuzz(target, plan, interruption.signal, (line, soFar) => {
     const { seed, note, finding } = line;
     if (args.json) process.stdout.write(`${JSON.stringify(line)}\n`);
     if (note !== undefined) status.print(`seed ${seed}: ${note}`);
     if (finding !== undefined) status.print(findingLine(line, target.describe(finding)));
     const now = performance.now();
-    if (now - loggedAt < LOG_INTERVAL_MS) return status.wait(soFar.line(now - startedAt));
+    const progress = soFar.line(now - startedAt);
+    status.wait(progress);
+    if (isLive(process.stderr) || now - loggedAt < LOG_INTERVAL_MS) return;
     loggedAt = now;
-    status.show(soFar.line(now - startedAt));
-  });
+    // Delayed, so that the line of the last trial is not logged right before the same summary.
+    pendingLog = setTimeout(status.print, LOG_DELAY_MS, progress);
+  }).finally(() => clearTimeout(pendingLog));
   status.clear();
   const { results, advice } = target.conclude(tally, tally.line(performance.now() - startedAt));
   for (const line of advice) status.print(line);
@@ -53,6 +59,6 @@ async function targetOf(args: FuzzArguments, plan: FuzzPlan): Promise<FuzzTarget
     return storeTarget({ ...args, system }, plan, maxCpuMs);
   }
   const misplaced = storeFlags.find((flag) => args[flag] !== undefined);
-  if (misplaced !== undefined) throw new UsageError(`--${misplaced}: name the store, too, with --system`);
+  if (misplaced !== undefined) throw new UsageError(`--${misplaced} needs --system`);
   return (await import('../campaigns/fuzz/register-target.ts')).registerTarget(plan);
 }

@@ -52,7 +52,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const interruption = onInterrupt(
     (text) => progress.say(text),
     () => {},
-    `ending the running cells; continue with: ${next}`,
+    `canceling the running tests; resume with: ${next}`,
   );
   let verdict: GateVerdict;
   try {
@@ -95,7 +95,7 @@ async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings)
   ];
   if (shard !== undefined && shard.count > cells.length)
     throw new UsageError(
-      `--shard: ${shard.count} shards for ${cells.length} cells; allowed: at most one a cell`,
+      `--shard: ${shard.count} shards for ${cells.length} tests; use at most one shard per test`,
     );
   const startedAt = new Date();
   const gate: Gate = {

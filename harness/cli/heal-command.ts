@@ -20,7 +20,9 @@ export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise
   const { running: place = {} } = runningFromFlags(args);
   const [flag] = Object.keys(place);
   if (env === undefined && (nodes !== undefined || flag !== undefined))
-    throw new UsageError('--nodes and the other flags that find a cluster need --env, such as --env compose');
+    throw new UsageError(
+      '--nodes and the other flags that select a cluster need --env, such as --env compose',
+    );
   if (env === 'containers' && nodes === undefined && place.label === undefined)
     throw new UsageError('--env containers: name the nodes with --nodes NAME,NAME or with --label KEY=VALUE');
   const cluster =
@@ -30,7 +32,7 @@ export async function healCommand(args: ArgumentsOf<typeof healSyntax>): Promise
   return healContainers({ out, dryRun, ...cluster });
 }
 
-/** Each node has what it needs to undo the faults, so no folder of runs is. */
+/** Each node stores what is needed to undo its faults, so no results directory is read. */
 async function healNodes(env: string, flags: ArgumentsOf<typeof healSyntax>): Promise<number> {
   const config = configOf({ ...flags, env });
   const names = ((await withRunningNodes(config)).nodes ?? []) as readonly string[];
@@ -44,7 +46,7 @@ async function healNodes(env: string, flags: ArgumentsOf<typeof healSyntax>): Pr
   return ends.some(({ status }) => status === 'rejected') ? exitCodes.harnessFailure : exitCodes.valid;
 }
 
-/** What was done, or would be, in words; undefined: there is nothing to heal. */
+/** Describes what was or would be done; undefined: there is nothing to heal. */
 type Heal = (node: string) => Promise<string | undefined>;
 
 function healHost(configFile: string | undefined, dryRun: boolean): Heal {
@@ -71,7 +73,7 @@ async function podHealer(
 }
 
 function healedOf(owner: string | undefined): string | undefined {
-  return owner === undefined ? undefined : `healed the faults of ${owner}`;
+  return owner === undefined ? undefined : `healed the faults injected by ${owner}`;
 }
 
 function intended(repairs: readonly string[]): string | undefined {

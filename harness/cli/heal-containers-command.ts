@@ -14,7 +14,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { allUndoers, cleanCommand, cleanedLines } from './clean-command.ts';
 
 export interface HealedContainers {
-  /** The folder of runs. */
+  /** The results directory. */
   readonly out: string;
   readonly dryRun: boolean;
   /** Absent: every cluster. */

@@ -1,120 +1,155 @@
-// `faultline init`: files to begin with: a new store with its first test, a gate for a CI server, or the file of a system.
+// `faultline init`: writes an adapter with a first test, a CI workflow, or a copy of an existing adapter.
 
 import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
-import { type CiServer, firstConfig, workflows } from '../campaigns/gate/ci-files.ts';
 import { findConfig } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
 import { programPath } from '../core/process/program-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
+import { whyNoTypeScript } from '../plan/load-typescript.ts';
 import type { ArgumentsOf } from '../plan/parse-args.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { choose } from '../templates/choose.ts';
+import { adapterFile } from '../templates/adapter-file.ts';
+import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
 import { type ClientLanguage, type ClientProgram, clientPrograms } from '../templates/clients.ts';
+import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
 import { exampleNode, type FirstObjectName, firstObjects } from '../templates/objects.ts';
-import { storeFile } from '../templates/store-file.ts';
+import { inspectProject } from '../templates/project.ts';
+import { canPrompt, choose } from '../terminal/prompt.ts';
+import { errorText } from '../terminal/terminal.ts';
 import type { initSyntax } from './commands.ts';
 
 const aboutObjects = Object.fromEntries(
   Object.entries(firstObjects).map(([name, { about }]) => [name, about]),
 ) as Record<FirstObjectName, string>;
-const aboutLanguages: Record<ClientLanguage, string> = { javascript: 'or TypeScript', python: '', go: '' };
+const aboutLanguages: Record<ClientLanguage, string> = {
+  javascript: 'functions in the adapter',
+  typescript: 'typed functions in the adapter',
+  python: 'a separate client process',
+  go: 'a separate client process',
+};
 
 type InitArguments = ArgumentsOf<typeof initSyntax>;
 
-interface FirstFile {
+interface GeneratedFile {
   readonly path: string;
   readonly text: string;
 }
 
-export async function initCommand(given: InitArguments): Promise<number> {
-  const { name, ci, system, language, object, force } = given;
-  const isNewStore = language !== undefined || object !== undefined;
-  if (isNewStore && (name ?? system) !== undefined)
+export async function initCommand(args: InitArguments): Promise<number> {
+  const { name, ci, system, language, object, force } = args;
+  const isNewAdapter = language !== undefined || object !== undefined;
+  if (isNewAdapter && (name ?? system) !== undefined)
     throw new UsageError(
-      `init: --language and --object write a new store; leave them out for ${name ?? system}`,
+      `init: --language and --object write a new adapter; remove them to use ${name ?? system}`,
     );
-  if (isCourseLab(name)) {
-    const files = labFiles(name);
-    return initFolder({ name, files, hint: 'Your own files need no change.', ignored: `${name}/`, force });
-  }
-  if (name === goExample) {
-    const hint = `First: ${existsSync('go.mod') ? '' : 'go mod init my-store && '}go mod tidy`;
-    return initFolder({ name, files: goExampleFiles(), hint, ignored: `${name}/server`, force });
-  }
-  if (name !== undefined) return initSystem(name, force);
-  if (ci !== undefined && !isNewStore) return initGate(ci, system, force);
-  if (!isNewStore && (system !== undefined || !process.stdin.isTTY || !process.stderr.isTTY))
-    throw new UsageError(
-      `init: write --object ${Object.keys(firstObjects).join('|')} and --language ${Object.keys(clientPrograms).join('|')} for the files of a new store, --ci github or --ci gitlab for those of a gate, name a system to copy its file (${namesOfFiles().join(', ')}), ${goExample} for a server in Go, or a lab of MIT's course 6.5840 (${courseLabs.join(', ')})`,
-    );
-  return initStore(given);
-}
-
-/** A store that runs, its clients, a first test and the workflow. */
-async function initStore({ ci = 'github', language, object, force }: InitArguments): Promise<number> {
-  const isAsked = language === undefined && object === undefined;
-  const kind = object ?? (isAsked ? await choose('What does your store keep?', aboutObjects) : 'register');
-  const spoken =
-    language ?? (isAsked ? await choose('Which language do its clients use?', aboutLanguages) : 'javascript');
-  const program: ClientProgram | undefined = clientPrograms[spoken];
-  const files: FirstFile[] = [
-    { path: 'store.mjs', text: storeFile(spoken, kind) },
-    { path: 'example-node.mjs', text: exampleNode(kind) },
-    ...(program === undefined ? [] : [program]),
-    { path: 'faultline.config.mjs', text: firstConfig('./store.mjs', kind) },
-    workflows[ci],
-  ];
-  const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
-  if (existing.length > 0 && !force)
-    throw new UsageError(
-      `init: nothing was written: ${existing.join(', ')} would be replaced; --force does that`,
-    );
-  await writeFiles(files);
-  await ignore(['node_modules/', 'faultline-runs/', ...(program?.makes ?? [])]);
-  await adviseInstallation();
-  process.stdout.write(`Next: npx faultline test ${kind} --system ./store.mjs --nodes 3\n`);
+  if (name !== undefined) {
+    if ((ci ?? system) !== undefined)
+      note(
+        `--ci and --system have no effect with ${name}; afterward, run: faultline init --ci ${ci ?? 'github'} --system ADAPTER`,
+      );
+    await initNamed(name, force);
+  } else if (ci !== undefined && !isNewAdapter) await initGate(ci, system, force);
+  else if (system !== undefined) throw new UsageError('init: --system needs --ci github or --ci gitlab');
+  else await initAdapter(args);
   return exitCodes.valid;
 }
 
-interface FirstFolder {
+async function initNamed(name: string, force: boolean): Promise<void> {
+  if (isCourseLab(name)) {
+    const hint = 'Your solution needs no changes.';
+    return initDirectory({ name, files: labFiles(name), hint, ignored: `${name}/`, force });
+  }
+  if (name !== goExample) return initSystem(name, force);
+  const hint = `First: ${existsSync('go.mod') ? '' : 'go mod init my-store && '}go mod tidy`;
+  return initDirectory({ name, files: goExampleFiles(), hint, ignored: `${name}/server`, force });
+}
+
+/** Writes an adapter that runs as it is, with its example node, its client and a config file. */
+async function initAdapter(args: InitArguments): Promise<void> {
+  const { object, language } = await choicesOf(args);
+  const client: ClientProgram | undefined = clientPrograms[language];
+  const adapter = adapterFile(language, object);
+  const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
+  const files: GeneratedFile[] = [
+    adapter,
+    { path: 'example-node.mjs', text: exampleNode(object) },
+    ...(client === undefined ? [] : [client]),
+    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, object) },
+    ...(args.ci === undefined ? [] : [workflowFile(args.ci, project)]),
+  ];
+  const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
+  if (existing.length > 0 && !args.force)
+    throw new UsageError(
+      `init: nothing was written, because it would overwrite ${existing.join(', ')}; use --force to allow that`,
+    );
+  await writeFiles(files);
+  await ignore(['node_modules/', 'faultline-runs/', ...(client?.outputs ?? [])]);
+  if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
+  const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
+  if (problem !== undefined) note(problem);
+  process.stdout.write(`Next: npx faultline test ${object} --system ./${adapter.path} --nodes 3\n`);
+}
+
+/** Asks only on a terminal, and only if neither flag was given. */
+async function choicesOf(
+  args: InitArguments,
+): Promise<{ object: FirstObjectName; language: ClientLanguage }> {
+  const { object = 'register', language = 'javascript' } = args;
+  if ((args.object ?? args.language) !== undefined) return { object, language };
+  if (!canPrompt()) {
+    note(`No terminal to ask on; using --object ${object} --language ${language}`);
+    return { object, language };
+  }
+  const chosenObject = await choose('Which data type do you want to test?', aboutObjects);
+  const chosenLanguage = chosenObject && (await choose('Which language is your client in?', aboutLanguages));
+  if (chosenObject === undefined || chosenLanguage === undefined)
+    throw new UsageError('init: canceled; nothing was written');
+  return { object: chosenObject, language: chosenLanguage };
+}
+
+interface ExampleDirectory {
   readonly name: string;
-  readonly files: readonly FirstFile[];
+  readonly files: readonly GeneratedFile[];
   readonly hint: string;
   readonly ignored: string;
   readonly force: boolean;
 }
 
-/** Servers in Go, and the file that connects them. */
-async function initFolder({ name, files, hint, ignored, force }: FirstFolder): Promise<number> {
-  if (existsSync(name) && !force) throw new UsageError(`init: ${name}/ exists; --force replaces its files`);
+/** Writes a Go server and its adapter. */
+async function initDirectory({ name, files, hint, ignored, force }: ExampleDirectory): Promise<void> {
+  if (existsSync(name) && !force)
+    throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
   await ignore(['faultline-runs/', ignored]);
   process.stdout.write(`${hint}\nNext: npx faultline test register --system ./${name}/store.mjs --nodes 3\n`);
-  return exitCodes.valid;
 }
 
-async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<number> {
-  const { path, text } = workflows[ci];
+async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
+  const project = inspectProject();
+  const { path, text } = workflowFile(ci, project);
   if (existsSync(path) && !force) {
     process.stdout.write(text);
-    throw new UsageError(`init: ${path} exists; --force replaces it, or add the lines above to it`);
+    throw new UsageError(
+      `init: ${path} already exists; add the lines above to it, or use --force to overwrite it`,
+    );
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
-  const files: FirstFile[] = [{ path, text }];
-  if (findConfig('.') === undefined) files.push({ path: 'faultline.config.mjs', text: firstConfig(system) });
+  const files: GeneratedFile[] = [{ path, text }];
+  const config = findConfig('.');
+  if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(system) });
+  else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   await writeFiles(files);
   await ignore(['node_modules/', 'faultline-runs/']);
-  await adviseInstallation();
+  if (!project.listsFaultline) adviseInstallation();
   process.stdout.write('Next: npx faultline gate\n');
-  return exitCodes.valid;
 }
 
-async function writeFiles(files: readonly FirstFile[]): Promise<void> {
+async function writeFiles(files: readonly GeneratedFile[]): Promise<void> {
   for (const { path, text } of files) {
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, text);
@@ -122,7 +157,7 @@ async function writeFiles(files: readonly FirstFile[]): Promise<void> {
   }
 }
 
-/** Adds what is missing in `.gitignore`, however it is written there. */
+/** Appends the paths that `.gitignore` lacks, disregarding leading and trailing slashes. */
 async function ignore(paths: readonly string[]): Promise<void> {
   const ignored = await readFile('.gitignore', 'utf8').catch(() => '');
   const there = new Set(ignored.split('\n').map((line) => line.trim().replaceAll(/^\/|\/$/g, '')));
@@ -132,15 +167,17 @@ async function ignore(paths: readonly string[]): Promise<void> {
   process.stdout.write('Written: .gitignore\n');
 }
 
-async function adviseInstallation(): Promise<void> {
-  const manifest = await readFile('package.json', 'utf8').catch(() => '');
-  if (manifest.includes('"faultline"')) return;
-  process.stdout.write(
-    'package.json does not have Faultline yet, which the workflow needs: npm install --save-dev URL_OR_FILE_OF_FAULTLINE\n',
+function adviseInstallation(): void {
+  note(
+    `The workflow needs to know where to get Faultline. Either run "npm install --save-dev URL" and commit the result, or set the CI variable ${packageVariable} to that git or tarball URL.`,
   );
 }
 
-function namesOfFiles(): readonly string[] {
+function note(text: string): void {
+  process.stderr.write(`${errorText(text)}\n`);
+}
+
+function copyableSystems(): readonly string[] {
   return systems.filter(({ file }) => file !== undefined).map(({ name }) => name);
 }
 
@@ -148,23 +185,23 @@ function isCourseLab(name: string | undefined): name is CourseLab {
   return courseLabs.some((lab) => lab === name);
 }
 
-async function initSystem(name: string, force: boolean): Promise<number> {
+async function initSystem(name: string, force: boolean): Promise<void> {
   const entry = systems.find((system) => system.name === name);
   if (entry?.file === undefined)
-    throw unknownName('init', name, [...namesOfFiles(), goExample, ...courseLabs]);
+    throw unknownName('init', name, [...copyableSystems(), goExample, ...courseLabs]);
   const { file, nodes } = entry;
   const [workload = 'register'] = Object.keys(entry.make({}).objects ?? {});
   const size = nodes.max === 1 ? '--nodes 1 --nemesis kill' : '--nodes 3';
   const path = `${name}.mjs`;
-  if (existsSync(path) && !force) throw new UsageError(`init: ${path} exists; --force replaces it`);
+  if (existsSync(path) && !force)
+    throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
   await writeFile(path, asWritten(await readFile(programPath(file), 'utf8')));
   process.stdout.write(
     `Written: ${path}\nNext: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`,
   );
-  return exitCodes.valid;
 }
 
-/** With the indentation and the blank lines that the compiler changed. */
+/** Restores the indentation and the blank lines that the compiler changed. */
 function asWritten(compiled: string): string {
   const lines = compiled.replaceAll(/^(?: {4})+/gm, (indent) => indent.slice(indent.length / 2)).split('\n');
   return lines.map((line, i) => (beginsPart(line, lines[i - 1] ?? '') ? `\n${line}` : line)).join('\n');

@@ -51,7 +51,7 @@ export async function injectCommand(args: InjectArguments): Promise<number> {
       signal: interruption.signal,
       needs: faultNeeds(fault),
       note: say,
-      onUnexpectedExit: ({ node, code }) => say(`${node} ended by itself, with exit code ${code}`),
+      onUnexpectedExit: ({ node, code }) => say(`${node} crashed (exit code ${code})`),
       onLost: (reason) => {
         say(`the cluster was lost: ${reason}`);
         lost.abort();
@@ -62,7 +62,9 @@ export async function injectCommand(args: InjectArguments): Promise<number> {
       fault,
       targets,
       hold: async () => {
-        say(lastsMs === undefined ? 'In force until Ctrl-C.' : `In force for ${args.for}. Ctrl-C ends it.`);
+        say(
+          lastsMs === undefined ? 'Active until Ctrl-C.' : `Active for ${args.for}. Ctrl-C heals it early.`,
+        );
         // Without a time, the longest that a timer can wait.
         const signal = AbortSignal.any([interruption.signal, lost.signal]);
         await sleep(lastsMs ?? 2 ** 31 - 1, undefined, { signal }).catch(() => {});
@@ -82,11 +84,13 @@ export async function injectCommand(args: InjectArguments): Promise<number> {
 function targetsOf(fault: string, targets: readonly string[], nodes: readonly string[]): readonly string[] {
   const unknown = targets.find((name) => !nodes.includes(name));
   if (unknown !== undefined)
-    throw new UsageError(`inject ${fault} ${unknown}: no such node; there are ${nodes.join(', ')}`);
+    throw new UsageError(`inject ${fault} ${unknown}: no such node; the nodes are ${nodes.join(', ')}`);
   if (targets.length === 0)
-    throw new UsageError(`inject ${fault}: name the nodes that it hits: ${nodes.join(', ')}`);
+    throw new UsageError(`inject ${fault}: name one or more target nodes: ${nodes.join(', ')}`);
   if (nodes.length < minNodesOf(fault) || (fault === 'partition' && targets.length === nodes.length))
-    throw new UsageError(`inject ${fault}: no other node is left; there are ${nodes.join(', ')}`);
+    throw new UsageError(
+      `inject ${fault}: needs at least one node that is not a target; the nodes are ${nodes.join(', ')}`,
+    );
   return targets;
 }
 
@@ -96,7 +100,7 @@ function outcomeLines(what: string, { status, reason, evidence }: FaultOutcome):
   const state = status === 'failed' ? `not ${what}` : status === 'skipped' ? 'nothing to do' : what;
   return [
     `${state}${reason === undefined ? '' : `: ${reason}`}`,
-    ...seen.map(([subject, words]) => `  ${subject}: ${typeof words === 'string' ? words : nodeText(words)}`),
+    ...seen.map(([subject, state]) => `  ${subject}: ${typeof state === 'string' ? state : nodeText(state)}`),
   ];
 }
 
@@ -109,7 +113,7 @@ function nodeText(seen: Json): string {
   };
   if (reason !== undefined) return reason;
   return offsetMs === undefined
-    ? `was ${was}, is ${now}`
+    ? `was ${was}, now ${now}`
     : `its clock is off by ${Math.round(offsetMs / 100) / 10} s`;
 }
 

@@ -20,7 +20,7 @@ import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
 import { toCommand } from '../plan/config-command.ts';
-import { wholeNumber } from '../plan/flag-values.ts';
+import { integerInRange } from '../plan/flag-values.ts';
 import { configOfFinding, findingText, type KeptFinding, parseFinding } from '../plan/kept-finding.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
 import { without, withoutSchedule } from '../plan/saved-config.ts';
@@ -35,12 +35,12 @@ import { chosenRun } from './arguments/chosen-run.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
 
 export async function keepCommand(args: KeepArguments): Promise<number> {
-  const tries = wholeNumber('tries', args.tries, 1, 1000);
+  const tries = integerInRange('tries', args.tries, 1, 1000);
   const folder = findingsFolder(process.cwd());
   const path = findingPath(folder, args.name);
   const shownPath = relative(process.cwd(), path);
   if (existsSync(path))
-    throw new UsageError(`--name: ${shownPath} is there already; choose another name, or remove the file`);
+    throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
   const found = await findingIn(await chosenRun(args), args.system);
   const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(folder)));
   const finding = { ...found, tries, test };
@@ -54,24 +54,24 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   }
   if (failedAt === undefined) {
     print(
-      `Not kept: the violation did not come back in ${plural(tries, 'try', 'tries')}, so that a test of it would always pass. "faultline why" looks for the faults that it needs; --tries gives it more.`,
+      `Not kept: the violation was not reproduced in ${plural(tries, 'try', 'tries')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
     );
     return exitCodes.unknown;
   }
   print(
-    `Kept as ${shownPath}: it failed at try ${failedAt} of ${tries}.\n"faultline gate" tries it first, and passes when it fails no more.`,
+    `Kept as ${shownPath}: reproduced on try ${failedAt} of ${tries}.\n"faultline gate" runs it first, and is invalid as long as it reproduces.`,
   );
   return exitCodes.valid;
 }
 
-/** The smallest one that "faultline why" has found, or that of the run itself. */
+/** The smallest one that "faultline why" has found, or else the run's own. */
 async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
   const checked = await readCheckedRun(run);
   if (checked.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
   const config = withoutSchedule(await trustedConfig(run, testOfRun(run, checked.plan), system));
   if (isOfRunningNodes(config.environment))
     throw new UsageError(
-      `${run}: was found in a running cluster, into which a gate must not inject faults by itself; find it with --env local, docker or sim to keep it`,
+      `${run}: ran against an existing cluster, and a gate must not inject faults there unattended; reproduce it with --env local, docker or sim to keep it`,
     );
   const file = join(run, causeFile);
   if (!existsSync(file)) return findingOfRun(checked, faultsOfViolation(checked), config);
@@ -90,7 +90,7 @@ async function firstFailure(kept: NamedFinding, out: string): Promise<number | u
   const { signal, release } = onInterrupt(
     status.print,
     () => rmSync(kept.path, { force: true }),
-    'ending the current run; nothing is kept',
+    'canceling the current run; nothing is kept',
   );
   await using runner = new TestRunner();
   try {

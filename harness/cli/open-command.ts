@@ -22,8 +22,8 @@ export async function openCommand(args: OpenArguments): Promise<number> {
       code === 'ENOENT' ? 'does not exist; create it with faultline report' : `cannot be read (${code})`;
     throw new UsageError(`${report}: ${why}`);
   });
-  const [program, ...words] = opener();
-  const { failed } = await execa(program, [...words, report], {
+  const [program, ...options] = opener();
+  const { failed } = await execa(program, [...options, report], {
     stdio: 'ignore',
     reject: false,
     timeout: 10_000,
@@ -36,7 +36,7 @@ export async function openCommand(args: OpenArguments): Promise<number> {
 }
 
 /** $BROWSER if it is set. */
-function opener(): [program: string, ...words: string[]] {
+function opener(): [program: string, ...options: string[]] {
   const browser = process.env['BROWSER'];
   if (browser !== undefined && browser !== '') return [browser];
   if (process.platform === 'darwin') return ['open'];

@@ -27,19 +27,19 @@ describe('a flag without effect is rejected', () => {
     ['cluster status --dir=', '--dir: its value is missing'],
     ['serve --port=', '--port: its value is missing'],
     ['fuzz --corpus=', '--corpus: its value is missing'],
-    ['test register --json=yes', "--json: takes no value, found 'yes'; write --json, or leave it out"],
+    ['test register --json=yes', "--json: takes no value, found 'yes'; use --json alone, or omit it"],
     ['clean --kept=all', "--kept: takes no value, found 'all'"],
-    ['test register --no-nemesis', '--no-nemesis: no such flag; write --nemesis none'],
-    ['runs --no-out', '--no-out: no such flag; leave --out out for its default'],
+    ['test register --no-nemesis', '--no-nemesis: no such flag; use --nemesis none'],
+    ['runs --no-out', '--no-out: no such flag; omit --out to get its default'],
     [
       'test register --nodes.x 5',
       "unknown flag '--nodes.x' (see faultline test --help); did you mean '--nodes'?",
     ],
     // Positional arguments written as flags.
-    ['test register --workload nosuch', '--workload: no such flag; write: faultline test WORKLOAD'],
+    ['test register --workload nosuch', '--workload: no such flag; usage: faultline test WORKLOAD'],
     ['check a.jsonl --modl set', "did you mean '--model'?"],
-    ['check a.jsonl --model set --checker b.mjs', 'only one of them can be given'],
-    ['demo --name flp', '--name: no such flag; write: faultline demo NAME'],
+    ['check a.jsonl --model set --checker b.mjs', 'cannot be used together'],
+    ['demo --name flp', '--name: no such flag; usage: faultline demo NAME'],
     // Without effect in combination with the other arguments.
     ['test register --warm-up 10s --time-limit 5s', '--warm-up: 10s leaves no time for faults'],
     ['test register --cut-clients', '--cut-clients is not possible with --env local'],
@@ -57,13 +57,13 @@ describe('a flag without effect is rejected', () => {
       'explain some/run --out elsewhere',
       '--out: some/run is not in elsewhere; omit --out to name a run by its path',
     ],
-    ['convert a.jsonl - --to edn --force', '--force: only with a file'],
+    ['convert a.jsonl - --to edn --force', '--force needs an output file'],
     // A value of the wrong type.
     [
       'test register --nodes five',
-      '--nodes: "five" is no number; allowed: 1 to 15, or names such as n1,n2,n3',
+      '--nodes: "five" is not a number; allowed: 1 to 15, or names such as n1,n2,n3',
     ],
-    ['test register --nodes 2.5', '--nodes: "2.5" is no number'],
+    ['test register --nodes 2.5', '--nodes: "2.5" is not a number'],
   ])('faultline %s', async (line, expected) => {
     expect(await complaint(line.split(' '))).toContain(expected);
   });
@@ -86,13 +86,13 @@ describe('an unexpected positional argument', () => {
   it.each([
     [
       'test register --nodes 5 nodes',
-      "test: 'nodes' is not expected here (see faultline test --help); did you mean '--nodes 5'?",
+      "test: unexpected argument 'nodes' (see faultline test --help); did you mean '--nodes 5'?",
     ],
     ['test register --time-limit 90 s', "did you mean '--time-limit 90s'?"],
     ['test register --nemesis partition, kill', "did you mean '--nemesis partition,kill'?"],
     ['test register --nemesis partition kill', "did you mean '--nemesis partition,kill'?"],
     ['test register -nodes 5', "unknown flag '-nodes' (see faultline test --help); did you mean '--nodes'?"],
-    ['test register extra', "test: 'extra' is not expected here (see faultline test --help)"],
+    ['test register extra', "test: unexpected argument 'extra' (see faultline test --help)"],
   ])('faultline %s', async (line, expected) => {
     expect(await complaint(line.split(' '))).toContain(expected);
   });
@@ -136,12 +136,12 @@ describe('a repeated --nemesis adds faults', () => {
 
 describe('the last value of a repeated flag counts, with a note', () => {
   it.each([
-    ['--rate 5 --rate=10', ['--rate: given more than once; the last value counts: 10']],
+    ['--rate 5 --rate=10', ['--rate: given more than once; using the last value: 10']],
     [
       '--time-budget 5s --check-timeout 6s',
-      ['--time-budget: given more than once; the last value counts: 6s'],
+      ['--time-budget: given more than once; using the last value: 6s'],
     ],
-    ['--timeLimit 5s --time-limit=6s', ['--time-limit: given more than once; the last value counts: 6s']],
+    ['--timeLimit 5s --time-limit=6s', ['--time-limit: given more than once; using the last value: 6s']],
     ['--rate 5 --rate 5', []],
   ])('%s', (line, notes) => {
     const found: string[] = [];

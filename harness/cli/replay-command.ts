@@ -26,7 +26,7 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
   await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
   const say = (text: string) => void process.stdout.write(`${text}\n`);
   for (const { kind, summary } of findings) say(`${kind}: ${summary}`);
-  if (findings.length === 0) say('No failure this time.');
+  if (findings.length === 0) say('The failure was not reproduced.');
   say(
     digest === kept.digest
       ? `This run is identical to the saved one (${digest}).`

@@ -1,4 +1,4 @@
-// `faultline runs`: lists the runs and gates in this folder, newest first.
+// `faultline runs`: lists the runs and gates in the results directory, newest first.
 
 import { safeLine, shortened } from '../../reports/text/safe-text.ts';
 import { textTable } from '../../reports/text/text-table.ts';
@@ -13,10 +13,11 @@ import type { RunsArguments } from './arguments/run-arguments.ts';
 export async function runsCommand({ out, verdict, limit, json }: RunsArguments): Promise<number> {
   if (!Number.isInteger(limit) || limit < 0) {
     const given = Number.isNaN(limit) ? 'not a number' : limit;
-    throw new UsageError(`--limit: ${given}; allowed: a whole number, 0 for all`);
+    throw new UsageError(`--limit: ${given}; must be a non-negative integer (0 lists all)`);
   }
   const all = await listResults(out);
-  const chosen = verdict === undefined ? all : all.filter(({ conclusion }) => conclusion === verdict);
+  const wanted = verdict === 'invalid' ? 'violation' : verdict;
+  const chosen = wanted === undefined ? all : all.filter(({ conclusion }) => conclusion === wanted);
   const shown = limit === 0 ? chosen : chosen.slice(0, limit);
   if (json) process.stdout.write(`${JSON.stringify(shown, undefined, 2)}\n`);
   else if (all.length === 0)
@@ -32,14 +33,14 @@ export async function runsCommand({ out, verdict, limit, json }: RunsArguments):
 
 function lines(shown: readonly RunListing[], total: number, out: string): readonly string[] {
   if (shown.length === 0) return [`No run in ${out} has this verdict.`];
-  const head = ['STARTED (UTC)', 'VERDICT', 'WORKLOAD', 'SYSTEM', 'WHERE', 'FAULTS', 'RUN'];
+  const head = ['STARTED (UTC)', 'VERDICT', 'WORKLOAD', 'SYSTEM', 'ENV', 'FAULTS', 'RUN'];
   const table = fitting([head, ...shown.map(row)], outputWidth());
   const more = total - shown.length;
   return more > 0 ? [...table, `${more} more; use --limit 0 to list all.`] : table;
 }
 
 /** The name of a run has its time and workload, so these columns are the first to go in a narrow terminal. */
-const spare = ['STARTED (UTC)', 'WORKLOAD', 'WHERE', 'FAULTS', 'SYSTEM'];
+const spare = ['STARTED (UTC)', 'WORKLOAD', 'ENV', 'FAULTS', 'SYSTEM'];
 
 function fitting(rows: readonly (readonly string[])[], width: number): readonly string[] {
   const lines = textTable(rows);
@@ -55,7 +56,8 @@ function row(run: RunListing): string[] {
   const faults = run.faults.length === 0 ? '-' : run.faults.join(',');
   const system = run.mutant === undefined ? run.system : `${run.system} (mutant ${run.mutant})`;
   const started = run.startedAt.slice(0, 19).replace('T', ' ');
-  return [started, run.conclusion, run.workload, system, run.environment, faults, run.id].map((cell) =>
+  const verdict = run.conclusion === 'violation' ? 'invalid' : run.conclusion;
+  return [started, verdict, run.workload, system, run.environment, faults, run.id].map((cell) =>
     cell === '' ? '-' : safeLine(shortened(cell, 60)),
   );
 }

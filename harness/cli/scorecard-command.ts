@@ -1,4 +1,4 @@
-// `faultline scorecard`: which promises of a replicated system are held.
+// `faultline scorecard`: which guarantees a system provides.
 
 import { join } from 'node:path';
 import { systemNamed } from '../../cluster/systems/registry.ts';
@@ -42,7 +42,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
   using interruption = onInterrupt(
     status.print,
     () => environment?.abandon(),
-    'ending the running experiment; continue with: faultline scorecard --resume',
+    'canceling the current experiment; resume with: faultline scorecard --resume',
   );
   const finished = await runScorecard(scorecard, {
     folder,
@@ -69,7 +69,7 @@ function endText(scorecard: Scorecard, folder: string): string {
   const leftOut = leftOutOf(scorecard);
   return [
     summaryOf(scorecard),
-    ...(leftOut.length === 0 ? [] : [`Left out by --short: ${leftOut.join('; ')}`]),
+    ...(leftOut.length === 0 ? [] : [`Skipped by --short: ${leftOut.join('; ')}`]),
     `Report:  ${join(folder, 'report.html')}`,
   ].join('\n');
 }
@@ -81,7 +81,7 @@ interface Begun {
 
 async function fresh(args: ScorecardArguments): Promise<Begun> {
   const setting = settingOf(args);
-  // Mistakes in the arguments are no results.
+  // Invalid arguments must not be recorded as results.
   await planOf({ name: 'arguments', config: { nemesis: ['none'] } }, setting, args.out);
   rememberStart(['plan', setting]);
   const startedAt = new Date();
@@ -115,7 +115,7 @@ async function earlier(args: ScorecardArguments): Promise<Begun> {
   const given = (['env', 'nodes', 'mutant', 'base-image'] as const).find((name) => args[name] !== undefined);
   const wrong = given ?? (args.short ? 'short' : undefined);
   if (wrong !== undefined)
-    throw new UsageError(`--resume continues the scorecard as it was planned; leave out --${wrong}`);
+    throw new UsageError(`--resume continues the scorecard as it was planned; remove --${wrong}`);
   const folder = await latestSeries(args.out, 'scorecard');
   const scorecard = readScorecard(folder);
   const { system, environment, baseImage } = scorecard.setting;

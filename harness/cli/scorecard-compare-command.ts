@@ -14,9 +14,12 @@ const others = ['system', 'env', 'nodes', 'mutant', 'base-image', 'short', 'resu
 export async function compareCommand(args: ScorecardArguments): Promise<number> {
   const { scorecards: wanted, out, json } = args;
   const flag = others.find((name) => args[name] !== undefined && args[name] !== false);
-  if (flag !== undefined) throw new UsageError(`--${flag}: scorecard compare reads results; leave it out`);
+  if (flag !== undefined)
+    throw new UsageError(
+      `--${flag}: has no effect on scorecard compare, which only reads results; remove it`,
+    );
   if (wanted.length < 2)
-    throw new UsageError('scorecard compare: name two or more systems, or the folders of their scorecards');
+    throw new UsageError('scorecard compare: name two or more systems, or their scorecard directories');
   const scorecards = await Promise.all(wanted.map((each) => findScorecard(each, out)));
   const comparison = compareScorecards(scorecards);
   const folder = join(out, 'scorecard');

@@ -2,13 +2,13 @@
 
 import type { AddressInfo } from 'node:net';
 import { EnvironmentError } from '../core/errors.ts';
-import { wholeNumber } from '../plan/flag-values.ts';
+import { integerInRange } from '../plan/flag-values.ts';
 import { serveRuns } from '../serve/run-server.ts';
 import { eraseKeyPress } from '../terminal/terminal.ts';
 import type { ServeArguments } from './arguments/run-arguments.ts';
 
 export async function serveCommand({ out, port }: ServeArguments): Promise<number> {
-  const server = await serveRuns(out, wholeNumber('port', port, 0, 65_535)).catch((error: unknown) => {
+  const server = await serveRuns(out, integerInRange('port', port, 0, 65_535)).catch((error: unknown) => {
     const { code, message } = error as NodeJS.ErrnoException;
     const why = code === 'EADDRINUSE' ? 'the port is in use; use --port 0 for any free port' : message;
     throw new EnvironmentError(`cannot serve at 127.0.0.1:${port}: ${why}`, { cause: error });

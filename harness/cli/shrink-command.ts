@@ -84,7 +84,7 @@ export async function shrinkCommand({
     return exitCodes.violation;
   } catch (error) {
     if (error instanceof NothingSmallerError && !interruption.signal.aborted) {
-      say(`${error.message}; this is the whole trial`);
+      say(`${error.message}; showing the whole trial`);
       for (const line of await scenarioTrace(kept)) print(line);
       return exitCodes.violation;
     }

@@ -66,7 +66,7 @@ export async function testCommand(
     () => environment?.abandon(),
   );
   const hasUserCode = isSystemFile(args.system);
-  // In a debugger, code may stand still. The simulator of machines notices it itself.
+  // Code may be stopped in a debugger, and the Linux simulator has its own watchdog.
   const watch = hasUserCode && inside === undefined && url() === undefined ? watchStuckCode() : () => {};
   const work = async (uncaught: UncaughtErrors) => {
     const { run, folder } = await runTest(plan, {
@@ -115,7 +115,9 @@ export async function testCommand(
 /** Throws UsageError. */
 function refuseRepeating({ repeat, shrink, faults, keep }: TestArguments): void {
   if (shrink && faults === undefined)
-    throw new UsageError('--shrink leaves out faults of an earlier run; name it with --faults RUN');
+    throw new UsageError('--shrink minimizes the faults of an earlier run; name it with --faults RUN');
   if (keep && (shrink || repeat !== undefined))
-    throw new UsageError('--keep leaves one cluster running; leave it out with --repeat and --shrink');
+    throw new UsageError(
+      '--keep leaves one cluster running; it cannot be combined with --repeat or --shrink',
+    );
 }

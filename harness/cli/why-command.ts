@@ -13,7 +13,7 @@ import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
 import { durationMs } from '../plan/duration.ts';
-import { wholeNumber } from '../plan/flag-values.ts';
+import { integerInRange } from '../plan/flag-values.ts';
 import { planConfig } from '../plan/plan-config.ts';
 import { withoutSchedule } from '../plan/saved-config.ts';
 import { testOfRun } from '../plan/test-of-run.ts';
@@ -30,18 +30,18 @@ import { chosenRun } from './arguments/chosen-run.ts';
 import type { WhyArguments } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 
-/** The most runs of a variant until the violation comes back. */
+/** The maximum number of runs of a variant to reproduce the violation. */
 const tries = 3;
 
 export async function whyCommand(
   args: Pick<WhyArguments, 'run' | 'out' | 'time-budget' | 'repeat' | 'system' | 'yes'>,
 ): Promise<number> {
   const timeoutMs = durationMs('time-budget', args['time-budget']);
-  const counted = wholeNumber('repeat', args.repeat, 1, 1000);
+  const counted = integerInRange('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
   const run = await readCheckedRun(path);
   if (run.verdict.conclusion !== 'violation')
-    throw new UsageError(`${path}: has no violation to look into: ${singleLine(run.verdict.sentence)}`);
+    throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);
   const config = await trustedConfig(path, testOfRun(path, run.plan), args.system);
   const { plan } = await planConfig(config);
   await cleanUp(args.out ?? defaults.out, plan.environment);
@@ -51,7 +51,7 @@ export async function whyCommand(
 
   const folder = await createSeriesFolder(args.out ?? defaults.out, 'why', new Date());
   const status = new StatusLine();
-  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  using interruption = onInterrupt(status.print, () => {}, 'canceling the current run');
   const signal = AbortSignal.any([interruption.signal, timeoutSignal(timeoutMs)]);
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
@@ -62,7 +62,7 @@ export async function whyCommand(
     kinds: kindsOfRun(run),
     signal,
   });
-  status.print(`Repeating the violation with fewer faults, in ${folder}`);
+  status.print(`Reproducing the violation with fewer faults, in ${folder}`);
   const cause = await findCause(run, trials, {
     folder: path,
     tries,
@@ -80,11 +80,11 @@ export async function whyCommand(
 function notSeenAgain(run: TestRun, runs: number, isInterrupted: boolean): number {
   const once = violationSentence(run, false);
   if (isInterrupted) {
-    print(`Interrupted before the violation came back. It was seen once: ${once}`);
+    print(`Interrupted before the violation was reproduced. It was seen once: ${once}`);
     return exitCodes.interrupted;
   }
-  print(`${once}, once, and not again in ${plural(runs, 'run')}`);
-  print('A longer --time-budget gives it more runs. "faultline explain" shows what was recorded.');
+  print(`${once}; seen once, and not reproduced in ${plural(runs, 'run')}`);
+  print('A longer --time-budget allows more runs. "faultline explain" shows what was recorded.');
   return exitCodes.unknown;
 }
 
@@ -104,8 +104,8 @@ async function printCause(
     [
       '',
       wrappedText(safeLine(sentence), outputWidth()),
-      ...(all === 0 ? ['The time was up before these steps could be repeated.'] : []),
-      ...(messages.length === 0 ? [] : ['', 'Messages between the nodes meanwhile:']),
+      ...(all === 0 ? ['The time budget ran out before these steps could be confirmed.'] : []),
+      ...(messages.length === 0 ? [] : ['', 'Messages between the nodes during these steps:']),
       ...messages.map((line) => `  ${line}`),
       '',
       `Report:  ${shown.folder}/report.html`,

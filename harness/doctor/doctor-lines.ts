@@ -1,6 +1,7 @@
 // The findings of `faultline doctor` for a terminal.
 
 import { textTable } from '../../reports/text/text-table.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { groupBy } from '../core/group-by.ts';
 import type { Diagnosis } from './doctor.ts';
 import type { DoctorCheck } from './doctor-check.ts';
@@ -8,29 +9,34 @@ import type { FaultRow } from './faults-by-environment.ts';
 
 const stateWidth = 'degraded'.length;
 
-export function doctorLines(diagnosis: Diagnosis): readonly string[] {
+export function doctorLines(diagnosis: Diagnosis, columns: number): readonly string[] {
   const { sections, environments, faults, defaultJobWorks } = diagnosis;
   const names = sections.flatMap(({ findings }) => findings.map(({ name }) => name.length));
   const width = Math.max(...names);
   return [
     ...sections.flatMap(({ title, findings }) => [
       title,
-      ...findings.flatMap((one) => findingLines(one, width)),
+      ...findings.flatMap((one) => findingLines(one, width, columns)),
       '',
     ]),
     ...tableLines(faults, environments),
     '',
     defaultJobWorks
       ? 'The default test can run here: faultline test register'
-      : 'The default test (faultline test register) cannot run here; what is missing is listed above.',
+      : 'The default test (faultline test register) cannot run here; see the fixes above.',
   ];
 }
 
-function findingLines({ state, name, seen, why, fix }: DoctorCheck, width: number): readonly string[] {
-  const indent = ' '.repeat(2 + stateWidth + 2 + width + 2);
-  const start = `  ${state.padEnd(stateWidth)}  ${name.padEnd(width)}  ${seen}`;
-  if (state === 'ok') return [`${start} (for ${why})`];
-  return [start, `${indent}for: ${why}`, ...(fix === undefined ? [] : [`${indent}fix: ${fix}`])];
+function findingLines(
+  { state, name, seen, why, fix }: DoctorCheck,
+  width: number,
+  columns: number,
+): readonly string[] {
+  const label = `  ${state.padEnd(stateWidth)}  ${name.padEnd(width)}  `;
+  const details = state === 'ok' ? [] : [`needed for: ${why}`, ...(fix === undefined ? [] : [`fix: ${fix}`])];
+  return wrappedText([seen, ...details].join('\n'), Math.max(30, columns - label.length))
+    .split('\n')
+    .map((line, i) => (i === 0 ? label : ' '.repeat(label.length)) + line);
 }
 
 /** A table of faults by environment, and below it each reason for a missing one. */
@@ -45,12 +51,14 @@ export function tableLines(rows: readonly FaultRow[], environments: readonly str
   );
   const cells = rows.map(({ fault, rulings }) => [
     fault,
-    ...environments.map((name) => (rulings[name]?.verdict ?? '').padEnd(stateWidth)),
+    ...environments.map((name) =>
+      (rulings[name]?.verdict.replace('not here', 'no') ?? '').padEnd(stateWidth),
+    ),
   ]);
   return [
     ...textTable([['Faults', ...environments], ...cells]),
     ...[...groupBy(missing, ({ reason }) => reason)].map(
-      ([reason, of]) => `  ${of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
+      ([reason, of]) => `- ${of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
     ),
   ];
 }

@@ -40,7 +40,7 @@ describe('the machine', () => {
     ['free disk', { freeDiskBytes: 500 * 2 ** 20 }, 'degraded', /--out/],
     ['free disk', { freeDiskBytes: 5 * 2 ** 20 }, 'missing', /--out/],
     ['clock', { clockSource: 'hpet' }, 'degraded', /clocksource=/],
-    ['clock', { driftPpm: 50_000 }, 'degraded', /time service/],
+    ['clock', { driftPpm: 50_000 }, 'degraded', /time synchronization/],
     ['open files', { openFiles: 1024 }, 'degraded', /ulimit/],
   ])('%s: %j is %s', (name, change, state, fix) => {
     const found = checkMachine({ ...fit, ...change }).filter((one) => one.state !== 'ok');
@@ -168,7 +168,7 @@ describe('a trial', () => {
     expect(trial.get('basics')?.verdict).toBe('works');
     expect(trial.get('delay')).toMatchObject({
       verdict: 'degraded',
-      reason: expect.stringContaining('delay was not seen'),
+      reason: expect.stringContaining('delay could not be verified'),
     });
     expect(trial.get('freeze')).toMatchObject({ verdict: 'degraded' });
     expect(isDisposed).toBe(true);

@@ -1,5 +1,6 @@
 // `faultline doctor`: which faults work in each environment on this machine, and how to get the others.
 
+import type { Engine } from '../../docker/engine/engine.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { type DoctorCheck, finding } from './doctor-check.ts';
 import { capabilityFixes, engineFindings, openEngine, splitAdvice } from './engine-checks.ts';
@@ -26,7 +27,9 @@ export interface DoctorOptions {
   readonly environments: readonly EnvironmentProvider[];
   readonly faults: readonly FaultNeeds[];
   readonly defaults: { readonly environment: string; readonly faults: readonly string[] };
-  /** The folder of runs. */
+  /** Returns the base image if the engine lacks it and the user does not agree to pull it. */
+  readonly declinedPull: (engine: Engine) => Promise<string | undefined>;
+  /** The results directory. */
   readonly directory: string;
   readonly signal: AbortSignal;
   readonly note: (text: string) => void;
@@ -40,15 +43,19 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   const opening = openEngine();
   const machine = checkMachine(await readMachine(directory));
   const trials = new Map<string, Abilities>();
+  let missingImage: string | undefined;
   for (const provider of environments.toSorted((a) => (a.name === 'docker' ? 1 : 0))) {
     signal.throwIfAborted();
     const { name } = provider;
     const engine = name === 'docker' ? await opening : undefined;
-    if (typeof engine === 'string') {
-      const ruling: Ruling = { verdict: 'not here', reason: engine };
+    if (typeof engine === 'object') missingImage = await options.declinedPull(engine);
+    const reason =
+      typeof engine === 'object' ? missingImage && `not tested without the image ${missingImage}` : engine;
+    if (reason !== undefined) {
+      const ruling: Ruling = { verdict: 'not here', reason };
       trials.set(name, new Map([['basics', ruling], ...needs.map((need) => [need, ruling] as const)]));
     } else if (name === 'local' || name === 'docker') {
-      note(`trying the environment ${name} with two nodes`);
+      note(`testing --env ${name} with two nodes`);
       trials.set(name, await tryEnvironment(provider, needs, { signal, note }));
     } else {
       trials.set(name, assumedTrial(provider, needs));
@@ -64,7 +71,10 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
         title: `Environment ${name}`,
         findings: [
           ...(name === 'docker' ? engineFindings(engine) : []),
-          ...(name === 'docker' && typeof engine === 'string' ? [] : trialFindings(name, trial)),
+          ...(name === 'docker' && missingImage !== undefined ? [imageFinding(missingImage)] : []),
+          ...(name === 'docker' && (typeof engine === 'string' || missingImage !== undefined)
+            ? []
+            : trialFindings(name, trial)),
         ],
       })),
     ],
@@ -79,15 +89,23 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
   };
 }
 
-/** The basics, and for Docker each missing capability with the way to get it. */
+function imageFinding(image: string): DoctorCheck {
+  return finding('base image', 'testing which faults work in Docker', {
+    state: 'missing',
+    seen: `${image} was not pulled`,
+    fix: 'to pull it, run: faultline doctor --yes',
+  });
+}
+
+/** Whether a basic cluster works and, for Docker, each missing capability with its fix. */
 function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
   return [...trial].flatMap(([capability, ruling]): DoctorCheck[] => {
     const works = ruling.verdict === 'works';
     if (capability === 'basics') {
       const wasTried = name === 'local' || name === 'docker';
       const seen = wasTried
-        ? 'started, cut, healed, paused, killed, restarted'
-        : 'not tried: it needs nothing';
+        ? 'start, partition, heal, pause, kill and restart work'
+        : 'not tested; it has no prerequisites';
       const localFix = 'it needs Linux or macOS, free ports, and permission to start processes';
       const result = works
         ? ({ state: 'ok', seen } as const)
@@ -96,7 +114,7 @@ function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
             fix: name === 'docker' ? (capabilityFixes.basics ?? '') : localFix,
             ...splitAdvice(ruling.reason),
           } as const);
-      return [finding('a cluster of two', 'programs, signals, and links that can be cut and healed', result)];
+      return [finding('a cluster of two', 'every test', result)];
     }
     const fix = capabilityFixes[capability];
     if (name !== 'docker' || works || fix === undefined || trial.get('basics')?.verdict !== 'works')

@@ -26,7 +26,7 @@ export function engineFindings(engine: Engine | string): readonly DoctorCheck[] 
   return [
     finding('engine', 'nodes in containers (--env docker)', {
       state: 'ok',
-      seen: `${describeEndpoint(engine)}: ${version}, API ${apiVersion}, ${system}, kernel ${kernel}, cgroups version ${cgroupVersion}`,
+      seen: `${describeEndpoint(engine)}: ${version}, API ${apiVersion}, ${system}, kernel ${kernel}, cgroup v${cgroupVersion}`,
     }),
     ...(problem === undefined
       ? []
@@ -34,7 +34,7 @@ export function engineFindings(engine: Engine | string): readonly DoctorCheck[] 
           finding('docker configuration', 'the current context, registry logins and proxies', {
             state: 'degraded',
             seen: problem,
-            fix: 'correct the file, or set DOCKER_CONFIG to another folder',
+            fix: 'fix the file, or set DOCKER_CONFIG to another directory',
           }),
         ]),
   ];
@@ -44,28 +44,28 @@ export function engineFindings(engine: Engine | string): readonly DoctorCheck[] 
 function describeEndpoint({ endpoint, isRemote, host, ownContainer }: Engine): string {
   const chosenBy = endpoint.chosenBy === 'default' ? 'default' : `set by ${endpoint.chosenBy}`;
   const remote = isRemote ? `, published ports at ${host}` : '';
-  const inside = ownContainer === undefined ? '' : ', which also runs the container of this process';
+  const inside = ownContainer === undefined ? '' : ', which also hosts this container';
   return `${endpointText(endpoint)} (${chosenBy}${remote}${inside})`;
 }
 
 const kernelModules = (names: string) =>
-  `on the engine’s machine: modprobe ${names}; cloud and minimal kernels lack them (Debian: apt-get install linux-image-amd64, then restart)`;
+  `on the Docker host, run: modprobe ${names}; cloud and minimal kernels lack these modules (Debian: apt-get install linux-image-amd64, then reboot)`;
 
 const libfaketime = 'use a base image with a dynamically linked Node and Debian’s libfaketime';
 
 /** How an engine gets the capabilities that it may lack. */
 export const capabilityFixes: Readonly<Partial<Record<Capability | 'basics', string>>> = {
-  basics: `${kernelModules('ip_tables nf_tables')}; "faultline clean" removes what earlier runs left`,
+  basics: `${kernelModules('ip_tables nf_tables')}; "faultline clean" removes leftovers of earlier runs`,
   reset: kernelModules('ipt_REJECT ip6t_REJECT'),
   loss: kernelModules('xt_statistic'),
   limit: kernelModules('sch_htb sch_tbf cls_u32'),
   delay: kernelModules('sch_netem sch_htb cls_u32'),
   duplicate: kernelModules('sch_netem sch_htb cls_u32'),
   reorder: kernelModules('sch_netem sch_htb cls_u32'),
-  power: 'the engine must allow privileged containers, and its kernel needs the modules loop and ext4',
-  freeze: 'the engine needs the cgroup freezer; for a rootless engine delegate it (systemd: Delegate=)',
-  cpu: 'the engine needs the cgroup cpu with quotas; for a rootless engine delegate it (systemd: Delegate=)',
-  'disk-full': 'the engine must support volumes in memory (driver local, type=tmpfs)',
+  power: 'the engine must allow privileged containers, and its kernel needs the loop and ext4 modules',
+  freeze: 'the engine needs the cgroup freezer; for a rootless engine, delegate it (systemd: Delegate=)',
+  cpu: 'the engine needs the cgroup cpu controller with quotas; for a rootless engine, delegate it (systemd: Delegate=)',
+  'disk-full': 'the engine must support tmpfs volumes (driver local, type=tmpfs)',
   clock: `the engine must run on x86-64 and allow ptrace in containers; otherwise ${libfaketime}`,
   'clock-monotonic': libfaketime,
 };

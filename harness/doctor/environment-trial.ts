@@ -178,8 +178,9 @@ async function tryClock(node: Node): Promise<void> {
   await clock.reset();
   const afterMs = await clock.offsetMs();
   if (Math.abs(seenMs - aheadMs) > aheadMs / 2)
-    throw new Error(`a clock set ahead by ${aheadMs} ms was seen at ${seenMs} ms`);
-  if (Math.abs(afterMs) > aheadMs / 2) throw new Error(`a clock was reset, but seen at ${afterMs} ms`);
+    throw new Error(`the clock was set ahead by ${aheadMs} ms, but its offset was ${seenMs} ms`);
+  if (Math.abs(afterMs) > aheadMs / 2)
+    throw new Error(`the clock was reset, but its offset was still ${afterMs} ms`);
 }
 
 async function startProgram(node: Node): Promise<void> {
@@ -193,12 +194,12 @@ async function startProgram(node: Node): Promise<void> {
 function pair(nodes: readonly Node[]): readonly [Node, Node] {
   const [one, two] = nodes;
   if (one === undefined || two === undefined)
-    throw new Error('the environment has fewer nodes than asked for');
+    throw new Error('the environment has fewer nodes than requested');
   return [one, two];
 }
 
 function requireVerified(evidence: Evidence, what: string): void {
-  if (!evidence.verified) throw new Error(`${what} was not seen: ${JSON.stringify(evidence.seen)}`);
+  if (!evidence.verified) throw new Error(`${what} could not be verified: ${JSON.stringify(evidence.seen)}`);
 }
 
 function offered<T>(found: T | undefined): T {

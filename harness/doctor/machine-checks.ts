@@ -30,7 +30,7 @@ const driftWindowMs = 200;
 /** The system corrects its clock by up to 500 ppm; the rest is the uncertainty of two readings. */
 const steadyPpm = 10_000;
 
-/** `directory` is the folder of runs; it need not exist. */
+/** `directory` is the results directory; it need not exist. */
 export async function readMachine(directory: string): Promise<MachineFacts> {
   const [driftPpm, disk] = await Promise.all([measureDrift(), statfs(existingFolder(directory))]);
   return {
@@ -49,37 +49,37 @@ export function checkMachine(facts: MachineFacts): readonly DoctorCheck[] {
   const { nodeVersion, cores, memoryBytes, freeDiskBytes, canWriteRuns, clockSource, driftPpm, openFiles } =
     facts;
   return [
-    finding('Node', 'everything here', {
+    finding('Node', 'every command', {
       state: isSupportedNode(nodeVersion) ? 'ok' : 'missing',
       seen: nodeVersion,
       fix: `install ${supportedNodesText}`,
     }),
-    finding('cores', 'nodes, clients and the controller; with too few come timeouts that no fault caused', {
+    finding('cores', 'nodes, clients and the controller; too few cores cause timeouts without any fault', {
       state: cores >= 2 ? 'ok' : 'degraded',
       seen: String(cores),
-      fix: 'use a machine with two or more, or fewer nodes, clients and a lower --rate',
+      fix: 'use at least two cores, or lower --nodes, --concurrency and --rate',
     }),
-    finding('memory', 'the checker, which may use 2 GiB (--memory-budget), and some 80 MiB for each node', {
+    finding('memory', 'the checker, which may use 2 GiB (--memory-budget), and about 80 MiB per node', {
       state: memoryBytes.available >= 2 * GiB ? 'ok' : 'degraded',
       seen: `${inGiB(memoryBytes.available)} available of ${inGiB(memoryBytes.total)}`,
-      fix: 'end something else, or lower --memory-budget and --nodes',
+      fix: 'free some memory, or lower --memory-budget and --nodes',
     }),
-    finding('free disk', 'histories, logs and the nodes’ data', {
+    finding('free disk', 'histories, logs and node data', {
       state: freeDiskBytes >= GiB ? 'ok' : freeDiskBytes >= 100 * MiB ? 'degraded' : 'missing',
       seen: inGiB(freeDiskBytes),
-      fix: 'make room, or write elsewhere with --out',
+      fix: 'free some space, or write elsewhere with --out',
     }),
-    finding('run directories', 'what a run leaves', {
+    finding('run directories', 'histories, logs and reports', {
       state: canWriteRuns ? 'ok' : 'missing',
-      seen: canWriteRuns ? 'can be made' : 'this user may not write there',
-      fix: 'name another folder with --out',
+      seen: canWriteRuns ? 'writable' : 'not writable by this user',
+      fix: 'choose another directory with --out',
     }),
-    finding('clock', 'the order of operations, and clock faults to be measured against it', {
+    finding('clock', 'timing operations and measuring clock faults', {
       state: Math.abs(driftPpm) <= steadyPpm && !isSlowSource(clockSource) ? 'ok' : 'degraded',
-      seen: `${clockSource === undefined ? '' : `source ${clockSource}, `}wall and monotonic clock within ${Math.abs(driftPpm).toFixed(0)} ppm`,
+      seen: `${clockSource === undefined ? '' : `source ${clockSource}, `}wall clock drift ${Math.abs(driftPpm).toFixed(0)} ppm`,
       fix: isSlowSource(clockSource)
         ? 'the kernel fell back to a slow source: prefer tsc, kvm-clock or arch_sys_counter (kernel parameter clocksource=)'
-        : 'something sets this machine’s clock while it runs: let its time service settle first',
+        : 'the system clock is being adjusted: wait until time synchronization has settled',
     }),
     finding('open files', 'clients, links and nodes', {
       state: openFiles === undefined || openFiles >= 4096 ? 'ok' : 'degraded',

@@ -8,7 +8,7 @@ export function concurrencyOf(text: string, nodeCount: number): number {
   const threads = match?.[1] === undefined ? 0 : Number(match[1]) * (match[2] === 'n' ? nodeCount : 1);
   if (!Number.isSafeInteger(threads) || threads < 1 || threads > 10_000)
     throw new UsageError(
-      `--concurrency: "${text}" is not a number of threads; write a number from 1 to 10000, or a multiple of the nodes such as 2n`,
+      `--concurrency: "${text}" is not a valid thread count; use a number from 1 to 10000, or a multiple of the node count, such as 2n`,
     );
   return threads;
 }

@@ -36,7 +36,7 @@ describe('a plan', () => {
   it('saves neither if its config contains code', async () => {
     const { workload } = (await planConfig({ workload: 'set' })).plan;
     const { summary } = (await planConfig({ workload, seed: 4 })).plan;
-    expect(() => testOfRun('run', summary)).toThrow('start that program again with the seed 4');
+    expect(() => testOfRun('run', summary)).toThrow('rerun your program with seed 4');
   });
 });
 
@@ -59,9 +59,9 @@ describe('the test of a run', () => {
 
   it.each<[object, string]>([
     [{ command: 'faultline test register --gone=1' }, "run.json is invalid: unknown flag '--gone'"],
-    [{ command: 'faultline fuzz --seed 1' }, 'made from a trial of the fuzzer'],
-    [{ command: 'faultline check x.edn' }, 'was not made by "faultline test"'],
-    [{ command: 'faultline test --seed 1' }, 'made by a program'],
+    [{ command: 'faultline fuzz --seed 1' }, 'was created from a fuzz trial'],
+    [{ command: 'faultline check x.edn' }, 'was not created by "faultline test"'],
+    [{ command: 'faultline test --seed 1' }, 'was created through the library'],
     [{ config: { workload: 'set', yes: true } }, "unknown 'yes'"],
     [{ config: { workload: 'set', system: {} } }, 'must be strings'],
     [{ config: { workload: 'set', nemesis: [1] } }, 'nemesis must be an array of strings'],

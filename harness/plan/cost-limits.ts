@@ -1,4 +1,4 @@
-// `--at-most`: what a run may cost.
+// `--at-most`: thresholds that fail the run.
 
 import { UsageError } from '../core/errors.ts';
 import { unknownName } from '../core/unknown-name.ts';
@@ -18,7 +18,7 @@ export function costLimitsOf(text: string): CostLimits {
     const [name = '', value = ''] = word.split('=').map((part) => part.trim());
     const read = Object.hasOwn(limits, name) ? limits[name] : undefined;
     if (read === undefined) throw unknownName('--at-most', name, Object.keys(limits));
-    if (value === '') throw new UsageError(`--at-most: ${name} has no value; write ${name}=NUMBER`);
+    if (value === '') throw new UsageError(`--at-most: ${name} has no value; use ${name}=NUMBER`);
     return read(value);
   });
   return Object.assign({}, ...each) as CostLimits;

@@ -37,12 +37,12 @@ export function pinned({ file }: CustomChecker): CustomChecker {
   return { checker: 'custom', file: path, sha256 };
 }
 
-/** Why the checker that a run directory names must not run; undefined where a run of this machine has used the same file. */
+/** Why the checker that a run directory names must not run; undefined where a run on this machine has used the same file. */
 export function whyNotRunAgain({ file, sha256 }: CustomChecker): string | undefined {
   const now = sha256Of(file);
   if (now === undefined) return `${file} cannot be read`;
-  if (now !== sha256) return `${file} has changed since`;
-  return wasStartedHere(['checker', file, sha256]) ? undefined : `no run of this machine has used ${file}`;
+  if (now !== sha256) return `${file} has changed since the run`;
+  return wasStartedHere(['checker', file, sha256]) ? undefined : `no run on this machine has used ${file}`;
 }
 
 function sha256Of(file: string): string | undefined {

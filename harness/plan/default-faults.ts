@@ -3,7 +3,7 @@
 import { defaultNemesis } from './settings/settings.ts';
 import type { TestConfig } from './test-config.ts';
 
-/** Programs of Maelstrom keep their state in memory, so they are only cut off from each other. */
+/** Maelstrom nodes keep their state in memory, so they only get partitions. */
 export function defaultFaultsOf({
   bin,
   nodes,

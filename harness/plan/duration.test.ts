@@ -23,7 +23,7 @@ describe('a duration', () => {
 
   it.each(['', 's', '-5s', '5x', '30s 1m', '1m1m', '1h30', '1e3s', '5 5s'])('"%s" is invalid', (text) => {
     expect(() => durationMs('time-limit', text)).toThrow(
-      `--time-limit: "${text}" is not a duration; write a number`,
+      `--time-limit: "${text}" is not a duration; use a number`,
     );
   });
 

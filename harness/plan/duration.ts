@@ -22,7 +22,7 @@ export function durationMs(flag: string, text: string): number {
   const number = /^\d+(?:\.\d+)?$/.exec(text.trim())?.[0];
   const meant = number === undefined ? '' : `; did you mean ${number}s?`;
   throw new UsageError(
-    `--${flag}: "${text}" is not a duration; write a number with a unit, such as 500ms, 30s, 2m or 1h${meant}`,
+    `--${flag}: "${text}" is not a duration; use a number with a unit, such as 500ms, 30s, 2m or 1h${meant}`,
   );
 }
 

@@ -75,14 +75,14 @@ export function faultRecording(plan: PlanSummary, history: History): FaultRecord
   }
   return {
     nodes: plan.nodes,
-    faults: wordsForNemesis(plan),
+    faults: nemesisValues(plan),
     seed: plan.seed,
     lengthMs: Math.max(0, end - start) / nanosPerMs,
     calls,
   };
 }
 
-export function wordsForNemesis({ faults, upgrade }: Pick<PlanSummary, 'faults' | 'upgrade'>): string[] {
+export function nemesisValues({ faults, upgrade }: Pick<PlanSummary, 'faults' | 'upgrade'>): string[] {
   const versions = upgrade === undefined ? '' : `:${upgrade.from}..${upgrade.to}`;
   return faults.map(({ name }) => (name === 'upgrade' ? `${name}${versions}` : name));
 }

@@ -3,7 +3,9 @@
 import { UsageError } from '../core/errors.ts';
 
 /** The words that give these values; those that are undefined need none. */
-export function wordsFor(values: Readonly<Record<string, string | boolean | undefined>>): readonly string[] {
+export function valuesToArgv(
+  values: Readonly<Record<string, string | boolean | undefined>>,
+): readonly string[] {
   return Object.entries(values).flatMap(([name, value]) => {
     if (typeof value === 'string') return [`--${name}`, value];
     return value === undefined ? [] : [value ? `--${name}` : `--no-${name}`];
@@ -24,8 +26,8 @@ export function separated(text: string): readonly string[] {
 }
 
 /** Throws UsageError. */
-export function wholeNumber(flag: string, value: number, least: number, most: number): number {
-  if (Number.isSafeInteger(value) && value >= least && value <= most) return value;
+export function integerInRange(flag: string, value: number, min: number, max: number): number {
+  if (Number.isSafeInteger(value) && value >= min && value <= max) return value;
   const found = Number.isNaN(value) ? 'not a number' : value;
-  throw new UsageError(`--${flag}: ${found}; allowed: ${least} to ${most}`);
+  throw new UsageError(`--${flag}: ${found}; allowed: ${min} to ${max}`);
 }

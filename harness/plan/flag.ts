@@ -1,34 +1,36 @@
-// The flags and arguments of a command as data: what the help says of them, their defaults, and the types of their values.
+// The flags and arguments of a command as data: their help texts, defaults and types.
 
 export interface Flag<Value = unknown> {
   readonly kind: 'text' | 'number' | 'switch';
   readonly describe: string;
-  /** Its type is that of all values of the flag. */
+  /** Also determines the type of the flag's values. */
   readonly default: Value;
   readonly choices?: readonly string[];
-  /** Other names; one of a single letter has a single dash. */
+  /** Stands for the value in the help, such as `DURATION`. */
+  readonly placeholder?: string;
+  /** Another name; a single letter takes a single dash. */
   readonly alias?: string;
   readonly conflicts?: readonly string[];
-  /** What to say where it is not given, which is a mistake then. */
+  /** Makes it required: the error message when it is missing. */
   readonly missing?: string;
-  /** An argument that takes several words. */
+  /** A positional argument that takes several values. */
   readonly isList?: true;
 }
 
 export type Flags = Readonly<Record<string, Flag>>;
 export type ValuesOf<F extends Flags> = { readonly [Name in keyof F]: F[Name]['default'] };
 
-/** `usual`: the value of a flag that is not given, which the help names. */
+/** The help shows `defaultValue`. */
 export function text(describe: string): Flag<string | undefined>;
-export function text(describe: string, usual: string): Flag<string>;
-export function text(describe: string, usual?: string): Flag<string | undefined> {
-  return { kind: 'text', describe: describe + inBrackets(usual), default: usual };
+export function text(describe: string, defaultValue: string): Flag<string>;
+export function text(describe: string, defaultValue?: string): Flag<string | undefined> {
+  return { kind: 'text', describe: describe + defaultNote(defaultValue), default: defaultValue };
 }
 
 export function number(describe: string): Flag<number | undefined>;
-export function number(describe: string, usual: number): Flag<number>;
-export function number(describe: string, usual?: number): Flag<number | undefined> {
-  return { kind: 'number', describe: describe + inBrackets(usual), default: usual };
+export function number(describe: string, defaultValue: number): Flag<number>;
+export function number(describe: string, defaultValue?: number): Flag<number | undefined> {
+  return { kind: 'number', describe: describe + defaultNote(defaultValue), default: defaultValue };
 }
 
 export function choice<Name extends string>(
@@ -38,10 +40,14 @@ export function choice<Name extends string>(
 export function choice<Name extends string>(
   describe: string,
   choices: readonly Name[],
-  usual: Name,
+  defaultValue: Name,
 ): Flag<Name>;
-export function choice(describe: string, choices: readonly string[], usual?: string): Flag {
-  return { ...text(`${describe}: ${choices.join(', ')}${inBrackets(usual)}`), choices, default: usual };
+export function choice(describe: string, choices: readonly string[], defaultValue?: string): Flag {
+  return {
+    ...text(`${describe}: ${choices.join(', ')}${defaultNote(defaultValue)}`),
+    choices,
+    default: defaultValue,
+  };
 }
 
 /** `--name` and `--no-name`. */
@@ -49,7 +55,7 @@ export function toggle(describe: string): Flag<boolean> {
   return { kind: 'switch', describe, default: false };
 }
 
-/** An argument without which the command is refused. */
+/** A required argument. */
 export function needed(describe: string, missing: string): Flag<string> {
   return { kind: 'text', describe, default: '', missing };
 }
@@ -58,6 +64,11 @@ export function list(describe: string, missing?: string): Flag<readonly string[]
   return { kind: 'text', describe, default: [], isList: true, ...(missing !== undefined && { missing }) };
 }
 
-function inBrackets(usual: string | number | undefined): string {
-  return usual === undefined ? '' : ` [${usual}]`;
+/** Shows a default that the command applies itself, because it must know whether the flag was given. */
+export function showingDefault<Value>(flag: Flag<Value>, shown: string): Flag<Value> {
+  return { ...flag, describe: flag.describe + defaultNote(shown) };
+}
+
+function defaultNote(defaultValue: string | number | undefined): string {
+  return defaultValue === undefined ? '' : ` [default: ${defaultValue}]`;
 }

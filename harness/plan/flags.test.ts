@@ -165,7 +165,7 @@ it('the interval of faults can be a range', async () => {
     shortestWaitMs: 20,
     nemesisIntervalMs: 2_000,
   });
-  await expect(planned('--nemesis-interval 2s..20ms')).rejects.toThrow('write 20ms..2s');
+  await expect(planned('--nemesis-interval 2s..20ms')).rejects.toThrow('use 20ms..2s');
   await expect(planned('--nemesis-interval 1..2s')).rejects.toThrow('"1" is not a duration');
 });
 

@@ -30,7 +30,7 @@ it('the first format stays readable, and is written as it was read', () => {
 
 it.each([
   ['"seed": 5', '"seed": -5', /^x\.json: seed: /],
-  ['"format": 1', '"format": 2', /^x\.json: has format 2, which a newer version of Faultline reads$/],
+  ['"format": 1', '"format": 2', /^x\.json: has format 2, which needs a newer version of Faultline$/],
   ['"faultline test', '"rm', /^x\.json: test: /],
   ['{', '', /^x\.json: is not JSON: /],
   ['"tries"', '"trys"', /^x\.json: /],

@@ -13,7 +13,7 @@ import type { SavedConfig } from './saved-config.ts';
 export const findingFormat = 1;
 
 export const milliseconds = v.pipe(v.number(), v.minValue(0));
-export const wholeNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.nonEmpty());
 
 /** Calls of faults since the first operation with faults. */
@@ -37,9 +37,9 @@ const shape = v.strictObject({
   /** The command without faults and seed. Files are named from the folder above that of the findings. */
   test: v.pipe(v.string(), v.startsWith('faultline test ')),
   /** The seed of the first try. Later tries count up from it. */
-  seed: wholeNumber,
+  seed: nonNegativeInteger,
   /** Enough for the violation to come back for certain while its cause is there. */
-  tries: v.pipe(wholeNumber, v.minValue(1), v.maxValue(1000)),
+  tries: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(1000)),
   nodes: v.array(text),
   faults: v.array(text),
   /** How long operations run with these faults. */
@@ -54,7 +54,7 @@ export function parseFinding(content: string, path: string): KeptFinding {
   const json = jsonOf(content, path);
   const format = Object(json).format as unknown;
   if (typeof format === 'number' && format > findingFormat)
-    throw new UsageError(`${path}: has format ${format}, which a newer version of Faultline reads`);
+    throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
   return shaped(json, shape, path);
 }
 

@@ -1,4 +1,4 @@
-// Lets Node import TypeScript files of users: newer versions can do it, older ones need the compiler of the user's project.
+// Lets Node import users' TypeScript files. Newer versions do that natively; older ones need the `typescript` package.
 
 import { createRequire, register } from 'node:module';
 import { pathToFileURL } from 'node:url';
@@ -15,11 +15,11 @@ export async function load(url, context, next) {
   const { ESNext } = compiler.ModuleKind;
   const compilerOptions = { module: ESNext, target: compiler.ScriptTarget.ES2022, inlineSourceMap: true };
   const options = { fileName: url, compilerOptions, reportDiagnostics: true };
-  const { outputText, diagnostics: [mistake] } = compiler.transpileModule(String(source), options);
-  if (mistake !== undefined) {
-    const error = new SyntaxError(compiler.flattenDiagnosticMessageText(mistake.messageText, ' '));
+  const { outputText, diagnostics: [diagnostic] } = compiler.transpileModule(String(source), options);
+  if (diagnostic !== undefined) {
+    const error = new SyntaxError(compiler.flattenDiagnosticMessageText(diagnostic.messageText, ' '));
     // As newer versions of Node report it.
-    const { line } = mistake.file.getLineAndCharacterOfPosition(mistake.start);
+    const { line } = diagnostic.file.getLineAndCharacterOfPosition(diagnostic.start);
     error.stack = fileURLToPath(url) + ':' + (line + 1) + '\\n' + error.stack;
     throw error;
   }
@@ -30,21 +30,30 @@ let isRegistered = false;
 
 /** `path`: the absolute path of the file that will be imported. */
 export function prepareTypeScript(path: string, flag: string): void {
-  const { typescript } = process.features as { typescript?: unknown };
-  if (isRegistered || (typescript !== undefined && typescript !== false)) return;
+  if (isRegistered || stripsTypes()) return;
+  const compiler = findCompiler(path);
+  if (compiler === undefined) throw new UsageError(`${flag} ${path}: ${whyNoTypeScript(path)}`);
   register(`data:text/javascript,${encodeURIComponent(hooks)}`, import.meta.url, {
-    data: pathToFileURL(compilerFor(path, flag)).href,
+    data: pathToFileURL(compiler).href,
   });
   process.setSourceMapsEnabled(true);
   isRegistered = true;
 }
 
-function compilerFor(path: string, flag: string): string {
+/** Undefined if the TypeScript file at this absolute path can be loaded. */
+export function whyNoTypeScript(path: string): string | undefined {
+  if (stripsTypes() || findCompiler(path) !== undefined) return undefined;
+  return `Node ${process.versions.node} cannot load TypeScript by itself: run "npm install --save-dev typescript@5" in your project, or use Node 22.18 or newer`;
+}
+
+function stripsTypes(): boolean {
+  return Boolean((process.features as { typescript?: unknown }).typescript);
+}
+
+function findCompiler(path: string): string | undefined {
   try {
     return createRequire(path).resolve('typescript');
   } catch {
-    throw new UsageError(
-      `${flag} ${path}: Node ${process.versions.node} cannot load TypeScript by itself: run npm install --save-dev typescript@5 beside the file, or use Node 22.18 or newer`,
-    );
+    return undefined;
   }
 }

@@ -24,11 +24,11 @@ it('programs are only cut off from each other, and a single one is left alone', 
 });
 
 it.each<[Partial<TestConfig>, string]>([
-  [{ bin: './missing' }, 'there is no file ./missing'],
-  [{ bin: ' ' }, 'name a program'],
+  [{ bin: './missing' }, './missing does not exist'],
+  [{ bin: ' ' }, 'name an executable'],
   [{ topology: 'gird' }, "did you mean 'grid'?"],
   [{ workload: 'set' }, 'use g-set or broadcast'],
-  [{ environment: 'docker' }, 'with --env local or sim, not docker'],
+  [{ environment: 'docker' }, 'need --env local or sim, not docker'],
   [{ nemesis: ['reset'] }, 'reset is not possible'],
   [{ workload: 'queue' }, 'calls enqueue, dequeue on a queue'],
 ])('%o is refused', (config, message) => {

@@ -16,7 +16,7 @@ import { insidePlace } from '../environments/simulator/orders.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
 import type { ResolvedConfig } from './test-config.ts';
 
-/** Of Faultline's own workloads: they use many sets and counters, and a program of Maelstrom is one. */
+/** These workloads use many sets or counters, but a Maelstrom node implements a single one. */
 const severalObjects: Readonly<Record<string, string>> = { set: 'g-set or broadcast', counter: 'pn-counter' };
 
 type Program = Pick<ResolvedConfig, 'workload' | 'system' | 'latencyMs' | 'topology'> & {
@@ -29,12 +29,14 @@ export function maelstromProgram(
   base: EnvironmentProvider,
   stream: Stream,
 ): { readonly environment: EnvironmentProvider; readonly system: System } {
-  if (other !== undefined) throw new UsageError('--bin is the system; leave out --system');
+  if (other !== undefined) throw new UsageError('--bin and --system cannot be used together');
   const better = typeof workload === 'string' ? severalObjects[workload] : undefined;
   if (better !== undefined)
-    throw new UsageError(`--bin: this workload uses several objects, and a program has one; use ${better}`);
+    throw new UsageError(
+      `--bin: this workload uses several objects, but a Maelstrom node has only one; use ${better}`,
+    );
   if (!traitsOf(base.name).runsLocally)
-    throw new UsageError(`--bin: programs run on this machine, with --env local or sim, not ${base.name}`);
+    throw new UsageError(`--bin: Maelstrom nodes need --env local or sim, not ${base.name}`);
   if (!isTopology(topology)) throw unknownName('--topology', topology, topologyNames);
   const argv = commandOf(bin);
   const network = new MessageNetwork({ latencyMs, stream: stream.fork('messages') });
@@ -57,17 +59,17 @@ function isTopology(name: string): name is TopologyName {
 
 /** The words of a command, in which quotes keep spaces. Throws UsageError for a program that cannot be started. */
 function commandOf(bin: string): readonly string[] {
-  const words = bin.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g)?.map((word) => word.replaceAll(/["']/g, ''));
-  const [program, ...args] = words ?? [];
-  if (program === undefined) throw new UsageError('--bin: name a program, such as "./node --verbose"');
+  const argv = bin.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g)?.map((word) => word.replaceAll(/["']/g, ''));
+  const [program, ...args] = argv ?? [];
+  if (program === undefined) throw new UsageError('--bin: name an executable, such as "./node --verbose"');
   const path = resolve(program);
   if (!isFile(path)) {
-    if (program.includes('/')) throw new UsageError(`--bin: there is no file ${program}`);
+    if (program.includes('/')) throw new UsageError(`--bin: ${program} does not exist`);
     return [program, ...args];
   }
   if (isExecutable(path)) return [path, ...args];
   if (!program.includes('/') && args.length > 0) return [program, ...args];
-  throw new UsageError(`--bin: ${program} is not executable; type: chmod +x ${program}`);
+  throw new UsageError(`--bin: ${program} is not executable; run: chmod +x ${program}`);
 }
 
 /** The script of an interpreter, or the program. */

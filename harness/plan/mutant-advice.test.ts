@@ -27,7 +27,7 @@ describe('advice on a mutant that was not detected', () => {
   it('names the workload that shows bugs of transactions', () => {
     expect(advice('write-skew', [], 'sim')).toEqual([
       'use a longer --time-limit, or another --seed',
-      'run faultline test append --env sim --mutant write-skew, whose calls show this bug',
+      'run faultline test append --env sim --mutant write-skew, whose operations expose this bug',
     ]);
   });
 

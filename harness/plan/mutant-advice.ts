@@ -21,7 +21,8 @@ export function mutantAdvice(
   const more = traitsOf(environment).hasVirtualTime
     ? ', or another --seed'
     : ', another --seed, or --env sim, which is faster than real time';
-  const besides = others.length === 0 ? '' : ` and has what this bug needs: ${others.join(', ')}`;
+  const besides =
+    others.length === 0 ? '' : ` and creates the conditions that this bug needs: ${others.join(', ')}`;
   return [
     ...(wanted.every((fault) => faults.includes(fault))
       ? []
@@ -29,6 +30,6 @@ export function mutantAdvice(
     `use a longer --time-limit${more}`,
     workload === undefined
       ? `run faultline fuzz --mutant ${name}, which tests many seeds${besides}`
-      : `run faultline test ${workload} --env sim --mutant ${name}, whose calls show this bug`,
+      : `run faultline test ${workload} --env sim --mutant ${name}, whose operations expose this bug`,
   ];
 }

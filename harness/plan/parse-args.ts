@@ -1,4 +1,4 @@
-// Reads the words of a command line. Each of them has an effect or is refused: a mistyped flag could inject faults.
+// Parses a command line. Every argument either has an effect or is rejected, because a mistyped flag could inject faults.
 
 import { Parser } from 'yargs/helpers';
 import { UsageError } from '../core/errors.ts';
@@ -8,80 +8,85 @@ import { isDuration } from './duration.ts';
 import type { Flag, Flags, ValuesOf } from './flag.ts';
 import { standardStream } from './input-name.ts';
 
-export interface Syntax<Places extends Flags = Flags, Options extends Flags = Flags> {
+export interface Syntax<Positionals extends Flags = Flags, Options extends Flags = Flags> {
   /** The command. */
   readonly name: string;
-  /** Its arguments without a flag, in their order. */
-  readonly places: Places;
+  /** In the order of the command line. */
+  readonly positionals: Positionals;
   readonly flags: Options;
 }
 
 /** What a command gets. */
-export type ArgumentsOf<S extends Pick<Syntax, 'places' | 'flags'>> = ValuesOf<S['places'] & S['flags']>;
+export type ArgumentsOf<S extends Pick<Syntax, 'positionals' | 'flags'>> = ValuesOf<
+  S['positionals'] & S['flags']
+>;
 
 /** A repeated flag has a list of values. */
 const configuration = { 'dot-notation': false, 'parse-positional-numbers': false, 'populate--': true };
 
 /**
- * `words` follow the name of the command. The last value of a repeated flag counts, because scripts and aliases append flags to replace
+ * `argv` follows the command name. The last value of a repeated flag wins, because scripts and aliases append flags to replace
  * earlier ones; `note` gets a line about it. Throws UsageError.
  */
-export function parseArgs<Places extends Flags, Options extends Flags>(
-  syntax: Syntax<Places, Options>,
-  words: readonly string[],
+export function parseArgs<Positionals extends Flags, Options extends Flags>(
+  syntax: Syntax<Positionals, Options>,
+  argv: readonly string[],
   note: (text: string) => void = () => {},
-): ValuesOf<Places & Options> {
-  const { name: command, places, flags } = syntax;
+): ValuesOf<Positionals & Options> {
+  const { name: command, positionals, flags } = syntax;
   const isSwitch = (name: string) => flags[name]?.kind === 'switch';
   const names = Object.keys(flags);
-  const found = Parser(checkedWords(syntax, words), {
+  const found = Parser(checkedArgv(syntax, argv), {
     boolean: names.filter(isSwitch),
     string: names.filter((name) => !isSwitch(name)),
     alias: Object.fromEntries(names.map((name) => [name, flags[name]?.alias ?? []])),
     configuration,
   });
-  const others = found._.map((word) => (word === '-' ? standardStream : String(word)));
+  const others = found._.map((arg) => (arg === '-' ? standardStream : String(arg)));
   others.push(...(found['--'] ?? []).map((path) => String(path).replace(/^-/, './-')));
   const values = new Map<string, unknown>();
   for (const name of names.filter((each) => each in found)) {
     const given = [found[name]].flat();
     const last: unknown = given.at(-1);
     if (new Set(given).size > 1)
-      note(`--${name}: given more than once; the last value counts: ${String(last)}`);
+      note(`--${name}: given more than once; using the last value: ${String(last)}`);
     values.set(name, isSwitch(name) ? last : valueOf(name, last, flags[name]));
   }
-  for (const [name, { isList }] of Object.entries(places)) {
+  for (const [name, { isList }] of Object.entries(positionals)) {
     const own = others.splice(0, isList ? Infinity : 1);
     if (own.length > 0) values.set(name, isList ? own : own[0]);
   }
   const [extra] = others;
   if (extra !== undefined)
     throw new UsageError(
-      `${command}: '${extra}' is not expected here (see faultline ${command} --help)${valueMeant(words, extra)}`,
+      `${command}: unexpected argument '${extra}' (see faultline ${command} --help)${valueMeant(argv, extra)}`,
     );
   refuseWrongValues(syntax, values);
-  const defaults = Object.entries<Flag>({ ...places, ...flags }).map(([name, flag]) => [name, flag.default]);
-  return Object.fromEntries([...defaults, ...values]) as ValuesOf<Places & Options>;
+  const defaults = Object.entries<Flag>({ ...positionals, ...flags }).map(([name, flag]) => [
+    name,
+    flag.default,
+  ]);
+  return Object.fromEntries([...defaults, ...values]) as ValuesOf<Positionals & Options>;
 }
 
-/** The parser takes every flag, any value of a switch for "false", and `-5s` for flags. */
-function checkedWords(syntax: Syntax, words: readonly string[]): string[] {
+/** Works around the parser, which accepts unknown flags, reads any value of a switch as false, and takes `-5s` for a flag. */
+function checkedArgv(syntax: Syntax, argv: readonly string[]): string[] {
   const { flags } = syntax;
   const checked: string[] = [];
-  for (const [i, word] of words.entries()) {
-    if (word === '--') return [...checked, ...words.slice(i)];
+  for (const [i, arg] of argv.entries()) {
+    if (arg === '--') return [...checked, ...argv.slice(i)];
     // A dash alone is a file.
-    if (/^-\D/.test(word)) {
+    if (/^-\D/.test(arg)) {
       const [, long = '', short = '', value = ''] =
-        /^(?:--([^=]+)|-([a-z])(?=$|[\d=]))(?:=(.*))?/is.exec(word) ?? [];
+        /^(?:--([^=]+)|-([a-z])(?=$|[\d=]))(?:=(.*))?/is.exec(arg) ?? [];
       const spelled = long || short;
       const name = nameOf(spelled, flags) ?? nameOf(spelled.replace(/^no-/, ''), flags);
-      if (name === undefined) throw unknownFlag(word, syntax);
+      if (name === undefined) throw unknownFlag(arg, syntax);
       if (flags[name]?.kind === 'switch' && !['', 'true', 'false'].includes(value))
-        throw new UsageError(`--${name}: takes no value, found '${value}'; write --${name}, or leave it out`);
+        throw new UsageError(`--${name}: takes no value, found '${value}'; use --${name} alone, or omit it`);
     }
-    const isNegative = /^-\d/.test(word) && checked.at(-1)?.startsWith('--') === true;
-    checked.push(isNegative ? `${checked.pop()}=${word}` : word);
+    const isNegative = /^-\d/.test(arg) && checked.at(-1)?.startsWith('--') === true;
+    checked.push(isNegative ? `${checked.pop()}=${arg}` : arg);
   }
   return checked;
 }
@@ -94,7 +99,7 @@ function nameOf(spelled: string, flags: Flags): string | undefined {
 
 function valueOf(name: string, value: unknown, flag: Flag | undefined): unknown {
   if (value === false) {
-    const instead = name === 'nemesis' ? 'write --nemesis none' : `leave --${name} out for its default`;
+    const instead = name === 'nemesis' ? 'use --nemesis none' : `omit --${name} to get its default`;
     throw new UsageError(`--no-${name}: no such flag; ${instead}`);
   }
   const text = String(value);
@@ -102,11 +107,11 @@ function valueOf(name: string, value: unknown, flag: Flag | undefined): unknown 
   return flag?.kind === 'number' ? Number(text) : text;
 }
 
-function unknownFlag(word: string, { name, places, flags }: Syntax): UsageError {
-  const [typed = ''] = word.split('=');
-  if (typed.slice(2) in places) {
-    const names = Object.keys(places).map((place) => place.toUpperCase());
-    return new UsageError(`${typed}: no such flag; write: faultline ${[name, ...names].join(' ')}`);
+function unknownFlag(arg: string, { name, positionals, flags }: Syntax): UsageError {
+  const [typed = ''] = arg.split('=');
+  if (typed.slice(2) in positionals) {
+    const names = Object.keys(positionals).map((positional) => positional.toUpperCase());
+    return new UsageError(`${typed}: no such flag; usage: faultline ${[name, ...names].join(' ')}`);
   }
   const whole = typed.replace(/^-(?=[^-]{2})/, '--');
   const meant = didYouMean(whole, flagNames(flags));
@@ -116,13 +121,15 @@ function unknownFlag(word: string, { name, places, flags }: Syntax): UsageError 
 /** With their dashes. */
 export function flagNames(flags: Flags): readonly string[] {
   const names = Object.entries(flags).flatMap(([name, { alias = '' }]) => [name, alias]);
-  return [...names, 'help', 'version'].filter((name) => name.length > 1).map((name) => `--${name}`);
+  return [...names, 'help', 'help-all', 'version']
+    .filter((name) => name.length > 1)
+    .map((name) => `--${name}`);
 }
 
-/** For an extra word that belongs to the value before it: `--time-limit 90 s`, `--nodes 5 nodes`. */
-function valueMeant(words: readonly string[], stray: string): string {
-  const at = words.findIndex((word, i) => word === stray && /^--[a-z]/.test(words[i - 2] ?? ''));
-  const [flag = '', value = ''] = words.slice(Math.max(0, at - 2), Math.max(0, at));
+/** For an extra argument that belongs to the value before it: `--time-limit 90 s`, `--nodes 5 nodes`. */
+function valueMeant(argv: readonly string[], stray: string): string {
+  const at = argv.findIndex((arg, i) => arg === stray && /^--[a-z]/.test(argv[i - 2] ?? ''));
+  const [flag = '', value = ''] = argv.slice(Math.max(0, at - 2), Math.max(0, at));
   if (at < 0 || value.startsWith('-')) return '';
   if (flag.replace(/s$/, '') === `--${stray.replace(/s$/, '')}`) return `; did you mean '${flag} ${value}'?`;
   if (flag === '--nemesis') return `; did you mean '${flag} ${value.replace(/,$/, '')},${stray}'?`;
@@ -131,13 +138,16 @@ function valueMeant(words: readonly string[], stray: string): string {
     : '';
 }
 
-function refuseWrongValues({ name: command, places, flags }: Syntax, values: ReadonlyMap<string, unknown>) {
-  for (const [name, { missing, choices, conflicts }] of Object.entries({ ...places, ...flags })) {
+function refuseWrongValues(
+  { name: command, positionals, flags }: Syntax,
+  values: ReadonlyMap<string, unknown>,
+) {
+  for (const [name, { missing, choices, conflicts }] of Object.entries({ ...positionals, ...flags })) {
     const value = values.get(name);
     if (value === undefined && missing !== undefined) throw new UsageError(`${command}: ${missing}`);
     if (typeof value === 'string' && choices?.includes(value) === false)
-      throw unknownName(name in places ? command : `--${name}`, value, choices);
+      throw unknownName(name in positionals ? command : `--${name}`, value, choices);
     const other = conflicts?.find((each) => value !== undefined && values.has(each));
-    if (other !== undefined) throw new UsageError(`--${name} and --${other}: only one of them can be given`);
+    if (other !== undefined) throw new UsageError(`--${name} and --${other} cannot be used together`);
   }
 }

@@ -46,7 +46,7 @@ describe('--follow-leader', () => {
     await writeFile(whole, 'export default { openClient() {} };');
     for (const system of ['register', 'etcd', whole])
       await expect(planned('--system', system, '--follow-leader')).rejects.toThrow(
-        '--follow-leader: only for the file of a store, such as --system ./my-store.mjs',
+        '--follow-leader needs an adapter, such as --system ./my-store.mjs',
       );
   });
 });

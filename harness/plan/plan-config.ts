@@ -33,7 +33,7 @@ export async function planConfig(given: TestConfig): Promise<PlannedTest> {
   const { nodes } = plan.summary;
   if (!recording.nodes.every((node) => nodes.includes(node)))
     throw new UsageError(
-      `--faults ${given.faults}: its nodes were ${recording.nodes.join(', ')}, and here they are ${nodes.join(', ')}`,
+      `--faults ${given.faults}: was recorded on the nodes ${recording.nodes.join(', ')}, but this test has ${nodes.join(', ')}`,
     );
   const script = recordedScript(recording);
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
@@ -52,7 +52,7 @@ async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'
   const { system, environment, followLeader } = withDefaults(config);
   const path = typeof system === 'string' ? system : undefined;
   if (followLeader && !(await isStoreFile(path)))
-    throw new UsageError('--follow-leader: only for the file of a store, such as --system ./my-store.mjs');
+    throw new UsageError('--follow-leader needs an adapter, such as --system ./my-store.mjs');
   if (!isSystemFile(path)) return {};
   const environmentName = typeof environment === 'string' ? environment : environment.name;
   const changes = followLeader ? { clientsFollowLeader: true } : {};
@@ -69,7 +69,7 @@ async function loadWorkload({ workload }: TestConfig): Promise<Pick<TestConfig, 
 function withRecording(config: TestConfig, { faults, nodes, seed, lengthMs }: FaultRecording): TestConfig {
   if (config.nemesis !== undefined || config.timeLimitMs !== undefined)
     throw new UsageError(
-      '--faults: the run says which faults come when; leave out --nemesis and --time-limit',
+      '--faults: the recording sets the faults and their timing; remove --nemesis and --time-limit',
     );
   return {
     ...config,

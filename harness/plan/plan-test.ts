@@ -1,5 +1,5 @@
 // From names and numbers to a plan of objects: the only place that joins workload, system, environment and faults, so
-// that the compiler checks that they fit. Mistakes are found here, before anything has an effect.
+// that the compiler checks that they fit. Errors are found here, before anything has an effect.
 
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';
@@ -54,10 +54,10 @@ export function planTest(given: TestConfig): TestPlan {
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
   const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes);
   const { bin } = config;
-  const place = environmentOf(config, seed);
+  const provider = environmentOf(config, seed);
   const program =
-    bin === undefined ? undefined : maelstromProgram({ ...config, bin }, place, Stream.of(seed));
-  const environment = program?.environment ?? place;
+    bin === undefined ? undefined : maelstromProgram({ ...config, bin }, provider, Stream.of(seed));
+  const environment = program?.environment ?? provider;
   const own = program?.system ?? systemOf(config, entry);
   const faults = parseFaultNames(wanted.names, {
     ...(named?.all && { all: named.all }),
@@ -67,7 +67,9 @@ export function planTest(given: TestConfig): TestPlan {
   const { timeLimitMs, rate } = config;
   const concurrency = concurrencyOf(String(config.concurrency), nodes.length);
   if (environment.attached !== undefined && config.system === undefined)
-    throw new UsageError('--system: name what runs on these nodes, such as etcd, or a file of yours');
+    throw new UsageError(
+      '--system is required for a running cluster: name a system, such as etcd, or an adapter',
+    );
   const system = environment.attached === undefined ? own : attachedSystem(own);
   const workload = workloadOf(config, system, { nodes: nodes.length, concurrency, seed });
   refuseImpossible({
@@ -149,7 +151,9 @@ function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): r
     // In evidence, this name stands for all clients.
     const bad = nodes.find((name) => !/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/.test(name) || name === clientsName);
     if (bad !== undefined)
-      throw new UsageError(`--nodes: "${bad}" is no node name; write a number, or names such as n1,n2,n3`);
+      throw new UsageError(
+        `--nodes: "${bad}" is not a valid node name; use a number, or names such as n1,n2,n3`,
+      );
     if (new Set(nodes).size !== nodes.length)
       throw new UsageError(`--nodes: a name occurs twice in ${nodes.join(',')}`);
     return nodeNames(nodes.length, likeMaelstrom) && nodes;
@@ -165,10 +169,9 @@ function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | u
     const chosen = entry ?? entryNamed('--system', 'register', systems);
     return chosen.make({ ...(mutant !== undefined && { mutant }), ...(groups !== undefined && { groups }) });
   }
-  if (mutant !== undefined)
-    throw new UsageError('--mutant: only our own register has mutants, not a system of yours');
+  if (mutant !== undefined) throw new UsageError('--mutant: only the built-in register has mutants');
   if (groups === undefined) return system;
-  throw new UsageError('--groups: only our own register has Raft groups, not a system of yours');
+  throw new UsageError('--groups: only the built-in register has Raft groups');
 }
 
 function workloadOf(

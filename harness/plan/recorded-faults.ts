@@ -7,13 +7,13 @@ import { UsageError } from '../core/errors.ts';
 import { readSavedRun } from '../run/run-folder/read-run.ts';
 import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { jsonOf, shaped } from './json-text.ts';
-import { callsShape, milliseconds, parseFinding, recordingOf, wholeNumber } from './kept-finding.ts';
+import { callsShape, milliseconds, nonNegativeInteger, parseFinding, recordingOf } from './kept-finding.ts';
 
 const fileShape = v.strictObject({
   format: v.literal(1),
   nodes: v.array(v.string()),
   faults: v.array(v.string()),
-  seed: wholeNumber,
+  seed: nonNegativeInteger,
   lengthMs: milliseconds,
   calls: callsShape,
   isFinding: v.exactOptional(v.literal(true)),
@@ -21,7 +21,7 @@ const fileShape = v.strictObject({
     v.array(
       v.strictObject({
         atMs: milliseconds,
-        thread: wholeNumber,
+        thread: nonNegativeInteger,
         f: v.string(),
         key: v.exactOptional(v.string()),
         value: v.exactOptional(v.custom<Json>(() => true)),

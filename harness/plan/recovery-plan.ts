@@ -27,7 +27,7 @@ export function recoveryPlan(
 
 function excuseOf({ config, system, faults, isSimulated }: Test): string | undefined {
   if (config.allow?.includes(liveness) === true) return `--allow ${liveness} accepts it`;
-  if (!isSimulated) return 'in real time a slow machine looks the same';
+  if (!isSimulated) return 'in real time this cannot be distinguished from a slow machine';
   const fatal = faults.find(
     (fault) =>
       faultTraits(fault).storeOwes !== 'recovery' ||
@@ -35,5 +35,5 @@ function excuseOf({ config, system, faults, isSimulated }: Test): string | undef
       // Maelstrom nodes keep their state in memory.
       (config.bin !== undefined && killsProcess(fault)),
   );
-  return fatal && `this store is not required to recover from the fault ${fatal}`;
+  return fatal && `this system is not required to recover from the ${fatal} fault`;
 }

@@ -42,15 +42,19 @@ describe('a plan from elsewhere', () => {
 
   it('runs the system that the user names, and no other', async () => {
     await expect(check('test register --system ./store.mjs', './store.mjs')).resolves.toBeUndefined();
-    await expect(check('test register --system ./store.mjs', './other.mjs')).rejects.toThrow('leave out');
+    await expect(check('test register --system ./store.mjs', './other.mjs')).rejects.toThrow(
+      'remove --system',
+    );
   });
 
-  it('is refused if its folder has links to other places', async () => {
+  it('is refused if its folder has links to other positionals', async () => {
     await mkdir(join(folder, 'cell'));
     await symlink('cell', join(folder, 'latest'));
     await expect(check('test register')).resolves.toBeUndefined();
     await symlink(join(folder, '..', 'not-there'), join(folder, 'cell', 'output.txt'));
-    await expect(check('test register')).rejects.toThrow('output.txt: is a link out of results');
+    await expect(check('test register')).rejects.toThrow(
+      'output.txt: is a symbolic link that points outside',
+    );
   });
 });
 

@@ -37,11 +37,11 @@ export interface ContinuedPlan {
 /** Throws UsageError unless the plan was made on this machine, or names nothing but what Faultline contains and `system`. */
 export async function refuseForeignPlan({ folder, plan, commands, system }: ContinuedPlan): Promise<void> {
   const named = system?.split(',') ?? [];
-  if (named.some((name) => !commands.some((words) => words.includes(name))))
-    throw new UsageError('--resume continues what was planned; leave out --system');
+  if (named.some((name) => !commands.some((argv) => argv.includes(name))))
+    throw new UsageError('--resume continues the original plan; remove --system');
   if (wasStartedHere(['plan', plan])) return;
-  for (const words of commands) {
-    const found = foreignPart(words, named);
+  for (const argv of commands) {
+    const found = foreignPart(argv, named);
     if (found === undefined) continue;
     const remedy = found.startsWith('--system ')
       ? `to run this file, add ${found}`
@@ -57,22 +57,24 @@ async function refuseLinksOut(folder: string): Promise<void> {
   for (const link of entries.filter((entry) => entry.isSymbolicLink())) {
     const path = join(link.parentPath, link.name);
     if ((await realPathIn(folder, relative(folder, path))) === undefined)
-      throw new UsageError(`${path}: is a link out of results from elsewhere; remove it to continue them`);
+      throw new UsageError(
+        `${path}: is a symbolic link that points outside results from another machine; remove it to resume`,
+      );
   }
 }
 
 /** The first flag that could start code of others or reach other machines, with its value. */
-function foreignPart(words: readonly string[], named: readonly string[]): string | undefined {
-  const at = words.findIndex((word, i) => {
-    if (i === 0) return word !== 'test';
-    if (i === 1 && isSystemFile(word)) return true;
-    const flag = words[i - 1];
-    if (flag === '--system' && isSystemFile(word)) return !named.includes(word);
-    if (flag === '--env' && isOfRunningNodes(word)) return true;
-    return word.startsWith('-') && !(word.startsWith('--') && harmless.has(word.slice(2)));
+function foreignPart(argv: readonly string[], named: readonly string[]): string | undefined {
+  const at = argv.findIndex((arg, i) => {
+    if (i === 0) return arg !== 'test';
+    if (i === 1 && isSystemFile(arg)) return true;
+    const flag = argv[i - 1];
+    if (flag === '--system' && isSystemFile(arg)) return !named.includes(arg);
+    if (flag === '--env' && isOfRunningNodes(arg)) return true;
+    return arg.startsWith('-') && !(arg.startsWith('--') && harmless.has(arg.slice(2)));
   });
   if (at === -1) return undefined;
-  const word = words[at] ?? '';
-  if (at === 1) return `the workload ${word}`;
-  return word.startsWith('-') || at === 0 ? word : `${words[at - 1]} ${word}`;
+  const arg = argv[at] ?? '';
+  if (at === 1) return `the workload ${arg}`;
+  return arg.startsWith('-') || at === 0 ? arg : `${argv[at - 1]} ${arg}`;
 }

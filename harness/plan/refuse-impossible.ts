@@ -30,8 +30,8 @@ export function refuseImpossible(planned: Planned): void {
 
 /** Why some environments cannot keep their nodes running. */
 const fleeting: Readonly<Record<string, string>> = {
-  local: 'its nodes live no longer than the controller',
-  sim: 'its nodes live in the controller, and no longer than its run',
+  local: 'its nodes exit with the controller',
+  sim: 'its nodes exist only during the simulation',
 };
 
 function* obstacles({ config, environment, system, entry, workload, faults, nodes, concurrency }: Planned) {
@@ -39,10 +39,9 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   const { name, attached } = environment;
   const unable = cutClients ? environment.never?.('cut-clients') : undefined;
   if (unable !== undefined) yield `--cut-clients is not possible with --env ${name}: ${unable}`;
-  if (cutClients && !faults.includes('partition'))
-    yield '--cut-clients: it is partitions that cut clients off, and --nemesis has none';
+  if (cutClients && !faults.includes('partition')) yield '--cut-clients needs --nemesis partition';
   if (keep && engines !== undefined)
-    yield '--keep is not possible with --engines: "faultline clean" finds kept clusters on one engine';
+    yield '--keep is not possible with --engines: "faultline clean" finds kept clusters only on one engine';
   const notKept = attached === undefined ? fleeting[name] : 'it always leaves its nodes running';
   if (keep && notKept !== undefined) yield `--keep is not possible with --env ${name}: ${notKept}`;
   for (const fault of faults) {
@@ -58,7 +57,7 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   if (lonely !== undefined) {
     const rest = faults.filter((fault) => minNodesOf(fault) <= nodes).join(',') || 'kill';
     const minNodes = minNodesOf(lonely) === 2 ? 'two' : 'three';
-    yield `--nemesis: ${lonely} needs ${minNodes} nodes or more, and there ${nodes === 1 ? 'is one' : 'are two'}; try --nemesis ${rest}`;
+    yield `--nemesis: ${lonely} needs at least ${minNodes} nodes, but there ${nodes === 1 ? 'is only one' : 'are only two'}; try --nemesis ${rest}`;
   }
   for (const fault of faults) {
     const reason = faultTraits(fault).whyUnsupported(system);
@@ -66,18 +65,18 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   }
   const { minClients = 1 } = workload;
   if (concurrency < minClients)
-    yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because no store can fail it with fewer`;
+    yield `--concurrency: the workload ${workload.name} needs at least ${minClients} clients, because fewer cannot expose a violation`;
   if (config.nemesis?.some((each) => each.includes('/')) && system.programs === undefined)
-    yield `--nemesis: only a store's file can have several programs on a node, of which one is hit; ${system.name} has one`;
+    yield `--nemesis: targeting one process of a node needs an adapter that starts several; ${system.name} runs one per node`;
   if (config.nemesis?.some((each) => each.includes('power:')) && system.syncsLater === true)
-    yield `--nemesis: power takes no target for ${system.name}, which syncs later: only one minority may lose data`;
+    yield `--nemesis: power takes no target for ${system.name}, which acknowledges writes before it syncs them: only one minority may lose data`;
   if (entry !== undefined) {
     const { min, max } = entry.nodes;
     if (nodes < min || nodes > max)
       yield `--nodes: ${nodes} nodes; allowed for ${entry.name}: ${min === max ? min : `${min} to ${max}`}`;
     const runsOthers = environments.find((each) => each.name === name)?.runsOthers ?? true;
     if (!runsOthers && !entry.isOurs)
-      yield `--system ${entry.name} needs nodes that are machines of their own: --env docker, or sim on Linux`;
+      yield `--system ${entry.name} needs a separate machine for each node: use --env docker, or --env sim on Linux`;
   }
   const { object = 'register', calls = workload.required } = workload;
   const served = servedObjects(system);
@@ -86,7 +85,7 @@ function* obstacles({ config, environment, system, entry, workload, faults, node
   const known = Object.entries(served).map(([each, its]) =>
     its === undefined ? each : `${each} (${its.join(', ')})`,
   );
-  yield `the workload ${workload.name} calls ${calls.join(', ')} on a ${object}, and the system ${system.name} serves: ${known.join('; ')}`;
+  yield `the workload ${workload.name} calls ${calls.join(', ')} on a ${object}, but the system ${system.name} supports only: ${known.join('; ')}`;
 }
 
 /** The calls of each object that the system serves; undefined: any. */

@@ -29,10 +29,14 @@ it('checks the workload by the guarantee, also when its run directory is read ag
 });
 
 it.each([
-  [{ checker: 'linearizable', model: 'queue' }, 'causal', 'only for transactions and the models register, '],
-  [{ checker: 'counter' }, 'causal', 'only for transactions and the models'],
+  [
+    { checker: 'linearizable', model: 'queue' },
+    'causal',
+    'is only for transactions and the models register, ',
+  ],
+  [{ checker: 'counter' }, 'causal', 'is only for transactions and the models'],
   [{ checker: 'set', model: 'set' }, 'serializable', 'serializable is for transactions; allowed for a set: '],
   [{ checker: 'transactions' }, 'monotonic-reads', 'monotonic-reads is for registers, sets and lists; '],
 ] as const)('refuses %j with %s', (spec, level, message) => {
-  expect(() => requireLevel(spec, level)).toThrow(`--consistency: ${message}`);
+  expect(() => requireLevel(spec, level)).toThrow(message);
 });

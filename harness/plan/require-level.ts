@@ -35,7 +35,7 @@ export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel
   }
   if (model === undefined || !supportedModels.includes(model))
     throw new UsageError(
-      `--consistency: only for transactions and the models ${supportedModels.join(', ')}${model === undefined ? '' : `, not ${model}`}`,
+      `--consistency is only for transactions and the models ${supportedModels.join(', ')}${model === undefined ? '' : `, not ${model}`}`,
     );
   if (isIn(guarantees, level)) return { checker: 'consistency', model, level };
   throw new UsageError(

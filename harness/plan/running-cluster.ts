@@ -54,7 +54,7 @@ export function runningContainers(
       const missing = nodes.find((node) => !found.has(node));
       if (missing === undefined) return found;
       throw new EnvironmentError(
-        `the project has no running service ${missing}: there are ${[...found.keys()].join(', ')}`,
+        `the project has no running service ${missing}; its running services are ${[...found.keys()].join(', ')}`,
       );
     },
     ...defined({ clientPort: running?.clientPort, baseImage }),
@@ -88,7 +88,7 @@ export async function labelledPods(
   label: string,
 ): Promise<readonly string[]> {
   const pods = await podsOf(podSettings(config), label);
-  if (pods.length === 0) throw new EnvironmentError(`no pod of the namespace has the label ${label}`);
+  if (pods.length === 0) throw new EnvironmentError(`no pod in the namespace has the label ${label}`);
   return pods.map(({ name }) => name);
 }
 
@@ -100,9 +100,9 @@ function refuseUnnamedHosts({ nodes, running = {}, nemesis = [] }: TestConfig): 
   if (twice !== undefined) throw new UsageError(`--nodes: ${twice} is named twice`);
   const { service, process, startCommand } = running;
   if (service !== undefined && process !== undefined)
-    throw new UsageError('--service and --process: one of them names the program');
+    throw new UsageError('--service and --process cannot be used together');
   if (process !== undefined && startCommand === undefined)
-    throw new UsageError('--process: --start-command is needed too, to start it again');
+    throw new UsageError('--process needs --start-command, to restart the server');
   const ofProgram = nemesis.find(
     // Faults of links are those that one node alone cannot have. Impossible ones are refused later, with their reason.
     (fault) =>
@@ -110,7 +110,7 @@ function refuseUnnamedHosts({ nodes, running = {}, nemesis = [] }: TestConfig): 
   );
   if (ofProgram !== undefined && (service ?? process) === undefined)
     throw new UsageError(
-      `${ofProgram} needs the program on the hosts: name it with --service NAME (systemd), or with --process NAME --start-command COMMAND; --nemesis partition needs none`,
+      `${ofProgram} needs to know the server process: name it with --service NAME (systemd), or with --process NAME --start-command COMMAND; --nemesis partition needs neither`,
     );
 }
 

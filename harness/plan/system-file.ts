@@ -30,8 +30,8 @@ export async function systemFromFile(
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return exported;
   const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
-  const mistake = validateStore(store);
-  if (mistake !== undefined) throw new UsageError(`--system ${path}: ${mistake}`);
+  const problem = validateStore(store);
+  if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
   // Resolved like `import.meta.dirname`, with which the file names its program.
   const file = await realpath(path);
   return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file));

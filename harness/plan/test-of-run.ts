@@ -45,25 +45,27 @@ export async function readSimulatedTest(folder: string): Promise<TestOfRun> {
   const plan = await readSavedPlan(folder);
   if (!traitsOf(plan.environment).isDeterministic)
     throw new UsageError(
-      `${folder}: a run with --env ${plan.environment}, of which no two are the same; only --env sim can be repeated`,
+      `${folder}: used --env ${plan.environment}, which is not deterministic; only --env sim can be replayed`,
     );
   const test = testOfRun(folder, plan);
   // In an edited run.json, the test can disagree with the summary.
   const { environment = settings.environment.default } = test.config;
   if (traitsOf(environment).isDeterministic) return test;
-  throw new UsageError(`${folder}: its command has --env ${environment}; only --env sim can be repeated`);
+  throw new UsageError(`${folder}: its command has --env ${environment}; only --env sim can be replayed`);
 }
 
 function refuseUnsavedTest(folder: string, [name, workload]: readonly string[], seed: number): void {
   // Library runs of early versions have a command without a workload.
   if (name === undefined || (workload === '--seed' && name === 'test'))
     throw new UsageError(
-      `${folder}: made by a program that uses Faultline, with a test that was not saved as data; start that program again with the seed ${seed}`,
+      `${folder}: was created through the library, with a test that could not be saved as data; rerun your program with seed ${seed}`,
     );
   if (name === 'fuzz' || name === 'replay')
-    throw new UsageError(`${folder}: made from a trial of the fuzzer; give that trial, a file of the corpus`);
+    throw new UsageError(
+      `${folder}: was created from a fuzz trial; pass the trial file from the corpus instead`,
+    );
   if (name !== 'test')
     throw new UsageError(
-      `${folder}: was not made by "faultline test", so it cannot be repeated; "faultline explain ${folder}" shows its violation`,
+      `${folder}: was not created by "faultline test", so it cannot be repeated; "faultline explain ${folder}" shows its violation`,
     );
 }

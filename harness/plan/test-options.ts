@@ -31,7 +31,8 @@ function flagOf(setting: Setting): Flag {
   const shownDefault = defaultText(setting);
   return {
     kind,
-    describe: `${help}${choices ? `: ${choices.join(', ')}` : ''}${shownDefault ? ` [${shownDefault}]` : ''}`,
+    placeholder: type.placeholder,
+    describe: `${help}${choices ? `: ${choices.join(', ')}` : ''}${shownDefault ? ` [default: ${shownDefault}]` : ''}`,
     default: kind === 'switch' ? false : undefined,
     ...(choices && { choices }),
     ...(alias !== undefined && { alias }),
@@ -44,25 +45,25 @@ function flagsOf<Table extends SettingTable>(table: Table): FlagsOf<Table> {
 
 const runningControls = {
   yes: toggle('inject faults into a running cluster without asking'),
-  'dry-run': toggle('print what would be touched in a running cluster, and change nothing'),
+  'dry-run': toggle('show what would change in a running cluster, without changing it'),
 };
 
 const rerunControls = {
   repeat: number(
-    'run the test this often, and count the violations; with --shrink: tries for each schedule [3]',
+    'run the test N times and count the violations; with --shrink, the attempts per schedule [default: 3]',
   ),
-  shrink: { ...toggle('leave out --faults that the violation does not need'), alias: 'thin' },
+  shrink: { ...toggle('with --faults: remove the faults that the violation does not need'), alias: 'thin' },
 };
 
 const outputControls = { json: toggle('print the results as JSON on stdout') };
 
 const controlGroups: Readonly<Record<string, Flags>> = {
   'Running cluster': runningControls,
-  'Run again': rerunControls,
-  'Check and output': outputControls,
+  Reruns: rerunControls,
+  'Checking and output': outputControls,
 } satisfies Partial<Record<SettingGroup, Flags>>;
 
-/** By the titles of the help. */
+/** Keyed by the section titles of the help. */
 export const optionGroups: Readonly<Record<string, Flags>> = Object.fromEntries(
   Object.entries(settingGroups).map(([title, table]) => [
     title,
@@ -102,18 +103,18 @@ const { 'client-port': _clientPort, ...locationFlags } = runningFlags;
 
 /** For commands that act on a running cluster without clients. */
 export const runningOptions = {
-  nodes: text('its nodes, separated by commas'),
+  nodes: text('comma-separated names of the nodes'),
   ...locationFlags,
   'base-image': settingFlags['base-image'],
 };
 
 export const testSyntax = {
   name: 'test',
-  about: 'run a workload with faults and check the result',
-  places: {
+  about: 'run a workload under faults and check the history',
+  positionals: {
     workload: needed(
-      'workload of the clients (see "faultline list"), a file such as ./transfer.mjs, or a test of the config file',
-      'the workload is missing (see "faultline list")',
+      'a workload (see "faultline list workloads"), a workload file, or a test from the config file',
+      'the workload is missing; try "faultline test register", or see "faultline list workloads"',
     ),
   },
   flags: testOptions,

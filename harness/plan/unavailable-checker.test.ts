@@ -64,7 +64,7 @@ describe('a run with a checker that cannot be rebuilt', () => {
       'UNKNOWN: the run found a violation that this check does not confirm: write 7 was lost; ',
       '',
     ],
-    ['valid', 'UNKNOWN: ', ' (it said "valid: all were there")'],
+    ['valid', 'UNKNOWN: ', ' (it reported "valid: all were there")'],
   ] as const)(
     'that returned %s is unknown, also after its reports are regenerated',
     async (validity, start, said) => {
@@ -74,7 +74,7 @@ describe('a run with a checker that cannot be rebuilt', () => {
         expect(again.verdict).toMatchObject({
           conclusion: 'unknown',
           sentence: expect.stringContaining(
-            `${start}the run's own checker "no-lost-writes" was not run again, since it is part of the program that made ` +
+            `${start}the custom checker "no-lost-writes" was not run again, because it is part of the program that created ` +
               `the run${said}; checked again: linearizability (model cas-register), crashes, coverage`,
           ),
           advice: [
@@ -117,9 +117,9 @@ it('a checker from a file is run again unless the file has changed', async () =>
   vi.stubEnv('XDG_STATE_HOME', join(out, 'another-machine'));
   expect((await checked(folder)).verdict).toMatchObject({
     conclusion: 'unknown',
-    sentence: expect.stringContaining(`no run of this machine has used ${file}`),
+    sentence: expect.stringContaining(`no run on this machine has used ${file}`),
     advice: expect.arrayContaining([
-      `running the code of its checker (faultline check ${folder} --checker ${file})`,
+      `running the custom checker (faultline check ${folder} --checker ${file})`,
     ]),
   });
   vi.unstubAllEnvs();

@@ -45,8 +45,8 @@ export async function unavailableCheckerOf(
 }
 
 export function whyNotChecked({ name, refusal }: UnavailableChecker): string {
-  const why = refusal ?? 'it is part of the program that made the run';
-  return `the run's own checker "${name}" was not run again, since ${why}`;
+  const why = refusal ?? 'it is part of the program that created the run';
+  return `the custom checker "${name}" was not run again, because ${why}`;
 }
 
 /** A placeholder with an unknown verdict. `checked` names the checks that were repeated. */
@@ -54,7 +54,7 @@ export function placeholderChecker(own: UnavailableChecker, checked: string): Ch
   const { name, said } = own;
   // A recorded violation is in the verdict anyway.
   const isTold = said === undefined || said.validity === 'invalid';
-  const then = isTold ? '' : ` (it said "${said.validity}: ${said.summary}")`;
+  const then = isTold ? '' : ` (it reported "${said.validity}: ${said.summary}")`;
   return {
     name: name === 'linearizable' ? 'own checker' : name,
     check: async () => ({
@@ -79,7 +79,7 @@ export function withOtherChecks(
     ...verdict,
     advice: [
       ...(verdict.advice ?? []),
-      ...(file === undefined ? [] : [`running the code of its checker (${checkerCommand(folder, file)})`]),
+      ...(file === undefined ? [] : [`running the custom checker (${checkerCommand(folder, file)})`]),
       `checking the history alone (${command})`,
     ],
   };

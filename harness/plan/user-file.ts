@@ -16,7 +16,7 @@ export function hasLoadedUserCode(): boolean {
   return hasLoaded;
 }
 
-/** `flag` names the file's purpose in messages. Throws UsageError with the line of the mistake where there is one. */
+/** `flag` names the file's purpose in messages. Throws UsageError with the line of the error where there is one. */
 export async function defaultExportOf(path: string, flag: string): Promise<unknown> {
   if (!existsSync(path)) throw new UsageError(`${flag} ${path}: does not exist`);
   hasLoaded = true;
@@ -32,7 +32,7 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
 function whyNotLoaded(path: string, error: unknown): string {
   const { code, name } = Object(error) as NodeJS.ErrnoException;
   if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
-    return `: Node ${process.versions.node} cannot load it; write it in JavaScript and call it .mjs`;
+    return `: Node ${process.versions.node} cannot load it; use a JavaScript file with the extension .mjs`;
   const line =
     error instanceof SyntaxError
       ? syntaxErrorLine(path, error)
@@ -43,13 +43,13 @@ function whyNotLoaded(path: string, error: unknown): string {
   return name === 'UsageError' ? `${place}: ${message}` : `${place}: cannot be loaded: ${name}: ${message}`;
 }
 
-/** Undefined: the mistake is in a file that this one imports. */
+/** Undefined: the error is in a file that this one imports. */
 function syntaxErrorLine(path: string, { stack = '' }: SyntaxError): number | undefined {
   const place = /^(.*):(\d+)$/m.exec(isTypeScript(path) ? stack : checkedByNode(path));
   return place === null || place[1] !== resolve(path) ? undefined : Number(place[2]);
 }
 
-/** Node reports the line of a mistake in JavaScript only on stderr. It cannot check TypeScript. */
+/** Node reports the line of a syntax error in JavaScript only on stderr. It cannot check TypeScript. */
 function checkedByNode(path: string): string {
   return spawnSync(process.execPath, ['--check', resolve(path)], { encoding: 'utf8' }).stderr;
 }

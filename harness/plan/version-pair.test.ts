@@ -27,7 +27,7 @@ it.each([
   ['upgrade:1.4..1.9', /^--nemesis: small has no version '1\.9'; /],
   ['upgrade:1.4', /^--nemesis: upgrade takes two versions, not '1\.4'; use upgrade:OLD\.\.NEW$/],
   ['upgrade:1.4..1.4', /has the same version twice$/],
-  ['upgrade:1.4..1.5,upgrade:1.5..2.0', /^--nemesis: upgrade is there with several pairs of versions/],
+  ['upgrade:1.4..1.5,upgrade:1.5..2.0', /^--nemesis: upgrade is given with several version pairs/],
   ['upgrade:pairs', /only works with faultline gate/],
 ])('%s is refused', (nemesis, message) => {
   expect(() => planned(nemesis)).toThrow(message);
@@ -35,6 +35,6 @@ it.each([
 
 it('a system with one version cannot be upgraded', () => {
   expect(() => planTest({ workload: 'register', nemesis: ['upgrade'] })).toThrow(
-    /^--nemesis: upgrade needs two versions, and register has 0; a store's file names them: /,
+    /^--nemesis: upgrade needs two versions, but register has 0; list them in the adapter: /,
   );
 });

@@ -6,17 +6,17 @@ import { allowedInstead } from '../core/nearest-word.ts';
 import type { System } from '../core/system.ts';
 import { parseVersionPair, type VersionPair } from '../run/nemesis/process/version-pair.ts';
 
-/** Without a wish, the newest version and the one before it. Throws UsageError for versions that the system does not have. */
-export function versionPair(system: System, wishes: readonly Json[] = []): VersionPair {
+/** By default, the newest version and the one before it. Throws UsageError for versions that the system does not have. */
+export function versionPair(system: System, requested: readonly Json[] = []): VersionPair {
   const versions = system.releases?.versions ?? [];
   const [from, to] = versions.slice(-2);
   if (from === undefined || to === undefined)
     throw new UsageError(
-      `--nemesis: upgrade needs two versions, and ${system.name} has ${versions.length}; a store's file names them: versions: ['1.4', '1.5']`,
+      `--nemesis: upgrade needs two versions, but ${system.name} has ${versions.length}; list them in the adapter: versions: ['1.4', '1.5']`,
     );
-  if (wishes.length > 1)
-    throw new UsageError('--nemesis: upgrade is there with several pairs of versions; a test has one');
-  const pair = parseVersionPair(wishes[0]) ?? { from, to };
+  if (requested.length > 1)
+    throw new UsageError('--nemesis: upgrade is given with several version pairs; a test takes only one');
+  const pair = parseVersionPair(requested[0]) ?? { from, to };
   const unknown = [pair.from, pair.to].find((version) => !versions.includes(version));
   if (unknown !== undefined)
     throw new UsageError(

@@ -73,8 +73,8 @@ it('a slow recovery is valid', async () => {
 });
 
 it.each<[string, Partial<TestConfig>]>([
-  ['use --allow liveness to accept this', { allow: ['liveness'] }],
-  ['not required to recover from the fault clock', { nemesis: ['clock'] }],
+  ['--allow liveness accepts it', { allow: ['liveness'] }],
+  ['not required to recover from the clock fault', { nemesis: ['clock'] }],
   ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
   ['no write was attempted on n1, n3', { concurrency: 2 }],
 ])('the verdict is unknown: %s', async (excuse, config) => {

@@ -1,48 +1,59 @@
-// The programs that `faultline init` writes for clients in other languages: a call on each line of input, an answer on each line of
-// output.
+// The Python and Go clients that `faultline init` writes. Each reads one operation per line and prints one result per line.
 
 export interface ClientProgram {
   readonly path: string;
-  /** The command that starts it, as the code of a list. */
+  /** Source code of the array with its command line. */
   readonly command: string;
-  /** Lines of the store's file that have to run before. */
-  readonly before?: string;
-  /** What they make, which no repository keeps. */
-  readonly makes?: readonly string[];
+  /** Source code at the top of the adapter that compiles the client. */
+  readonly build?: string;
+  /** Build outputs, for `.gitignore`. */
+  readonly outputs?: readonly string[];
   readonly text: string;
 }
 
-const python = `# Makes the calls of the test. Each is one line of input, such as {"f": "write", "key": "k1", "value": 3}, and is answered by one line.
+const python = `# A Faultline client. It reads one operation per line from stdin, such as
+# {"f": "write", "key": "k1", "value": 3}, and prints one result per line.
 import json
 import sys
+from urllib.error import HTTPError
 from urllib.request import urlopen
 
 url = sys.argv[1]
 
 
-def invoke(call):
-    """Makes one call, once, and returns its result. Replace this by a call of your client library."""
-    with urlopen(url, json.dumps(call).encode(), timeout=10) as reply:
+def invoke(op):
+    """Replace this with your client library, and turn off its retries."""
+    with urlopen(url, json.dumps(op).encode(), timeout=10) as reply:
         return json.load(reply)
+
+
+def is_definite(error):
+    """Whether the error guarantees that the operation did not take effect.
+
+    The example node returns 503 only for a request that it has not forwarded.
+    """
+    return isinstance(error, HTTPError) and error.code == 503
 
 
 for line in sys.stdin:
     try:
         answer = {"type": "ok", "value": invoke(json.loads(line))}
     except Exception as error:
-        # It may have happened or not. Answer "fail" only if the store has certainly refused the call.
-        answer = {"type": "info", "error": str(error)}
+        # "info" means that the operation may or may not have taken effect.
+        outcome = "fail" if is_definite(error) else "info"
+        answer = {"type": outcome, "error": str(error)}
     print(json.dumps(answer), flush=True)
 `;
 
-const go = `// Makes the calls of the test. Each is one line of input, such as {"f": "write", "key": "k1", "value": 3}, and is answered by one line.
+const go = `// A Faultline client. It reads one operation per line from stdin, such as
+// {"f": "write", "key": "k1", "value": 3}, and prints one result per line.
 package main
 
 import (
 	"bufio"
 	"bytes"
 	"encoding/json"
-	"fmt"
+	"errors"
 	"net/http"
 	"os"
 	"time"
@@ -50,15 +61,22 @@ import (
 
 var client = http.Client{Timeout: 10 * time.Second}
 
-// invoke makes one call, once, and returns its result. Replace this by a call of your client library.
-func invoke(url string, call []byte) (result any, err error) {
-	reply, err := client.Post(url, "application/json", bytes.NewReader(call))
+// errDefinite marks errors that guarantee that the operation did not take effect.
+// The example node returns 503 only for a request that it has not forwarded.
+var errDefinite = errors.New("rejected")
+
+// Replace invoke with your client library, and turn off its retries.
+func invoke(url string, op []byte) (result any, err error) {
+	reply, err := client.Post(url, "application/json", bytes.NewReader(op))
 	if err != nil {
 		return nil, err
 	}
 	defer reply.Body.Close()
+	if reply.StatusCode == http.StatusServiceUnavailable {
+		return nil, errDefinite
+	}
 	if reply.StatusCode != http.StatusOK {
-		return nil, fmt.Errorf("%s", reply.Status)
+		return nil, errors.New(reply.Status)
 	}
 	err = json.NewDecoder(reply.Body).Decode(&result)
 	return result, err
@@ -69,8 +87,12 @@ func main() {
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		result, err := invoke(os.Args[1], lines.Bytes())
 		if err != nil {
-			// It may have happened or not. Answer "fail" only if the store has certainly refused the call.
-			answers.Encode(map[string]any{"type": "info", "error": err.Error()})
+			// "info" means that the operation may or may not have taken effect.
+			outcome := "info"
+			if errors.Is(err, errDefinite) {
+				outcome = "fail"
+			}
+			answers.Encode(map[string]any{"type": outcome, "error": err.Error()})
 			continue
 		}
 		answers.Encode(map[string]any{"type": "ok", "value": result})
@@ -78,18 +100,26 @@ func main() {
 }
 `;
 
-/** Without an entry: functions in the file of the store. */
+/** Undefined: the adapter's own functions are the client. */
 export const clientPrograms = {
   javascript: undefined,
-  python: { path: 'client.py', command: "['python3', `${folder}/client.py`, url]", text: python },
+  typescript: undefined,
+  python: {
+    path: 'client.py',
+    command: "['python3', `${import.meta.dirname}/client.py`, url]",
+    text: python,
+  },
   go: {
     path: 'client.go',
-    command: '[`${folder}/client`, url]',
-    before: `// With --env sim, this file is loaded once more in the simulation.
+    command: '[`${import.meta.dirname}/client`, url]',
+    build: `import { execFileSync } from 'node:child_process';
+
+// With --env sim, this file is loaded again inside the simulation.
 if (process.env.FAULTLINE_SIMULATION === undefined)
-  execFileSync('go', ['build', '-o', \`\${folder}/client\`, \`\${folder}/client.go\`]);
+  execFileSync('go', ['build', '-o', 'client', 'client.go'], { cwd: import.meta.dirname });
+
 `,
-    makes: ['client'],
+    outputs: ['client'],
     text: go,
   },
 } as const satisfies Readonly<Record<string, ClientProgram | undefined>>;

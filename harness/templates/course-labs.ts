@@ -54,9 +54,11 @@ export function labFiles(lab: CourseLab): readonly LabFile[] {
     /^module\s+(\S+)/m.exec(existsSync('go.mod') ? readFileSync('go.mod', 'utf8') : '') ?? [];
   const layout = layouts.find(({ suffix }) => existsSync(folder + suffix));
   if (module === undefined || layout === undefined) {
-    const places = layouts.map(({ suffix }) => folder + suffix).join(' or ');
+    const directories = layouts.map(({ suffix }) => folder + suffix).join(' or ');
     const hint = existsSync('src/go.mod') ? ': cd src' : '';
-    throw new UsageError(`init ${lab}: run it in the folder that has go.mod and ${places}${hint}`);
+    throw new UsageError(
+      `init ${lab}: run it in the directory that contains go.mod and ${directories}${hint}`,
+    );
   }
   const { since, suffix, persister, clerks, access } = layout;
   const hasClerks = lab !== 'mit-raft';

@@ -1,88 +1,110 @@
-// The kinds of objects for which `faultline init` writes a store, with their calls as the example node answers them.
+// The data types that `faultline init` offers, and the example node that implements them.
 
 export interface FirstObject {
   /** For the question in the terminal. */
   readonly about: string;
-  /** The text of functions from the value of a key and the argument of the call to the new value and the answer. */
+  /** Source code: each function maps a key's current value and an argument to the new value and the result. */
   readonly calls: Readonly<Record<string, string>>;
 }
 
 export const firstObjects = {
   register: {
-    about: 'a value for each key: a key-value store, a table, a cache',
+    about: 'one value per key: a key-value store, a table, a cache',
     calls: {
-      read: '(now) => [now, now]',
-      write: '(_now, value) => [value]',
-      cas: '(now, [from, to]) => (now === from ? [to, true] : [now, false])',
+      read: '(current) => [current, current]',
+      write: '(_current, value) => [value]',
+      cas: '(current, [from, to]) => (current === from ? [to, true] : [current, false])',
     },
   },
   set: {
     about: 'elements that must not get lost: rows, documents, events',
-    calls: { add: '(now = [], value) => [[...now, value]]', read: '(now = []) => [now, now]' },
+    calls: {
+      add: '(current = [], value) => [[...current, value]]',
+      read: '(current = []) => [current, current]',
+    },
   },
   queue: {
-    about: 'messages or jobs, each handed out once',
+    about: 'messages or jobs, each delivered once',
     calls: {
-      enqueue: '(now = [], value) => [[...now, value]]',
-      dequeue: '(now = []) => [now.slice(1), now[0]]',
+      enqueue: '(current = [], value) => [[...current, value]]',
+      dequeue: '(current = []) => [current.slice(1), current[0]]',
     },
   },
   lock: {
     about: 'a lock with one holder at a time',
     calls: {
-      acquire: '(now = null, owner) => (now === null ? [owner] : [now, false])',
-      release: '(now = null, owner) => (now === owner ? [null] : [now, false])',
+      acquire: '(current = null, owner) => (current === null ? [owner] : [current, false])',
+      release: '(current = null, owner) => (current === owner ? [null] : [current, false])',
     },
   },
   counter: {
-    about: 'a number that grows by what is added',
-    calls: { add: '(now = 0, amount) => [now + amount, now + amount]', read: '(now = 0) => [now, now]' },
+    about: 'a number that clients increment',
+    calls: {
+      add: '(current = 0, amount) => [current + amount, current + amount]',
+      read: '(current = 0) => [current, current]',
+    },
   },
 } as const satisfies Readonly<Record<string, FirstObject>>;
 
 export type FirstObjectName = keyof typeof firstObjects;
 
-/** A small store to begin with. The first node has the data, and the others pass their calls on to it. */
+/** A toy store: the first node is the primary and holds all data, and the others forward requests to it. */
 export function exampleNode(object: FirstObjectName): string {
   const calls = Object.entries(firstObjects[object].calls).map(([f, does]) => `  ${f}: ${does},`);
-  return `// A node of a small store, to try the other files with. Replace it by a node of your own store in store.mjs.
+  return `// One node of a toy store, so that the adapter runs as it is. Delete this file
+// once the adapter starts your own system.
 import { existsSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 
-// Where to listen, the folder for data, and the address of the first node, which has the data.
-const [listen, folder, first] = process.argv.slice(2);
+// The primary holds all data and gets no third argument. Other nodes forward to it.
+const [listen, dataDirectory, primary] = process.argv.slice(2);
 
-/** What each call makes of the value of its key, and what it answers. */
-const calls = {
+/** Each operation maps the current value of a key to [new value, result]. */
+const operations = {
 ${calls.join('\n')}
 };
 
 const values = new Map();
 function apply({ f, key, value }) {
-  const [next, answer = null] = calls[f](values.get(key), value);
+  const [next, result = null] = operations[f](values.get(key), value);
   values.set(key, next);
-  return JSON.stringify(answer);
+  return JSON.stringify(result);
 }
 
-// Each call is on the disk before it is answered, so that a killed node loses nothing.
-const log = \`\${folder}/calls.jsonl\`;
-if (existsSync(log)) readFileSync(log, 'utf8').trim().split('\\n').filter(Boolean).forEach((line) => apply(JSON.parse(line)));
-const disk = openSync(log, 'as');
+// Operations are synced to this log before they are acknowledged, and replayed on restart.
+const logPath = \`\${dataDirectory}/operations.jsonl\`;
+const entries = existsSync(logPath) ? readFileSync(logPath, 'utf8').split('\\n') : [];
+for (const entry of entries.filter(Boolean)) apply(JSON.parse(entry));
+const log = openSync(logPath, 'as');
 
-async function answer(body) {
-  if (first) return (await fetch(\`http://\${first}\`, { method: 'POST', body })).text();
-  writeSync(disk, \`\${body}\\n\`);
-  return apply(JSON.parse(body));
+let isPrimaryReachable = true;
+
+async function handle(request) {
+  const body = await text(request);
+  if (request.method === 'GET') return [200, 'pong'];
+  if (!primary) {
+    writeSync(log, \`\${body}\\n\`);
+    return [200, apply(JSON.parse(body))];
+  }
+  // The request is not forwarded, so this failure is definite.
+  if (!isPrimaryReachable) return [503, 'the primary is unreachable'];
+  const reply = await fetch(\`http://\${primary}\`, { method: 'POST', body });
+  return [reply.status, await reply.text()];
 }
 
 const [host, port] = listen.split(':');
 createServer(async (request, response) => {
-  try {
-    response.end(await answer(await text(request)));
-  } catch (error) {
-    response.writeHead(500).end(String(error));
-  }
+  // After any other error, the operation may or may not have taken effect.
+  const [status, body] = await handle(request).catch((error) => [500, String(error)]);
+  response.writeHead(status).end(body);
 }).listen(Number(port), host);
+
+while (primary) {
+  await sleep(250);
+  const ping = fetch(\`http://\${primary}\`, { signal: AbortSignal.timeout(500) });
+  isPrimaryReachable = await ping.then((reply) => reply.text()).then(Boolean, () => false);
+}
 `;
 }

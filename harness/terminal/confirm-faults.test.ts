@@ -41,6 +41,6 @@ test('without a terminal it refuses', async () => {
     faults: ['kill'],
     isAgreed: false,
   });
-  await expect(asked).rejects.toThrow(/nothing was touched: there is no terminal .* --yes/);
+  await expect(asked).rejects.toThrow(/nothing was changed: there is no terminal .* --yes/);
   said.mockRestore();
 });

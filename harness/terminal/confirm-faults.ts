@@ -1,9 +1,9 @@
 // Before the first fault in a cluster that other tooling has started: says what it will touch, and asks.
 
-import { createInterface } from 'node:readline/promises';
 import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { programsHit } from '../run/nemesis/registry.ts';
+import { canPrompt, confirm } from './prompt.ts';
 
 export interface IntendedFaults {
   readonly environment: EnvironmentProvider;
@@ -23,15 +23,15 @@ export async function confirmFaults(intended: IntendedFaults): Promise<void> {
   const where = targets === nodes ? '' : ` on ${targets.join(', ')}`;
   const what = faults.length === 0 ? 'no faults' : `${faults.join(', ')}${where}`;
   const lines = [
-    `This cluster was started by other tooling. It will get: ${what}`,
+    `Faultline did not start this cluster. About to inject: ${what}`,
     ...found.lines.map((line) => `  ${line}`),
-    'All changes are undone at the end, after Ctrl-C and after a crash.',
+    'All changes are undone at the end, even after Ctrl-C or a crash.',
   ];
   process.stderr.write(`${lines.join('\n')}\n`);
   if (isAgreed || found.areOurs || faults.length === 0) return;
-  if (!process.stdin.isTTY || !process.stderr.isTTY)
-    throw new UsageError('nothing was touched: there is no terminal to ask for permission; --yes gives it');
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question('Inject these faults? [y/N] ').finally(() => terminal.close());
-  if (!/^y(es)?$/i.test(answer.trim())) throw new UsageError('nothing was touched');
+  if (!canPrompt())
+    throw new UsageError(
+      'nothing was changed: there is no terminal to confirm the faults on; add --yes to inject them',
+    );
+  if (!(await confirm('Inject these faults?'))) throw new UsageError('canceled; nothing was changed');
 }

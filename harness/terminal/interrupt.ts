@@ -28,12 +28,12 @@ export function onInterrupt(
     eraseKeyPress();
     if (first === undefined) {
       first = { signal, at: performance.now() };
-      say(`Stopping: ${stopping}. Press Ctrl-C again to quit at once.`);
+      say(`Stopping: ${stopping}. Press Ctrl-C again to quit immediately.`);
       controller.abort(new Error('interrupted'));
       return;
     }
     if (performance.now() - first.at < SAME_KEY_PRESS_MS) return;
-    say('Quitting at once.');
+    say('Quitting immediately.');
     leave();
     process.exit(128 + constants.signals[signal]);
   };

@@ -22,12 +22,12 @@ export async function printDryRun(planned: DryRun): Promise<number> {
   const found = await environment.attached?.look(nodes, programsHit(faults, targets));
   if (found === undefined)
     throw new UsageError(
-      `--dry-run says what would be touched in a running cluster, and --env ${environment.name} starts a new one; leave it out`,
+      `--dry-run is only for running clusters, but --env ${environment.name} starts a new one; remove the flag`,
     );
   // A partition has rules on both of its sides.
   const changes = faults.flatMap((fault) => plannedChanges([fault], killsProcess(fault) ? targets : nodes));
   const lines = [
-    'Nothing was changed. This would be touched, and left as it was:',
+    'Nothing was changed. A real run would modify, and then restore:',
     ...[...found.lines, ...(found.beside ?? []), ...changes].map((line) => `  ${line}`),
     `  keys: ${keys}`,
   ];

@@ -66,6 +66,11 @@ describe('a log', () => {
     expect(log).toMatch(/ s {2}phase main\n.* s {2}kill n2\n$/);
   });
 
+  it('names the fault that a heal ends', () => {
+    const heal = { ...fault(8, 'kill', ['n1', 'n2', 'n3']), f: 'start' };
+    expect(logOf('local', [fault(6, 'kill', ['n2']), heal])).toMatch(/ s {2}healed kill n2\n$/);
+  });
+
   it('of a simulation stops listing faults after the first hundred', () => {
     const log = logOf(
       'sim',

@@ -4,7 +4,7 @@ import { styleText } from 'node:util';
 import { isSimulated } from '../../reports/model/run-facts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
 import { insidePlace } from '../environments/simulator/orders.ts';
-import type { PlanSummary } from '../run/finished-run.ts';
+import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { RunStatus } from './run-status.ts';
 import { StatusLine } from './status-line.ts';
@@ -37,6 +37,29 @@ function heading(plan: PlanSummary): string {
 /** Printed once if the run does not use this machine's clock. */
 const simulatedTimes = 'times on the left are real; times in [ ] are simulated, as in the report';
 
+/** Returns a function that logs phases and faults. */
+function eventLog(isSimulation: boolean, say: (text: string) => void): (event: string) => void {
+  let events = 0;
+  return (event) => {
+    if (isRoutine.test(event)) return;
+    if (!isSimulation || ++events <= MAX_SIMULATED_EVENTS) say(event);
+    else if (events === MAX_SIMULATED_EVENTS + 1) say('later faults are not logged; --verbose logs all');
+  };
+}
+
+/** Logs the faults of a run in the Linux simulator after it has ended, because printing from inside would change the run. */
+export function logSimulatedFaults(
+  { plan, history }: Pick<TestRun, 'plan' | 'history'>,
+  say: (text: string) => void,
+): void {
+  const status = new RunStatus(plan, true);
+  const log = eventLog(true, (text) => say(`[${status.counts.seconds.toFixed(1)} s] ${text}`));
+  for (let index = 0; index < history.length; index++) {
+    const event = history.isNemesis(index) ? status.add(history.op(index)) : undefined;
+    if (event !== undefined) log(event);
+  }
+}
+
 function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
   const begun = performance.now();
   const say = (text: string) => {
@@ -50,13 +73,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
   const sayTotals = () => {
     if (status.counts.operations > 0) sayOfRun(status.totals);
   };
-  let events = 0;
-  const sayEvent = (event: string) => {
-    if (isVerbose) return sayOfRun(event);
-    if (isInside || isRoutine.test(event)) return;
-    if (!isSim || ++events <= MAX_SIMULATED_EVENTS) sayOfRun(event);
-    else if (events === MAX_SIMULATED_EVENTS + 1) say('later faults are not logged; --verbose logs all');
-  };
+  const sayEvent = isVerbose ? sayOfRun : eventLog(isSim, sayOfRun);
   say(heading(plan));
   if (isSim) say(simulatedTimes);
   let timer: NodeJS.Timeout | undefined = setInterval(sayTotals, LINE_MS).unref();
@@ -71,7 +88,7 @@ function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose:
     },
     op(op) {
       const event = status.add(op);
-      if (event !== undefined) sayEvent(event);
+      if (event !== undefined && (isVerbose || !isInside)) sayEvent(event);
     },
     end() {
       if (timer !== undefined) sayTotals();

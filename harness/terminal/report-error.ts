@@ -6,7 +6,7 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { runnable } from './runnable-commands.ts';
 import { errorText } from './terminal.ts';
 
-/** One line for mistakes of the user; the stack only for a bug in Faultline. */
+/** One line for a usage error; the stack only for a bug in Faultline. */
 export function reportError(error: unknown): number {
   if (error instanceof UsageError || isNamed(error, 'HistoryFileError')) {
     process.stderr.write(`${errorText(`faultline: ${runnable(singleLine(error.message))}`)}\n`);

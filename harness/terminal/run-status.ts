@@ -41,19 +41,24 @@ export class RunStatus {
 
   /** Returns what the nemesis did, if the operation completes one of its calls. */
   add(op: Op): string | undefined {
+    if (op.process !== 'nemesis') return this.counts.add(op);
+    const before = this.counts.faults;
     const event = this.counts.add(op);
-    if (op.process === 'nemesis' && op.f === 'phase' && op.type === 'invoke' && isPhase(op.value)) {
+    if (op.f === 'phase' && op.type === 'invoke' && isPhase(op.value)) {
       this.#phase = op.value;
       this.#phaseStartSeconds = this.counts.seconds;
     }
-    return event;
+    // A heal names all nodes, so the fault that it ends says more.
+    const active = this.counts.faults.map(nameOf);
+    const healed = before.filter((fault) => !active.includes(nameOf(fault)));
+    return healed.length === 0 ? event : `healed ${healed.join(', ')}`;
   }
 
   /** The most detailed line that fits. Counts are dropped first, then the targets of faults, then faults. */
   line(width: number): string {
     if (this.stage !== 'operations') return `${stageLabels[this.stage] ?? this.stage} …`;
     const { faults, ended } = this.counts;
-    const names = faults.map((fault) => fault.replace(/ .*/s, ''));
+    const names = faults.map(nameOf);
     const ok = `${groupedDigits(ended.ok)} ok`;
     const [detailed, brief] = [faults.join(', '), names.join(', ')];
     const candidates = [
@@ -88,6 +93,11 @@ export class RunStatus {
         : Math.floor(seconds - this.#phaseStartSeconds);
     return `${phaseLabels[this.#phase]} ${time} ${this.#unit}`;
   }
+}
+
+/** Drops the targets from a text such as `kill n1 n2`. */
+function nameOf(fault: string): string {
+  return fault.replace(/ .*/s, '');
 }
 
 function isPhase(value: unknown): value is Phase {

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { toConfirmedArgv } from '../../plan/config-command.ts';
-import { wholeNumber } from '../../plan/flag-values.ts';
+import { integerInRange } from '../../plan/flag-values.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
 import { parseSavedConfig, without } from '../../plan/saved-config.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
@@ -18,7 +18,7 @@ import { repetitionSummary, seedOfRound, testCell } from './repeated-test.ts';
 import { runGate } from './run-gate.ts';
 
 export async function repeatTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
-  const runs = wholeNumber('repeat', args.repeat ?? 1, 1, 10_000);
+  const runs = integerInRange('repeat', args.repeat ?? 1, 1, 10_000);
   const startedAt = new Date();
   const folder = await createSeriesFolder(args.out, 'repeat', startedAt);
   const isSeedChosen = args.seed !== undefined || recording !== undefined;

@@ -81,9 +81,9 @@ describe('a run directory', () => {
       await writeFile(join(path, 'run.json'), JSON.stringify(run));
     };
     await plan('local', 'faultline test register --seed 1');
-    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: a run with --env local`);
+    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: used --env local`);
     await plan('sim', 'faultline fuzz --seed 1');
-    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: made from a trial of the fuzzer`);
+    await expect(readSimulatedTest(path)).rejects.toThrow(`${path}: was created from a fuzz trial`);
   });
 });
 

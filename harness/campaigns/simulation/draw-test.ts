@@ -1,7 +1,7 @@
 // The test of a store that a seed of `faultline fuzz` stands for. Pure.
 
 import { Stream } from '../../core/random.ts';
-import { wordsFor } from '../../plan/flag-values.ts';
+import { valuesToArgv } from '../../plan/flag-values.ts';
 import type { SavedConfig } from '../../plan/saved-config.ts';
 import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
 import { pickWeighted } from '../../run/generator/parallel.ts';
@@ -119,7 +119,7 @@ export function testWords(search: StoreSearch, { workload, seed, flags }: DrawnT
   return [
     'test',
     workload.name,
-    ...wordsFor({ env: 'sim', system: search.system, ...flags, seed: String(seed) }),
+    ...valuesToArgv({ env: 'sim', system: search.system, ...flags, seed: String(seed) }),
     ...(search.promise ?? []),
     '--stop-on-crash',
     ...(workload.endsEarly === true ? ['--fail-fast'] : []),

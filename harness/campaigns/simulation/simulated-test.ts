@@ -14,7 +14,9 @@ import { withLeaders } from '../../run/run-folder/read-leaders.ts';
 import { openRunFolder } from '../../run/run-folder/run-folder.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { printVerdict } from '../../terminal/print-verdict.ts';
+import { logSimulatedFaults } from '../../terminal/progress.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
+import { isLive } from '../../terminal/terminal.ts';
 import { containerAdvice } from './container-advice.ts';
 import { saveCalls } from './saved-calls.ts';
 import { changeRun, checkSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
@@ -50,6 +52,8 @@ export async function simulatedTest(
     status.clear();
     if (folder === undefined) return exitCode;
     let run = await checkSimulation(folder, plan);
+    // With --verbose, the simulation has logged its faults itself.
+    if (!args.verbose && !isLive(process.stderr)) logSimulatedFaults(run, status.print);
     if (
       repeats &&
       run.verdict.conclusion === 'violation' &&

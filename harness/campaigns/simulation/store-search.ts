@@ -8,7 +8,7 @@ import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { configFromArgv } from '../../plan/config-command.ts';
-import { wordsFor } from '../../plan/flag-values.ts';
+import { valuesToArgv } from '../../plan/flag-values.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { servedObjects } from '../../plan/refuse-impossible.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/system-file.ts';
@@ -55,7 +55,7 @@ export async function storeSearch(args: SearchArguments): Promise<StoreSearch> {
     system: args.system,
     workloads: [],
     ...(nodes !== undefined && { nodes: String(nodes) }),
-    promise: wordsFor({ consistency: args.consistency, allow: args.allow }),
+    promise: valuesToArgv({ consistency: args.consistency, allow: args.allow }),
     ...(system.syncsLater === true && { syncsLater: true }),
     canFollowLeader: args.consistency === undefined && (await isStoreFile(args.system)),
     faults,

@@ -9,7 +9,7 @@ import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
 import { type FaultRecording, recordedInjections } from '../../plan/fault-recording.ts';
-import { wholeNumber } from '../../plan/flag-values.ts';
+import { integerInRange } from '../../plan/flag-values.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
 import { parseSavedConfig, without } from '../../plan/saved-config.ts';
 import type { TestArguments } from '../../plan/test-options.ts';
@@ -26,7 +26,7 @@ import { type Shown, TrialRuns } from './trial-runs.ts';
 const DEFAULT_TRIES = 3;
 
 export async function shrinkTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
-  const tries = wholeNumber('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
+  const tries = integerInRange('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
   const all = recording as FaultRecording;
   const folder = await createSeriesFolder(args.out, 'thin', new Date());
   const status = new StatusLine();

@@ -51,7 +51,7 @@ export async function checkWithProgress(
   });
 }
 
-/** Throws UsageError for mistakes that are visible before anything is read. */
+/** Throws UsageError for errors that can be found before reading the history. */
 export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptions> {
   if (args.checker !== undefined) {
     const { loadChecker } = await import('../../plan/custom-checker.ts');
@@ -68,7 +68,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
   const entry = model === undefined ? undefined : await requestedModel(model);
   if (entry !== undefined) startOf(entry, initial);
   if (args.versioned !== undefined && (entry === undefined || !hasVersions(entry)))
-    throw new UsageError('--versioned: only with --model versioned-register or revision-register');
+    throw new UsageError('--versioned needs --model versioned-register or revision-register');
   if (args.algorithm !== undefined && !everyAlgorithm().includes(currentName(args.algorithm)))
     throw unknownName('--algorithm', args.algorithm, everyAlgorithm());
   const required =
@@ -106,7 +106,7 @@ function threadsOf(text: string): number {
   const threads = /^\d{1,3}$/u.test(text) ? Number(text) : Infinity;
   if (threads <= MAX_THREADS) return threads;
   throw new UsageError(
-    `--threads: ${quoted(text)} is not a number of threads; allowed: 0 (none) to ${MAX_THREADS}`,
+    `--threads: ${quoted(text)} is not a valid thread count; allowed: 0 (none) to ${MAX_THREADS}`,
   );
 }
 

@@ -8,8 +8,8 @@ import { checkerFlags, readFlags } from './checker-flags.ts';
 
 export const checkSyntax = {
   name: 'check',
-  about: 'check recorded histories, or check runs again',
-  places: {
+  about: 'check a recorded history, or recheck a run',
+  positionals: {
     paths: list(
       'run directories or history files; - for standard input',
       'the path of a run directory or history file is missing',
@@ -17,25 +17,25 @@ export const checkSyntax = {
   },
   flags: {
     ...checkerFlags,
-    orders: text('file to write the order found for each key to, as ids of operations'),
-    report: text('report (.html) to write for a history file'),
+    orders: text('write the linearization of each key to this file, as operation IDs'),
+    report: text('write an HTML report for a history file'),
     json: testOptions.json,
   },
 };
 
 export type CheckArguments = ArgumentsOf<typeof checkSyntax>;
 
-const missing = 'the history file and the file to write are missing';
+const missing = 'expected an input file and an output file';
 
 export const convertSyntax = {
   name: 'convert',
   about: 'convert a history to another format',
-  places: {
-    in: needed('history file; - for standard input', missing),
-    out: needed('file to write; - for standard output', missing),
+  positionals: {
+    in: needed('input history; - for standard input', missing),
+    out: needed('output file; - for standard output', missing),
   },
   flags: {
-    to: choice('format to write [by the extension of out]', writtenFormats),
+    to: choice('output format, if the file extension does not imply it', writtenFormats),
     force: toggle('overwrite an existing file'),
     ...readFlags,
   },

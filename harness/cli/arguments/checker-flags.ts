@@ -1,7 +1,7 @@
 // The flags that decide a verdict: the same for every command that checks a recording.
 
 import { formatNames } from '../../../checkers/formats/registry.ts';
-import { choice, type Flag, text, toggle, type ValuesOf } from '../../plan/flag.ts';
+import { choice, type Flag, showingDefault, text, toggle, type ValuesOf } from '../../plan/flag.ts';
 import { requiredLevels } from '../../plan/require-level.ts';
 import { checkOptions } from '../../plan/test-options.ts';
 
@@ -9,42 +9,46 @@ import { checkOptions } from '../../plan/test-options.ts';
 const form = (describe: string): Flag<boolean | undefined> => ({ ...toggle(describe), default: undefined });
 
 export const readFlags = {
-  format: choice('format of the file, otherwise detected', formatNames),
-  keyed: form('values are pairs [key value], as Jepsen writes them [detected]; --no-keyed: they are not'),
+  format: showingDefault(choice('input format', formatNames), 'detected'),
+  keyed: form(
+    'values are [key value] tuples, as in jepsen.independent; --no-keyed if they are not [default: detected]',
+  ),
   versioned: form(
-    "for versioned-register: values are pairs [version value], as in Jepsen's test of etcd [detected]; --no-versioned: they are not",
+    "values are [version value] tuples, as in Jepsen's etcd test; --no-versioned if they are not [default: detected]",
   ),
 };
 
 export const checkerFlags = {
   model: text(
-    'model to check against (see "faultline list models"), or a JavaScript file with one [that of the run, or the one whose calls the history has]',
+    'a model from "faultline list models", or a JavaScript file that exports one [default: the model of the run, or inferred from the operations]',
   ),
   checker: {
-    ...text('a JavaScript file whose default export checks the history, in place of a model'),
+    ...text('a JavaScript file that exports a custom checker, instead of a model'),
     conflicts: ['model'],
   },
   consistency: {
     ...choice(
-      'the isolation level that transactions have to keep [strict-serializable], or with --model what registers, sets and lists have to keep [linearizability]',
+      'isolation level to require instead of strict-serializable, or, with --model, consistency model to require instead of linearizability',
       requiredLevels,
     ),
     conflicts: ['checker'],
   },
   workload: {
-    ...text('check the history like a run of this workload (see "faultline list")'),
+    ...text('use the checker of this workload (see "faultline list workloads")'),
     conflicts: ['model', 'checker', 'consistency'],
   },
   initial: text(
-    'initial value of every key, as JSON, or unknown; for bank: the balance of every account [that of the model, usually absent]',
+    'initial value of every key as JSON, or unknown; for bank, the balance of every account [default: set by the model, usually absent]',
   ),
   'nil-reads': choice(
-    'meaning of a read that returned nil: the key was absent, or the value is unknown, as in Knossos [absent]',
+    'whether a nil read means that the key was absent (the default) or that its value is unknown, as in Knossos',
     ['absent', 'unknown'],
   ),
   ...readFlags,
-  algorithm: text('use only this algorithm [the cheapest that applies]; a wrong name lists all'),
-  threads: text('most worker threads for hard keys; 0 for none [one per processor]'),
+  algorithm: text(
+    'force this linearizability algorithm; an unknown name lists all [default: the cheapest that applies]',
+  ),
+  threads: text('max worker threads for hard keys; 0 for none [default: one per CPU]'),
   ...checkOptions,
 };
 

@@ -12,7 +12,7 @@ interface Choice {
   readonly out?: string | undefined;
 }
 
-/** The folder of a run. A gate stands for its first failing run. Throws UsageError. */
+/** The run directory. A gate stands for its first failing run. Throws UsageError. */
 export async function chosenRun(choice: Choice): Promise<string> {
   const folder = await chosenResult(choice);
   if (!isGateFolder(folder)) return folder;
@@ -26,7 +26,7 @@ export async function chosenRun(choice: Choice): Promise<string> {
   return run;
 }
 
-/** The folder whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
+/** The directory whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
 export async function chosenReport(choice: Choice): Promise<string> {
   const folder = await chosenResult(choice);
   if (choice.run !== undefined || !isGateFolder(folder)) return folder;

@@ -4,7 +4,7 @@ import { shardCount } from '../../../cluster/sharding/shards.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { needed, number, text, toggle } from '../../plan/flag.ts';
-import { wholeNumber } from '../../plan/flag-values.ts';
+import { integerInRange } from '../../plan/flag-values.ts';
 import type { ArgumentsOf } from '../../plan/parse-args.ts';
 
 const faults = ['kill', 'pause', 'start', 'cut', 'heal'] as const;
@@ -17,17 +17,17 @@ const takeNode: readonly ClusterAction[] = ['add', 'transfer', ...needNode];
 
 export const clusterSyntax = {
   name: 'cluster',
-  about: 'run a register cluster to try out faults and membership changes by hand',
-  places: {
+  about: 'run the built-in register and inject faults by hand',
+  positionals: {
     action: needed(clusterActions.join(', '), `the action is missing: ${clusterActions.join(', ')}`),
-    node: text('node to add, to remove, to transfer leadership to, or to apply the fault to'),
+    node: text('the node to act on, such as n1'),
   },
   flags: {
-    nodes: number(`up: number of nodes, 1 to ${maxNodes} [3]`),
-    dir: text('folder of the cluster', 'faultline-cluster'),
-    'snapshot-every': number('up: log entries between two snapshots [10000]'),
-    groups: number('up: Raft groups that share the keys, 1 to 16 [1]'),
-    'power-loss': toggle('up: a killed node loses data that it had not synced'),
+    nodes: number(`up: number of nodes, 1 to ${maxNodes} [default: 3]`),
+    dir: text('state directory of the cluster', 'faultline-cluster'),
+    'snapshot-every': number('up: log entries between snapshots [default: 10000]'),
+    groups: number('up: number of Raft groups, 1 to 16 [default: 1]'),
+    'power-loss': toggle('up: a killed node loses its unsynced data'),
   },
 };
 
@@ -44,7 +44,7 @@ export function clusterAction(args: ClusterArguments): ClusterAction {
     throw new UsageError(`cluster ${action}: the node is missing`);
   const flags = ['nodes', 'snapshot-every', 'groups', 'power-loss'] as const;
   const flag = flags.find((name) => args[name] !== clusterSyntax.flags[name].default);
-  if (flag !== undefined && action !== 'up') throw new UsageError(`--${flag}: only with cluster up`);
+  if (flag !== undefined && action !== 'up') throw new UsageError(`--${flag} is only for cluster up`);
   return action;
 }
 
@@ -56,8 +56,8 @@ export function clusterSize(args: ClusterArguments): {
 } {
   const { groups, 'snapshot-every': every } = args;
   return {
-    nodes: wholeNumber('nodes', args.nodes ?? 3, 1, maxNodes),
-    ...(groups !== undefined && { groups: wholeNumber('groups', groups, 1, shardCount) }),
-    ...(every !== undefined && { snapshotEvery: wholeNumber('snapshot-every', every, 1, 999_999) }),
+    nodes: integerInRange('nodes', args.nodes ?? 3, 1, maxNodes),
+    ...(groups !== undefined && { groups: integerInRange('groups', groups, 1, shardCount) }),
+    ...(every !== undefined && { snapshotEvery: integerInRange('snapshot-every', every, 1, 999_999) }),
   };
 }

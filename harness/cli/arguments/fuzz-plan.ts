@@ -7,7 +7,7 @@ import { UsageError } from '../../core/errors.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { jobsForAllCores, MAX_JOBS } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/duration.ts';
-import { wholeNumber } from '../../plan/flag-values.ts';
+import { integerInRange } from '../../plan/flag-values.ts';
 import type { FuzzArguments } from './fuzz-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 
@@ -22,7 +22,7 @@ export function fuzzPlan(args: FuzzArguments): FuzzPlan {
     firstSeed,
     lastSeed,
     timeLimitMs: limit === undefined ? Number.POSITIVE_INFINITY : durationMs('for', limit),
-    jobs: jobs === undefined ? jobsForAllCores() : wholeNumber('jobs', jobs, 1, MAX_JOBS),
+    jobs: jobs === undefined ? jobsForAllCores() : integerInRange('jobs', jobs, 1, MAX_JOBS),
     ...shardOf(args.shard ?? '1/1'),
     untilFailure: args['until-failure'],
     mutant: mutant && (mutantNamed(mutant) ?? entryNamed('--mutant', mutant, mutants)).name,
@@ -35,7 +35,7 @@ function seedsOf(text: string): readonly [number, number] {
   const range = [Number(first), last === '' ? Number.POSITIVE_INFINITY : Number(last)] as const;
   if (first === '' || ![first, last].map(Number).every(Number.isSafeInteger) || range[0] > range[1])
     throw new UsageError(
-      `--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000; LAST may be left out`,
+      `--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000; LAST is optional`,
     );
   return range;
 }

@@ -5,74 +5,69 @@ import { UsageError } from '../../core/errors.ts';
 import { MAX_JOBS } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/duration.ts';
 import { list, number, type Flags as Options, text, toggle } from '../../plan/flag.ts';
-import { separated, wholeNumber } from '../../plan/flag-values.ts';
+import { integerInRange, separated } from '../../plan/flag-values.ts';
 import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/test-options.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 
-const cells = {
+const matrixFlags = {
   seeds: {
-    ...text('a cell for each seed: 1..3, or 1,5,7; random:20 draws 20 fresh seeds and prints them [1]'),
+    ...text('run each test with these seeds: 1..3, 1,5,7, or random:20 for 20 fresh ones [default: 1]'),
     alias: 'seed',
   },
   nemesis: text(
-    `faults of a cell, separated by commas; repeat the flag for cells with other faults [${defaults.nemesis}]`,
+    `faults to inject; repeat the flag to test several combinations [default: ${defaults.nemesis}]`,
   ),
-  env: text('environments, separated by commas [local]'),
-  system: text('systems under test, separated by commas [register]'),
-  image: text('the ID of the Docker image to be released: the gate passes only if no other one was tested'),
+  env: text('comma-separated environments, as for "test" [default: local]'),
+  system: text('comma-separated systems or adapters [default: register]'),
+  image: text('ID of the Docker image to release; the gate is valid only if no other image was tested'),
 };
 
 const gate = {
   config: {
-    ...text('configuration file [faultline.config.ts, .js, .mjs or .json, here or in a folder above]'),
+    ...text('config file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]'),
     alias: 'c',
   },
   jobs: {
-    ...number('number of tests that run at the same time [one per core for simulated tests, otherwise 1]'),
+    ...number('number of parallel tests [default: one per CPU for simulated tests, otherwise 1]'),
     alias: 'j',
   },
   budget: text(
-    'start only cells that fit into this time, such as 10m; the first seed of everything comes first',
+    'start only as many tests as fit into this time, such as 10m; every first seed runs before any second',
   ),
-  shard: text('part of the cells for this machine, such as 1/4 to 4/4 (see "faultline merge")'),
-  repeat: number('how often to run every cell', 1),
-  'until-failure': toggle('end at the first cell that does not pass'),
-  'retry-harness': number(
-    'how often to run a cell again whose harness failed; a violation is never tried again',
-    1,
-  ),
-  resume: toggle('continue the latest gate, which was interrupted or ended early, as it was planned'),
-  'dry-run': toggle('print the commands of the cells, and run nothing'),
+  shard: text('run only this share of the tests, such as 1/4 (see "faultline merge")'),
+  repeat: number('how many times to run each test', 1),
+  'until-failure': toggle('stop at the first test that is not valid'),
+  'retry-harness': number('retries after a harness failure; a violation is never retried', 1),
+  resume: toggle('resume the latest gate after it was interrupted or stopped early'),
+  'dry-run': toggle('print the command of each test without running it'),
   json: testOptions.json,
   out: testOptions.out,
 };
 
-const notOfCells = [...Object.keys({ ...cells, ...gate }), 'seed', 'faults', 'shrink'];
+const notForwarded = [...Object.keys({ ...matrixFlags, ...gate }), 'seed', 'faults', 'shrink'];
 
 /** Without defaults, so that only what is given replaces the settings of the configuration file. */
 const withoutDefaults = (flags: Options): Options =>
   Object.fromEntries(
     Object.entries(flags).flatMap(([name, flag]) =>
-      notOfCells.includes(name) ? [] : [[name, { ...flag, default: undefined }]],
+      notForwarded.includes(name) ? [] : [[name, { ...flag, default: undefined }]],
     ),
   );
 
-const cellOptions = withoutDefaults(testOptions);
+const forwardedOptions = withoutDefaults(testOptions);
 
 export const gateSyntax = {
   name: 'gate',
-  about: 'run many tests as one, such as before a release, with one verdict',
-  places: {
-    names: list(
-      'tests of the configuration file [all]; without a file, workloads [all that the system serves]',
-    ),
+  about: 'run a suite of tests with one verdict, for CI',
+  positionals: {
+    names: list('tests from the config file, or workloads if there is no config file [default: all]'),
   },
-  flags: { ...cellOptions, ...cells, ...gate },
+  flags: { ...forwardedOptions, ...matrixFlags, ...gate },
   groups: {
-    Cells: cells,
+    'Test matrix': matrixFlags,
     Gate: gate,
     ...Object.fromEntries(
       Object.entries(optionGroups).map(([title, flags]) => [title, withoutDefaults(flags)]),
@@ -81,13 +76,13 @@ export const gateSyntax = {
 };
 
 export type GateArguments = ArgumentsOf<{
-  readonly places: typeof gateSyntax.places;
-  readonly flags: typeof cells & typeof gate;
+  readonly positionals: typeof gateSyntax.positionals;
+  readonly flags: typeof matrixFlags & typeof gate;
 }>;
 
 /** The names of the given flags that describe the gate's tests. */
 export function givenCellFlags(args: GateArguments): readonly string[] {
-  return Object.keys({ ...cells, ...cellOptions }).filter(
+  return Object.keys({ ...matrixFlags, ...forwardedOptions }).filter(
     (name) => (args as Readonly<Record<string, unknown>>)[name] !== undefined,
   );
 }
@@ -101,7 +96,7 @@ export function refuseReplanning(args: GateArguments): void {
     (given === undefined ? (shard === undefined ? undefined : '--shard') : `--${given}`) ??
     (args.repeat === 1 ? undefined : '--repeat');
   if (wrong !== undefined)
-    throw new UsageError(`--resume continues the gate as it was planned; leave out ${wrong}`);
+    throw new UsageError(`--resume continues the gate as it was planned; remove ${wrong}`);
 }
 
 export interface GateSettings {
@@ -117,12 +112,12 @@ export interface GateSettings {
 /** Throws UsageError. */
 export function gateSettings(args: GateArguments): GateSettings {
   return {
-    jobs: args.jobs === undefined ? undefined : wholeNumber('jobs', args.jobs, 1, MAX_JOBS),
+    jobs: args.jobs === undefined ? undefined : integerInRange('jobs', args.jobs, 1, MAX_JOBS),
     budgetMs: args.budget === undefined ? Number.POSITIVE_INFINITY : durationMs('budget', args.budget),
     shard: args.shard === undefined ? undefined : partOf(args.shard),
-    rounds: wholeNumber('repeat', args.repeat, 1, 10_000),
+    rounds: integerInRange('repeat', args.repeat, 1, 10_000),
     untilFailure: args['until-failure'],
-    retries: wholeNumber('retry-harness', args['retry-harness'], 0, 100),
+    retries: integerInRange('retry-harness', args['retry-harness'], 0, 100),
   };
 }
 
@@ -154,7 +149,7 @@ export function withFlags(matrix: Matrix, args: GateArguments): Matrix {
 
 export function givenFlags(args: Readonly<Record<string, unknown>>): Flags {
   return Object.fromEntries(
-    Object.keys(cellOptions).flatMap((name) => {
+    Object.keys(forwardedOptions).flatMap((name) => {
       const value = args[name];
       return value === undefined ? [] : [[name, value as string | number | boolean]];
     }),

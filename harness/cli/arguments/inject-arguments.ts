@@ -6,17 +6,17 @@ import { runningOptions, testOptions } from '../../plan/test-options.ts';
 
 export const injectSyntax = {
   name: 'inject',
-  about: 'inject one fault into a running cluster by hand, and heal it',
-  places: {
+  about: 'inject one fault into a running cluster, then heal it',
+  positionals: {
     fault: needed(
       'name of the fault (see "faultline list faults")',
       'the fault is missing (see "faultline list faults")',
     ),
-    targets: list('nodes that it hits; a partition separates them from the others'),
+    targets: list('nodes to target; a partition separates them from the rest'),
   },
   flags: {
-    for: text('how long it lasts [until Ctrl-C]'),
-    env: text('where the cluster runs', 'compose'),
+    for: text('how long the fault lasts [default: until Ctrl-C]'),
+    env: text('where the cluster runs: compose, containers, ssh or kubernetes (experimental)', 'compose'),
     ...runningOptions,
     yes: testOptions.yes,
     'dry-run': testOptions['dry-run'],

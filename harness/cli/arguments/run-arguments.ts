@@ -5,24 +5,26 @@ import type { ArgumentsOf } from '../../plan/parse-args.ts';
 import { defaults, testOptions } from '../../plan/test-options.ts';
 import { checkerFlags } from './checker-flags.ts';
 
-const places = { run: text('run or gate: its folder, or its name in "faultline runs" [the newest]') };
+const positionals = {
+  run: text('a run or gate directory, or a name from "faultline runs" [default: the latest]'),
+};
 
-/** Without a default: a folder that is given means that the run is in it. */
-const out = text(`folder of the runs [${defaults.out}]`);
+/** Has no default value, because an explicit --out means that the run must be in that directory. */
+const out = text(`directory for results [${defaults.out}]`);
 
-const system = text('the file of the store, for a run that was made on another machine');
+const system = { ...text('the adapter to use for a run from another machine'), placeholder: 'FILE' };
 
 export const openSyntax = {
   name: 'open',
   about: 'open the report of a run in the browser',
-  places,
+  positionals,
   flags: { out },
 };
 
 export const explainSyntax = {
   name: 'explain',
-  about: 'explain a violation in words and as a diagram',
-  places,
+  about: 'explain a violation, with a diagram',
+  positionals,
   flags: { out, ...checkerFlags },
 };
 
@@ -33,15 +35,12 @@ export type CheckedRunArguments = ArgumentsOf<typeof explainSyntax>;
 
 export const whySyntax = {
   name: 'why',
-  about: 'find the few faults and operations that a violation needs, by repeating it',
-  places,
+  about: 'rerun a violation to find the faults and operations it needs',
+  positionals,
   flags: {
     out,
-    'time-budget': text(
-      'time limit; the fewest faults and operations found until then are the result',
-      '10m',
-    ),
-    repeat: number('how often to run the result, to count the violations', 5),
+    'time-budget': text('time limit; the smallest reproduction found by then is reported', '10m'),
+    repeat: number('runs of the final reproduction, to measure how often it fails', 5),
     system,
     yes: testOptions.yes,
   },
@@ -51,27 +50,39 @@ export type WhyArguments = ArgumentsOf<typeof whySyntax>;
 
 export const keepSyntax = {
   name: 'keep',
-  about: 'keep a violation as a file in your repository, which "faultline gate" tries first',
-  places,
+  about: 'save a violation as a regression test that every gate runs first',
+  positionals,
   flags: {
     out,
     name: needed('name of the finding, such as lost-write', 'name the finding: --name lost-write'),
-    tries: number('how often the gate tries it, each time with another seed', 20),
+    tries: number('how many seeds a gate tries to reproduce it with', 20),
     system,
   },
 };
 
 export type KeepArguments = ArgumentsOf<typeof keepSyntax>;
 
-const verdicts = ['valid', 'violation', 'unknown', 'harness-failure', 'interrupted', 'unfinished'] as const;
+/** `violation` is the name of `invalid` in JSON results. */
+const verdicts = [
+  'valid',
+  'invalid',
+  'violation',
+  'unknown',
+  'harness-failure',
+  'interrupted',
+  'unfinished',
+] as const;
 
 export const runsSyntax = {
   name: 'runs',
   about: 'list runs and gates, newest first',
-  places: {},
+  positionals: {},
   flags: {
     out: testOptions.out,
-    verdict: choice('only runs with this verdict', verdicts),
+    verdict: {
+      ...choice('', verdicts),
+      describe: `list only runs with this verdict: ${verdicts.filter((name) => name !== 'violation').join(', ')}`,
+    },
     limit: number('number of runs to list; 0 for all', 50),
     json: toggle('print a JSON array'),
   },
@@ -79,9 +90,9 @@ export const runsSyntax = {
 
 export const serveSyntax = {
   name: 'serve',
-  about: 'browse, search and compare runs in a web browser, and watch a running one',
-  places: {},
-  flags: { out: testOptions.out, port: number('port on 127.0.0.1; 0 for any free one', 7700) },
+  about: 'browse, compare and watch runs in a web browser',
+  positionals: {},
+  flags: { out: testOptions.out, port: number('port on 127.0.0.1; 0 for any free port', 7700) },
 };
 
 export type RunsArguments = ArgumentsOf<typeof runsSyntax>;

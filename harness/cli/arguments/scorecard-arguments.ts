@@ -6,22 +6,22 @@ import { testOptions } from '../../plan/test-options.ts';
 
 export const scorecardSyntax = {
   name: 'scorecard',
-  about: 'show which promises of replicated systems yours keeps, with an experiment for each',
-  places: {
-    action: text('"compare" puts several scorecards side by side; without it, one is made'),
-    scorecards: list('compare: systems, of which the latest scorecard counts, or folders of scorecards'),
+  about: 'measure which guarantees a system provides',
+  positionals: {
+    action: text('"compare" shows several scorecards side by side; omit it to measure a system'),
+    scorecards: list('for compare: scorecard directories, or systems whose latest scorecards to use'),
   },
   flags: {
     system: testOptions.system,
     env: text(
-      'environment to run the nodes in [sim for our own register, local for a file, docker for other systems]',
+      'where the nodes run [default: sim for the built-in register, local for an adapter, otherwise docker]',
     ),
     nodes: testOptions.nodes,
     mutant: testOptions.mutant,
-    seed: text('seed of all random choices', '1'),
+    seed: text('seed for all random choices', '1'),
     'base-image': testOptions['base-image'],
-    short: toggle('fewer experiments; the page says what was left out'),
-    resume: toggle('continue the latest scorecard, which was interrupted'),
+    short: toggle('run fewer experiments; the report lists those that were skipped'),
+    resume: toggle('resume the latest scorecard after an interruption'),
     json: testOptions.json,
     out: testOptions.out,
   },

@@ -8,6 +8,8 @@ export function shardOf(text: string): { readonly shard: number; readonly shards
   const shard = Number(index);
   const shards = Number(count);
   if (index === '' || shard < 1 || shard > shards)
-    throw new UsageError(`--shard: "${text}"; allowed: 1/4 to 4/4, and likewise for other counts`);
+    throw new UsageError(
+      `--shard: "${text}"; expected INDEX/COUNT with an index from 1 to COUNT, such as 1/4`,
+    );
   return { shard: shard - 1, shards };
 }

@@ -17,7 +17,7 @@ describe('a cluster for experiments', () => {
     up.stdout.on('data', (chunk: Buffer) => {
       output += chunk.toString();
     });
-    await eventually(60_000, async () => output.includes('Ctrl-C ends it.') || undefined);
+    await eventually(60_000, async () => output.includes('Ctrl-C stops the cluster.') || undefined);
   });
 
   afterAll(async () => {
@@ -40,8 +40,8 @@ describe('a cluster for experiments', () => {
 
   test('shows added and removed nodes and leadership transfers in its status', async () => {
     expect(await cluster('status')).toMatch(/^0 NODE.*\nn1 .*\nn2 .*\nn3 [^\n]*$/);
-    expect(await cluster('add')).toBe('0 n4 votes: n1, n2, n3, n4');
-    expect(await cluster('transfer', 'n4')).toBe('0 n4 leads.');
+    expect(await cluster('add')).toBe('0 n4 was added; voters: n1, n2, n3, n4');
+    expect(await cluster('transfer', 'n4')).toBe('0 n4 is the leader.');
     // On a slow machine another election may follow at once, or a node may not answer in time, so the transfer is repeated.
     const handedOver = async () => {
       const status = await cluster('status');
@@ -49,24 +49,24 @@ describe('a cluster for experiments', () => {
       return status;
     };
     await expect.poll(handedOver, { timeout: 20_000 }).toMatch(/^n4 +leader/m);
-    expect(await cluster('remove', 'n4')).toBe('0 n4 is removed; left: n1, n2, n3');
-    expect(await cluster('remove', 'n1')).toBe('0 n1 is removed; left: n2, n3');
-    expect(await cluster('add', 'n1')).toBe('0 n1 votes: n1, n2, n3');
-    expect(await cluster('add', 'n4')).toMatch(/n4 votes: n1, n2, n3, n4$/);
+    expect(await cluster('remove', 'n4')).toBe('0 n4 was removed; voters: n1, n2, n3');
+    expect(await cluster('remove', 'n1')).toBe('0 n1 was removed; voters: n2, n3');
+    expect(await cluster('add', 'n1')).toBe('0 n1 was added; voters: n1, n2, n3');
+    expect(await cluster('add', 'n4')).toMatch(/n4 was added; voters: n1, n2, n3, n4$/);
   });
 
   test('loses a killed, paused or isolated node and recovers it', async () => {
     const row = async (node: string): Promise<string> =>
       (await cluster('status')).split('\n').find((line) => line.startsWith(node)) ?? '';
-    expect(await cluster('kill', 'n2')).toMatch(/^0 n2 is dead/);
-    expect(await row('n2')).toMatch(/^n2 +silent/);
-    expect(await cluster('start', 'n2')).toBe('0 n2 runs.');
-    expect(await cluster('pause', 'n3')).toMatch(/^0 n3 stands still/);
-    expect(await row('n3')).toMatch(/^n3 +silent/);
-    expect(await cluster('start', 'n3')).toBe('0 n3 runs.');
-    expect(await cluster('cut', 'n1')).toMatch(/^0 n1 and the others do not hear each other/);
+    expect(await cluster('kill', 'n2')).toMatch(/^0 n2 was killed/);
+    expect(await row('n2')).toMatch(/^n2 +unreachable/);
+    expect(await cluster('start', 'n2')).toBe('0 n2 is running.');
+    expect(await cluster('pause', 'n3')).toMatch(/^0 n3 is paused/);
+    expect(await row('n3')).toMatch(/^n3 +unreachable/);
+    expect(await cluster('start', 'n3')).toBe('0 n3 is running.');
+    expect(await cluster('cut', 'n1')).toMatch(/^0 n1 is isolated from the other nodes/);
     await expect.poll(() => row('n1'), { timeout: 20_000 }).toMatch(/^n1 +pre-candidate/);
-    expect(await cluster('heal', 'n1')).toBe('0 n1 and the others hear each other.');
+    expect(await cluster('heal', 'n1')).toBe('0 n1 is reconnected.');
     await expect.poll(() => row('n1'), { timeout: 20_000 }).toMatch(/^n1 +(?:follower|leader)/);
   });
 
@@ -77,18 +77,21 @@ describe('a cluster for experiments', () => {
         "cluster: unknown 'restart'; did you mean 'start'? Allowed: up, status, add, remove, transfer, kill, pause, start, cut, heal, down",
       ],
       [['remove'], 'cluster remove: the node is missing'],
-      [['remove', 'n9'], 'no node n9; there are n1, n2, n3'],
-      [['add', 'n1'], 'cluster add n1: it votes already'],
-      [['remove', 'n7'], 'cluster remove n7: it does not vote'],
-      [['transfer', 'n7'], 'cluster transfer n7: it does not vote'],
+      [['remove', 'n9'], 'unknown node n9; the nodes are n1, n2, n3'],
+      [['add', 'n1'], 'cluster add n1: the node is already a voter'],
+      [['remove', 'n7'], 'cluster remove n7: the node is not a voter'],
+      [['transfer', 'n7'], 'cluster transfer n7: the node is not a voter'],
       [['status', 'n1'], 'cluster status n1: status takes no node'],
-      [['status', '--nodes=3'], '--nodes: only with cluster up'],
+      [['status', '--nodes=3'], '--nodes is only for cluster up'],
       [['kill'], 'cluster kill: the node is missing'],
-      [['kill', 'n7'], 'cluster kill n7: it does not run'],
-      [['start', 'n1'], 'cluster start n1: it runs already'],
+      [['kill', 'n7'], 'cluster kill n7: the node is not running'],
+      [['start', 'n1'], 'cluster start n1: the node is already running'],
       [['up', '--nodes=0'], '--nodes: 0; allowed: 1 to 9'],
-      [['up'], 'a cluster runs there, of process'],
-      [['status', '--dir=elsewhere'], '--dir elsewhere: no cluster runs there; see faultline cluster up'],
+      [['up'], 'a cluster is already running there (PID'],
+      [
+        ['status', '--dir=elsewhere'],
+        '--dir elsewhere: no cluster is running there; start one with: faultline cluster up',
+      ],
       [
         [],
         'cluster: the action is missing: up, status, add, remove, transfer, kill, pause, start, cut, heal, down',
@@ -101,9 +104,9 @@ describe('a cluster for experiments', () => {
   });
 
   test('ends on request and leaves no processes or files', async () => {
-    expect(await cluster('down')).toBe('0 Ended.');
+    expect(await cluster('down')).toBe('0 Stopped.');
     expect((await up).exitCode).toBe(0);
-    expect(output).toContain('Ended; nothing is left.');
+    expect(output).toContain('Stopped and cleaned up.');
     expect(await readdir(place.path)).toEqual([]);
     expect(await processesIn(place.path)).toEqual([]);
   });

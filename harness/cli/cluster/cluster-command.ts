@@ -1,5 +1,5 @@
 // `faultline cluster`: a register cluster on this machine for trying things by hand. `up` runs it; the other commands find
-// that process by the file in its folder and send it their order.
+// that process through a file in its directory and send it their action.
 
 import { resolve } from 'node:path';
 import { socketTransport } from '../../../cluster/client/http-connection.ts';
@@ -10,8 +10,8 @@ import { print } from '../../terminal/runnable-commands.ts';
 import { type ClusterArguments, clusterAction } from '../arguments/cluster-arguments.ts';
 import { clusterIn } from './cluster-file.ts';
 
-const endTimeoutMs = 30_000;
-const orderTimeoutMs = 100_000;
+const stopTimeoutMs = 30_000;
+const actionTimeoutMs = 100_000;
 
 export async function clusterCommand(args: ClusterArguments): Promise<number> {
   const action = clusterAction(args);
@@ -19,18 +19,20 @@ export async function clusterCommand(args: ClusterArguments): Promise<number> {
   const directory = resolve(args.dir);
   const cluster = clusterIn(directory);
   if (cluster === undefined)
-    throw new UsageError(`--dir ${directory}: no cluster runs there; see faultline cluster up`);
+    throw new UsageError(
+      `--dir ${directory}: no cluster is running there; start one with: faultline cluster up`,
+    );
   const { owner, port } = cluster;
   if (action === 'down') {
     send(owner.pid, 'SIGTERM');
-    if (!(await eventually(() => stateOf(owner) === 'dead', endTimeoutMs)))
+    if (!(await eventually(() => stateOf(owner) === 'dead', stopTimeoutMs)))
       throw new EnvironmentError(
-        `the cluster of process ${owner.pid} has not ended within ${endTimeoutMs / 1000} s`,
+        `the cluster (PID ${owner.pid}) did not stop within ${stopTimeoutMs / 1000} s`,
       );
-    process.stdout.write('Ended.\n');
+    process.stdout.write('Stopped.\n');
     return exitCodes.valid;
   }
-  const inTime = AbortSignal.timeout(orderTimeoutMs);
+  const inTime = AbortSignal.timeout(actionTimeoutMs);
   const channel = await socketTransport.open({ host: '127.0.0.1', port }, inTime);
   const attempt = await channel.attempt({ method: 'POST', path: `/${action}/${args.node ?? ''}` }, inTime);
   await channel.close();

@@ -1,4 +1,4 @@
-// The file by which other commands find the process of `faultline cluster up`, and the port for their orders.
+// The file through which other commands find the `faultline cluster up` process and its control port.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
@@ -30,11 +30,11 @@ export function clusterIn(directory: string): RunningCluster | undefined {
 export async function removeCrashedCluster(directory: string): Promise<void> {
   const running = clusterIn(directory);
   if (running !== undefined)
-    throw new UsageError(`--dir ${directory}: a cluster runs there, of process ${running.owner.pid}`);
+    throw new UsageError(`--dir ${directory}: a cluster is already running there (PID ${running.owner.pid})`);
   const found = statSync(directory, { throwIfNoEntry: false });
-  if (found?.isDirectory() === false) throw new UsageError(`--dir ${directory}: is no folder`);
+  if (found?.isDirectory() === false) throw new UsageError(`--dir ${directory}: is not a directory`);
   const files = found === undefined ? [] : readdirSync(directory);
   if (files.length > 0 && !files.includes(fileName))
-    throw new UsageError(`--dir ${directory}: holds something else than a cluster`);
+    throw new UsageError(`--dir ${directory}: is not empty and does not contain a cluster`);
   await rm(directory, { recursive: true, force: true });
 }

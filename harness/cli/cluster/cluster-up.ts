@@ -1,5 +1,5 @@
-// `faultline cluster up`: runs a register cluster on this machine until Ctrl-C. Besides the nodes that vote at first, it has
-// spare nodes whose programs start when they are added. Orders of other commands arrive as `POST /ACTION/NODE` on loopback.
+// `faultline cluster up`: runs a register cluster on this machine until Ctrl-C. Besides the initial voters, it has
+// spare nodes that start when they are added. Other commands send their actions as `POST /ACTION/NODE` on loopback.
 
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
@@ -18,8 +18,8 @@ import { exitCodes } from '../../run/exit-codes.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { type ClusterArguments, clusterSize } from '../arguments/cluster-arguments.ts';
+import { clusterActions } from './cluster-actions.ts';
 import { removeCrashedCluster, writeCluster } from './cluster-file.ts';
-import { clusterOrders } from './cluster-orders.ts';
 
 const spareNodes = 4;
 const readyTimeoutMs = 30_000;
@@ -33,7 +33,7 @@ export async function clusterUp(args: ClusterArguments): Promise<number> {
   const voters = names.slice(0, size.nodes);
   const system = registerSystem({ ...size, voters, powerLoss: args['power-loss'] ?? false });
   let environment: Environment | undefined;
-  const { signal, release } = onInterrupt(print, () => environment?.abandon(), 'ending the cluster');
+  const { signal, release } = onInterrupt(print, () => environment?.abandon(), 'shutting down the cluster');
   try {
     environment = await localEnvironment().up({
       nodes: names,
@@ -41,12 +41,12 @@ export async function clusterUp(args: ClusterArguments): Promise<number> {
       directory,
       signal,
       onUnexpectedExit: ({ node, code, signal, lastWords }) =>
-        print(`${node} has ended by itself (${signal ?? code}): ${errorLine(lastWords)}`),
+        print(`${node} crashed (${signal ?? code}): ${errorLine(lastWords)}`),
     });
     const { nodes } = environment;
     const first = nodes.slice(0, size.nodes);
     const leader = await startAll(first, nodes, system, signal);
-    await using server = orderServer(environment, system);
+    await using server = controlServer(environment, system);
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
     writeCluster(directory, { owner: identityOf(process.pid) as ProcessIdentity, port });
@@ -59,7 +59,7 @@ export async function clusterUp(args: ClusterArguments): Promise<number> {
     release();
     await rm(directory, { recursive: true, force: true });
   }
-  print('Ended; nothing is left.');
+  print('Stopped and cleaned up.');
   return exitCodes.valid;
 }
 
@@ -86,25 +86,28 @@ async function startAll(
   }
 }
 
-function orderServer(environment: Environment, system: System) {
-  const orders: Readonly<Record<string, (node: Node) => Promise<string>>> = clusterOrders(
+function controlServer(environment: Environment, system: System) {
+  const actions: Readonly<Record<string, (node: Node) => Promise<string>>> = clusterActions(
     environment,
     system,
   );
-  const obey = async (url: string): Promise<[status: number, text: string]> => {
+  const execute = async (url: string): Promise<[status: number, text: string]> => {
     const [, action = '', name = ''] = url.split('/').map(decodeURIComponent);
     const node = environment.nodes.find((each) => each.name === name);
     if (name !== '' && node === undefined)
-      return [400, `no node ${name}; there are ${environment.nodes.map((each) => each.name).join(', ')}`];
+      return [
+        400,
+        `unknown node ${name}; the nodes are ${environment.nodes.map((each) => each.name).join(', ')}`,
+      ];
     try {
-      return [200, (await orders[action]?.(node as Node)) ?? ''];
+      return [200, (await actions[action]?.(node as Node)) ?? ''];
     } catch (error) {
       const text = `cluster ${[action, name].join(' ').trim()}: ${(error as Error).message}`;
       return [error instanceof UsageError ? 400 : 500, text];
     }
   };
   const answer = async ({ url = '' }: IncomingMessage, response: ServerResponse) => {
-    const [status, text] = await obey(url).catch(() => [400, 'no such order'] as const);
+    const [status, text] = await execute(url).catch(() => [400, 'unknown action'] as const);
     response
       .writeHead(status, { 'Content-Type': 'text/plain; charset=utf-8', Connection: 'close' })
       .end(text);
@@ -116,15 +119,15 @@ function introduction(nodes: readonly Node[], leader: string, dir: string): stri
   const where = dir === 'faultline-cluster' ? '' : ` --dir ${dir}`;
   const urls = nodes.map((node) => `http://127.0.0.1:${node.endpoint('client').port}`);
   return [
-    ...nodes.map(({ name }, i) => `${name}  ${urls[i]}${name === leader ? '  leads' : ''}`),
+    ...nodes.map(({ name }, i) => `${name}  ${urls[i]}${name === leader ? '  leader' : ''}`),
     '',
     `  curl -X PUT -d '"hello"' ${urls[0]}/registers/greeting`,
     `  curl ${urls[0]}/registers/greeting`,
     `  faultline cluster status${where}`,
     '',
-    'In place of status: add, remove NODE, transfer [NODE], kill, pause, start, cut',
-    'or heal NODE, down.',
+    'Other actions: add, remove NODE, transfer [NODE], kill NODE, pause NODE,',
+    'start NODE, cut NODE, heal NODE, down.',
     '',
-    'Ctrl-C ends it.',
+    'Ctrl-C stops the cluster.',
   ].join('\n');
 }

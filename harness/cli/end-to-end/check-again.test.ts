@@ -47,8 +47,6 @@ it('checks a run like its history file where sets were read as null', async () =
 
 it('refuses --allow without a checker that has findings', async () => {
   const { stderr, exitCode } = await place.start('explain', join(run, 'history.jsonl'), '--allow', 'stale');
-  expect(stderr).toContain(
-    '--allow: only with --workload, which names what is checked, or for a run directory',
-  );
+  expect(stderr).toContain('--allow needs --workload or a run directory');
   expect(exitCode).toBe(254);
 });

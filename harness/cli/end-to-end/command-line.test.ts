@@ -57,13 +57,13 @@ describe('invalid arguments print one line, exit with 254 and change no files', 
     [['test'], 'the workload is missing'],
     [
       ['test', 'queue', '--system', 'redis-sentinel', '--env', 'docker'],
-      'the workload queue calls enqueue, dequeue on a queue, and the system redis-sentinel serves: register',
+      'the workload queue calls enqueue, dequeue on a queue, but the system redis-sentinel supports only: register',
     ],
     [['test', 'register', '--rate'], '--rate: its value is missing'],
     [['test', 'register', '--rate', 'fast'], '--rate: not a number'],
     [
       ['test', 'register', '--nodes', '1'],
-      'partition needs two nodes or more, and there is one; try --nemesis pause,kill',
+      'partition needs at least two nodes, but there is only one; try --nemesis pause,kill',
     ],
     [['test', 'registre'], "did you mean 'register'?"],
     [['test', 'register', '--nemsis', 'kill'], "did you mean '--nemesis'?"],
@@ -72,7 +72,7 @@ describe('invalid arguments print one line, exit with 254 and change no files', 
       "unknown flag '--dir' (see faultline test --help); did you mean '--out'?",
     ],
     [['cluster', 'up', '--snapshot-evry', '5'], "did you mean '--snapshot-every'?"],
-    [['cluster', 'add', 'n5', 'n6'], "cluster: 'n6' is not expected here (see faultline cluster --help)"],
+    [['cluster', 'add', 'n5', 'n6'], "cluster: unexpected argument 'n6' (see faultline cluster --help)"],
     [['test', 'register', '--nemesis', 'partion'], "did you mean 'partition'?"],
     [['test', 'register', '--op-timeout', '30'], 'a number with a unit'],
     [['test', 'register', '--concurrency', '2x'], 'such as 2n'],
@@ -137,7 +137,7 @@ describe('check', () => {
   it('checks a history with a truncated last line and reports it as partial', async () => {
     const name = await file('cut.jsonl', `${valid.join('\n')}\n{"type":"inv`);
     const { stdout, stderr, exitCode } = await place.start('check', name, '--model', 'cas-register');
-    expect(stderr).toContain(`${name}:5: the last line is cut off`);
+    expect(stderr).toContain(`${name}:5: the last line is truncated`);
     expect(stdout).toContain('partial');
     expect(exitCode).toBe(exitCodes.unknown);
   });
@@ -248,10 +248,10 @@ describe('check', () => {
       '--initial',
     );
     expect(await complaint('check', 'valid.jsonl', '--model', 'queue', '--initial', 'unknown')).toContain(
-      'a queue cannot start from what is unknown; allowed: a value in JSON, or unknown with --model register or cas-register',
+      'a queue cannot start from an unknown value; allowed: a JSON value, or unknown with --model register or cas-register',
     );
     expect(await complaint('check', 'valid.jsonl', '--model', 'register', '--versioned')).toContain(
-      '--versioned: only with --model versioned-register',
+      '--versioned needs --model versioned-register',
     );
     expect(await complaint('check', 'valid.jsonl', '--model', 'register', '--format', 'xml')).toContain(
       'jsonl',
@@ -265,7 +265,7 @@ describe('check', () => {
     const page = await readFile(join(place.path, 'page.html'), 'utf8');
     const has = ['model cas-register', 'note broken', 'Faults applied'].map((text) => page.includes(text));
     expect(has).toEqual([true, false, false]);
-    expect(await complaint(...checked, 'valid.jsonl')).toContain('valid.jsonl is no name of a page');
+    expect(await complaint(...checked, 'valid.jsonl')).toContain('valid.jsonl is not an HTML file name');
   });
 
   it('checks with a single algorithm, saves the linearization, and rejects unknown algorithms', async () => {
@@ -300,7 +300,7 @@ describe('check', () => {
     expect((await place.start('check', 'valid.jsonl', ...model, '--threads', '0')).exitCode).toBe(0);
     for (const threads of ['many', '-1', '17', '1.5']) {
       const line = await complaint('check', 'valid.jsonl', ...model, `--threads=${threads}`);
-      expect(line).toContain(`"${threads}" is not a number of threads; allowed: 0 (none) to 16`);
+      expect(line).toContain(`"${threads}" is not a valid thread count; allowed: 0 (none) to 16`);
     }
   });
 
@@ -331,12 +331,12 @@ describe('check', () => {
       ['queue.jsonl', 'queue'],
     ] as const) {
       const { stdout, stderr, exitCode } = await place.start('check', path);
-      expect(stderr).toContain(`${path}: is checked as a ${model}; --model for another object`);
+      expect(stderr).toContain(`${path}: checked as a ${model}; use --model to override`);
       expect(stdout).toContain(`faultline check ${path} --model ${model}`);
       expect(exitCode).toBe(0);
     }
     expect(await complaint('check', 'added.jsonl')).toMatch(
-      /--model: added\.jsonl is a history file, which needs one; allowed: .+, .+$/,
+      /--model is required, because it cannot be inferred from added\.jsonl; allowed: .+, .+$/,
     );
   });
 
@@ -370,7 +370,7 @@ describe('convert', () => {
       "--to: unknown 'xml'; allowed: jsonl, edn, json",
     );
     expect(await complaint('convert', 'from.jsonl', 'x.xml')).toContain(
-      '--to: the format does not follow from x.xml',
+      '--to: cannot infer the format of x.xml',
     );
     const named = await place.start('convert', 'from.jsonl', 'named.edn');
     expect([named.exitCode, await readFile(join(place.path, 'named.edn'), 'utf8')]).toEqual([
@@ -381,9 +381,7 @@ describe('convert', () => {
     expect(await complaint('convert', 'from.jsonl', '.', '--to', 'edn', '--force')).toContain(
       'is a directory',
     );
-    expect(await complaint('convert', 'from.jsonl')).toContain(
-      'the history file and the file to write are missing',
-    );
+    expect(await complaint('convert', 'from.jsonl')).toContain('expected an input file and an output file');
     await execa('mkfifo', [join(place.path, 'pipe')]);
     expect(await complaint('convert', 'from.jsonl', 'pipe', '--to', 'edn', '--force')).toContain(
       'pipe: is not a regular file',

@@ -47,7 +47,7 @@ it('outside of the labs, init says where to run it', async () => {
   await writeFile(join(place.path, 'src/go.mod'), 'module 6.5840\n');
   const { exitCode, stderr } = await place.start('init', 'mit-raft');
   expect(exitCode).toBe(exitCodes.usage);
-  expect(stderr).toContain('run it in the folder that has go.mod and raft1 or raft: cd src');
+  expect(stderr).toContain('run it in the directory that contains go.mod and raft1 or raft: cd src');
 });
 
 describe.skipIf(!hasGo)('a solution', { timeout: 400_000 }, () => {

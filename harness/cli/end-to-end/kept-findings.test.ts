@@ -31,7 +31,7 @@ it('a violation is explained, kept, and tried by the gate until it is gone', {
   );
 
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
-  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: it failed at try \d of 4/);
+  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced on try \d of 4/);
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
   expect(failing.exitCode).toBe(exitCodes.violation);
@@ -48,7 +48,7 @@ it('a run without a violation has no cause, and nothing to keep', { timeout: 120
   const out = ['--out', 'valid-runs'];
   await place.start('test', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s', ...out);
   const why = await place.start('why', ...out);
-  expect(why.stderr).toMatch(/has no violation to look into/);
+  expect(why.stderr).toMatch(/has no violation to minimize/);
   expect(why.exitCode).toBe(exitCodes.usage);
   const kept = await place.start('keep', ...out, '--name', 'nothing');
   expect(kept.stderr).toMatch(/has no violation to keep/);

@@ -147,7 +147,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     const pressing = setInterval(() => running.kill('SIGINT'), 200);
     const { exitCode, stderr } = await running.finally(() => clearInterval(pressing));
     expect(exitCode).toBe(exitCodes.interrupted);
-    expect(stderr).toContain('Quitting at once.');
+    expect(stderr).toContain('Quitting immediately.');
     await eventually(5000, async () => ((await processesIn(place.path)).length === 0 ? true : undefined));
   });
 

@@ -52,7 +52,7 @@ it('the package still exports every name', () => {
 });
 
 it.each(Object.entries(flags))('%s still accepts every flag', async (command, names) => {
-  const { stdout, exitCode } = await place.start(command, '--help');
+  const { stdout, exitCode } = await place.start(command, '--help-all');
   expect(exitCode).toBe(0);
   expect(words(stdout.replaceAll(',', ' '))).toEqual(expect.arrayContaining([command, ...words(names)]));
 });

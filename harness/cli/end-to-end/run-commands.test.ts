@@ -92,9 +92,7 @@ describe('faultline runs', () => {
     const { stdout, exitCode } = await place.start('runs');
     expect(exitCode).toBe(0);
     expect(stdout.split('\n')).toHaveLength(5);
-    expect(stdout.split('\n')[1]).toMatch(
-      /^2026-01-03 00:00:00 {2}violation .*other\/2026-01-03T000000-000Z$/,
-    );
+    expect(stdout.split('\n')[1]).toMatch(/^2026-01-03 00:00:00 {2}invalid .*other\/2026-01-03T000000-000Z$/);
     const { stdout: json } = await place.start('runs', '--json', '--verdict', 'valid');
     expect(JSON.parse(json)).toMatchObject([{ conclusion: 'valid', seed: 1, workload: 'register' }]);
     expect(await latestRun(join(place.path, 'faultline-runs'))).toBe(newest);
@@ -107,7 +105,7 @@ describe('faultline runs', () => {
     });
     expect(await place.start('runs', '--limit', '-1')).toMatchObject({
       exitCode: exitCodes.usage,
-      stderr: 'faultline: --limit: -1; allowed: a whole number, 0 for all',
+      stderr: 'faultline: --limit: -1; must be a non-negative integer (0 lists all)',
     });
   });
 });

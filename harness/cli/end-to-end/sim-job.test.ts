@@ -94,12 +94,12 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
   });
 
   it.each([
-    [['--keep'], '--keep is not possible with --env sim: its nodes live in the controller'],
+    [['--keep'], '--keep is not possible with --env sim: its nodes exist only during the simulation'],
     [
       ['--nemesis', 'slow-cpu'],
       '--nemesis: slow-cpu is not possible with --env sim: simulated programs use no CPU time',
     ],
-    [['--nodes', 'n1,clients'], '--nodes: "clients" is no node name'],
+    [['--nodes', 'n1,clients'], '--nodes: "clients" is not a valid node name'],
   ])('%j is rejected in one line', async (argv, line) => {
     const { stderr, exitCode } = await places[0].start('test', 'register', '--env', 'sim', ...argv);
     expect(stderr).toContain(line);

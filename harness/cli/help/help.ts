@@ -1,57 +1,134 @@
-// What `--help` prints: all commands by what they are for, or the arguments of one.
+// What `--help` and `--help-all` print: the commands, or the examples and flags of one command.
 
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
-import type { Flags } from '../../plan/flag.ts';
+import type { Flag, Flags } from '../../plan/flag.ts';
 import { exitCodeMeanings } from '../../run/exit-codes.ts';
+import { runnable } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';
-import { type Command, commandGroups } from '../commands.ts';
+import { type Command, commandGroups, commands } from '../commands.ts';
+import { type Example, firstExamples, helpPages, mainCommands } from './help-pages.ts';
 import { nameSection } from './name-section.ts';
 
-export function overview(): string {
+const summary =
+  'Faultline tests distributed systems: it runs a workload, injects faults, and checks the recorded history for consistency violations.';
+
+/** For a command line without arguments. */
+export function introduction(): string {
   const columns = helpWidth();
-  const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
-  return [
-    'faultline COMMAND',
-    wrappedText(
-      'Tests whether a replicated store stays linearizable while its network, processes and machines fail.',
-      columns,
-    ),
-    ...Object.entries(commandGroups).map(([title, commands]) => nameSection(title, commands, columns)),
-    nameSection('Exit codes', codes, columns),
-    wrappedText('faultline COMMAND --help shows the flags of a command.', columns),
-  ].join('\n\n');
+  return page([
+    wrappedText(summary, columns),
+    examplesSection(firstExamples, columns),
+    'All commands: faultline --help',
+  ]);
 }
 
-export function commandHelp({ name, about, places, flags, groups = {} }: Command): string {
+export function overview(showsAll: boolean): string {
   const columns = helpWidth();
-  const usage = Object.entries(places).map(([place, { missing, isList }]) => {
-    const word = isList ? `${place}..` : place;
-    return missing === undefined ? `[${word}]` : `<${word}>`;
+  const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
+  const others = Object.entries(commandGroups).map(([title, group]) => ({
+    name: title,
+    about: group.flatMap((command) => (main.includes(command) ? [] : [command.name])).join(', '),
+  }));
+  const lists = showsAll
+    ? Object.entries(commandGroups).map(([title, group]) => nameSection(title, group, columns))
+    : [nameSection('Main commands', main, columns), nameSection('Other commands', others, columns)];
+  const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
+  return page([
+    'Usage: faultline <command> [flags]',
+    wrappedText(summary, columns),
+    ...lists,
+    examplesSection(firstExamples, columns),
+    nameSection('Exit codes', codes, columns),
+    `Help for one command: faultline <command> --help${showsAll ? '' : '\nAll commands, described: faultline --help-all'}`,
+  ]);
+}
+
+export function commandHelp(command: Command, showsAll: boolean): string {
+  const { name, about, positionals, flags, groups = {} } = command;
+  const { examples = [], commonFlags } = helpPages[name] ?? {};
+  const columns = helpWidth();
+  const usage = Object.entries(positionals).map(([positional, { missing, isList }]) => {
+    const label = isList ? `${positional}...` : positional;
+    return missing === undefined ? `[${label}]` : `<${label}>`;
   });
-  const entries = Object.entries(places).map(([place, { describe }]) => ({
-    name: place,
+  const described = Object.entries(positionals).map(([each, { describe }]) => ({
+    name: each,
     about: describe,
   }));
-  const grouped = Object.values(groups).flatMap(Object.keys);
-  const others = Object.entries(flags).filter(([flag]) => !grouped.includes(flag));
-  const general = [
-    { name: '    --version', about: 'print the version' },
-    { name: '-h, --help', about: 'print this' },
-  ];
-  return [
-    ['faultline', name, ...usage].join(' '),
-    about,
-    ...(entries.length === 0 ? [] : [nameSection('Arguments', entries, columns)]),
-    ...Object.entries(groups)
-      .filter(([, group]) => Object.keys(group).length > 0)
-      .map(([title, group]) => nameSection(title, flagEntries(group), columns)),
-    nameSection('Options', [...flagEntries(Object.fromEntries(others)), ...general], columns),
-  ].join('\n\n');
+  const sections: readonly (readonly [title: string, names: readonly string[]])[] =
+    commonFlags === undefined
+      ? [['Flags', Object.keys(flags)]]
+      : ([
+          ['Common flags', commonFlags],
+          ...Object.entries(groups).map(([title, group]) => [title, Object.keys(group)] as const),
+          ['Other flags', Object.keys(flags)] as const,
+        ].slice(0, showsAll ? undefined : 1) as [string, string[]][]);
+  const shown = new Set<string>();
+  const flagSections = sections.flatMap(([title, names]) => {
+    const fresh = names.filter((flag) => !shown.has(flag));
+    for (const flag of fresh) shown.add(flag);
+    return fresh.length === 0 ? [] : [nameSection(title, flagEntries(flags, fresh), columns)];
+  });
+  const hidden = Object.keys(flags).length - shown.size;
+  return page([
+    ['Usage: faultline', name, ...usage, ...(shown.size === 0 ? [] : ['[flags]'])].join(' '),
+    wrappedText(`${about.charAt(0).toUpperCase()}${about.slice(1)}.`, columns),
+    examplesSection(examples, columns),
+    ...(described.length === 0 ? [] : [nameSection('Arguments', described, columns)]),
+    ...flagSections,
+    ...(hidden === 0 ? [] : [`${hidden} more flags: faultline ${name} --help-all`]),
+  ]);
 }
 
-function flagEntries(flags: Flags) {
-  return Object.entries(flags).map(([flag, { alias = '', describe }]) => {
-    const short = alias.length === 1 ? `-${alias}, ` : '    ';
-    return { name: `${short}--${flag}${alias.length > 1 ? `, --${alias}` : ''}`, about: describe };
+function page(sections: readonly string[]): string {
+  return `${runnable(sections.join('\n\n'))}\n`;
+}
+
+function examplesSection(examples: readonly Example[], columns: number): string {
+  const lines = examples.flatMap(([comment, command]) => [
+    `  # ${wrappedText(comment, columns - 4).replaceAll('\n', '\n  # ')}`,
+    `  ${fitted(runnable(command), columns)}`,
+  ]);
+  return ['Examples', ...lines].join('\n');
+}
+
+/** Continues a long command on the next line, keeping each flag with its value. */
+function fitted(command: string, columns: number): string {
+  if (command.length + 2 <= columns) return command;
+  const joined = command.replaceAll(/(--\S+) (?!--)/g, '$1\u00a0');
+  return wrappedText(joined, columns - 6)
+    .replaceAll('\n', ' \\\n    ')
+    .replaceAll('\u00a0', ' ');
+}
+
+function flagEntries(flags: Flags, names: readonly string[]) {
+  return names.map((name) => {
+    const flag = flags[name] as Flag;
+    const { alias = '', describe } = flag;
+    return {
+      name: `${alias.length === 1 ? `-${alias}, ` : ''}--${name} ${placeholderOf(name, flag)}`.trimEnd(),
+      about: alias.length > 1 ? `${describe}; also --${alias}` : describe,
+    };
   });
+}
+
+/** For flags that are not settings, which declare their own. */
+const placeholders: Readonly<Record<string, readonly string[]>> = {
+  DIR: ['out', 'dir', 'corpus'],
+  FILE: ['config', 'checker', 'orders', 'report'],
+  DURATION: ['for', 'budget', 'time-budget', 'trial-cpu'],
+  'A,B': ['nemesis', 'allow', 'nodes'],
+  N: ['seed', 'threads'],
+  RANGE: ['seeds'],
+  'I/N': ['shard'],
+  ID: ['image'],
+  JSON: ['initial'],
+  'NAME=VALUE': ['settings'],
+};
+
+function placeholderOf(name: string, { kind, placeholder }: Flag): string {
+  if (kind === 'switch') return '';
+  if (placeholder !== undefined) return placeholder;
+  if (kind === 'number') return 'N';
+  return Object.keys(placeholders).find((label) => placeholders[label]?.includes(name)) ?? 'NAME';
 }

@@ -60,5 +60,5 @@ function parseInterval(text: string): Pick<TestConfig, 'nemesisIntervalMs' | 'sh
   if (min === undefined || max === undefined) return { nemesisIntervalMs: durationMs(intervalFlag, text) };
   const [shortestWaitMs, nemesisIntervalMs] = [durationMs(intervalFlag, min), durationMs(intervalFlag, max)];
   if (shortestWaitMs < nemesisIntervalMs) return { shortestWaitMs, nemesisIntervalMs };
-  throw new UsageError(`--${intervalFlag}: "${text}" has the longer time first; write ${max}..${min}`);
+  throw new UsageError(`--${intervalFlag}: "${text}" must have the shorter time first; use ${max}..${min}`);
 }

@@ -58,7 +58,7 @@ describe('settings that only some workloads, systems or environments use', () =>
   it.each<[TestConfig, string]>([
     [
       { workload: 'queue', opsPerKey: 8 },
-      '--ops-per-key has no effect: the workload queue does not replace its keys',
+      '--ops-per-key has no effect: the workload queue does not rotate its keys',
     ],
     [{ workload: 'append', values: 'small' }, '--values has no effect: it is for the workload register'],
     [

@@ -81,7 +81,7 @@ export const testsWithPauses: Scope = {
     !nemesis.some((names) => /(?:^|,)\s*(?:pause|all)\b/.test(names)) && 'no fault pauses a node',
 };
 
-const prebuilt = 'the workload is an object, which makes its own calls';
+const prebuilt = 'the workload is a prebuilt object, which generates its own operations';
 
 export const registerWorkloads: Scope = {
   text: 'register workloads',
@@ -90,9 +90,9 @@ export const registerWorkloads: Scope = {
 };
 
 export const keyedWorkloads: Scope = {
-  text: 'workloads that replace their keys',
+  text: 'workloads that rotate their keys',
   whyIgnored: ({ workload: { name, isPrebuilt, replacesKeys } }) =>
-    isPrebuilt ? prebuilt : replacesKeys === false && `the workload ${name} does not replace its keys`,
+    isPrebuilt ? prebuilt : replacesKeys === false && `the workload ${name} does not rotate its keys`,
 };
 
 export const livenessWorkloads: Scope = {

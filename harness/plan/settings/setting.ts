@@ -3,14 +3,14 @@
 import type { Scope } from './scopes.ts';
 import type { ValueType } from './value-types.ts';
 
-/** The sections of `faultline test --help`. */
+/** The sections of `faultline test --help-all`. */
 export type SettingGroup =
   | 'Cluster'
   | 'Running cluster'
   | 'Clients'
   | 'Faults'
-  | 'Run again'
-  | 'Check and output';
+  | 'Reruns'
+  | 'Checking and output';
 
 export interface Setting {
   /** The flag, without dashes. */

@@ -5,7 +5,7 @@ import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { durationMs } from '../duration.ts';
 import type { Flag } from '../flag.ts';
-import { separated, wholeNumber } from '../flag-values.ts';
+import { integerInRange, separated } from '../flag-values.ts';
 import { runningEnvironments } from './scopes.ts';
 
 /** A JavaScript type, as error messages name it. */
@@ -87,7 +87,7 @@ export const engineList: ValueType<readonly string[], 'text'> = {
   parse(text) {
     const engines = separated(text);
     if (engines.includes(''))
-      throw new UsageError(`--engines: an address is missing in "${text}"; write ssh://a,ssh://b`);
+      throw new UsageError(`--engines: an address is missing in "${text}"; use ssh://a,ssh://b`);
     try {
       for (const address of engines) parseEngineHost(address, '--engines');
     } catch (error) {
@@ -108,7 +108,7 @@ const number: ValueType<number, 'number'> = {
 export const positiveNumber: ValueType<number, 'number'> = { ...number, validate: requirePositive };
 
 export function integer(min: number, max: number): ValueType<number, 'number'> {
-  return { ...number, validate: (value, flag) => void wholeNumber(flag, value, min, max) };
+  return { ...number, validate: (value, flag) => void integerInRange(flag, value, min, max) };
 }
 
 /** In milliseconds; more than zero. */
@@ -156,7 +156,7 @@ export function parseNodes(text: string, environment = ''): number | readonly st
   if (/^\d+$/.test(text)) return Number(text);
   // A single word without a trailing number is a mistyped number rather than the name of the only node.
   if (!text.includes(',') && !/^[A-Za-z].*\d$/.test(text))
-    throw new UsageError(`--nodes: "${text}" is no number; allowed: 1 to 15, or names such as n1,n2,n3`);
+    throw new UsageError(`--nodes: "${text}" is not a number; allowed: 1 to 15, or names such as n1,n2,n3`);
   return separated(text);
 }
 

@@ -25,21 +25,21 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	// New programs use github.com/hashicorp/raft-boltdb/v2, with the same functions.
+	// New code should use github.com/hashicorp/raft-boltdb/v2, with the same functions.
 	raftboltdb "github.com/hashicorp/raft-boltdb"
 )
 
-// How long a request may wait until Raft takes it. Then it has no effect.
+// How long a request may wait for Raft to accept it. A request that times out has no effect.
 const patience = 5 * time.Second
 
-// A write is an entry of Raft's log.
+// A write is an entry in the Raft log.
 type write struct {
 	Key, Value string
 	// Only if the key has this value.
 	If *string
 }
 
-// values is the state of a node, which Raft changes: the finite state machine.
+// values is the replicated state machine.
 type values struct {
 	sync.RWMutex
 	contents
@@ -120,7 +120,7 @@ func (a addresses) Set(text string) error {
 	return nil
 }
 
-// startRaft begins a new cluster of these nodes if the folder is empty, unless the node joins one.
+// startRaft bootstraps a cluster of these nodes if the directory is empty, unless the node is joining one.
 func startRaft(id raft.ServerID, listen, folder string, nodes addresses, joins bool, trailingLogs uint64, state raft.FSM) (*raft.Raft, error) {
 	advertised, err := net.ResolveTCPAddr("tcp", string(nodes[id]))
 	if err != nil {
@@ -217,7 +217,7 @@ func (s server) status() map[string]interface{} {
 	status := map[string]interface{}{
 		"term": after["term"], "commitIndex": after["commit_index"], "appliedIndex": after["applied_index"],
 	}
-	// Otherwise the role may be that of another term.
+	// Otherwise the role may belong to another term.
 	if before["term"] == after["term"] {
 		status["role"] = role.String()
 	}

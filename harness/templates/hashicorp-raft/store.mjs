@@ -1,10 +1,10 @@
-// Connects the server to Faultline.
+// The Faultline adapter for server.go.
 import { execFileSync } from 'node:child_process';
 
 const folder = import.meta.dirname;
-// With --env sim, this file is loaded once more in the simulation.
+// With --env sim, this file is loaded again inside the simulation.
 if (process.env.FAULTLINE_SIMULATION === undefined) {
-  // Without C, the program runs in any container.
+  // Without cgo, the binary runs in any container.
   const env = { ...process.env, CGO_ENABLED: '0' };
   execFileSync('go', ['build', '-o', 'server', 'server.go'], { cwd: folder, env, stdio: 'inherit' });
 }
@@ -18,8 +18,8 @@ async function send(url, options) {
   throw Object.assign(new Error(reason), { definite, leader: reply.headers.get('leader') });
 }
 
-/** Asks the nodes for an order that only the leader carries out. */
-async function order({ nodes, reach }, what, signal) {
+/** Sends a command that only the leader executes to every node. */
+async function sendToLeader({ nodes, reach }, what, signal) {
   const urls = nodes.map(({ client }) => `${reach(client).url}/raft/${what}`);
   const replies = await Promise.allSettled(urls.map((url) => send(url, { method: 'POST', signal })));
   if (!replies.some(({ status }) => status === 'fulfilled')) throw replies[0].reason;
@@ -52,11 +52,11 @@ export default {
   // For the invariants: one leader per term, no regression, equal hashes.
   status: async ({ url }, signal) => (await send(`${url}/raft/status`, { signal })).json(),
 
-  // For faults that aim at the leader, and --nemesis membership,transfer,snapshot.
+  // For faults that target the leader, and --nemesis membership,transfer,snapshot.
   leads: async ({ url }, signal) => (await send(`${url}/raft/leads`, { signal })).json(),
   members: async ({ url }, signal) => (await send(`${url}/raft/members`, { signal })).json(),
-  leave: (node, signal) => order(node, `leave?id=${node.name}`, signal),
-  rejoin: (node, signal) => order(node, `join?id=${node.name}`, signal),
+  leave: (node, signal) => sendToLeader(node, `leave?id=${node.name}`, signal),
+  rejoin: (node, signal) => sendToLeader(node, `join?id=${node.name}`, signal),
   transferLeadership: ({ url }, to, signal) =>
     send(`${url}/raft/transfer?id=${to.name}`, { method: 'POST', signal }),
   takeSnapshot: ({ url }, signal) => send(`${url}/raft/snapshot`, { method: 'POST', signal }),

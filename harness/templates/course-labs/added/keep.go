@@ -1,6 +1,6 @@
 package tester
 
-// Keeps on the disk what Raft saves, so that it outlives the process.
+// Writes Raft's persistent state to disk, so that it survives a crash.
 
 import (
 	"bytes"
@@ -10,7 +10,7 @@ import (
 	"sync"
 )
 
-// Written in turn, so that one is whole at any time.
+// Written alternately, so that one is always complete.
 type files struct {
 	sync.Mutex
 	names   [2]string
@@ -55,7 +55,7 @@ func (ps *Persister) keep() {
 		panic(err)
 	}
 	if f.written <= 2 {
-		// The file is new, and its name has to last too.
+		// The file is new, so its directory entry must be synced too.
 		if folder, err := os.Open(filepath.Dir(f.names[0])); err == nil {
 			folder.Sync()
 			folder.Close()

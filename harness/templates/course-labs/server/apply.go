@@ -2,7 +2,7 @@ package main
 
 import "encoding/json"
 
-// apply returns what a call makes of the value of its key, and its result.
+// apply returns the new value of the operation's key, and the operation's result.
 func apply(now string, c call) (next string, result interface{}) {
 	switch c.F {
 	case "read":

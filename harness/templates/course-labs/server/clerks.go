@@ -1,6 +1,6 @@
 package main
 
-// The clients: with "clerk" as its first argument, the program takes calls on its standard input. As in the lab, clerks outlive the
+// The clients: with "clerk" as its first argument, the binary reads operations from stdin. As in the lab, clerks outlive the
 // servers, and repeat a call whose reply was lost.
 
 import (

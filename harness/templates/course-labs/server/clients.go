@@ -18,7 +18,7 @@ type call struct {
 	Value  json.RawMessage `json:"value"`
 }
 
-// errRefused: the call has certainly not happened, and another server may take it.
+// errRefused: the operation definitely did not take effect, and may be retried on another server.
 var errRefused = errors.New("not the leader")
 
 func serveClients(objects []interface{}, answer func(call) (interface{}, error)) {
@@ -55,7 +55,7 @@ func numbers(text string) json.RawMessage {
 	return json.RawMessage("[" + strings.Join(strings.Fields(text), ",") + "]")
 }
 
-// leadsAny says whether one of these objects is a Raft that leads.
+// leadsAny says whether one of these objects is a Raft leader.
 func leadsAny(objects []interface{}) bool {
 	for _, object := range objects {
 		if raft, ok := object.(interface{ GetState() (int, bool) }); ok {

@@ -2,7 +2,7 @@ package main
 
 // A server of your key-value store, or a client.
 
-// Bytes of Raft's state from which on the store makes snapshots; -1 for none.
+// The size of Raft's state, in bytes, at which the store takes a snapshot; -1 for never.
 const snapshotAt = 1000
 
 func main() {

@@ -1,6 +1,6 @@
 package main
 
-// The calls between servers, over HTTP in place of the lab's simulated network.
+// RPCs between servers, over HTTP instead of the lab's simulated network.
 
 import (
 	"bytes"
@@ -23,11 +23,11 @@ const replyLimit = 2 * time.Second
 
 var network = http.Client{Timeout: replyLimit, Transport: &http.Transport{MaxIdleConnsPerHost: 100}}
 
-// The arguments of the program: the number of this server, its address for clients, a folder for data, and the addresses of all servers.
+// The command line: this server's index, its client address, a data directory, and the addresses of all servers.
 var me, _ = strconv.Atoi(os.Args[1])
 var clientAddress, data, addresses = os.Args[2], os.Args[3], os.Args[4:]
 
-// endsTo returns the ends for calls to the members of a group, one on each server.
+// endsTo returns one RPC endpoint for each member of a group.
 func endsTo(group string) (ends []*labrpc.ClientEnd) {
 	for _, address := range addresses {
 		url := "http://" + address + "/" + group + "/"
@@ -95,7 +95,7 @@ func reply(w http.ResponseWriter, r *http.Request, method reflect.Value) {
 	w.Write(body.Bytes())
 }
 
-// orCrash runs your code. A panic ends the program, while one in a handler of net/http would only end the request.
+// orCrash runs your code. A panic crashes the process, whereas net/http would recover from it.
 func orCrash(run func()) {
 	done := make(chan struct{})
 	go func() {

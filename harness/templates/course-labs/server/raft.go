@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// What the store calls.
+// The Raft methods that the store uses.
 type consensus interface {
 	Start(command interface{}) (int, int, bool)
 	GetState() (int, bool)
@@ -20,7 +20,7 @@ type consensus interface {
 
 const entriesPerSnapshot = 50
 
-// A command is the JSON of this.
+// Commands are encoded as JSON.
 type command struct {
 	ID int64
 	call
@@ -73,7 +73,7 @@ func (s *store) answer(c call) (interface{}, error) {
 	}
 }
 
-// apply takes what Raft has committed. Entries and snapshots that are part of the state already change nothing.
+// apply applies what Raft has committed. It ignores entries and snapshots that the state already covers.
 func (s *store) apply(entries chan applied) {
 	for entry := range entries {
 		if entry.SnapshotValid {
@@ -120,7 +120,7 @@ func (s *store) restore(snapshot []byte) {
 	s.state = restored
 }
 
-// mayInstall asks a Raft of 2021 or 2022, which has the last word on a snapshot.
+// mayInstall asks Raft whether to install a snapshot, as the 2021 and 2022 labs require.
 func mayInstall(raft consensus, entry applied) bool {
 	asked, ok := raft.(interface {
 		CondInstallSnapshot(term int, index int, snapshot []byte) bool

@@ -8,7 +8,7 @@ import (
 	"6.5840/labrpc"
 )
 
-// Bytes of Raft's state from which on the store makes snapshots; -1 for none.
+// The size of Raft's state, in bytes, at which the store takes a snapshot; -1 for never.
 const snapshotAt = 1000
 
 // Group 0 has the configuration, the others have the shards.
@@ -17,7 +17,7 @@ const groups = 4
 // Leaves and joins again, so that its shards move.
 const moving = 2
 
-// By group, and in it by server.
+// Indexed by group, then by server.
 var names [groups][]string
 var ends [groups][]*labrpc.ClientEnd
 

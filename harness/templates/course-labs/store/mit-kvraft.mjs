@@ -1,4 +1,4 @@
-// Connects your key-value store to Faultline.
+// The Faultline adapter for your key-value store.
 import { clerk, servers, unreliable } from './servers.mjs';
 
 export default {

@@ -1,11 +1,11 @@
-// Connects your Raft to Faultline, with a small store on it.
+// The Faultline adapter for your Raft, with a small key-value store on top.
 import { send, servers, unreliable } from './servers.mjs';
 
 export default {
   ...servers,
   name: 'mit-raft',
   objects: {
-    // The value of a key is a list of numbers. That of a register has one.
+    // Each key holds a list of numbers; a register is a list of one.
     register: { read: async (...call) => (await send(...call))[0], write: send, cas: send },
     set: { add: send, read: send },
   },

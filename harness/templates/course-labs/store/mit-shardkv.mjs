@@ -1,4 +1,4 @@
-// Connects your sharded store to Faultline.
+// The Faultline adapter for your sharded store.
 import { clerk, send, servers, unreliable } from './servers.mjs';
 
 export default {
@@ -10,7 +10,7 @@ export default {
   faults: {
     unreliable,
     rebalance: {
-      about: 'a group leaves, so that the others take over its shards, and joins again',
+      about: 'removes a group, so that the others take over its shards, then adds it back',
       start: (node, signal) => send(node, { f: 'leave' }, signal),
       stop: (node, signal) => send(node, { f: 'join' }, signal),
     },

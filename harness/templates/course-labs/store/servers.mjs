@@ -1,4 +1,4 @@
-// Builds the program of the servers from your solution, whose files stay as they are, and starts it.
+// Builds and starts a server binary from your solution, without modifying your files.
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,12 +9,12 @@ export const program = join(folder, 'server');
 function build() {
   const labs = join(folder, '..');
   const added = join(folder, '_added');
-  // Your persister, which also keeps on the disk what Raft saves.
+  // A copy of your persister that also writes Raft's state to disk.
   const persister = 'tester1/persister.go';
   const saves = /^(func \((\w+) \*Persister\) Save.*\{)$/gm;
   const kept = readFileSync(join(labs, persister), 'utf8').replace(saves, '$1 defer $2.keep()');
   writeFileSync(join(added, persister), kept);
-  // These files join the packages of the labs, only in this build.
+  // These files are added to the lab packages for this build only.
   const files = readdirSync(added, { recursive: true }).filter((file) => file.endsWith('.go'));
   const Replace = Object.fromEntries(files.map((file) => [join(labs, file), join(added, file)]));
   const overlay = join(added, 'overlay.json');
@@ -23,7 +23,7 @@ function build() {
   execFileSync('go', command, { cwd: folder, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-// With --env sim, this file is loaded once more in the simulation.
+// With --env sim, this file is loaded again inside the simulation.
 if (process.env.FAULTLINE_SIMULATION === undefined) build();
 
 export const servers = {
@@ -35,19 +35,19 @@ export const servers = {
     ...nodes.map(({ peer }, i) => (i === number - 1 ? listen.peer : peer)),
   ],
   leads: async ({ url }, signal) => (await fetch(`${url}/leads`, { signal })).json(),
-  // All servers at once too: what Raft does not persist shows when no other server has it. A paused one would keep its memory.
+  // kill:all exposes state that Raft did not persist, because no surviving server still has it in memory.
   usualFaults: ['partition', 'kill:all', 'kill:leader'],
   neverLogged: ['DATA RACE'],
 };
 
 export const unreliable = {
-  about: 'a server loses a tenth of the calls that it gets, and a tenth of its replies',
+  about: 'makes a server drop 10% of its incoming RPCs and 10% of its replies',
   start: ({ url }, signal) => fetch(`${url}/unreliable`, { signal }),
-  // A server that is dead is reliable when it starts again.
+  // A dead server is reliable again after its restart.
   stop: ({ url }, signal) => fetch(`${url}/reliable`, { signal }).catch(() => undefined),
 };
 
-/** Makes one call of a server. An error leaves open whether it happened, unless the server is not the leader. */
+/** Sends one operation to a server. Only a "not the leader" error is definite. */
 export async function send({ url }, call, signal) {
   const reply = await fetch(url, { method: 'POST', body: JSON.stringify(call), signal });
   if (!reply.ok) throw Object.assign(new Error(await reply.text()), { definite: reply.status === 421 });

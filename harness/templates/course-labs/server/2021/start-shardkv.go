@@ -37,7 +37,7 @@ func startMember(group int) []interface{} {
 func openClerk() clerk {
 	answer := clerkOf(shardkv.MakeClerk(ends[0], endNamed))
 	return func(c call) (interface{}, error) {
-		// The first letter chooses the shard, and that of all keys would be the same.
+		// The first letter chooses the shard, and all keys would otherwise start with the same one.
 		c.Key = c.Key[len(c.Key)-1:] + c.Key
 		return answer(c)
 	}

@@ -1,4 +1,4 @@
-// What `faultline cluster up` does for the other `cluster` commands. Each order resolves to the text that the command prints.
+// What `faultline cluster up` does for the other `cluster` commands. Each action resolves to the text that the command prints.
 
 import { askNode } from '../../../cluster/client/ask-node.ts';
 import { textTable } from '../../../reports/text/text-table.ts';
@@ -9,23 +9,23 @@ import type { Administration, System } from '../../core/system.ts';
 import { oneAlone } from '../../run/nemesis/network/grudges.ts';
 import type { ClusterAction } from '../arguments/cluster-arguments.ts';
 
-const limitMs = 30_000;
+const actionTimeoutMs = 30_000;
 const timeoutMs = 3_000;
 
-type Order = Exclude<ClusterAction, 'up' | 'down'>;
+type Action = Exclude<ClusterAction, 'up' | 'down'>;
 type Status = Readonly<Record<string, unknown>> & {
   readonly membership?: { readonly voters?: readonly string[] };
 };
 
-/** Orders throw UsageError where the state of the cluster does not allow them. */
-export function clusterOrders(
+/** Actions throw UsageError where the state of the cluster does not allow them. */
+export function clusterActions(
   { nodes, net }: Environment,
   system: System,
-): Readonly<Record<Order, (node: Node) => Promise<string>>> {
+): Readonly<Record<Action, (node: Node) => Promise<string>>> {
   const administration = () => administrationOf(system);
   const names = nodes.map(({ name }) => name);
   const isolated = new Set<string>();
-  const inTime = () => AbortSignal.timeout(limitMs);
+  const inTime = () => AbortSignal.timeout(actionTimeoutMs);
 
   const statuses = () =>
     Promise.all(
@@ -45,7 +45,7 @@ export function clusterOrders(
   }
 
   async function running(node: Node): Promise<Node> {
-    if ((await node.state()) === 'dead') throw new UsageError('it does not run');
+    if ((await node.state()) === 'dead') throw new UsageError('the node is not running');
     return node;
   }
 
@@ -55,8 +55,8 @@ export function clusterOrders(
       const { remove, join } = administration();
       const present = await voters();
       const node = wanted ?? nodes.find(({ name }) => !present.includes(name));
-      if (node === undefined) throw new UsageError('all nodes that there are vote already');
-      if (present.includes(node.name)) throw new UsageError('it votes already');
+      if (node === undefined) throw new UsageError('all available nodes are already voters');
+      if (present.includes(node.name)) throw new UsageError('the node is already a voter');
       if ((await node.state()) !== 'dead') {
         // Left by a failed addition, which may have reached other nodes.
         await remove(node, nodes, inTime());
@@ -64,15 +64,15 @@ export function clusterOrders(
       }
       await system.setUp(node, nodes);
       await join(node, nodes, inTime());
-      return `${node.name} votes: ${(await voters()).join(', ')}`;
+      return `${node.name} was added; voters: ${(await voters()).join(', ')}`;
     },
     async remove(node) {
       const present = await voters();
-      if (!present.includes(node.name)) throw new UsageError('it does not vote');
-      if (present.length === 1) throw new UsageError('it is the only voter');
+      if (!present.includes(node.name)) throw new UsageError('the node is not a voter');
+      if (present.length === 1) throw new UsageError('the node is the only voter');
       await administration().remove(node, nodes, inTime());
       await end(node);
-      return `${node.name} is removed; left: ${present.filter((name) => name !== node.name).join(', ')}`;
+      return `${node.name} was removed; voters: ${present.filter((name) => name !== node.name).join(', ')}`;
     },
     async transfer(wanted?: Node) {
       const answers = await statuses();
@@ -80,40 +80,40 @@ export function clusterOrders(
       const [other] =
         answers.find(([{ name }, status]) => present.includes(name) && status?.['role'] === 'follower') ?? [];
       const to = wanted ?? other;
-      if (to === undefined) throw new UsageError('no other node can lead');
-      if (!present.includes(to.name)) throw new UsageError('it does not vote');
+      if (to === undefined) throw new UsageError('there is no follower to transfer leadership to');
+      if (!present.includes(to.name)) throw new UsageError('the node is not a voter');
       await administration().handOver(to, nodes, inTime());
-      return `${to.name} leads.`;
+      return `${to.name} is the leader.`;
     },
     async kill(node) {
       await (await running(node)).signal('SIGKILL');
-      return `${node.name} is dead; to start it again on its data: faultline cluster start ${node.name}`;
+      return `${node.name} was killed; to restart it with its data: faultline cluster start ${node.name}`;
     },
     async pause(node) {
       await (await running(node)).signal('SIGSTOP');
-      return `${node.name} stands still; to let it go on: faultline cluster start ${node.name}`;
+      return `${node.name} is paused; to resume it: faultline cluster start ${node.name}`;
     },
     async start(node) {
       const state = await node.state();
-      if (state === 'running') throw new UsageError('it runs already');
+      if (state === 'running') throw new UsageError('the node is already running');
       if (state === 'paused') await node.signal('SIGCONT');
       else {
         await system.start(node, nodes);
         await system.awaitReady(node, inTime());
       }
-      return `${node.name} runs.`;
+      return `${node.name} is running.`;
     },
     async cut({ name }) {
       isolated.add(name);
       await net.cut(oneAlone(names, name));
-      return `${name} and the others do not hear each other, and you hear all; to end that: faultline cluster heal ${name}`;
+      return `${name} is isolated from the other nodes, but clients still reach it; to heal it: faultline cluster heal ${name}`;
     },
     async heal({ name }) {
-      if (!isolated.delete(name)) throw new UsageError('it is not cut off');
+      if (!isolated.delete(name)) throw new UsageError('the node is not isolated');
       // Other nodes stay cut off.
       const others = names.filter((other) => !isolated.has(other));
       await net.shape(linksOf(others, [name]), undefined);
-      return `${name} and the others hear each other.`;
+      return `${name} is reconnected.`;
     },
   };
 }
@@ -131,11 +131,11 @@ function votersIn(answers: Answers): readonly string[] {
   const best =
     known.find(({ role }) => role === 'leader') ??
     known.toSorted((a, b) => Number(b['commit']) - Number(a['commit']))[0];
-  if (best === undefined) throw new EnvironmentError('no node answers');
+  if (best === undefined) throw new EnvironmentError('no node responds');
   return (best.membership?.voters ?? []).toSorted();
 }
 
-const columns = ['NODE', 'ROLE', 'TERM', 'VOTES', 'LAST', 'COMMIT', 'APPLIED', 'SNAPSHOT', 'WHERE, STATE'];
+const columns = ['NODE', 'ROLE', 'TERM', 'VOTER', 'LAST', 'COMMIT', 'APPLIED', 'SNAPSHOT', 'URL, STATE HASH'];
 
 function statusTable(answers: Answers): string {
   const voters = answers.some(([, status]) => status !== undefined) ? votersIn(answers) : [];
@@ -144,7 +144,7 @@ function statusTable(answers: Answers): string {
     .map(([node, status]) => {
       const { host, port } = node.endpoint('client');
       const url = `http://${host}:${port}`;
-      if (status === undefined) return [node.name, 'silent', '-', '-', '-', '-', '-', '-', url];
+      if (status === undefined) return [node.name, 'unreachable', '-', '-', '-', '-', '-', '-', url];
       const { role, term, lastIndex, commit, applied, snapshotIndex, hash } = status;
       const votes = voters.includes(node.name) ? 'yes' : 'no';
       const numbers = [lastIndex, commit, applied, snapshotIndex];

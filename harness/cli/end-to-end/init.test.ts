@@ -1,0 +1,137 @@
+// The files that `faultline init` writes for a new adapter: each combination loads, and a test runs with them.
+
+import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { execa } from 'execa';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { systemFromFile } from '../../plan/system-file.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { firstObjects } from '../../templates/objects.ts';
+import { decided, type Workplace, workplace } from './compiled-tool.fixture.ts';
+import { runIn } from './tool-in-process.fixture.ts';
+
+let place: Workplace;
+beforeEach(async () => {
+  place = await workplace();
+});
+afterEach(() => place[Symbol.asyncDispose]());
+
+describe.each(Object.keys(firstObjects))('a new store of a %s', (object) => {
+  const languages = ['javascript', 'python'];
+  it.each(languages)('serves the calls of its workload, with clients in %s', async (language) => {
+    const { exitCode, stdout } = await runIn(place.path, [
+      'init',
+      '--object',
+      object,
+      '--language',
+      language,
+    ]);
+    expect(exitCode).toBe(0);
+    expect(stdout).toContain(`Next: npx faultline test ${object} --system ./store.mjs`);
+    const { objects } = await systemFromFile(join(place.path, 'store.mjs'), 'local');
+    expect(objects).toEqual({
+      [object]: Object.keys(firstObjects[object as keyof typeof firstObjects].calls),
+    });
+  });
+});
+
+it('a test of the new store passes', { timeout: 300_000 }, async () => {
+  expect((await place.start('init', '--object', 'set')).exitCode).toBe(0);
+  expect(await readdir(place.path)).toEqual(
+    expect.arrayContaining(['.gitignore', 'example-node.mjs', 'faultline.config.mjs', 'store.mjs']),
+  );
+  const test = ['test', 'set', '--system', './store.mjs', '--nodes', '2', '--nemesis', 'none'];
+  const { exitCode, stdout } = await decided(() => place.start(...test, '--time-limit', '2s'));
+  expect(stdout).toMatch(/^VALID/);
+  expect(exitCode).toBe(exitCodes.valid);
+});
+
+it('without a terminal it takes the defaults, and writes no workflow', async () => {
+  const { exitCode, stderr } = await place.start('init');
+  expect(exitCode).toBe(0);
+  expect(stderr).toContain('--object register --language javascript');
+  expect((await readdir(place.path)).sort()).toEqual([
+    '.gitignore',
+    'example-node.mjs',
+    'faultline.config.mjs',
+    'store.mjs',
+  ]);
+  expect((await place.start('init')).exitCode).toBe(exitCodes.usage);
+});
+
+it.each(['javascript', 'typescript', 'python', 'go'])(
+  '%s: a rejected write is recorded as failed',
+  { timeout: 300_000 },
+  async (language) => {
+    await linkPackages();
+    const { stdout } = await place.start('init', '--language', language);
+    const next = /^Next: npx faultline (.*) --nodes 3$/m.exec(stdout)?.[1]?.split(' ') ?? [];
+    const flags =
+      '--nodes 2 --nemesis kill:n1 --nemesis-interval 2s..3s --warm-up 1s --time-limit 7s --rate 40';
+    const { exitCode } = await place.start(...next, ...flags.split(' '));
+    expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);
+    const history = await readFile(join(place.path, 'faultline-runs/latest/history.jsonl'), 'utf8');
+    expect(history).toMatch(/"type":"fail".*"f":"write".*"code":"refused"/);
+  },
+);
+
+it.each(['register', 'queue'])(
+  'the TypeScript adapter for a %s compiles in strict mode',
+  { timeout: 300_000 },
+  async (object) => {
+    await linkPackages();
+    await runIn(place.path, ['init', '--language', 'typescript', '--object', object]);
+    const flags =
+      '--noEmit --strict --noUncheckedIndexedAccess --skipLibCheck --module nodenext --types node store.mts';
+    const tsc = await execa('node', ['node_modules/typescript/bin/tsc', ...flags.split(' ')], {
+      cwd: place.path,
+      reject: false,
+    });
+    expect([tsc.stdout, tsc.exitCode]).toEqual(['', 0]);
+  },
+);
+
+describe('the workflow', () => {
+  it.each([
+    ['python', 'github', '.github/workflows/faultline.yml', 'actions/setup-python'],
+    ['go', 'github', '.github/workflows/faultline.yml', 'actions/setup-go'],
+    ['go', 'gitlab', '.gitlab-ci.yml', 'apt-get install -y golang-go'],
+  ])('installs %s on %s, also when it is added later', async (language, server, path, step) => {
+    await runIn(place.path, ['init', '--language', language, '--ci', server]);
+    const together = await readFile(join(place.path, path), 'utf8');
+    expect(together).toContain(step);
+    await runIn(place.path, ['init', '--ci', server, '--force']);
+    expect(await readFile(join(place.path, path), 'utf8')).toBe(together);
+  });
+
+  it('installs Faultline in a project without a package.json', async () => {
+    await runIn(place.path, ['init', '--language', 'python', '--ci', 'github']);
+    const workflow = await readFile(join(place.path, '.github/workflows/faultline.yml'), 'utf8');
+    const [, script = ''] = /run: \|\n((?: {10}.*\n)+)/.exec(workflow) ?? [];
+    const install = (source: string) =>
+      execa('bash', ['-e', '-c', script], {
+        cwd: place.path,
+        reject: false,
+        env: { FAULTLINE_PACKAGE: source, npm_config_offline: 'true' },
+      });
+    expect((await install('')).stderr).toContain('FAULTLINE_PACKAGE: set this CI variable');
+    await mkdir(join(place.path, 'stand-in'));
+    await writeFile(
+      join(place.path, 'stand-in/package.json'),
+      '{"name":"faultline","version":"1.0.0","bin":"cli.js"}',
+    );
+    await writeFile(join(place.path, 'stand-in/cli.js'), '#!/usr/bin/env node\n');
+    expect((await install('./stand-in')).exitCode).toBe(0);
+    expect(await readdir(join(place.path, 'node_modules/.bin'))).toEqual(['faultline']);
+  });
+});
+
+/** Makes the project look as if Faultline and TypeScript were installed. */
+async function linkPackages(): Promise<void> {
+  const root = fileURLToPath(new URL('../../../', import.meta.url));
+  await mkdir(join(place.path, 'node_modules'));
+  await symlink(root, join(place.path, 'node_modules/faultline'));
+  for (const name of ['typescript', '@types'])
+    await symlink(join(root, 'node_modules', name), join(place.path, 'node_modules', name));
+}

@@ -1,0 +1,77 @@
+// Every example in the help is accepted, and the examples that describe tests can be planned.
+
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseArgs } from '../../plan/parse-args.ts';
+import { planConfig } from '../../plan/plan-config.ts';
+import { configFromFlags } from '../../plan/settings/config-flags.ts';
+import { testSyntax } from '../../plan/test-options.ts';
+import { checkOptionsOf } from '../arguments/check-argument.ts';
+import { checkSyntax } from '../arguments/check-arguments.ts';
+import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
+import { fuzzSyntax } from '../arguments/fuzz-arguments.ts';
+import { fuzzPlan } from '../arguments/fuzz-plan.ts';
+import { type Command, commands } from '../commands.ts';
+import { type CommandFolder, commandFolder } from '../end-to-end/tool-in-process.fixture.ts';
+import { firstExamples, helpPages } from './help-pages.ts';
+
+let project: CommandFolder;
+beforeAll(async () => {
+  project = await commandFolder();
+  await project.start('init', '--language', 'javascript');
+});
+afterAll(() => project[Symbol.asyncDispose]());
+
+const flagsIn = (page: string) =>
+  [...page.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name = '']) => name);
+
+describe.each(commands)('faultline $name', ({ name, flags }) => {
+  it('--help starts with examples of this command', async () => {
+    const { stdout } = await project.start(name, '--help');
+    expect(stdout.split('\n\n')[2]).toMatch(new RegExp(`^Examples\n  # .*\n  faultline ${name}\\b`));
+    expect(stdout.split('\n').length).toBeLessThan(50);
+  });
+
+  it('--help-all shows every flag once', async () => {
+    const { stdout } = await project.start(name, '--help-all');
+    expect(flagsIn(stdout).sort()).toEqual(Object.keys(flags).sort());
+  });
+});
+
+it.each(['test', 'gate'])('%s --help leads with --nemesis and --time-limit', async (name) => {
+  const { stdout } = await project.start(name, '--help');
+  expect(flagsIn(stdout).slice(0, 2)).toEqual(['nemesis', 'time-limit']);
+  expect(stdout).toMatch(new RegExp(`\\d+ more flags: faultline ${name} --help-all$`));
+});
+
+it.each(['--help', '--help-all'])('faultline %s names every command', async (flag) => {
+  const { stdout } = await project.start(flag);
+  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(commands.map(({ name }) => name)));
+});
+
+const succeeds = async (...argv: readonly string[]) =>
+  expect((await project.start(...argv)).exitCode).toBe(0);
+
+/** How far the examples of a command can be taken without starting nodes or reading results. */
+const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> = {
+  test: (argv) => planConfig(configFromFlags(parseArgs(testSyntax, argv))),
+  gate: (argv) => succeeds('gate', ...argv, '--dry-run'),
+  check: (argv) => checkOptionsOf(parseArgs(checkSyntax, argv)),
+  fuzz: (argv) => fuzzPlan(parseArgs(fuzzSyntax, argv)),
+  cluster: (argv) => clusterAction(parseArgs(clusterSyntax, argv)),
+  demo: (argv) => succeeds('demo', ...argv),
+  list: (argv) => succeeds('list', ...argv),
+  runs: (argv) => succeeds('runs', ...argv),
+  async init(argv) {
+    await using empty = await commandFolder();
+    expect((await empty.start('init', ...argv)).exitCode).toBe(0);
+  },
+};
+
+const examples = [...firstExamples, ...Object.values(helpPages).flatMap((page) => page.examples)];
+
+it.each([...new Set(examples.map(([, command]) => command))])('example: %s', async (line) => {
+  const [, name = '', ...argv] = line.replace('./', `${project.path}/`).split(' ');
+  const command = commands.find((each) => each.name === name) as Command;
+  expect(() => parseArgs(command, argv)).not.toThrow();
+  await planners[name]?.(argv);
+});

@@ -1,0 +1,83 @@
+// The adapter that `faultline init` writes. For a register in JavaScript, it is the first example of the manual.
+
+import { type ClientLanguage, type ClientProgram, clientPrograms } from './clients.ts';
+import { type FirstObjectName, firstObjects } from './objects.ts';
+
+const start = `  // The command that runs one node. Replace it with your own server.
+  // Addresses are host:port, and \`data\` is a directory that survives a kill.
+  start: ({ number, listen, nodes, data }) => [
+    process.execPath,
+    \`\${import.meta.dirname}/example-node.mjs\`,
+    listen.client,
+    data,
+    ...(number === 1 ? [] : [nodes[0].client]),
+  ],
+`;
+
+const registerFunctions = `  // read returns the value, or null if the key is absent.
+  read: ({ url }, key, signal) => request(url, { f: 'read', key }, signal),
+  // write returns once the store has acknowledged it.
+  write: ({ url }, key, value, signal) =>
+    request(url, { f: 'write', key, value }, signal),
+  // cas is optional, and returns whether it swapped.
+  cas: ({ url }, key, from, to, signal) =>
+    request(url, { f: 'cas', key, value: [from, to] }, signal),
+`;
+
+const definite = `  // After an error, an operation may still have taken effect, so its outcome is
+  // unknown (info). List only the errors that guarantee it did not (fail). The
+  // example node returns 503 only for a request that it has not forwarded.
+  definite: [503],
+`;
+
+export function adapterFile(
+  language: ClientLanguage,
+  object: FirstObjectName,
+): { readonly path: string; readonly text: string } {
+  const client: ClientProgram | undefined = clientPrograms[language];
+  const isTyped = language === 'typescript';
+  const calls = Object.keys(firstObjects[object].calls);
+  const members =
+    client === undefined
+      ? [object === 'register' ? registerFunctions : objectFunctions(object, calls), definite]
+      : [clientCommand(client, object, calls)];
+  // The extension .mts is an ES module in any project.
+  const path = isTyped ? 'store.mts' : 'store.mjs';
+  const text = `// ${path}
+${isTyped ? "import type { Store } from 'faultline';\n\n" : ''}${client?.build ?? ''}export default {
+  name: 'my-store',
+
+${[isTyped ? start.replace('nodes[0]', 'nodes[0]!') : start, ...members].join('\n')}}${isTyped ? ' satisfies Store' : ''};
+${client === undefined ? requestFunction(isTyped) : ''}`;
+  return { path, text };
+}
+
+function objectFunctions(object: string, calls: readonly string[]): string {
+  return `  // One function per operation. \`op\` is { f, key, value }.
+  objects: {
+    ${object}: {
+${calls.map((f) => `      ${f}: ({ url }, op, signal) => request(url, op, signal),\n`).join('')}    },
+  },
+`;
+}
+
+function clientCommand({ command, path }: ClientProgram, object: string, calls: readonly string[]): string {
+  return `  // The command that runs one client, and the operations that it supports.
+  // ${path} decides which errors are definite.
+  client: ({ url }) => ${command},
+  objects: { ${object}: [${calls.map((f) => `'${f}'`).join(', ')}] },
+`;
+}
+
+function requestFunction(isTyped: boolean): string {
+  const signature = isTyped ? '<T>(url: string, op: object, signal: AbortSignal)' : '(url, op, signal)';
+  return `
+// Replace this with your client library, and turn off its retries.
+async function request${signature} {
+  const body = JSON.stringify(op);
+  const reply = await fetch(url, { method: 'POST', body, signal });
+  if (reply.ok) return ${isTyped ? '(await reply.json()) as T' : 'JSON.parse(await reply.text())'};
+  throw Object.assign(new Error(await reply.text()), { status: reply.status });
+}
+`;
+}

@@ -1,0 +1,115 @@
+// The CI workflows that `faultline init --ci` writes.
+
+export const ciServers = ['github', 'gitlab'] as const;
+export type CiServer = (typeof ciServers)[number];
+
+/** What a project needs besides Node.js. */
+export type Toolchain = 'python' | 'go';
+
+export interface Project {
+  readonly toolchains: readonly Toolchain[];
+  /** Whether `npm ci` installs Faultline. */
+  readonly locksFaultline: boolean;
+}
+
+/** A CI variable with the git or tarball URL of Faultline, for projects that do not list it in a package.json. */
+export const packageVariable = 'FAULTLINE_PACKAGE';
+
+const githubSetup: Readonly<Record<Toolchain, string>> = {
+  python: `      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.x'
+`,
+  go: `      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+`,
+};
+
+const debianPackages: Readonly<Record<Toolchain, string>> = { python: 'python3', go: 'golang-go' };
+
+/** Works with and without a package.json, so that the workflow survives adding one. */
+const installScript = [
+  'if [ -f package-lock.json ]; then npm ci; elif [ -f package.json ]; then npm install; fi',
+  'if [ ! -x node_modules/.bin/faultline ]; then',
+  `  npm install --no-save --prefix . "\${${packageVariable}:?set this CI variable to the git or tarball URL of Faultline}"`,
+  'fi',
+];
+
+const indented = (lines: readonly string[], spaces: number): string =>
+  lines.map((line) => `${' '.repeat(spaces)}${line}\n`).join('');
+
+export function workflowFile(
+  server: CiServer,
+  project: Project,
+): { readonly path: string; readonly text: string } {
+  return server === 'github'
+    ? { path: '.github/workflows/faultline.yml', text: githubWorkflow(project) }
+    : { path: '.gitlab-ci.yml', text: gitlabPipeline(project) };
+}
+
+function githubWorkflow({ toolchains, locksFaultline }: Project): string {
+  const install = locksFaultline
+    ? '      - run: npm ci\n'
+    : `      - name: Install Faultline
+        env:
+          ${packageVariable}: \${{ vars.${packageVariable} }}
+        run: |
+${indented(installScript, 10)}`;
+  return `name: faultline
+on:
+  push:
+  pull_request:
+  schedule:
+    - cron: '17 3 * * *'
+jobs:
+  gate:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+${toolchains.map((name) => githubSetup[name]).join('')}${install}      # exec forwards the signal of a canceled job, so that faults are healed.
+      - if: github.event_name != 'schedule'
+        run: exec npx --no faultline gate --budget 20m
+      # The nightly job explores fresh seeds, and prints them.
+      - if: github.event_name == 'schedule'
+        run: exec npx --no faultline gate --budget 20m --seeds random:100
+      - if: always()
+        uses: actions/upload-artifact@v7
+        with:
+          name: faultline
+          path: |
+            faultline-runs/gate
+            !faultline-runs/gate/**/latest
+`;
+}
+
+function gitlabPipeline({ toolchains, locksFaultline }: Project): string {
+  const packages = toolchains.map((name) => debianPackages[name]).join(' ');
+  const setup = packages === '' ? '' : `    - apt-get update && apt-get install -y ${packages}\n`;
+  const install = locksFaultline ? '    - npm ci\n' : `    - |\n${indented(installScript, 6)}`;
+  return `faultline:
+  image: node:24
+  timeout: 30m
+  before_script:
+${setup}${install}  script:
+    - npx --no faultline gate --budget 20m
+  artifacts:
+    when: always
+    paths:
+      - faultline-runs/gate
+    reports:
+      junit: faultline-runs/gate/20*/junit.xml
+
+# Explores fresh seeds, and prints them. Create its schedule under Build > Pipeline schedules.
+faultline-nightly:
+  extends: faultline
+  rules:
+    - if: $CI_PIPELINE_SOURCE == "schedule"
+  script:
+    - npx --no faultline gate --budget 20m --seeds random:100
+`;
+}

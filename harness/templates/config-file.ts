@@ -1,0 +1,28 @@
+// The config file that `faultline init` writes.
+
+/** `system`: the path of an adapter. The file imports nothing, so that it also works in projects without npm packages. */
+export function configFile(system: string | undefined, workload = 'register'): string {
+  const tested =
+    system === undefined
+      ? `    // The built-in register. To test your own system, set system: './store.mjs', environment: 'local'
+    register: {
+      workload: 'register',
+      environment: ['sim', 'local'],`
+      : `    store: {
+      workload: '${workload}',
+      system: ${JSON.stringify(system)},
+      environment: 'local',`;
+  return `/** @type {import('faultline').GateConfig} */
+export default {
+  tests: {
+${tested}
+      nodes: 3,
+      nemesis: ['partition', 'kill', 'pause'],
+      seeds: '1..2',
+      timeLimitMs: 20_000,
+    },
+  },
+  requiredFaults: ['partition', 'kill', 'pause'],
+};
+`;
+}

@@ -1,0 +1,24 @@
+// What a CI workflow must install for the project in the current directory.
+
+import { existsSync } from 'node:fs';
+import { readOrUndefined } from '../core/process/os-process.ts';
+import type { Project, Toolchain } from './ci-files.ts';
+
+const markers: Readonly<Record<Toolchain, readonly string[]>> = {
+  python: ['client.py', 'pyproject.toml', 'requirements.txt'],
+  go: ['client.go', 'go.mod'],
+};
+
+/** `planned`: the toolchains of files that are about to be written. */
+export function inspectProject(
+  planned: readonly Toolchain[] = [],
+): Project & { readonly listsFaultline: boolean } {
+  const listsFaultline = /"faultline"\s*:/.test(readOrUndefined('package.json') ?? '');
+  return {
+    toolchains: (Object.keys(markers) as Toolchain[]).filter(
+      (name) => planned.includes(name) || markers[name].some((file) => existsSync(file)),
+    ),
+    listsFaultline,
+    locksFaultline: listsFaultline && existsSync('package-lock.json'),
+  };
+}
