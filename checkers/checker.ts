@@ -41,7 +41,7 @@ export type UnknownReason =
   | { readonly of: 'recovery' }
   /** A fault that never took effect in `tries` attempts. */
   | { readonly of: 'fault'; readonly name: string; readonly tries: number }
-  /** A fault that was in force only on links that the system does not use. */
+  /** A fault that was active only on links that the system does not use. */
   | { readonly of: 'links'; readonly name: string }
   /** A function of which no operation succeeded at that time, or ever. */
   | { readonly of: 'function'; readonly f: string; readonly when: 'before' | 'during' | 'after' | 'ever' };
@@ -56,7 +56,7 @@ export interface CheckResult {
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];
-  /** After a violation of linearizability: what the history still keeps. */
+  /** After a linearizability violation: the weaker guarantees that still hold. */
   readonly consistency?: ConsistencyReport;
 }
 

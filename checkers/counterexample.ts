@@ -84,7 +84,7 @@ export interface CycleEvidence {
   readonly steps: readonly CycleStep[];
   /** Short names of the operations by id, which the clauses use, such as `T1`. */
   readonly names?: { readonly [id: number]: string };
-  /** A clause that fits after "but": what makes the steps impossible if they are no cycle. */
+  /** A clause that fits after "but": what makes the steps impossible if they do not form a cycle. */
   readonly contradiction?: string;
 }
 

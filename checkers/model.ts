@@ -83,9 +83,9 @@ export interface Model<State> {
   /** Unused: histories in which `readsFailure` holds for no call are checked as fast with this model. */
   withoutFailures?(): Model<State>;
   /**
-   * Why the model cannot check this call (unknown function, value of the wrong shape), as a clause that fits after
-   * "because"; undefined if it can. A history with such a call gets the verdict unknown. With the value that the call
-   * returned, also why the model does not know its form: a recorded history is then refused instead of called invalid.
+   * Why the model cannot check this call (unknown function, value of the wrong shape), as a clause that fits after "because";
+   * undefined if it can. A history with such a call gets the verdict unknown. With the value that the call returned, also why the
+   * model does not know its form: a recorded history is then rejected instead of being reported as invalid.
    */
   refuses?(call: Call, answer?: Json): string | undefined;
 }

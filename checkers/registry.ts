@@ -30,30 +30,30 @@ export interface LinearizableChecker {
   readonly model: string;
 }
 
-/** Checks a promise that can be read off the operations, such as "no element of the set is lost". */
+/** Checks a guarantee that can be read off the operations, such as "no element of the set is lost". */
 export interface ObjectChecker {
   readonly checker: ObjectCheckerName;
-  /** Kinds of findings that the system may show, such as `stale`: they are counted, but are no violation. */
+  /** Kinds of findings that the system is allowed to show, such as `stale`. They are counted, but are not violations. */
   readonly allow?: readonly string[];
   /** The history must also be linearizable with this model. */
   readonly model?: string;
 }
 
-/** Checks that transactions on lists or registers keep an isolation level. */
+/** Checks that transactions on lists or registers satisfy an isolation level. */
 export interface TransactionChecker {
   readonly checker: 'transactions';
   /** By default the strongest one. */
   readonly level?: Level;
 }
 
-/** Checks that the objects of this model keep a guarantee weaker than linearizability. `eventual`: all nodes agree in the end. */
+/** Checks that this model's objects satisfy a guarantee weaker than linearizability. `eventual` means that all nodes converge. */
 export interface ConsistencyChecker {
   readonly checker: 'consistency';
   readonly model: string;
   readonly level: RequiredGuarantee;
 }
 
-/** A checker from a JavaScript file. Its default export is an object with a function `check` like that of a {@link Checker}. */
+/** A checker loaded from a JavaScript file, whose default export has a `check` function like a {@link Checker}'s. */
 export interface CustomChecker {
   readonly checker: 'custom';
   readonly file: string;
@@ -90,7 +90,7 @@ export function findingKinds(name: ObjectCheckerName): readonly string[] {
   return analyses[name].kinds;
 }
 
-/** Why what checks a history does not know a call or its result; undefined for transactions. */
+/** Why the checker does not support a call or its result; undefined for transactions. */
 export function refusalsOf(spec: BuiltInChecker): Refuses | undefined {
   if (Object.hasOwn(analyses, spec.checker)) return analyses[spec.checker as ObjectCheckerName].refuses;
   const model = 'model' in spec ? modelNamed(spec.model ?? '')?.make() : undefined;

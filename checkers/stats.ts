@@ -11,7 +11,7 @@ interface Tally {
   ok: number;
   fail: number;
   info: number;
-  /** Latencies of successful operations in milliseconds. Those of other operations mostly reflect timeouts. */
+  /** Latencies of successful operations in milliseconds. Other operations' latencies mostly reflect timeouts. */
   latenciesMs: Float64Array;
 }
 

@@ -34,7 +34,7 @@ export async function sweep({ kept, images, dryRun = false }: SweepOptions): Pro
   const left: { what: string; why: string }[] = [];
   const engine = await Engine.open(openTimeoutMs).catch((error: unknown) => {
     if (!(error instanceof EnvironmentError)) throw error;
-    if (kept || images) left.push({ what: 'what is on the Docker engine', why: error.message });
+    if (kept || images) left.push({ what: 'resources on the Docker engine', why: error.message });
     return undefined;
   });
   if (engine === undefined) return { removed, left };
@@ -42,7 +42,7 @@ export async function sweep({ kept, images, dryRun = false }: SweepOptions): Pro
   for (const { run, isKept } of await orphans(engine)) {
     if (isKept && !kept) continue;
     if (dryRun) {
-      removed.push(`what the run ${run} has on the engine (Docker)`);
+      removed.push(`the resources of run ${run} (Docker)`);
       continue;
     }
     try {

@@ -76,11 +76,11 @@ export class DockerEnvironment implements Environment {
     for (const node of this.nodes) node.keep();
     this.#isKept = true;
     return [
-      'The cluster keeps running:',
+      'The cluster is still running:',
       ...this.nodes.map(
         (node) => `  ${node.name}: docker exec -it ${prefix}-${node.name} sh   (${node.places()})`,
       ),
-      `End it with: faultline clean --kept   (or by hand, label faultline.run=${run})`,
+      `To remove it: faultline clean --kept   (or manually, by the label faultline.run=${run})`,
     ];
   }
 

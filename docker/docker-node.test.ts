@@ -126,7 +126,7 @@ await describeDocker('a node in a container', (engine) => {
 
   it('names a program that it cannot run', async () => {
     await expect(fresh('/data/hidden/program')).rejects.toThrow(
-      "cannot start /data/hidden/program: the node's machine has no such program, or its user may not execute it",
+      "cannot start /data/hidden/program: it is not installed in the node's container, or its user may not execute it",
     );
   });
 
@@ -187,7 +187,7 @@ await describeDocker('a node in a container', (engine) => {
     expect(await node.state()).toBe('dead');
   });
 
-  it('has a limit of the processor that can be removed', async () => {
+  it('has a CPU limit that can be removed', async () => {
     expect(await node.cpu.limit(0.1)).toEqual({ share: 0.1 });
     expect(await node.cpu.limit(undefined)).toEqual({ share: null });
   });
@@ -202,7 +202,7 @@ await describeDocker('a node in a container', (engine) => {
   });
 
   it('can switch its disk to read-only and back', async () => {
-    await expect(node.disk?.setReadOnly(true)).rejects.toThrow(/n1.*program lives/);
+    await expect(node.disk?.setReadOnly(true)).rejects.toThrow(/n1.*process is running/);
     await node.signal('SIGKILL');
     expect(await node.disk?.setReadOnly(true)).toMatchObject({ writable: false });
     await node.start({ argv: ['sh', '-c', 'echo x > /data/node/more; sleep 60'] });
@@ -239,7 +239,7 @@ await describeDocker('a node in a container', (engine) => {
   it('reports a container that ends unexpectedly', async () => {
     await engine.attempt('kill the container', (docker) => docker.getContainer(name).kill());
     await vi.waitFor(() => expect(exits).toHaveLength(1), soon);
-    expect(exits[0]?.lastWords).toMatch(/its container ended/);
+    expect(exits[0]?.lastWords).toMatch(/its container exited/);
     expect(await node.state()).toBe('dead');
   });
 });

@@ -118,18 +118,17 @@ export class DockerNode implements Node {
 
   async wipe(): Promise<void> {
     if ((await this.state()) !== 'dead') {
-      throw this.#error('its data cannot be wiped while its program lives');
+      throw this.#error('cannot wipe its data while its process is running');
     }
     const script = `find ${dataMount} -mindepth 1 -delete && mkdir ${dataDirectory}`;
     const { stdout, status } = await this.#onShell().run(script);
-    if (status !== 0) throw this.#error(`its data could not be wiped: ${stdout.trim()}`);
+    if (status !== 0) throw this.#error(`cannot wipe its data: ${stdout.trim()}`);
   }
 
   async start(command: Command): Promise<void> {
     const { argv } = command;
     if (this.#shell === undefined) await this.#switchOn();
-    if ((await this.state()) !== 'dead')
-      throw this.#error('its program is alive, and another was to be started');
+    if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
     const [file = ''] = argv;
     const shell = this.#onShell();
     // What the former program has left behind.
@@ -138,7 +137,7 @@ export class DockerNode implements Node {
     const { status } = await shell.run(`command -v -- ${quoted(file)}`);
     if (status !== 0)
       throw this.#error(
-        `cannot start ${file}: the node's machine has no such program, or its user may not execute it`,
+        `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
       );
     const withClock = (await this.#clock?.wrap(command)) ?? command;
     this.#outOfMemoryKills = await outOfMemoryKills(shell);
@@ -154,7 +153,7 @@ export class DockerNode implements Node {
 
   async signal(signal: Signal): Promise<void> {
     const program = this.#program;
-    if (program === undefined) throw this.#error(`${signal} cannot be sent: its program is dead`);
+    if (program === undefined) throw this.#error(`cannot send ${signal}: its process is not running`);
     if (this.#isFrozen) await this.#thaw();
     const expected = stateAfter[signal];
     const isEnd = expected === 'dead';
@@ -162,10 +161,10 @@ export class DockerNode implements Node {
     const timeoutMs = this.#parts.limits[signal];
     const { stdout, status } = await this.#onShell().run(signalScript(signal, timeoutMs), timeoutMs + 10_000);
     const state = parseState(stdout);
-    if (status !== 0) throw this.#error(`${signal} could not be sent: ${stdout.trim()}`);
+    if (status !== 0) throw this.#error(`cannot send ${signal}: ${stdout.trim()}`);
     if (state !== expected) {
       program.endIsExpected = false;
-      throw this.#error(`${signal} was sent, but after ${timeoutMs / 1000} s its program is ${state}`);
+      throw this.#error(`${signal} was sent, but ${timeoutMs / 1000} s later its process is ${state}`);
     }
     if (isEnd) await program.ended;
   }
@@ -227,7 +226,7 @@ export class DockerNode implements Node {
     isLimited: () => this.#parts.diskIsLimited,
     setReadOnly: async (readOnly) => {
       if ((await this.state()) !== 'dead')
-        throw this.#error('its disk cannot change while its program lives');
+        throw this.#error('cannot change its disk while its process is running');
       await this.#parts.machine.setReadOnly(readOnly);
       this.#isOff();
       await this.#switchOn();
@@ -267,7 +266,7 @@ export class DockerNode implements Node {
     this.#shell = shell;
     void this.#awaitEnd(attached, shell);
     const made = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
-    if (made.status !== 0) throw this.#error(`its data folder cannot be made: ${made.stdout.trim()}`);
+    if (made.status !== 0) throw this.#error(`cannot create its data directory: ${made.stdout.trim()}`);
     if (this.#parts.clock === undefined) return;
     const currentShell: Shell = { run: async (script, timeoutMs) => this.#onShell().run(script, timeoutMs) };
     this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock);
@@ -308,7 +307,7 @@ export class DockerNode implements Node {
       node: this.name,
       code: null,
       signal: null,
-      lastWords: `${crashExcerpt(this.#lastWords)}\nits container ended: ${JSON.stringify(how)}`.trim(),
+      lastWords: `${crashExcerpt(this.#lastWords)}\nits container exited: ${JSON.stringify(how)}`.trim(),
     });
   }
 
@@ -332,18 +331,20 @@ export class DockerNode implements Node {
     const shell = this.#shell;
     if (signal !== 'SIGKILL' || shell === undefined) return '';
     const kills = await outOfMemoryKills(shell).catch(() => 0);
-    return kills > this.#outOfMemoryKills ? '\nthe kernel killed it: its machine was out of memory' : '';
+    return kills > this.#outOfMemoryKills
+      ? '\nthe kernel killed it because its container ran out of memory'
+      : '';
   }
 
   #onShell(): MachineShell {
-    if (this.#shell === undefined) throw this.#error('its machine is off');
+    if (this.#shell === undefined) throw this.#error('its machine is powered off');
     return this.#shell;
   }
 
   #port(port: PortName) {
     const found = this.#parts.ports.get(port);
     if (found !== undefined) return found;
-    throw this.#error(`there is no port "${port}" but ${[...this.#parts.ports.keys()].join(', ')}`);
+    throw this.#error(`unknown port "${port}"; the ports are ${[...this.#parts.ports.keys()].join(', ')}`);
   }
 
   #error(reason: string): EnvironmentError {

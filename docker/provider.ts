@@ -207,7 +207,7 @@ interface Parts {
   readonly helperImage: string;
 }
 
-/** On all engines: the image of the helpers, and that of the nodes. */
+/** The helper image and the node image, on all engines. */
 async function prepareImages(
   { software: wanted, note = () => {}, signal }: Wanted,
   { baseImage: base }: DockerOptions,
@@ -248,7 +248,7 @@ async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
   const failed = started.find((disk) => disk.status === 'rejected');
   if (failed !== undefined)
     note(
-      `A power failure switches containers off, but loses no unsynced writes: the engine grants no loop devices (${errorText(failed.reason)})`,
+      `The power fault stops containers but does not drop unsynced writes, because the engine provides no loop devices (${errorText(failed.reason)})`,
     );
   const disks =
     failed === undefined ? started.flatMap((disk) => (disk.status === 'fulfilled' ? disk.value : [])) : [];
@@ -371,21 +371,21 @@ function softwareOf(wanted: string | NodeSoftware | undefined): Software {
   const found = Object.hasOwn(named, wanted) ? named[wanted] : undefined;
   if (found !== undefined) return found;
   throw new EnvironmentError(
-    `there is no software called "${wanted}"; name Debian packages: { packages: [...] }`,
+    `unknown software "${wanted}"; list Debian packages instead: { packages: [...] }`,
   );
 }
 
 function unknownNode(name: string, nodes: readonly string[]): never {
-  throw new EnvironmentError(`no node is called "${name}": there are ${nodes.join(', ')}`);
+  throw new EnvironmentError(`unknown node "${name}"; the nodes are ${nodes.join(', ')}`);
 }
 
 function validateNodes(nodes: readonly string[]): void {
   for (const [index, name] of nodes.entries()) {
     if (!/^[A-Za-z0-9][\w.-]{0,40}$/.test(name)) {
       throw new EnvironmentError(
-        `"${name}" cannot name a container: up to 41 letters, digits, ".", "_" and "-" can`,
+        `invalid container name "${name}"; use up to 41 letters, digits, ".", "_" and "-"`,
       );
     }
-    if (nodes.indexOf(name) !== index) throw new EnvironmentError(`two nodes are called "${name}"`);
+    if (nodes.indexOf(name) !== index) throw new EnvironmentError(`duplicate node name "${name}"`);
   }
 }

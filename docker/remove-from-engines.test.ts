@@ -17,7 +17,7 @@ test('a network that a lost engine still uses keeps no volume from being removed
   });
   const place = { engine: await open(manager.host), entry: 'manager' };
   const removed = removeFromEngines([place], 'ab12', 0, () => Promise.resolve());
-  await expect(removed).rejects.toThrow('until its lost engine is back; "faultline clean" removes');
+  await expect(removed).rejects.toThrow('until the lost engine returns; run "faultline clean" to remove');
   expect(manager.requests).toContain('DELETE /volumes/data');
 });
 

@@ -31,7 +31,7 @@ export async function removeFromEngines(
     return others.length === 0 ? reason : `${nameOf(engine)} (one of --engines): ${reason}`;
   });
   if (reasons.length > 0)
-    throw new EnvironmentError(`${reasons.join('; ')}; "faultline clean" removes what is left`);
+    throw new EnvironmentError(`${reasons.join('; ')}; run "faultline clean" to remove what is left`);
 }
 
 async function retryFor(limitMs: number, act: () => Promise<unknown>): Promise<void> {

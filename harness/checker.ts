@@ -46,7 +46,7 @@ export { set, setType } from '../checkers/objects/set/set-model.ts';
 export { stack, stackType } from '../checkers/objects/stack/stack-model.ts';
 export { assertLinearizable } from './campaigns/gate/assert-linearizable.ts';
 
-/** Reads a history in any format that `faultline check` takes. Throws a HistoryFileError that names the file and the line. */
+/** Reads a history in any format that `faultline check` accepts. Throws a HistoryFileError that names the file and the line. */
 export async function readHistoryFile(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
   const formats = await import('../checkers/formats/read-history-file.ts');
   return formats.readHistoryFile(path, options);

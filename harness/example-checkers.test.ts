@@ -1,4 +1,4 @@
-// The example checkers of the manual accept correct concurrent histories, and reject those of a store that forgets.
+// The manual's example checkers accept correct concurrent histories, and reject histories from a store that loses data.
 
 import { describe, expect, it } from 'vitest';
 import { budget, type Checker } from '../checkers/checker.ts';

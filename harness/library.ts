@@ -43,8 +43,8 @@ export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generato
 export type { Workload } from './run/workload.ts';
 
 /**
- * The configuration as it is: of `run`, or of `faultline gate`, which has `tests`. Throws UsageError for a setting that does not exist
- * or has another type.
+ * Validates a configuration for `run`, or for `faultline gate` if it has `tests`, and returns it unchanged. Throws UsageError if
+ * a setting is unknown or has the wrong type.
  */
 export function defineConfig(config: TestConfig): TestConfig;
 export function defineConfig(config: GateConfig): GateConfig;
@@ -55,9 +55,9 @@ export function defineConfig(config: TestConfig | GateConfig): TestConfig | Gate
 }
 
 /**
- * Runs a test and writes its run directory. Throws UsageError for a configuration that cannot be run; everything else,
- * including a cluster that did not start, is in the verdict. Until it resolves, uncaught errors do not end the process; those of
- * client code become notes of the run.
+ * Runs a test and writes its run directory. Throws UsageError if the configuration cannot be run; every other failure, including
+ * a cluster that did not start, is reported in the verdict. Until it resolves, uncaught errors do not exit the process; errors
+ * from client code are recorded as notes on the run.
  */
 export async function run(
   config: TestConfig,

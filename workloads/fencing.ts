@@ -25,7 +25,7 @@ interface Hold {
   readonly process: Process;
   readonly token: Json;
   readonly writes: number;
-  /** When its client goes on. */
+  /** When its client continues. */
   readonly time: number;
 }
 

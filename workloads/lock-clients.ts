@@ -21,7 +21,7 @@ export function onLocks(
   calls: number,
   client: (pause: HolderPause) => OpGenerator,
 ): OpGenerator {
-  // One client from each node, but never a single one: a lock that nobody contends for cannot fail.
+  // One client from each node, but never a single one: a lock without contention cannot fail.
   const clients = nodes > 1 && concurrency % nodes === 0 ? nodes : concurrency;
   return concurrentKeys({
     keys: (n) => `lock-${n + 1}`,

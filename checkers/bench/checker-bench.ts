@@ -112,7 +112,7 @@ async function bench(program: string, args: readonly string[]): Promise<void> {
     else words.push(args[i] as string);
   }
   print(
-    `node ${process.version}; medians of ${RUNS} or more runs: steps in CPU time of one thread, the whole check in that of all threads`,
+    `node ${process.version}; medians of ${RUNS} or more runs: steps in CPU time of one thread, the whole check in CPU time of all threads`,
   );
   const ratios = new Ratios();
   const isAsked = (length: number): boolean => length >= from && length <= withDeadline;

@@ -16,8 +16,8 @@ import { simulatedHistory } from './simulated-history.ts';
 const RUNS = 5;
 const commandLine = fileURLToPath(new URL('../../harness/cli/main.js', import.meta.url));
 /**
- * Makes a process report its use at its end. The memory that `resourceUsage()` reports can be that of the process which started it, so that
- * of Linux is preferred.
+ * Makes a process report its resource usage on exit. `resourceUsage()` can report the parent's memory, so Linux's figure is
+ * preferred.
  */
 const reportUse = `data:text/javascript,${encodeURIComponent(`
   import { readFileSync } from 'node:fs';

@@ -19,7 +19,7 @@ import { median, processorMs } from './process-usage.ts';
 export const RUNS = 5;
 /** They are repeated for at least this long before anything is measured, because the reference is compiled ahead of time. */
 const WARM_UP_MS = 500;
-/** Short ones are repeated for this long, because the history differs from that of the warm-up and some code is compiled again. */
+/** Short ones are repeated for this long, because the history differs from the warm-up's and some code is compiled again. */
 const MEASURED_MS = 200;
 /** Limits for one history. */
 const TIME_MS = 60_000;

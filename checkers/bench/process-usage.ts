@@ -1,8 +1,8 @@
-// Processor time and memory of this process, as reported by the system.
+// CPU time and memory of this process, as reported by the system.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 
-/** Processor time of all threads so far, in ms. Other processes do not affect it. */
+/** CPU time of all threads so far, in ms. Other processes do not affect it. */
 export function processorMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -40,7 +40,7 @@ export function runReference(
   }
 }
 
-/** Describes the result, with the ratio of its time to that of Faultline. */
+/** Describes the result, with the ratio of its time to Faultline's. */
 export function comparison({ verdict, ms, megabytes }: ReferenceMeasures, ourMs: number): string {
   const size = megabytes === undefined ? '' : `, ${megabytes.toFixed(0)} MB`;
   if (ms === undefined) return `reference: ${verdict}${size}`;
@@ -48,7 +48,7 @@ export function comparison({ verdict, ms, megabytes }: ReferenceMeasures, ourMs:
   return `reference: ${verdict} in ${ms.toFixed(1)} ms${size}${ratio}`;
 }
 
-/** Ratios of the reference's time to that of Faultline, over all rows or files that both checked. */
+/** Ratios of the reference's time to Faultline's, over all rows or files that both checked. */
 export class Ratios {
   readonly #byName = new Map<string, number[]>();
 

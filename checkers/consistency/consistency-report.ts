@@ -17,7 +17,7 @@ import { staleReads } from './stale-reads.ts';
 import { summarySentences } from './summary-sentences.ts';
 
 export interface ConsistencyReport {
-  /** Such as "Not linearizable: answers differ from those of a single copy of the data. Still holds: monotonic reads." */
+  /** Such as "Not linearizable: the results differ from those of a single copy of the data. Still holds: monotonic reads." */
   readonly summary: string;
   /** Absent if nothing could be checked. */
   readonly guarantees?: GuaranteeVerdicts;

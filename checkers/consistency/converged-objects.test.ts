@@ -16,7 +16,7 @@ const refused: ScriptedOp[] = [invoke(0, 'add', 9), { type: 'fail', process: 0, 
 
 it.each<[string, 'valid' | 'invalid' | 'unknown', RegExp, readonly ScriptedOp[]]>([
   [
-    'old reads before the end are no violation',
+    'old reads before the end are not a violation',
     'valid',
     /converged/,
     [...add(1), ...reads([], []), ...reads([1], [1])],

@@ -20,7 +20,7 @@ function textOf(seed: number, history: History, settings: RecordingSettings): st
   );
 }
 
-/** Registers start with a value that is written later in some histories, and with that of the fixture in others. */
+/** Registers start with a value that is written later in some histories, and with the fixture's value in others. */
 function withStart(operations: readonly SmallOperation[], seed: number): SmallOperation[] {
   const start = seed % 3 === 0 ? 0 : 1 + (seed % 4);
   return operations.map((each) => ({
@@ -68,7 +68,7 @@ it.each(['register', 'set', 'list'] as const)(
   },
 );
 
-/** Whether some order of the operations keeps that of each client, if every register starts with one of these values. */
+/** Whether some order of the operations respects each client's order, if every register starts with one of these values. */
 function hasOrder(
   rest: readonly SmallOperation[],
   state: Readonly<Record<string, number | undefined>>,

@@ -139,7 +139,7 @@ function sightKind(
 function clockWords({ byMs, rate, deltaMs }: { readonly [member: string]: Json | undefined }): string {
   if (typeof byMs === 'number') return `clock ${byMs < 0 ? 'back' : 'ahead'} by ${Math.abs(byMs) / 1000} s`;
   if (typeof rate === 'number') return `clock at ${rate} times normal speed`;
-  if (typeof deltaMs === 'number') return `clock strobing by ${deltaMs / 1000} s`;
+  if (typeof deltaMs === 'number') return `clock back and forth by ${deltaMs / 1000} s`;
   return 'clock changed';
 }
 

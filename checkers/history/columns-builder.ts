@@ -114,7 +114,7 @@ export class ColumnsBuilder {
     let partner = this.#pairing.add(index, type, process, f, key, this.#columns);
     if (typeof partner === 'string' && lives !== undefined) {
       if (partner === 'other call' && key === ABSENT) {
-        // A completion without a key has that of its invocation.
+        // A completion without a key inherits its invocation's key.
         key = this.#columns.key[this.#pairing.open(process) ?? 0] ?? ABSENT;
       } else if (!isRenumbered && type === INVOKE) {
         process = lives.numberOf({ type, process, f, key, value }, index, this.#columns, this.#pairing);

@@ -7,7 +7,7 @@ import type { HistoryFileError } from './history-file-error.ts';
 
 export interface LoadedHistory {
   readonly history: History;
-  /** Where the last op begins, if the end of the file cuts it off: the writer was killed while it wrote. */
+  /** Where the last op begins, if it is truncated because the writer was killed mid-write. */
   readonly truncated?: {
     readonly line: number;
     /** The rest of that op; empty for EDN. */
@@ -16,11 +16,11 @@ export interface LoadedHistory {
   readonly format: FormatName;
   /** Assumptions about what the file does not specify, one sentence each. */
   readonly notes: readonly string[];
-  /** The file does not name the client of each call: processes only keep apart calls that overlap. */
+  /** The file does not identify each call's client, so process numbers only distinguish overlapping calls. */
   readonly areClientsUnknown?: boolean;
   /** The line on which an event begins, by its index. */
   readonly lineOf?: (event: number) => number;
-  /** The value of every key before the first op, if the calls show that it is not the usual one. */
+  /** The value of every key before the first op, if the calls show that it is not the default. */
   readonly initial?: { readonly value: Json };
   /** Why this history cannot be checked. It can still be converted. */
   readonly ambiguity?: HistoryFileError;

@@ -47,7 +47,7 @@ export interface Op extends Call {
   readonly time: number;
   readonly type: OpType;
   readonly process: Process;
-  /** The node to which this process sends its calls; at a completion the one that answered. */
+  /** The node that this process sends its calls to; in a completion, the node that answered. */
   readonly node?: string;
   readonly error?: OpError;
   readonly found?: { readonly value?: Json };

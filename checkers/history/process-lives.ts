@@ -8,7 +8,7 @@ import { ABSENT } from './value-dictionary.ts';
 
 /** The maximum number of a client's open operations that are compared with a late completion. The latest ones are kept. */
 const MAX_OPEN = 16;
-/** Numbers of named clients go down from here, below that of the nemesis. */
+/** Named clients are numbered downward from here, below the nemesis's number. */
 const FIRST_NAMED = NEMESIS - 1;
 
 /** Numbers of {@link Columns}. */

@@ -14,7 +14,7 @@ import { fitsInThread, threadsFor } from './threads/thread-pool.ts';
 export interface CheckOptions {
   /** Use only this algorithm (see `algorithmNames`). Where it does not apply, the verdict is unknown. */
   readonly algorithm?: string | undefined;
-  /** Maximum number of worker threads; 0: check in the calling thread. Default: the number of available processors. */
+  /** Maximum number of worker threads; 0: check in the calling thread. Default: the number of available CPUs. */
   readonly threads?: number | undefined;
   /**
    * Meaning of a read that returned nothing: the key was absent (default), or the outcome is unknown, as in Knossos.

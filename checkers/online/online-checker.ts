@@ -20,7 +20,7 @@ export interface OnlineOptions {
   readonly configurations?: number;
   /** The number of ops kept for all keys together; 50,000 by default. Beyond it, the older half is dropped. */
   readonly kept?: number;
-  /** Without effect. Accepted for compatibility with earlier versions. */
+  /** Has no effect. Accepted for compatibility with earlier versions. */
   readonly keptOfKey?: number;
   /** Check at every completion, for tests. */
   readonly sweepAlways?: boolean;
@@ -49,8 +49,8 @@ const OPS_A_SECOND = 100_000;
 const SHRINK_MS = 1_000;
 
 /**
- * Takes the ops in the order of the history and ignores those of the nemesis. Each check of a key covers all of its kept
- * ops, and treats open operations as unknown.
+ * Takes ops in history order and ignores nemesis ops. Each check of a key covers all of its retained ops, and treats pending
+ * operations as unknown.
  */
 export class OnlineChecker<State> implements LiveChecker {
   readonly #model: Model<State>;

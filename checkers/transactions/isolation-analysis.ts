@@ -9,7 +9,7 @@ import type { TransactionTable } from './transaction-table.ts';
 export interface LevelCycle {
   readonly level: Level;
   readonly edges: readonly CycleEdge[];
-  /** If only all orders of some writers together prove the violation: a cycle for each order. `edges` are those of all of them. */
+  /** If only all orders of some writers together prove the violation: a cycle for each order. `edges` is the union of their edges. */
   readonly cases?: readonly AssumedCycle[];
 }
 

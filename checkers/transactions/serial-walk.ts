@@ -55,7 +55,7 @@ export abstract class SerialWalk {
   /** Runs the transaction if that is possible now. Otherwise it has to wait for a version. */
   protected abstract tryToRun(t: number): void;
 
-  /** Is called when a transaction completes that has not run. Returns the event from which the walk goes on. */
+  /** Called when a transaction that has not run completes. Returns the event from which the walk continues. */
   protected abstract handleLate(t: number): number;
 
   walk(): this {

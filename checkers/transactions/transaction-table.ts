@@ -66,7 +66,7 @@ export class TransactionTable {
   opCount = 0;
   /** The number of events in the history. */
   events = 0;
-  /** Whether the order of events is that of real time. Otherwise it is that of each session only. */
+  /** Whether events are in real-time order. Otherwise they are only in session order. */
   hasRealTime = true;
 
   status = new Uint8Array(1024);

@@ -61,7 +61,7 @@ export function checkTransactions(
   return table.hasRealTime ? analysis : withoutRealTime(analysis);
 }
 
-/** Takes the order of events for that of real time. */
+/** Treats the order of events as real-time order. */
 function checkEvents(table: TransactionTable, wanted: Level, budget: Budget): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;

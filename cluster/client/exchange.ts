@@ -46,7 +46,7 @@ export function requestOf(call: Call, reads?: Consistency): ApiRequest {
       if (!Number.isSafeInteger(call.value)) throw new TypeError('an add needs an integer');
       return { method: 'POST', path: `${path}/add`, body: canonicalJson(call.value as Json) };
     default:
-      throw new TypeError(`the register has no ${call.f}`);
+      throw new TypeError(`the register does not support ${call.f}`);
   }
 }
 
@@ -69,7 +69,7 @@ export function failure(call: Call, code: ErrorCode, detail?: string): Outcome {
   );
 }
 
-/** For errors that are not in the table, such as those of other stores. */
+/** For errors that are not in the table, such as errors from other stores. */
 export function failedOutcome(call: Call, code: string, message: string, definite: boolean): Outcome {
   return { type: definite || onlyReads(call) ? 'fail' : 'info', error: { code, message } };
 }

@@ -98,7 +98,7 @@ describe('openRegisterClient', () => {
       cleanUps.push(() => server.close());
       const { port } = addressOf(server);
       await expect(openRegisterClient(addressOf(server), patient)).rejects.toThrow(
-        `127.0.0.1:${port} accepts connections and does not answer`,
+        `127.0.0.1:${port} accepts connections but does not respond`,
       );
     }
   });

@@ -26,7 +26,7 @@ export async function openRegisterClient(
   if (answer.kind === 'broken') {
     await connection.close();
     const { host, port } = endpoint;
-    throw new Error(`${host}:${port} accepts connections and does not answer: ${answer.error.message}`, {
+    throw new Error(`${host}:${port} accepts connections but does not respond: ${answer.error.message}`, {
       cause: answer.error,
     });
   }

@@ -33,7 +33,7 @@ describe('a demo', () => {
     expect(mutant).toContain('and returned 1');
   });
 
-  it('of a loss of power: acknowledged writes survive if they were synced', async () => {
+  it('of a power loss: acknowledged writes survive if they were synced', async () => {
     const [proper, mutant] = await outcomes(lostSync);
     expect(proper).toContain('still there');
     expect(mutant).toContain('is lost');
@@ -59,10 +59,10 @@ describe('a demo', () => {
 
   it('of late messages: no leader with any timeout until delays are bounded, and never two', async () => {
     const [patient, morePatient, bounded, late] = await outcomes(flp);
-    expect(patient).toMatch(/0 leaders, \d\d+ vote requests .* No rule of Raft was broken/);
-    expect(morePatient).toMatch(/0 leaders, \d\d+ vote requests .* No rule of Raft was broken/);
-    expect(bounded).toMatch(/^n\d leads after \d{3} ms, and/);
-    expect(late).toMatch(/leads after \d{4} ms, \d+ ms after delays were bounded/);
+    expect(patient).toMatch(/0 leaders, \d\d+ vote requests .* No Raft rule was broken/);
+    expect(morePatient).toMatch(/0 leaders, \d\d+ vote requests .* No Raft rule was broken/);
+    expect(bounded).toMatch(/^n\d is the leader after \d{3} ms, and/);
+    expect(late).toMatch(/is the leader after \d{4} ms, \d+ ms after delays were bounded/);
   });
 
   it('has the same result each time', async () => {

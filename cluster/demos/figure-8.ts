@@ -76,13 +76,13 @@ export const figure8: Demo = {
         return {
           outcome: isLost
             ? 'The committed write x = 1 was overwritten.'
-            : `${s1} committed x = 1 together with the first entry of its term. ${s5} lacks that entry, and is not elected.`,
+            : `${s1} committed x = 1 together with the first entry of its term. ${s5} lacks that entry, so it is not elected.`,
           isAsExpected: committed.length > 0 && isLost === isMutant && isElected === isLost,
         };
       },
     ),
   after: [
-    'The figure needs three crashes at the right moments. Our leaders begin each term with a no-op entry, which commits all' +
+    'The figure needs three precisely timed crashes. The built-in Raft starts each term with a no-op entry, which commits all' +
       ' earlier entries within one round trip, so this rarely happens.',
   ],
 };

@@ -20,12 +20,12 @@ export const flp: Demo = {
   name: 'flp',
   title: 'a correct cluster that never elects a leader because messages are late',
   before: [
-    'Fischer, Lynch and Paterson proved in 1985: if message delays have no bound and one process may crash, every' +
+    'Fischer, Lynch and Paterson proved in 1985: if message delays are unbounded and one process may crash, every' +
       ' deterministic consensus protocol that never decides wrongly has a run in which it never decides. No process needs to' +
       ' crash in that run, and every message arrives. A slow process just cannot be distinguished from a crashed one.',
     'The proof uses an adversary that chooses which message arrives next. Here is such an adversary for Raft: it delays every' +
-      ' vote request until its candidate has started another election in a later term. It loses and changes nothing, and all' +
-      ' other messages pass at once.',
+      ' vote request until its candidate has started another election in a later term. It drops and alters nothing, and all' +
+      ' other messages are delivered immediately.',
   ],
   async scenes() {
     return [
@@ -39,7 +39,7 @@ export const flp: Demo = {
       ),
       await bounded(`the same adversary, with delays of at most ${boundMs} ms`, 0),
       await bounded(
-        `delays without a bound for ${stabilizesMs / 1_000} s, and of at most ${boundMs} ms after that`,
+        `unbounded delays for ${stabilizesMs / 1_000} s, then at most ${boundMs} ms`,
         stabilizesMs,
       ),
     ];
@@ -49,9 +49,9 @@ export const flp: Demo = {
       ' prevent repeated split votes, but the adversary sees them.',
     'Safety never depends on time: no term had two leaders, and no two nodes had different states. Only liveness does. Raft' +
       ' needs message delays far below the election timeout (§5.6), as in the third scene. It is enough that the bound holds' +
-      ' from some unknown moment on, as in the fourth (Dwork, Lynch and Stockmeyer, 1988).',
+      ' from some unknown point on, as in the fourth (Dwork, Lynch and Stockmeyer, 1988).',
     'So a test must separate the two: a history without a valid order is wrong whatever the network did, but a cluster without a' +
-      ' leader is wrong only if the network has worked for a while. Faultline therefore repairs all faults before it' +
+      ' leader is wrong only if the network has worked for a while. Faultline therefore heals all faults before it' +
       ' expects a leader.',
   ],
 };
@@ -100,7 +100,7 @@ function bounded(title: string, fromMs: number): Promise<Scene> {
     const isDone = await stage.write(leader, 1);
     const after = fromMs === 0 ? '' : `, ${(atMs - fromMs).toFixed(0)} ms after delays were bounded`;
     return {
-      outcome: `${leader} leads after ${atMs.toFixed(0)} ms${after}, and acknowledges writes. ${watch.safety()}`,
+      outcome: `${leader} is the leader after ${atMs.toFixed(0)} ms${after}, and acknowledges writes. ${watch.safety()}`,
       isAsExpected: early === 0 && isDone && watch.isSafe(),
     };
   });
@@ -119,6 +119,6 @@ function watchLeaders(stage: Stage) {
   return {
     leaders: (): number => terms.size,
     isSafe: (): boolean => broken === undefined,
-    safety: (): string => (broken === undefined ? 'No rule of Raft was broken.' : `${broken.summary}.`),
+    safety: (): string => (broken === undefined ? 'No Raft rule was broken.' : `${broken.summary}.`),
   };
 }

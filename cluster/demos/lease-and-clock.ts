@@ -10,7 +10,7 @@ export const leaseAndClock: Demo = {
   before: [
     'Confirming each read costs a round trip. With a lease, the leader answers alone while no other leader can have been' +
       ' elected. Its reads then depend on time, so the lease needs a clock that cannot be set: the monotonic clock, with a' +
-      ' bound for the drift between two nodes. The wall clock can be set.',
+      ' bound on the drift between two nodes. The wall clock can be set.',
   ],
   scenes: () =>
     comparison(
@@ -25,16 +25,16 @@ export const leaseAndClock: Demo = {
         const isStale = (await stage.read(old)) === 1;
         return {
           outcome: isStale
-            ? 'Stale read: by its wall clock, the lease of the old leader is valid for another minute.'
-            : 'The wrong clock had no effect on reads.',
+            ? "Stale read: according to its wall clock, the old leader's lease is valid for another minute."
+            : 'The skewed clock had no effect on reads.',
           isAsExpected: isWritten && isStale === isMutant,
         };
       },
     ),
   after: [
-    'The clocks of the other nodes were correct. One wrong clock is enough, because only the holder of a lease checks whether' +
-      ' it is still valid.',
-    'The built-in register serves lease reads only on request (--lease-drift-bound). They use the monotonic clock, and end early by the' +
+    "The other nodes' clocks were correct. One skewed clock is enough, because only the lease holder checks whether" +
+      ' the lease is still valid.',
+    'The built-in register serves lease reads only on request (--lease-drift-bound). Its leases use the monotonic clock, and expire early by the' +
       ' allowed drift.',
   ],
 };

@@ -8,8 +8,8 @@ export const lostSync: Demo = {
   name: 'lost-fsync',
   title: 'an acknowledged write that is lost in a power failure',
   before: [
-    'Written data is durable only when fsync has returned. Until then it is in the page cache, which survives a crash of the' +
-      ' program, but no power loss. So a test that only kills processes does not find a missing fsync.',
+    'Written data is durable only once fsync has returned. Until then it is in the page cache, which survives a process' +
+      ' crash but not a power loss. So a test that only kills processes cannot find a missing fsync.',
   ],
   scenes: () =>
     comparison(
@@ -36,7 +36,7 @@ export const lostSync: Demo = {
   after: ['Figure 2 of the Raft paper: "updated on stable storage before responding to RPCs".'],
 };
 
-/** A loss of power discards all unsynced data. Seeded decisions would keep a random part of it. */
+/** A power loss discards all unsynced data. Seeded decisions would keep a random part of it. */
 function worstLosses(): Decisions {
   const usual = seededDecisions(Stream.of(1));
   return {

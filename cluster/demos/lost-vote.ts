@@ -9,7 +9,7 @@ export const lostVote: Demo = {
   before: [
     'A term has at most one leader because each node votes only once in it. A node that crashes right after it has sent its' +
       ' vote, and restarts without it, votes again. The term then has two leaders, and their logs have different entries with' +
-      ' the same index and term, which Raft takes for equal (§5.3, log matching).',
+      ' the same index and term, which Raft assumes to be identical (§5.3, log matching).',
   ],
   scenes: () =>
     comparison(
@@ -59,14 +59,14 @@ export const lostVote: Demo = {
         return {
           outcome:
             shared === undefined
-              ? 'The voter remembered its vote, and the second candidate of the term was not elected.'
+              ? "The voter remembered its vote, so the term's second candidate was not elected."
               : `Term ${shared[0]} has two leaders, ${[...shared[1]].join(' and ')}, each elected by a majority.`,
           isAsExpected: hasVoted && (shared !== undefined) === isMutant,
         };
       },
     ),
   after: [
-    'Crashes at random times rarely hit these few milliseconds. The fuzzer triggers crashes by events, such as a vote that was' +
+    'Randomly timed crashes rarely hit these few milliseconds. The fuzzer triggers crashes on events, such as a vote that was' +
       ' just sent.',
   ],
 };

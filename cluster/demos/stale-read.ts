@@ -8,7 +8,7 @@ export const staleRead: Demo = {
   before: [
     'A leader that is cut off does not know that the others have elected a new one. If it answers reads from its own state,' +
       ' its clients read old values while other clients already read new ones.',
-    'So a leader confirms each read: after the read has arrived, a majority must acknowledge that it still leads (§8).',
+    'So a leader confirms each read: after the read has arrived, a majority must acknowledge that it is still the leader (§8).',
   ],
   scenes: () =>
     comparison(
@@ -31,6 +31,6 @@ export const staleRead: Demo = {
     'The old leader also steps down when it has not heard from a majority for an election timeout (CheckQuorum, thesis §6.2).' +
       ' Until then, only the confirmation of each read protects its clients. The mutant does neither.',
     'A test finds this bug only with clients that do nothing but read at the old leader: a client that also writes there waits' +
-      ' for its first write, and never reads. The built-in workloads have such clients.',
+      ' for its first write, and never reads. The built-in workloads include read-only clients.',
   ],
 };

@@ -26,7 +26,7 @@ export const mutants: readonly Mutant[] = Object.entries<MutantDefinition>({
   ...membershipMutants,
   ...shardingMutants,
   ...livenessMutants,
-}).map(([name, mistake]) => mutantOf(name, mistake));
+}).map(([name, definition]) => mutantOf(name, definition));
 
 /** Also accepts names of earlier versions. */
 export function mutantNamed(name: string): Mutant | undefined {

@@ -32,7 +32,7 @@ export interface Unmasking {
   readonly groups?: number;
   /** Number of applied entries between two snapshots. */
   readonly snapshotEvery?: number;
-  /** Size of a log segment in bytes. Default: that of the program. */
+  /** Size of a log segment in bytes. Defaults to the server setting. */
   readonly segmentBytes?: number;
   /** Maximum number of entries that the log keeps before a snapshot. */
   readonly keepEntries?: number;
@@ -72,18 +72,18 @@ export interface Mutant extends Omit<MutantDefinition, keyof NodeRules>, NodeRul
   readonly control: NodeRules;
 }
 
-export function mutantOf(name: string, mistake: MutantDefinition): Mutant {
-  const { unmasking = {} } = mistake;
+export function mutantOf(name: string, definition: MutantDefinition): Mutant {
+  const { unmasking = {} } = definition;
   const control = {
     rules: { ...paperRules, ...unmasking.rules },
     serverRules: { ...correctServerRules, ...unmasking.serverRules },
   };
   return {
-    ...mistake,
+    ...definition,
     name,
     unmasking,
     control,
-    rules: { ...control.rules, ...mistake.rules },
-    serverRules: { ...control.serverRules, ...mistake.serverRules },
+    rules: { ...control.rules, ...definition.rules },
+    serverRules: { ...control.serverRules, ...definition.serverRules },
   };
 }

@@ -39,10 +39,10 @@ describe('a node started with --mutant', () => {
 
   test('is refused without permission, and if there is no such mutant', async () => {
     expect((await started(['--mutant=stale-read'], false)).lastWords).toBe(
-      '--mutant stale-read: refused, since FAULTLINE_ALLOW_MUTANT=1 is not set',
+      '--mutant stale-read: requires FAULTLINE_ALLOW_MUTANT=1',
     );
     expect((await started(['--mutant=nonsense'])).lastWords).toMatch(
-      /^--mutant nonsense: allowed are stale-read/,
+      /^unknown --mutant nonsense; allowed: stale-read/,
     );
   });
 });

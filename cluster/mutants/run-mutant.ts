@@ -24,10 +24,12 @@ export function runMutant(
   const defaults = mutant === undefined ? [] : defaultsOf(mutant);
   return runNode([...defaults, ...args.toSpliced(at, value === undefined ? 2 : 1)], world, (options) => {
     if (mutant === undefined) {
-      throw new UsageError(`--mutant ${name}: allowed are ${mutants.map((each) => each.name).join(', ')}`);
+      throw new UsageError(
+        `unknown --mutant ${name}; allowed: ${mutants.map((each) => each.name).join(', ')}`,
+      );
     }
     if (environment[mutantPermission] !== '1') {
-      throw new UsageError(`--mutant ${name}: refused, since ${mutantPermission}=1 is not set`);
+      throw new UsageError(`--mutant ${name}: requires ${mutantPermission}=1`);
     }
     world.host.log(`MUTANT ${mutant.name}: ${mutant.about}. This node is broken on purpose.`);
     const { rules, serverRules } = mutant;

@@ -130,7 +130,9 @@ export class PrimaryBackupServer {
         if (!isAdmin(parsed.request)) return formatReply(await this.#requests.ask(parsed.request));
         break;
     }
-    return formatReply(errorReply('not-found', 'this store has a fixed set of nodes and no such order'));
+    return formatReply(
+      errorReply('not-found', 'this store has a fixed set of nodes and does not support this command'),
+    );
   }
 
   #status(): Record<string, unknown> {

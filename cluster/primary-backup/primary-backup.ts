@@ -13,7 +13,7 @@ import { LogClock } from '../server/log-clock.ts';
 interface PrimaryBackupOptions {
   readonly host: Pick<Host, 'clock'>;
   readonly id: NodeId;
-  /** All nodes, in the same order on each: the primary of term 1 is the first, that of term 2 the next. */
+  /** All nodes, in the same order on each: the first is the primary in term 1, the next in term 2. */
   readonly nodes: readonly NodeId[];
   /** The time between two state transfers. */
   readonly transferMs: number;

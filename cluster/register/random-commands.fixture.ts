@@ -1,5 +1,5 @@
-// Random commands with few keys, sessions, values and sequence numbers, so that they collide. Timestamps may go back, as
-// those of successive leaders do.
+// Random commands with few keys, sessions, values and sequence numbers, so that they collide. Timestamps may decrease, as they
+// can across leaders.
 
 import * as fc from '../../checkers/fast-check.fixture.ts';
 import type { Json } from '../../checkers/json.ts';

@@ -43,7 +43,7 @@ function* pieces(parts: readonly (readonly unknown[])[], pieceLines: number): Ge
 export function decodeSnapshot(text: string): StateMachine {
   const body = text.slice(0, text.lastIndexOf('\n', text.length - 2) + 1);
   const end = parse(text.slice(body.length)) as { readonly digest?: Json };
-  if (end.digest !== new Digest().add(body).hex) throw new TypeError('not a snapshot, or one with damage');
+  if (end.digest !== new Digest().add(body).hex) throw new TypeError('not a snapshot, or a corrupt one');
   const [head, ...lines] = body.split('\n').slice(0, -1).map(parse);
   const {
     version: found = 0,
@@ -53,7 +53,9 @@ export function decodeSnapshot(text: string): StateMachine {
     registerVersion = 0,
   } = head as Readonly<Record<string, number>>;
   if (found < 1 || found > version) {
-    throw new TypeError(`a snapshot of version ${JSON.stringify(found)}, known are 1 to ${version}`);
+    throw new TypeError(
+      `unsupported snapshot version ${JSON.stringify(found)}; supported versions are 1 to ${version}`,
+    );
   }
   return new StateMachine(
     new RegisterMap(lines.slice(sessions) as unknown as RegisterRecord[], registerVersion),
@@ -68,5 +70,5 @@ function parse(line: string): Json {
   } catch {
     // Reported below.
   }
-  throw new TypeError('not a snapshot, or one with damage');
+  throw new TypeError('not a snapshot, or a corrupt one');
 }

@@ -145,9 +145,7 @@ describe('a snapshot', () => {
       }),
     );
     for (const wrong of ['', '\n', '{}', 'null', '{"digest":"x"}\n', `${whole}\n`, whole.slice(0, -3)]) {
-      expect(() => decodeSnapshot(wrong), JSON.stringify(wrong)).toThrow(
-        'not a snapshot, or one with damage',
-      );
+      expect(() => decodeSnapshot(wrong), JSON.stringify(wrong)).toThrow('not a snapshot, or a corrupt one');
     }
   });
 
@@ -155,7 +153,7 @@ describe('a snapshot', () => {
     const [head = ''] = text(new StateMachine()).split('\n');
     const later = `${head.replace('"version":3', '"version":4')}\n`;
     expect(() => decodeSnapshot(`${later}{"digest":"${new Digest().add(later).hex}"}\n`)).toThrow(
-      'a snapshot of version 4, known are 1 to 3',
+      'unsupported snapshot version 4; supported versions are 1 to 3',
     );
   });
 });

@@ -1,4 +1,4 @@
-// This node's replica of one Raft group, which can be stopped and started while those of the other groups go on.
+// This node's replica of one Raft group, which can be stopped and started while its other replicas keep running.
 
 import { RegisterMap } from '../register/register.ts';
 import type { Host } from '../server/host.ts';

@@ -94,7 +94,7 @@ export class ShardRouter {
       if (!isAt(place, foundIn(record))) return { kind: 'not-there', record: foundIn(record) };
       seen = contents.map((each) => (each.kind === 'found' ? each.found : {}));
     }
-    return { kind: 'reply', reply: errorReply('overloaded', 'others change this key all the time') };
+    return { kind: 'reply', reply: errorReply('overloaded', 'too much contention on this key') };
   }
 
   /** Asks the group that has the shard, wherever it moves. */

@@ -73,7 +73,7 @@ export class ShardedNode {
     return formatReply(
       parsed.kind === 'request'
         ? await this.#answer(parsed.request)
-        : errorReply('not-found', `a node of several groups has no ${http.path}`),
+        : errorReply('not-found', `a multi-group node does not serve ${http.path}`),
     );
   }
 
@@ -83,10 +83,10 @@ export class ShardedNode {
     if (!isOnce && !isKeyRequest(request))
       return errorReply(
         'not-found',
-        'a node of several groups has only /registers, /sessions, /shards and /groups',
+        'a multi-group node serves only /registers, /sessions, /shards and /groups',
       );
     if ((isOnce ? request.command : request).key.startsWith(reserved))
-      return errorReply('bad-request', 'a key cannot begin with the character NUL');
+      return errorReply('bad-request', 'a key cannot begin with a NUL character');
     return isOnce ? this.#router.askOnce(request) : this.#router.ask(request);
   }
 
@@ -107,7 +107,7 @@ export class ShardedNode {
     if (method !== 'POST') return formatReply(errorReply('method-not-allowed', 'allowed: GET, POST'));
     const move = v.safeParse(moveShape, jsonOf(body));
     if (!move.success || move.output.to >= this.#replicas.length) {
-      const allowed = `the body is {"shard": 0 to ${shardCount - 1}, "to": 0 to ${this.#replicas.length - 1}}`;
+      const allowed = `the body must be {"shard": 0 to ${shardCount - 1}, "to": 0 to ${this.#replicas.length - 1}}`;
       return formatReply(errorReply('bad-request', allowed));
     }
     const prevented = await this.#router.move(move.output.shard, move.output.to);
@@ -120,7 +120,7 @@ export class ShardedNode {
     const stops = order.success && 'stop' in order.output;
     const replica = order.success ? this.#replicas[Object.values(order.output)[0] ?? -1] : undefined;
     if (replica === undefined) {
-      const allowed = `the body is {"stop": GROUP} or {"start": GROUP}, from 0 to ${this.#replicas.length - 1}`;
+      const allowed = `the body must be {"stop": GROUP} or {"start": GROUP}, from 0 to ${this.#replicas.length - 1}`;
       return formatReply(errorReply('bad-request', allowed));
     }
     await (stops ? replica.stop() : replica.restart());

@@ -98,7 +98,7 @@ describe(`a simulated run (FAULTLINE_TEST_SEED=${seed})`, { timeout: 120_000 }, 
     expect(new Set(asked)).toEqual(new Set(['cut clients', 'keep']));
   });
 
-  it('reports a program that ends by itself', async () => {
+  it('reports a crash', async () => {
     const machines: Machine[] = [];
     const plan = planOf({}, { onWorld: (world) => machines.push(...world.machines) });
     const { run } = await recorded(plan, {

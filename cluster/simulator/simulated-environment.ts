@@ -53,7 +53,9 @@ export function simEnvironment(options: SimOptions): EnvironmentProvider {
 
 /** Why the simulation lacks a capability; undefined if it has it. */
 function unsupportedReason(capability: Capability): string | undefined {
-  return capability === 'cpu' ? 'simulated programs use no CPU time; --env docker can limit it' : undefined;
+  return capability === 'cpu'
+    ? 'simulated processes use no CPU time; use --env docker to limit it'
+    : undefined;
 }
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
@@ -68,10 +70,10 @@ class SimEnvironment implements Environment {
 
   constructor({ nodes, ports, directory, signal, onUnexpectedExit }: Wanted, options: SimOptions) {
     if (signal.aborted) {
-      throw new EnvironmentError('the environment was not brought up: interrupted', { cause: signal.reason });
+      throw new EnvironmentError('interrupted while setting up the environment', { cause: signal.reason });
     }
     if (nodes.includes(clientsName)) {
-      throw new EnvironmentError(`"${clientsName}" cannot name a node here: it stands for the clients`);
+      throw new EnvironmentError(`"${clientsName}" is reserved for the clients and cannot be a node name`);
     }
     const { seed, profile, decisions, onWorld, maxEventsPerSecond, programs = defaultPrograms } = options;
     const world = new World({

@@ -53,7 +53,7 @@ export class SimNet implements Net {
   async #set(links: readonly Link[], rule: LinkRule | undefined): Promise<string | undefined> {
     for (const name of links.flatMap(({ from, to }) => [from, to])) {
       if (name !== clientsName && !this.#nodes.includes(name)) {
-        throw new EnvironmentError(`no node is called "${name}": there are ${this.#nodes.join(', ')}`);
+        throw new EnvironmentError(`unknown node "${name}"; the nodes are ${this.#nodes.join(', ')}`);
       }
     }
     await this.#time.sleep(actingMs);

@@ -1,4 +1,4 @@
-// The clock of a simulated machine, as the nemesis changes it.
+// A simulated node's clock, as the nemesis changes it.
 
 import type { NodeClock } from '../../harness/core/environment.ts';
 import type { RunTime } from '../../harness/core/time/run-time.ts';

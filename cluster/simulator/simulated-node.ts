@@ -106,7 +106,7 @@ export class SimNode implements Node {
 
   async wipe(): Promise<void> {
     if (this.#machine.state() !== 'dead')
-      throw this.#error('its data cannot be wiped while its program lives');
+      throw this.#error('cannot wipe its data while its process is running');
     this.#machine.wipe();
   }
 
@@ -115,15 +115,17 @@ export class SimNode implements Node {
     const make = first === interpreter ? programs[source] : undefined;
     if (make === undefined) {
       const known = Object.keys(programs).join(', ');
-      throw this.#error(`no program to simulate: ${[first, source].join(' ').trim()}; there is ${known}`);
+      throw this.#error(
+        `cannot simulate the command ${[first, source].join(' ').trim()}; supported: ${known}`,
+      );
     }
-    if (this.#machine.state() !== 'dead') throw this.#error('cannot start its program: one is alive');
+    if (this.#machine.state() !== 'dead') throw this.#error('its process is already running');
     this.#machine.start(make(args, env));
   }
 
   async signal(signal: Signal): Promise<void> {
     const machine = this.#machine;
-    if (machine.state() === 'dead') throw this.#error(`${signal} is not possible, its program is dead`);
+    if (machine.state() === 'dead') throw this.#error(`cannot send ${signal}: its process is not running`);
     switch (signal) {
       case 'SIGKILL':
         return machine.kill();
@@ -155,7 +157,9 @@ export class SimNode implements Node {
     const deadline = this.time.timeout(endTimeoutMs);
     while (this.pid() === pid) {
       if (deadline.aborted) {
-        throw this.#error(`after ${signal} it is still ${this.#machine.state()}, ${endTimeoutMs} ms later`);
+        throw this.#error(
+          `${signal} was sent, but ${endTimeoutMs} ms later its process is ${this.#machine.state()}`,
+        );
       }
       await this.time.sleep(lookMs);
     }

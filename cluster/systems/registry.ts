@@ -255,9 +255,9 @@ function withoutMutants(
     isOurs: false,
     make({ mutant, groups }) {
       if (mutant !== undefined)
-        throw new UsageError(`--mutant: only the system register has mutants, not ${name}`);
+        throw new UsageError(`--mutant: only the register system has mutants, not ${name}`);
       if (groups !== undefined)
-        throw new UsageError(`--groups: only the system register has Raft groups, not ${name}`);
+        throw new UsageError(`--groups: only the register system has Raft groups, not ${name}`);
       return make();
     },
   };

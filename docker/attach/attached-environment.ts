@@ -65,7 +65,7 @@ export class AttachedEnvironment implements Environment {
       this.#parts.engine,
       targets.map(({ id }) => id),
       (event) => void this.#handle(event).catch((error: unknown) => this.#isLost(errorText(error))),
-      () => this.#isLost('the Docker engine is gone'),
+      () => this.#isLost('lost the connection to the Docker engine'),
     );
     await this.net.watchTraffic();
   }
@@ -133,7 +133,7 @@ export class AttachedEnvironment implements Environment {
   async #lastWords(id: string): Promise<string | undefined> {
     const { engine } = this.#parts;
     const log = await engine
-      .attempt('read the log of a container', (docker) =>
+      .attempt("read a container's log", (docker) =>
         docker.getContainer(id).logs({ stdout: true, stderr: true, tail: lastLines }),
       )
       .catch(() => Buffer.alloc(0));
@@ -152,7 +152,7 @@ export class AttachedEnvironment implements Environment {
     for (const node of this.nodes) node.release();
     ledger[Symbol.dispose]();
     if (!(await reaper.finish()))
-      throw new EnvironmentError('not everything could be undone; type: faultline heal');
+      throw new EnvironmentError('some faults could not be healed; run: faultline heal');
   }
 }
 
@@ -171,8 +171,8 @@ function logText(log: Buffer): string {
 /** Why a capability is missing for every container that Faultline has not made. */
 export function neverAttached(capability: Capability): string | undefined {
   if (capability === 'disk-full' || capability === 'disk-read-only')
-    return 'the disk belongs to a container that Faultline has not made';
+    return 'the disk belongs to a container that Faultline did not create';
   if (capability === 'clock-monotonic')
-    return 'the monotonic clock of a program can only be changed if Faultline starts it';
+    return 'Faultline can only change the monotonic clocks of processes that it starts';
   return undefined;
 }

@@ -100,7 +100,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   }
 
   async signal(signal: Signal): Promise<void> {
-    if (this.#isOff) throw this.error(`${signal} cannot be sent: its program is dead`);
+    if (this.#isOff) throw this.error(`cannot send ${signal}: its process is not running`);
     if (this.#isFrozen) await this.freezer.thaw();
     const isEnd = stateAfter[signal] === 'dead';
     if (isEnd) await this.#beforeItsEnd();
@@ -109,7 +109,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     if (signal === 'SIGTERM' && (await this.#stop())) return;
     const sent = signal === 'SIGTERM' ? 'SIGKILL' : signal;
     await this.#parts.helper.ask({ kind: 'signal', signal: sent }).catch(async (error: unknown) => {
-      // It has just ended by itself.
+      // It has just exited on its own.
       if (!isEnd || !(await eventually(() => this.#ends > ends, endReportMs))) throw error;
     });
     const isDone = async () =>
@@ -117,7 +117,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     if (await eventually(isDone, limitsMs[sent])) return;
     this.endIsExpected = false;
     throw this.error(
-      `${sent} was sent, but after ${limitsMs[sent] / 1000} s its program is ${await this.state()}`,
+      `${sent} was sent, but ${limitsMs[sent] / 1000} s later its process is ${await this.state()}`,
     );
   }
 
@@ -141,7 +141,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
         docker.getContainer(this.#target.id).kill(),
       );
       if (!(await eventually(() => this.#ends > ends, limitsMs.SIGKILL)))
-        throw this.error('its container was killed and still runs');
+        throw this.error('its container is still running after being killed');
     },
     on: () => this.start(),
   };
@@ -215,7 +215,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     const { engine, helper, reapply, clock } = this.#parts;
     const { id, container } = this.#target;
     const { ends } = this;
-    const facts = await engine.attempt(`look at the container ${container}`, (docker) =>
+    const facts = await engine.attempt(`inspect the container ${container}`, (docker) =>
       docker.getContainer(id).inspect(),
     );
     // It has ended again, and its next start is reported too.
@@ -233,14 +233,14 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     await this.#settle('ended');
   }
 
-  /** Sends the stop signal of the container. False if its program goes on until `docker stop` would kill it. */
+  /** Sends the container's stop signal. False if its process is still running when `docker stop` would kill it. */
   async #stop(): Promise<boolean> {
     const { stopSignal, stopTimeoutMs } = this.#target;
     const { ends } = this;
     await this.#parts.helper.ask({ kind: 'signal', signal: stopSignal });
     if (await eventually(() => this.#ends > ends, stopTimeoutMs)) return true;
     this.#parts.note(
-      `${this.name} did not end within ${stopTimeoutMs / 1000} s after its stop signal ${stopSignal}, and is killed as by "docker stop"`,
+      `${this.name} did not exit within ${stopTimeoutMs / 1000} s of its stop signal ${stopSignal}, so it is being killed, as "docker stop" would do`,
     );
     return false;
   }

@@ -29,7 +29,7 @@ export async function clusterContainers(
     ...(environment === 'compose' ? serviceNames(Labels) : []),
   ];
   const missing = names?.find((name) => !listed.some((one) => namesOf(one).includes(name)));
-  if (missing !== undefined) throw new EnvironmentError(`there is no container ${missing}`);
+  if (missing !== undefined) throw new EnvironmentError(`no such container: ${missing}`);
   const found = listed.filter((one) => names?.some((name) => namesOf(one).includes(name)) ?? true);
   if (found.length === 0) throw new EnvironmentError(`no container has the label ${label}`);
   return new Set(found.map(({ Id }) => Id));

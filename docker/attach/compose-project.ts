@@ -26,7 +26,7 @@ export async function composeContainers(wanted: ComposeProject): Promise<Readonl
     return [{ id: facts.Id, service, number: Number(number) }];
   });
   if (running.length === 0)
-    throw new EnvironmentError('the project has no running container: start it first');
+    throw new EnvironmentError('the project has no running containers; start it first');
   const isScaled = (service: string) => running.filter((one) => one.service === service).length > 1;
   return new Map(
     running
@@ -52,10 +52,10 @@ async function compose({ file, project }: ComposeProject, words: readonly string
     if (!done.failed) return done.stdout;
     const said = done.stderr.replaceAll(/\s+/g, ' ').trim();
     throw new EnvironmentError(
-      `${[program, ...first].join(' ')} does not list its containers: ${said === '' ? done.shortMessage : said}; --compose-file names the file of another folder`,
+      `${[program, ...first].join(' ')} could not list its containers: ${said === '' ? done.shortMessage : said}; use --compose-file if the file is in another directory`,
     );
   }
   throw new EnvironmentError(
-    'neither "docker compose" nor "docker-compose" works here; --env containers needs neither',
+    'neither "docker compose" nor "docker-compose" works here; --env containers does not need them',
   );
 }

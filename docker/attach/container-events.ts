@@ -1,4 +1,4 @@
-// Watches containers: their ends, starts and removals, whoever has caused them.
+// Watches containers for exits, starts and removals, whatever caused them.
 
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';

@@ -1,5 +1,5 @@
-// Ends the runs that have joined containers of other tooling, from another process. Those of this machine heal their faults themselves, as
-// after Ctrl-C.
+// Stops, from another process, the runs that are attached to other tooling's containers. Runs on this machine heal their own
+// faults, as after Ctrl-C.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, type ProcessIdentity, send, stateOf } from '../../harness/core/process/os-process.ts';
@@ -16,7 +16,7 @@ const goodbyeMs = 3_000;
 export async function endHeldRun(engine: Engine, held: HeldRun): Promise<readonly string[]> {
   const owner = ownerOnThisMachine(held.owner);
   if (owner !== undefined && (await endOwner(engine, held.run, owner)))
-    return [`healed the faults of process ${owner.pid}`];
+    return [`healed the faults injected by PID ${owner.pid}`];
   const undone = await undoHeldRun(engine, held);
   return undone.map((what) => `healed ${what} (${describeOwner(held.owner)})`);
 }
@@ -31,7 +31,7 @@ async function endOwner(engine: Engine, run: string, owner: ProcessIdentity): Pr
     return !(await heldRuns(engine)).some((one) => one.run === run);
   };
   if (!(await eventually(isOver, endTimeoutMs))) return false;
-  // A test goes on to check what it has recorded.
+  // A test continues by checking what it has recorded.
   await eventually(() => stateOf(owner) === 'dead', goodbyeMs);
   return true;
 }

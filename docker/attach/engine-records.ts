@@ -6,7 +6,7 @@ import type { ForeignUndo } from '../../harness/core/clean-up/ledger.ts';
 import type { Engine } from '../engine/engine.ts';
 import { ownerLabel, runLabel, undoLabel } from '../engine/labels.ts';
 
-/** `labels`: those of the run. Returns the function that removes the record. */
+/** `labels`: the run's labels. Returns the function that removes the record. */
 export async function recordOnEngine(
   engine: Engine,
   undo: ForeignUndo,
@@ -17,7 +17,7 @@ export async function recordOnEngine(
     docker.createVolume({ Name: name, Labels: { ...labels, [undoLabel]: JSON.stringify(undo) } }),
   );
   return async () => {
-    await engine.find('remove the record of a change', (docker) => docker.getVolume(name).remove());
+    await engine.find('remove a change record', (docker) => docker.getVolume(name).remove());
   };
 }
 
@@ -31,7 +31,7 @@ export interface HeldRun {
 
 /** The runs that hold containers of other tooling, as the engine shows them to every machine. */
 export async function heldRuns(engine: Engine): Promise<readonly HeldRun[]> {
-  const { Volumes: volumes } = await engine.attempt('list the records of changes', (docker) =>
+  const { Volumes: volumes } = await engine.attempt('list the change records', (docker) =>
     docker.listVolumes({ filters: { label: [undoLabel] } }),
   );
   const runs = new Map<string, HeldRun>();

@@ -55,7 +55,7 @@ export class JoinedHelper {
   }
 
   get hello(): Hello {
-    if (this.#hello === undefined) throw new Error(`${this.container} has not said hello`);
+    if (this.#hello === undefined) throw new Error(`${this.container} has not completed its handshake`);
     return this.#hello;
   }
 
@@ -109,7 +109,7 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
       ...settings.HostConfig,
       NetworkMode: `container:${target.id}`,
       PidMode: 'host',
-      // Numbers of processes and names of cgroups are those of the host.
+      // PIDs and cgroup names are the host's.
       CgroupnsMode: 'host',
       UsernsMode: 'host',
       CapAdd: [
@@ -138,7 +138,7 @@ export async function refuseHeld(
   const helper = await engine.look(helperName({ id }));
   if (helper === undefined) return;
   throw new EnvironmentError(
-    `${container} is under test by another run (${describeOwner(helper.Config.Labels[ownerLabel])}): wait for its end, or type: faultline heal`,
+    `another run is testing ${container} (${describeOwner(helper.Config.Labels[ownerLabel])}); wait for it to finish, or run: faultline heal`,
   );
 }
 

@@ -35,7 +35,7 @@ export interface AttachOptions {
   readonly name: string;
   /** The ids or names of the nodes' containers, by node. */
   readonly find: (nodes: readonly NodeName[]) => Promise<ReadonlyMap<NodeName, string>>;
-  /** The port for clients, if it differs from that of the system. */
+  /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
   /** The base of the helper's image. */
   readonly baseImage?: string;
@@ -55,7 +55,7 @@ export function attachedContainers(options: AttachOptions): EnvironmentProvider 
         refusePauses(targets.filter(({ node }) => paused.includes(node)));
         return {
           lines: targets.map(describeTarget),
-          beside: [`a helper container beside each: ${targets.map(helperName).join(', ')}`],
+          beside: [`one helper container per node: ${targets.map(helperName).join(', ')}`],
           areOurs: targets.every(({ labels }) => labels[runLabel] !== undefined),
         };
       },
@@ -79,13 +79,13 @@ async function findTargets(
     nodes.map(async (node) => {
       const id = ids.get(node) ?? node;
       const facts = await engine.look(id);
-      if (facts === undefined) throw new EnvironmentError(`there is no container ${id}`, { node });
+      if (facts === undefined) throw new EnvironmentError(`no such container: ${id}`, { node });
       await refuseHeld(engine, { id: facts.Id, container: facts.Name.slice(1) });
       return targetOf(node, facts, own, surroundingsOf(facts));
     }),
   );
   const twice = targets.find(({ id }, i) => targets.findIndex((other) => other.id === id) !== i);
-  if (twice !== undefined) throw new EnvironmentError(`the container ${twice.container} was named twice`);
+  if (twice !== undefined) throw new EnvironmentError(`the container ${twice.container} is listed twice`);
   return targets;
 }
 
@@ -106,7 +106,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   const { methods, problem: clockless } = await chooseClockMethods(engine, targets);
   const changesClocks = wanted.needs?.includes('clock') === true;
   if (changesClocks && clockless !== undefined)
-    throw new ImpossibleFaultError(`the fault clock is not possible here: ${clockless}`);
+    throw new ImpossibleFaultError(`the clock fault is not possible here: ${clockless}`);
   const clockMethods = new Map(changesClocks ? methods : []);
   const { baseImage: base } = options;
   const image = await ensureImage(engine, {
@@ -190,7 +190,7 @@ async function wayToClients(
   }
   const names = silent.map(({ container }) => container).join(', ');
   throw new EnvironmentError(
-    `nothing answers at port ${port} of ${names}: name the store's nodes with --nodes, and their port with --client-port`,
+    `nothing responds on port ${port} of ${names}; specify the store's nodes with --nodes and their port with --client-port`,
   );
 }
 

@@ -57,5 +57,5 @@ test('a manager replaces a paused container whose health check fails', () => {
 });
 
 test('other containers would lose what they share with it', () => {
-  expect(whyNotEnded(facts({}), { guests: ['sidecar'], memoryVolumes: [] })).toContain('those of sidecar');
+  expect(whyNotEnded(facts({}), { guests: ['sidecar'], memoryVolumes: [] })).toContain('shared with sidecar');
 });

@@ -26,13 +26,13 @@ export function whyNotEnded(
   facts: Dockerode.ContainerInspectInfo,
   { guests, memoryVolumes }: Surroundings = alone,
 ): string | undefined {
-  if (facts.HostConfig.AutoRemove === true) return 'the engine removes a container with --rm when it ends';
+  if (facts.HostConfig.AutoRemove === true) return 'the engine removes a --rm container when it exits';
   const manager = managerOf(facts);
-  if (manager !== undefined) return `${manager} replaces a container that has ended`;
+  if (manager !== undefined) return `${manager} replaces containers that exit`;
   const folder = dataInMemory(facts, memoryVolumes);
-  if (folder !== undefined) return `${folder} is in memory (tmpfs), and ends with the container`;
+  if (folder !== undefined) return `${folder} is in memory (tmpfs) and is lost when the container exits`;
   if (guests.length > 0)
-    return `its network or processes are also those of ${guests.join(', ')}, which would lose them`;
+    return `its network or PID namespace is shared with ${guests.join(', ')}, which would lose it`;
   return undefined;
 }
 
@@ -40,7 +40,7 @@ export function whyNotEnded(
 export function whyNotPaused(facts: Dockerode.ContainerInspectInfo): string | undefined {
   const [how = 'NONE'] = facts.Config.Healthcheck?.Test ?? [];
   const manager = how === 'NONE' ? undefined : managerOf(facts);
-  return manager && `${manager} replaces a container whose health check fails`;
+  return manager && `${manager} replaces containers that fail their health check`;
 }
 
 function managerOf({ Config }: Dockerode.ContainerInspectInfo): string | undefined {

@@ -40,7 +40,7 @@ export function repairOf(undo: ForeignUndo): string {
     'docker:joined': `remove ${helperName({ id })} and its firewall rules${clock}, and resume what it paused in`,
     'docker:ended': 'start',
     'docker:frozen': 'unpause',
-    'docker:clock': 'set the right time in',
+    'docker:clock': 'reset the clock in',
   };
   return `${repairs[undo.kind] ?? undo.kind} ${container}`;
 }

@@ -20,7 +20,7 @@ test('the clock of a program can be changed if libfaketime reads it from the con
 });
 
 test.each([
-  [{ LD_PRELOAD: '' }, 'started without LD_PRELOAD=…/libfaketimeMT.so.1; docs/running-clusters.md'],
+  [{ LD_PRELOAD: '' }, 'started without LD_PRELOAD=…/libfaketimeMT.so.1; see docs/running-clusters.md'],
   [{ FAKETIME_TIMESTAMP_FILE: '/etc/faketimerc' }, 'FAKETIME_TIMESTAMP_FILE=/dev/shm/faultline/control'],
   [{ FAKETIME_NO_CACHE: '0' }, 'without FAKETIME_NO_CACHE=1'],
 ])('a missing variable is named: %o', (changed, message) => {

@@ -115,7 +115,7 @@ export function missingVariable(variables: Target['variables']): string | undefi
     : 'LD_PRELOAD=…/libfaketimeMT.so.1';
   return missing === undefined
     ? undefined
-    : `its program was started without ${missing}; docs/running-clusters.md has the lines for a compose file`;
+    : `its process was started without ${missing}; see docs/running-clusters.md for the lines to add to a Compose file`;
 }
 
 /** Prints the number of the program and of its user. An init process such as tini has the program as its child. */
@@ -139,7 +139,7 @@ async function whyNotLoaded(engine: Engine, target: Target): Promise<string | un
     if (reason !== undefined) return reason;
     const { status } = await shell.run(`grep -q libfaketime /proc/${pid}/maps`);
     if (status === 0) return undefined;
-    return `its program has not loaded ${target.variables['LD_PRELOAD']}: install libfaketime in its image`;
+    return `its process has not loaded ${target.variables['LD_PRELOAD']}; install libfaketime in its image`;
   } catch (error) {
     if (error instanceof EnvironmentError) return error.message;
     throw error;

@@ -37,16 +37,16 @@ test('what a test has to know of a container', () => {
     quota: { quotaUs: 50_000, periodUs: 100_000 },
   });
   expect(describeTarget(target)).toBe(
-    'db1: container shop_db1_1, image db:3, process 42 (db), 172.20.0.2, 172.21.0.2, restart policy always',
+    'db1: container shop_db1_1, image db:3, PID 42 (db), 172.20.0.2, 172.21.0.2, restart policy always',
   );
 });
 
 test.each([
-  ['it carries this connection', facts(), [id], /shop_db1_1 carries the connections of this process/],
-  ['the network of the host', facts({ NetworkMode: 'host' }), [], /would cut off the machine/],
+  ['it carries this connection', facts(), [id], /shop_db1_1 carries this process's connections/],
+  ['the network of the host', facts({ NetworkMode: 'host' }), [], /would cut off the whole machine/],
   ['the network of another', facts({ NetworkMode: `container:${id}` }), [], /a fault would hit both/],
-  ['paused', facts({}, { Paused: true }), [], /is paused: unpause it first/],
-  ['ended', facts({}, { Running: false, Status: 'exited' }), [], /is exited: start it first/],
+  ['paused', facts({}, { Paused: true }), [], /is paused; unpause it first/],
+  ['ended', facts({}, { Running: false, Status: 'exited' }), [], /is exited; start it first/],
 ])('a container is refused: %s', (_why, container, own, message) => {
   expect(() => targetOf('db1', container, own)).toThrow(message);
 });

@@ -96,13 +96,13 @@ function whyRefused(
   own: readonly string[],
 ): string | undefined {
   const network = HostConfig.NetworkMode ?? '';
-  if (own.includes(Id)) return 'carries the connections of this process: its faults would cut off the test';
+  if (own.includes(Id)) return "carries this process's connections, so a fault would cut off the test itself";
   if (network === 'host')
-    return 'uses the network of its host: a fault there would cut off the machine, with this connection';
+    return 'uses host networking, so a fault would cut off the whole machine, including this connection';
   if (network.startsWith('container:'))
-    return 'uses the network of another container: a fault would hit both';
-  if (State.Paused) return 'is paused: unpause it first';
-  if (!State.Running || State.Restarting) return `is ${State.Status}: start it first`;
+    return "shares another container's network, so a fault would hit both";
+  if (State.Paused) return 'is paused; unpause it first';
+  if (!State.Running || State.Restarting) return `is ${State.Status}; start it first`;
   return undefined;
 }
 
@@ -117,9 +117,8 @@ export function describeTarget(target: Target): string {
   const name = node === container ? '' : `container ${container}, `;
   const addresses = [...networks.values()].map(({ v4 }) => v4).join(', ');
   const policy = restartPolicy === undefined ? '' : `, restart policy ${restartPolicy}`;
-  const shared =
-    guests.length === 0 ? '' : `; its network or processes are also those of ${guests.join(', ')}`;
-  return `${node}: ${name}image ${image}, process ${pid} (${program}), ${addresses}${policy}${shared}`;
+  const shared = guests.length === 0 ? '' : `; shares its network or PID namespace with ${guests.join(', ')}`;
+  return `${node}: ${name}image ${image}, PID ${pid} (${program}), ${addresses}${policy}${shared}`;
 }
 
 /** Throws EnvironmentError if one of these containers could not come back after the end of its program. */
@@ -142,7 +141,7 @@ function refuseFor(
   const why = reasonOf(first);
   const same = targets.filter((target) => reasonOf(target) === why).map(({ container }) => container);
   throw new EnvironmentError(
-    `${same.join(', ')}: ${fault} could not be undone, since ${why}; choose other faults, such as ${others}`,
+    `${same.join(', ')}: ${fault} could not be healed, because ${why}; choose other faults, such as ${others}`,
     { node: first.node },
   );
 }
@@ -180,5 +179,5 @@ export function portNumber(
   const exposed = [...new Set(targets.flatMap(({ exposedPorts }) => exposedPorts))];
   if (exposed.length === 1 && exposed[0] !== undefined) return exposed[0];
   const hint = exposed.length === 0 ? '' : `, such as ${exposed.join(' or ')}`;
-  throw new EnvironmentError(`the port for clients is not known; name it with --client-port${hint}`);
+  throw new EnvironmentError(`the client port is unknown; specify it with --client-port${hint}`);
 }

@@ -76,7 +76,7 @@ export async function endContainer(
   timeoutMs?: number,
 ): Promise<number> {
   return engine.attempt(
-    `end the container ${container}`,
+    `stop the container ${container}`,
     async (docker) => {
       const found = docker.getContainer(container);
       await found.kill({ signal }).catch((error: unknown) => {

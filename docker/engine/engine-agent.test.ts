@@ -75,6 +75,6 @@ it('reports the error of a failed ssh', async () => {
   addSsh();
   vi.stubEnv('DOCKER_HOST', 'ssh://nowhere');
   await expect(Engine.open(60_000)).rejects.toThrow(
-    /^the Docker engine at ssh:\/\/nowhere \(set by DOCKER_HOST\) cannot be used: ssh nowhere: ssh: Could not resolve hostname nowhere; .*$/,
+    /^cannot use the Docker engine at ssh:\/\/nowhere \(set by DOCKER_HOST\): ssh nowhere: ssh: Could not resolve hostname nowhere; .*$/,
   );
 });

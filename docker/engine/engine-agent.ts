@@ -62,7 +62,7 @@ function connectBySsh({ destination, user, port }: SshHost): Duplex {
   child.on('error', (error) => stream.destroy(error));
   child.on('close', (status) => {
     if (status === 0) stream.push(null);
-    else stream.destroy(new Error(`ssh ${destination}: ${said.trim() || `it ended with status ${status}`}`));
+    else stream.destroy(new Error(`ssh ${destination}: ${said.trim() || `it exited with status ${status}`}`));
   });
   // Other methods that node:http calls on a socket.
   const same = () => stream;

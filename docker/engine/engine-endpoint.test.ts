@@ -95,7 +95,7 @@ describe('the choice of an engine', () => {
 
   it('explains a missing context', () => {
     expect(() => find({ DOCKER_CONTEXT: 'prod' })).toThrow(
-      /^the Docker context "prod" does not exist, chosen by DOCKER_CONTEXT=prod: "docker context ls" .*$/,
+      /^the Docker context "prod", selected by DOCKER_CONTEXT=prod, does not exist; list the contexts with "docker context ls", .*$/,
     );
   });
 
@@ -122,7 +122,7 @@ describe('encryption', () => {
     const given = { DOCKER_HOST: 'tcp://host:1', DOCKER_TLS_VERIFY: value };
     expect(find({ ...given, ...certificates }).tls).toEqual({ verify: true, ca: Buffer.from('ca') });
     expect(() => find(given)).toThrow(
-      /^DOCKER_TLS_VERIFY is set, and there is no ca\.pem in .*DOCKER_CERT_PATH/,
+      /^DOCKER_TLS_VERIFY is set, but there is no ca\.pem in .*DOCKER_CERT_PATH/,
     );
   });
 

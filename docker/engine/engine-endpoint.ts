@@ -64,13 +64,13 @@ function byVariables(variables: Variables, config: DockerConfig, given: string):
   const tls = readTls(certificates === '' ? config.directory : certificates, checks);
   if (verify && tls.ca === undefined) {
     throw new EnvironmentError(
-      `DOCKER_TLS_VERIFY is set, and there is no ca.pem in ${certificates === '' ? config.directory : certificates}: set DOCKER_CERT_PATH to the folder with ca.pem, cert.pem and key.pem`,
+      `DOCKER_TLS_VERIFY is set, but there is no ca.pem in ${certificates === '' ? config.directory : certificates}; set DOCKER_CERT_PATH to the directory with ca.pem, cert.pem and key.pem`,
     );
   }
   return { ...common, tls };
 }
 
-/** The socket of the docker client, or that of Docker Desktop where it may not write to /var/run. */
+/** The Docker client's socket, or Docker Desktop's if it may not write to /var/run. */
 function defaultSocket(): string {
   const own = join(homedir(), '.docker/run/docker.sock');
   return !existsSync('/var/run/docker.sock') && existsSync(own) ? `unix://${own}` : 'unix://';
@@ -104,14 +104,17 @@ function readMeta(file: string, name: string, chosenBy: string) {
     return v.parse(metaSchema, JSON.parse(readFileSync(file, 'utf8'))).Endpoints.docker;
   } catch (error) {
     const advice =
-      '"docker context ls" lists the contexts, "docker context use default" goes back to this machine’s engine';
+      'list the contexts with "docker context ls", or switch back to the local engine with "docker context use default"';
     const reason =
       (error as { code?: unknown }).code === 'ENOENT'
         ? 'does not exist'
         : `cannot be read from ${file} (${String(error).replaceAll(/\s+/g, ' ')})`;
-    throw new EnvironmentError(`the Docker context "${name}" ${reason}, chosen by ${chosenBy}: ${advice}`, {
-      cause: error,
-    });
+    throw new EnvironmentError(
+      `the Docker context "${name}", selected by ${chosenBy}, ${reason}; ${advice}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 

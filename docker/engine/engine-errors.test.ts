@@ -67,7 +67,7 @@ describe('an engine that cannot be reached', () => {
     await Engine.open();
     const restore = withoutRights(fake.host.replace('unix://', ''));
     try {
-      expect(await failureOf(() => Engine.open())).toMatch(/no permission on .*usermod -aG docker/);
+      expect(await failureOf(() => Engine.open())).toMatch(/permission denied on .*usermod -aG docker/);
     } finally {
       restore();
     }
@@ -75,7 +75,7 @@ describe('an engine that cannot be reached', () => {
 
   it('does not answer within the time limit', async () => {
     await engineThat(() => undefined);
-    expect(await failureOf(() => Engine.open(200))).toMatch(/did not finish in 0\.2 s/);
+    expect(await failureOf(() => Engine.open(200))).toMatch(/timed out after 0\.2 s/);
   });
 
   it('returns only errors', async () => {
@@ -102,7 +102,7 @@ describe('an image that cannot be built', () => {
         : healthy(request, query),
     );
     const message = await failureOf(() => ensure());
-    expect(message).toMatch(/no base image \S+ and it cannot be pulled \(.*no such host\)/);
+    expect(message).toMatch(/base image \S+ is missing and cannot be pulled \(.*no such host\)/);
     expect(message).toMatch(/bash docker\/base-from-debian\.sh/);
   });
 
@@ -117,7 +117,7 @@ describe('an image that cannot be built', () => {
         : healthy(request, query),
     );
     const message = await failureOf(() => ensure('somewhere/base'));
-    expect(message).toMatch(/no base image somewhere\/base.*unexpected EOF/);
+    expect(message).toMatch(/base image somewhere\/base.*unexpected EOF/);
     expect(message).toContain('then FAULTLINE_BASE_IMAGE=faultline-base:debian');
   });
 
@@ -132,7 +132,7 @@ describe('an image that cannot be built', () => {
   it('uses the base made from Debian if the default one is missing, without a pull', async () => {
     const fake = await engineThat(onBase({ status: 500, body: { message: 'no' } }));
     await failureOf(() => ensure());
-    expect(notes[0]).toMatch(/base image faultline-base:debian instead of /);
+    expect(notes[0]).toMatch(/using the base image faultline-base:debian, because /);
     expect(fake.requests).not.toContain('POST /images/create');
   });
 
@@ -175,7 +175,7 @@ describe('an image that cannot be built', () => {
     );
     await expect.poll(() => fake.requests, { timeout: 20_000 }).toContain('POST /build');
     controller.abort(new Error('interrupted'));
-    expect(await failing).toContain('was not built: interrupted');
+    expect(await failing).toContain('interrupted while building the image');
   });
 });
 

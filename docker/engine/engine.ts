@@ -70,11 +70,11 @@ export class Engine {
     const docker = await clientOf(endpoint);
     try {
       const [version, info] = await Promise.all([
-        within(docker.version(), timeoutMs, 'its version'),
-        within(docker.info(), timeoutMs, 'its facts') as Promise<Record<string, unknown>>,
+        within(docker.version(), timeoutMs, 'get its version'),
+        within(docker.info(), timeoutMs, 'get its system information') as Promise<Record<string, unknown>>,
       ]);
       // Another HTTP server may listen there.
-      if (typeof version.ApiVersion !== 'string') throw new Error('what answers there is no Docker engine');
+      if (typeof version.ApiVersion !== 'string') throw new Error('the server there is not a Docker engine');
       const { modem } = docker as { modem: { version?: string } };
       modem.version = [modem.version, apiPath(version)].filter(Boolean).join('/');
       const facts = {
@@ -88,7 +88,7 @@ export class Engine {
       };
       const isLocal = endpoint.host.kind === 'socket';
       const ownContainer = isLocal
-        ? await within(findOwnContainer(docker), timeoutMs, 'the container of this process')
+        ? await within(findOwnContainer(docker), timeoutMs, "find this process's container")
         : undefined;
       const remoteHost = await remoteHostOf(endpoint);
       return new Engine(docker, { facts, endpoint, config, ownContainer, remoteHost });
@@ -118,8 +118,8 @@ export class Engine {
   /** Advice for published ports that do not answer. */
   get unreachableAdvice(): string {
     if (this.isRemote)
-      return `let this machine reach the published ports of ${this.host}, which a firewall may block`;
-    return 'if this process runs in a container, start that with --network host; else the engine’s proxy for published ports must be on (userland-proxy), or its firewall rules in force (iptables)';
+      return `allow this machine to reach the published ports on ${this.host}; a firewall may be blocking them`;
+    return 'if this process runs in a container, start it with --network host; otherwise, enable the engine’s proxy for published ports (userland-proxy) or its firewall rules (iptables)';
   }
 
   /** The proxies for a build, as build arguments. */
@@ -150,7 +150,7 @@ export class Engine {
 
   /** The facts of a container; undefined if it does not exist. */
   look(container: string): Promise<Dockerode.ContainerInspectInfo | undefined> {
-    return this.find(`look at the container ${container}`, (docker) =>
+    return this.find(`inspect the container ${container}`, (docker) =>
       docker.getContainer(container).inspect(),
     );
   }
@@ -206,7 +206,7 @@ async function clientOf(endpoint: EngineEndpoint): Promise<Dockerode> {
   const { default: Docker } = await import('dockerode').catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
     // An optional dependency, because it builds native code that runs without Docker do not need.
-    throw new EnvironmentError('Docker needs the package dockerode; type: npm install dockerode');
+    throw new EnvironmentError('Docker support needs the dockerode package; run: npm install dockerode');
   });
   const { DOCKER_HOST: hidden } = process.env;
   delete process.env['DOCKER_HOST'];
@@ -245,7 +245,7 @@ function unreachable(error: unknown, endpoint: EngineEndpoint): string {
     ],
     [
       'EACCES',
-      `no permission on the Docker engine's socket ${where}: join the group docker (sudo usermod -aG docker $USER, then log in again)`,
+      `permission denied on the Docker socket ${where}: join the docker group (sudo usermod -aG docker $USER, then log in again)`,
     ],
     [
       'ECONNREFUSED',
@@ -253,7 +253,8 @@ function unreachable(error: unknown, endpoint: EngineEndpoint): string {
     ],
   ]).get(endpoint.host.kind === 'ssh' ? '' : (code ?? ''));
   return (
-    known ?? `the Docker engine at ${where} cannot be used: ${reasonOf(error)}; "faultline doctor" shows more`
+    known ??
+    `cannot use the Docker engine at ${where}: ${reasonOf(error)}; run "faultline doctor" for details`
   );
 }
 
@@ -273,7 +274,11 @@ async function within<T>(promise: Promise<T>, timeoutMs: number, what: string): 
   const late = new Promise<never>((_resolve, reject) => {
     timer = setTimeout(
       () =>
-        reject(new EnvironmentError(`the Docker engine did not finish in ${timeoutMs / 1000} s: ${what}`)),
+        reject(
+          new EnvironmentError(
+            `the Docker engine timed out after ${timeoutMs / 1000} s while trying to ${what}`,
+          ),
+        ),
       timeoutMs,
     );
   });

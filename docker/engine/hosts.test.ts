@@ -43,10 +43,10 @@ test('nodes take turns on the engines, and the manager makes the network', async
 });
 
 test.each([
-  [[manager, {}], /^the Docker engine at unix:\S+ is in no Swarm, .*docker swarm init/],
+  [[manager, {}], /^the Docker engine at unix:\S+ is not in a Swarm, .*docker swarm init/],
   [
     [{ id: 'b' }, { id: 'c' }],
-    /^only a manager of a Swarm can make its networks, and unix:\S+, unix:\S+ are workers/,
+    /^only a Swarm manager can create networks, but unix:\S+, unix:\S+ are workers/,
   ],
   [[manager, { id: 'z' }], /are in different Swarms/],
   [[manager, manager], /are the same Docker engine$/],

@@ -26,7 +26,7 @@ export async function openHosts(
           ),
         );
   const [first] = opened;
-  if (first === undefined) throw new EnvironmentError('no engine is named');
+  if (first === undefined) throw new EnvironmentError('no engine was specified');
   const manager = opened.length === 1 ? first : await managerOf(opened);
   return {
     engines: [manager, ...opened.filter((engine) => engine !== manager)],
@@ -38,23 +38,23 @@ async function managerOf(engines: readonly Engine[]): Promise<Engine> {
   const outside = engines.find(({ facts }) => facts.swarmNode === undefined);
   if (outside !== undefined) {
     throw new EnvironmentError(
-      `the Docker engine at ${nameOf(outside)} is in no Swarm, whose network joins nodes on several engines: type "docker swarm init" on one engine, and there "docker swarm join-token worker", which prints the command for the others`,
+      `the Docker engine at ${nameOf(outside)} is not in a Swarm, which is needed to connect nodes across engines; run "docker swarm init" on one engine, then "docker swarm join-token worker" there to get the command for the others`,
     );
   }
   const manager = engines.find(({ facts }) => facts.swarmNode?.isManager);
   if (manager === undefined) {
     throw new EnvironmentError(
-      `only a manager of a Swarm can make its networks, and ${engines.map(nameOf).join(', ')} are workers: name a manager too ("docker node ls" lists them)`,
+      `only a Swarm manager can create networks, but ${engines.map(nameOf).join(', ')} are workers; add a manager (see "docker node ls")`,
     );
   }
-  const members = await manager.attempt('list the nodes of the Swarm', (docker) => docker.listNodes());
+  const members = await manager.attempt("list the Swarm's nodes", (docker) => docker.listNodes());
   const ids = new Set((members as readonly { readonly ID: string }[]).map(({ ID }) => ID));
   const seen = new Map<string, Engine>();
   for (const engine of engines) {
     const id = engine.facts.swarmNode?.id ?? '';
     if (!ids.has(id)) {
       throw new EnvironmentError(
-        `the Docker engines at ${nameOf(manager)} and ${nameOf(engine)} are in different Swarms: the nodes could not reach each other`,
+        `the Docker engines at ${nameOf(manager)} and ${nameOf(engine)} are in different Swarms, so the nodes could not reach each other`,
       );
     }
     const same = seen.get(id);

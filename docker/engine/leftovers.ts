@@ -85,20 +85,19 @@ export async function removeRun(engine: Engine, run: string): Promise<Removed> {
     await retryRemoval(engine, 'remove a network', (docker) => docker.getNetwork(Id).remove()).catch(
       (error: Error) => {
         if (!error.message.includes('in use by task')) throw error;
-        throw new EnvironmentError('the Swarm keeps the network of the run until its lost engine is back');
+        throw new EnvironmentError("the Swarm keeps the run's network until the lost engine returns");
       },
     );
     removed.networks++;
   }
   const left = await engine.containers(`${runLabel}=${run}`);
-  if (left.length > 0)
-    throw new EnvironmentError(`${left.length} containers of the run ${run} could not be removed`);
+  if (left.length > 0) throw new EnvironmentError(`could not remove ${left.length} containers of run ${run}`);
   return removed;
 }
 
 /** Disconnects the last container of a run's network: the one in which the controller runs, see make-network.ts. */
 async function leaveNetwork(engine: Engine, network: string): Promise<void> {
-  const found = await engine.find('look at a network', (docker) => docker.getNetwork(network).inspect());
+  const found = await engine.find('inspect a network', (docker) => docker.getNetwork(network).inspect());
   const { Containers: joined } = (found ?? {}) as { Containers?: Readonly<Record<string, unknown>> };
   for (const Container of Object.keys(joined ?? {})) {
     await retryRemoval(engine, 'leave a network', (docker) =>

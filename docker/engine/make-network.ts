@@ -20,7 +20,7 @@ export async function makeNetwork(
     const { ownContainer } = engine;
     if (ownContainer === undefined) continue;
     await engine.attempt(
-      'connect this container to the network of the nodes (started with --network host, it needs no connection)',
+      "connect this container to the nodes' network (not needed if it is started with --network host)",
       (docker) => docker.getNetwork(name).connect({ Container: ownContainer.networkOf }),
     );
   }

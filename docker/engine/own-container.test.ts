@@ -49,7 +49,7 @@ describe('a folder of the container', () => {
     for (const folder of ['/workshop', '/']) {
       expect(() => folderOnEngine(folder, own), folder).toThrow(EnvironmentError);
       expect(() => folderOnEngine(folder, own)).toThrow(
-        /^the folder .* is in this container only.*docker run -v.*$/,
+        /^the nodes need the directory .*, which exists only inside this container.*docker run -v.*$/,
       );
     }
   });

@@ -1,5 +1,5 @@
-// Finds the container of this process, if it runs in one of the engine that it uses (with a mounted socket). Published ports are then
-// not on its 127.0.0.1, so it joins the network of the nodes. Its paths differ from those of the engine's machine.
+// Finds this process's container, if it runs on the engine that it uses (with a mounted socket). Published ports are then not on
+// its 127.0.0.1, so it joins the nodes' network. Its paths differ from the engine host's.
 
 import { readFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
@@ -45,7 +45,7 @@ export function folderOnEngine(folder: string, { mounts }: OwnContainer): string
     .toSorted((a, b) => b.destination.length - a.destination.length)[0];
   if (holding === undefined) {
     throw new EnvironmentError(
-      `the folder ${folder} is in this container only, and the nodes need it: start this container with a mounted folder (docker run -v FOLDER:FOLDER …) and keep the file there`,
+      `the nodes need the directory ${folder}, which exists only inside this container; start this container with a bind mount (docker run -v DIR:DIR …) and keep the file there`,
     );
   }
   return join(holding.source, relative(holding.destination, folder));

@@ -34,9 +34,9 @@ export function currentOwner({ ownContainer }: Engine): string {
 /** The process that has an object, from the value of `ownerLabel`. */
 export function describeOwner(text: string | undefined): string {
   const owner = parseOwner(text);
-  if (owner === undefined) return 'of another machine';
+  if (owner === undefined) return 'on another machine';
   const { host, pid, hostname: name } = owner;
-  return `process ${pid}${name === undefined || host === hostIdentity() ? '' : ` on ${name}`}`;
+  return `PID ${pid}${name === undefined || host === hostIdentity() ? '' : ` on ${name}`}`;
 }
 
 /** The living process of this machine that has an object. */

@@ -91,10 +91,10 @@ describe('the login of a registry', () => {
     addHelper('broken', 'echo "the keychain is locked" >&2; exit 1');
     expect(await registryLogin(configure({ credsStore: 'empty' }), 'node')).toEqual({});
     expect(await registryLogin(configure({ credsStore: 'broken' }), 'node')).toEqual({
-      problem: `docker-credential-broken gave no login for ${hub}: the keychain is locked`,
+      problem: `docker-credential-broken returned no credentials for ${hub}: the keychain is locked`,
     });
     expect(await registryLogin(configure({ credsStore: 'absent' }), 'node')).toEqual({
-      problem: `docker-credential-absent gave no login for ${hub}: there is no such program`,
+      problem: `docker-credential-absent returned no credentials for ${hub}: command not found`,
     });
   });
 });

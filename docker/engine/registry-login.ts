@@ -76,14 +76,14 @@ async function askHelper(name: string, server: string): Promise<FoundLogin> {
   const said = `${stdout ?? ''}${stderr ?? ''}`.replaceAll(/\s+/g, ' ').trim();
   if (failed) {
     if (/credentials not found|not found in native keychain/i.test(said)) return {};
-    const reason = code === 'ENOENT' ? 'there is no such program' : said || shortMessage;
-    return { problem: `${program} gave no login for ${server}: ${reason}` };
+    const reason = code === 'ENOENT' ? 'command not found' : said || shortMessage;
+    return { problem: `${program} returned no credentials for ${server}: ${reason}` };
   }
   try {
     const { Username: username, Secret: secret } = JSON.parse(stdout) as { Username: string; Secret: string };
     const login = username === tokenName ? { identitytoken: secret } : { username, password: secret };
     return { login: { serveraddress: server, ...login } };
   } catch {
-    return { problem: `${program} gave no login for ${server}: its answer is not JSON` };
+    return { problem: `${program} returned no credentials for ${server}: its output is not JSON` };
   }
 }

@@ -11,9 +11,9 @@ const restartTimeoutMs = 60_000;
 export async function isRunOver(engine: Engine, run: string, owner: string | undefined): Promise<boolean> {
   const isDead = await isOwnerDead(engine, owner);
   if (isDead !== undefined) return isDead;
-  const { SystemTime: now } = (await engine.attempt('read the time of the engine', (docker) =>
-    docker.info(),
-  )) as { readonly SystemTime: string };
+  const { SystemTime: now } = (await engine.attempt("read the engine's time", (docker) => docker.info())) as {
+    readonly SystemTime: string;
+  };
   const containers = await engine.containers(`${runLabel}=${run}`);
   const ends = await Promise.all(
     containers.map(async ({ Id }) => {

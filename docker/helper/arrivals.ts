@@ -3,7 +3,7 @@
 import type { Arrival } from './protocol.ts';
 
 /** Number of nonces; the oldest are removed first. */
-const keptAtMost = 5_000;
+const maxKept = 5_000;
 
 export class Arrivals {
   readonly #byNonce = new Map<string, Arrival[]>();
@@ -15,7 +15,7 @@ export class Arrivals {
     else {
       this.#byNonce.set(nonce, [arrival]);
       const [oldest] = this.#byNonce.keys();
-      if (oldest !== undefined && this.#byNonce.size > keptAtMost) this.#byNonce.delete(oldest);
+      if (oldest !== undefined && this.#byNonce.size > maxKept) this.#byNonce.delete(oldest);
     }
     for (const check of this.#waiting) check();
   }

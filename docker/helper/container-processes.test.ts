@@ -47,7 +47,7 @@ test('a signal that ends the program reaches its first process only, and a dead 
   of(first.pid ?? 0).signal('SIGTERM');
   expect(await ended).toEqual([null, 'SIGTERM']);
   expect(other.exitCode ?? other.signalCode).toBeNull();
-  expect(() => of(99).signal('SIGTERM')).toThrow('its program is dead');
+  expect(() => of(99).signal('SIGTERM')).toThrow('its process is not running');
   expect(() => of(other.pid ?? 0).signal('SIGNAL')).toThrow('SIGNAL: ');
   of(other.pid ?? 0).signal('SIGRTMIN+3');
   await once(other, 'exit');
@@ -68,7 +68,7 @@ test.each([
     files: { [`system.slice/docker-${id}.scope/cpu.max`]: '50000 100000\n' },
   },
 ])(
-  'the limit of the processor is set and its own one restored, with version $version of cgroups',
+  'the CPU limit is set and the original restored, with version $version of cgroups',
   ({ cgroup, files }) => {
     processWith(10, 'S', cgroup);
     for (const [file, text] of Object.entries(files)) {

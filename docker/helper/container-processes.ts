@@ -1,6 +1,6 @@
-// The processes of another container: their states, signals to them, and their share of the processor. The helper sees them in the host's
-// process table and knows them by the container's id in the name of their cgroup. The engine's own signals would switch off the container's
-// restart policy.
+// The processes of another container: their states, signals to them, and their CPU share. The helper sees them in the host's
+// process table and knows them by the container's id in the name of their cgroup. The engine's own signals would switch off the
+// container's restart policy.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -50,7 +50,7 @@ export class ContainerProcesses {
     const isForAll = signal === 'SIGSTOP' || signal === 'SIGCONT';
     const living = this.#living();
     const pids = isForAll ? living.map(({ pid }) => pid) : [this.#container.pid];
-    if (!living.some(({ pid }) => pids.includes(pid))) throw new Error('its program is dead');
+    if (!living.some(({ pid }) => pids.includes(pid))) throw new Error('its process is not running');
     sendByName(signal, pids);
   }
 
@@ -58,7 +58,7 @@ export class ContainerProcesses {
   limitCpu(quotaUs: number | null): CpuQuota {
     const { quota = unlimited } = this.#container;
     const files = this.#cpuFiles();
-    if (files === undefined) throw new Error('the container has no cgroup for its processor');
+    if (files === undefined) throw new Error('the container has no CPU cgroup');
     files.write(quotaUs === null ? quota : { ...quota, quotaUs });
     return files.read();
   }

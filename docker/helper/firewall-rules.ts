@@ -1,5 +1,5 @@
-// The firewall rules of a node as input for `iptables-restore --noflush`. The kernel applies it as a whole or not at all. It replaces
-// the content of our own chain and changes no other. Pure.
+// The firewall rules of a node as input for `iptables-restore --noflush`. The kernel applies it as a whole or not at all. It
+// replaces the content of Faultline's chain and changes no other. Pure.
 
 import { type Family, ofFamily } from './address-family.ts';
 import { type InboundRule, probePort, type Rules } from './protocol.ts';
@@ -41,7 +41,7 @@ export function firewallPlan(
   };
 }
 
-/** The counter for the packets of probes among those of `name`. */
+/** The counter for probe packets within `name`. */
 export function probesOf(name: string): string {
   return `probes of ${name}`;
 }
@@ -98,7 +98,7 @@ function onlyNodes(
   ];
 }
 
-/** Parses the listing of the chain (`-v -x -n -L`). Undefined if its rules are not those of our plan. */
+/** Parses the listing of the chain (`-v -x -n -L`). Undefined if its rules do not match the plan. */
 export function packetsByName(
   listing: string,
   counts: FirewallPlan['counts'],

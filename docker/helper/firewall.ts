@@ -1,4 +1,5 @@
-// The firewall of one address family in the node's network: our own chain, and a jump to it from INPUT. Other rules are not changed.
+// The firewall of one address family in the node's network: Faultline's chain, and a jump to it from INPUT. Other rules are not
+// changed.
 
 import type { Family } from './address-family.ts';
 import { chain, type FirewallPlan, firewallPlan, packetsByName, verdict } from './firewall-rules.ts';
@@ -14,7 +15,7 @@ const jump = ['INPUT', '-j', chain];
 const jumpAttempts = 5;
 const trialChain = `${chain}-TRY`;
 
-/** Where the firewall is, if it is not that of this process. */
+/** Where the firewall is, if it is not this process's. */
 export interface FirewallPlace {
   readonly run: typeof runCommand;
   /** The ends of the names of the iptables programs, the preferred one first. */
@@ -91,7 +92,9 @@ export class Firewall {
     await this.#place.run(this.#program, [...wait, '-X', chain]);
     const left = await this.#place.run(this.#program, [...wait, '-S']);
     if (!left.ok || left.stdout.includes(chain)) {
-      throw new Error(`${this.#program}: rules of ours are left: ${left.ok ? left.stdout : left.reason}`);
+      throw new Error(
+        `${this.#program}: some Faultline rules remain: ${left.ok ? left.stdout : left.reason}`,
+      );
     }
     this.#plan = firewallPlan(noRules, this.#family);
     this.#countedBefore = new Map();
@@ -112,7 +115,9 @@ export class Firewall {
         : listed;
       if (!done.ok) reason = done.reason;
     }
-    throw new Error(`${this.#program}: no single jump to ${chain}${reason === '' ? '' : `: ${reason}`}`);
+    throw new Error(
+      `${this.#program}: expected exactly one jump to ${chain}${reason === '' ? '' : `: ${reason}`}`,
+    );
   }
 }
 

@@ -14,7 +14,7 @@ test('a fault is impossible if the kernel refuses it in one family', () => {
   const six = { ...firewall, program: 'ip6tables-nft', statistic: 'No chain/target/match by that name.' };
   expect(abilities([firewall, six], queues)).toMatchObject({
     drop: null,
-    loss: 'ip6tables-nft cannot lose packets by chance: No chain/target/match by that name.',
+    loss: 'ip6tables-nft cannot drop packets at random: No chain/target/match by that name.',
   });
 });
 

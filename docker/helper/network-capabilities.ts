@@ -39,7 +39,7 @@ export function abilities(
     drop,
     'cut-clients': drop,
     reset: firewall('tcpReset', 'reset connections'),
-    loss: firewall('statistic', 'lose packets by chance'),
+    loss: firewall('statistic', 'drop packets at random'),
     limit: queue('htb', 'tbf', 'u32'),
     delay: netem,
     duplicate: netem,

@@ -43,7 +43,7 @@ export class NodeHelper {
     }
     await this.#introduced;
     const tools = this.#tools;
-    if (tools === undefined) throw new Error(`"${ask.kind}" was asked before "hello"`);
+    if (tools === undefined) throw new Error(`"${ask.kind}" was sent before "hello"`);
     switch (ask.kind) {
       case 'set-rules':
         return this.#inTurn(async () => {
@@ -85,7 +85,7 @@ export class NodeHelper {
   }
 
   async #hello({ addresses: own, container }: AskOf<'hello'>): Promise<Hello> {
-    if (this.#tools !== undefined) throw new Error('"hello" was asked before');
+    if (this.#tools !== undefined) throw new Error('"hello" was sent twice');
     const interfaces = allInterfaces();
     const refused = notOwnNamespace(interfaces, own);
     if (refused !== undefined) throw new Error(refused);

@@ -17,13 +17,13 @@ test.each(['docker0', 'br-3f2a', 'veth12ab', 'virbr0', 'cni0'])(
   'the network of a host with %s is refused',
   (name) => {
     const host = [lo, eth0, { name, isBridge: false, addresses: [] }];
-    expect(notOwnNamespace(host, expected)).toMatch(`has the interface ${name}; nothing was touched`);
+    expect(notOwnNamespace(host, expected)).toMatch(`has the interface ${name}; nothing was changed`);
   },
 );
 
 test('a network with a bridge of any name is refused', () => {
   const host = [lo, eth0, { name: 'lan', isBridge: true, addresses: [] }];
-  expect(notOwnNamespace(host, expected)).toMatch('network of a host');
+  expect(notOwnNamespace(host, expected)).toMatch("a host's network");
 });
 
 test('the network of another node is refused', () => {

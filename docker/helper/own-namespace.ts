@@ -23,14 +23,14 @@ export function notOwnNamespace(
     ({ name, isBridge }) => isBridge || /^(docker|br-|veth|virbr|cni|flannel|podman)/.test(name),
   );
   if (hosts !== undefined) {
-    return `this is the network of a host, not of a node: it has the interface ${hosts.name}; nothing was touched`;
+    return `this is a host's network, not a node's: it has the interface ${hosts.name}; nothing was changed`;
   }
   const all = interfaces.flatMap(({ addresses }) => addresses).map(canonical);
   const missing = [expected.v4, expected.v6].find(
     (address) => address !== undefined && !all.includes(canonical(address)),
   );
   if (missing !== undefined) {
-    return `this is not the network of the node at ${missing}: it has ${all.join(', ')}; nothing was touched`;
+    return `this is not the network of the node at ${missing}: it has ${all.join(', ')}; nothing was changed`;
   }
   return undefined;
 }

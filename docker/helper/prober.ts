@@ -125,7 +125,8 @@ export class Prober {
 
   #sendOne(address: string, text: string): Promise<void> {
     const socket = this.#sockets.get(isIPv4(address) ? 'v4' : 'v6');
-    if (socket === undefined) return Promise.reject(new Error(`this node has no address like ${address}`));
+    if (socket === undefined)
+      return Promise.reject(new Error(`this node has no address in the same family as ${address}`));
     return new Promise((resolve, reject) => {
       socket.send(text, probePort, address, (error) => {
         if (error === null) resolve();

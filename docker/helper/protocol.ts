@@ -28,7 +28,7 @@ export interface Rules {
   }[];
   /** Packets from all other addresses are dropped. */
   readonly clientsCut: { readonly name: string; readonly nodeAddresses: readonly string[] } | null;
-  /** Senders whose packets are counted before they may be dropped; those of probes are counted separately. */
+  /** Senders whose packets are counted before they may be dropped; probe packets are counted separately. */
   readonly counted: readonly From[];
 }
 
@@ -42,7 +42,7 @@ export const clockBinaryInContainer = '/faultline-clock';
 
 export const noRules: Rules = { inbound: [], outbound: [], clientsCut: null, counted: [] };
 
-/** A share of the processor: so many microseconds of each period, -1 without a limit. */
+/** A CPU quota in microseconds per period; -1 means no limit. */
 export interface CpuQuota {
   readonly quotaUs: number;
   readonly periodUs: number;
@@ -58,7 +58,7 @@ export interface ContainerFacts {
 }
 
 export interface Hello {
-  /** All addresses of the node except those of its loopback, including link-local ones. */
+  /** All of the node's addresses except loopback, including link-local ones. */
   readonly addresses: readonly string[];
   /** For each ability the reason why it is missing; null if it works. */
   readonly lacks: Readonly<Record<HelperAbility, string | null>>;

@@ -35,7 +35,7 @@ export class Shaper {
     const shown = await runCommand('tc', ['qdisc', 'show', 'dev', this.#device]);
     if (!shown.ok || shown.stdout.includes(` ${rootHandle} `)) {
       throw new Error(
-        `tc: a queue of ours is left on ${this.#device}: ${shown.ok ? shown.stdout : shown.reason}`,
+        `tc: a Faultline queue remains on ${this.#device}: ${shown.ok ? shown.stdout : shown.reason}`,
       );
     }
     this.#inForce = [];
@@ -81,7 +81,7 @@ async function foreignQueue(device: string): Promise<Tried> {
     return null;
   }
   const foreign = /^qdisc \S+ (?!0:)\S+ root/m.exec(shown.stdout);
-  return foreign === null ? null : `${device} has a queue that is not ours (${foreign[0]})`;
+  return foreign === null ? null : `${device} has a queue that Faultline did not create (${foreign[0]})`;
 }
 
 /** Returns the error message; null if it succeeded. */

@@ -7,10 +7,10 @@ import type { OutboundRule, Rules } from './protocol.ts';
 /** Identifies our queue. */
 export const rootHandle = 'fa17:';
 
-/** Classes only sort packets. This rate is higher than that of any link between containers. */
+/** Classes only sort packets. This rate is faster than any link between containers. */
 const unlimited = 'rate 32gbit quantum 60000';
 /** A full queue drops packets, so it must hold everything that a connection sends during the longest delay. */
-const packetsHeldAtMost = 100_000;
+const maxQueuedPackets = 100_000;
 
 /** The lines of a batch, empty without rules. Expects that the interface does not have our queue yet. */
 export function shapingBatch(outbound: Rules['outbound'], device: string): readonly string[] {
@@ -55,7 +55,7 @@ function classes(outbound: Rules['outbound']): readonly ShapingClass[] {
 }
 
 function queueOf(rule: OutboundRule): string {
-  const netem = `netem limit ${packetsHeldAtMost}`;
+  const netem = `netem limit ${maxQueuedPackets}`;
   switch (rule.kind) {
     case 'limit': {
       const { bytesPerSecond } = rule;
@@ -74,12 +74,12 @@ function queueOf(rule: OutboundRule): string {
   }
 }
 
-/** Bytes that may pass at once: two packets, or those of 10 ms if that is more. */
+/** Bytes that may pass at once: two packets, or 10 ms of traffic if that is more. */
 export function burstBytes(bytesPerSecond: number): number {
   return Math.max(3_200, Math.round(bytesPerSecond / 100));
 }
 
-/** Bytes that may wait before packets are dropped: those of 0.5 s, at least the initial window of several connections. */
+/** Bytes that may wait before packets are dropped: 0.5 s of traffic, at least the initial window of several connections. */
 function heldBytes(bytesPerSecond: number): number {
   return Math.max(64 * 1024, Math.round(bytesPerSecond / 2));
 }

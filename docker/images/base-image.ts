@@ -34,7 +34,7 @@ export async function ensureBase(
   // A homemade base image means that there is no registry, so this does not wait for one at each start.
   const homemade = chosen === undefined ? await imageOnEngine(engine, homemadeBase) : undefined;
   if (homemade !== undefined) {
-    note(`base image ${homemadeBase} instead of ${name}, which is not on this engine`);
+    note(`using the base image ${homemadeBase}, because ${name} is not on this engine`);
     return homemade;
   }
   note(`pulling the base image ${name}`);
@@ -43,7 +43,7 @@ export async function ensureBase(
   if (pulled !== undefined) return pulled;
   signal.throwIfAborted();
   throw new EnvironmentError(
-    `there is no base image ${name} and it cannot be pulled (${reason}); ${baseAdvice(chosen)}`,
+    `the base image ${name} is missing and cannot be pulled (${reason}); ${baseAdvice(chosen)}`,
   );
 }
 
@@ -71,11 +71,11 @@ export function baseAdvice(chosen?: string): string {
   const script = relative(process.cwd(), besideDist('docker/base-from-debian.sh'));
   const path = script.startsWith('../../') ? besideDist('docker/base-from-debian.sh') : script;
   const use = chosen === undefined || chosen === homemadeBase ? '' : `, then ${baseVariable}=${homemadeBase}`;
-  return `without a registry, make one from Debian's packages: bash ${path}${use}`;
+  return `without a registry, build one from Debian packages: bash ${path}${use}`;
 }
 
 export async function imageOnEngine(engine: Engine, name: string): Promise<BaseImage | undefined> {
-  const found = await engine.find(`look for the image ${name}`, (docker) => docker.getImage(name).inspect());
+  const found = await engine.find(`look up the image ${name}`, (docker) => docker.getImage(name).inspect());
   return found && { name, id: found.Id };
 }
 
@@ -103,7 +103,7 @@ async function pull(engine: Engine, name: string, signal: AbortSignal): Promise<
     );
     return undefined;
   } catch (error) {
-    if (statusOf(error) === 404) return withProblem('the registry has no such image, or wants a login');
+    if (statusOf(error) === 404) return withProblem('the registry has no such image, or requires a login');
     return withProblem((error as Error).message.replace(/^could not pull the image \S+: /, ''));
   }
 }

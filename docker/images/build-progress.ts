@@ -16,7 +16,7 @@ export interface BuildEvent extends ProgressEvent {
 
 export function errorOf({ error, errorDetail }: ProgressEvent): string | undefined {
   if (error === undefined && errorDetail === undefined) return undefined;
-  return error || errorDetail?.message || 'an error without a text';
+  return error || errorDetail?.message || 'an error with no message';
 }
 
 const stepLine = /^Step (\d+)\/(\d+) : (.*)$/;
@@ -80,7 +80,9 @@ export class BuildProgress {
   imageId(name: string, whatElse: string): string {
     if (this.#id !== undefined && this.#error === undefined) return this.#id;
     const reason = this.#lastLine || this.#error || 'the engine gave no reason';
-    const advice = this.#missesNetwork ? `; the build cannot reach Debian's packages: ${whatElse}` : '';
+    const advice = this.#missesNetwork
+      ? `; the build cannot reach the Debian package mirror: ${whatElse}`
+      : '';
     throw new EnvironmentError(
       `could not build the image ${name}: ${this.#step} failed: ${reason.replaceAll(/\s+/g, ' ').trim()}${advice}`,
     );

@@ -1,4 +1,4 @@
-// The proxies for a build, as build arguments: those of the docker client's configuration, then those of the environment.
+// The proxies for a build, as build arguments: first from the Docker client's configuration, then from the environment.
 
 import type { DockerConfig, StoredProxies, Variables } from '../engine/docker-config.ts';
 

@@ -18,7 +18,7 @@ export async function copyImage(
   if ((await imageOnEngine(to, name)) !== undefined) return;
   if (from.facts.architecture !== to.facts.architecture) {
     throw new EnvironmentError(
-      `the Docker engines at ${nameOf(from)} (${from.facts.architecture}) and ${nameOf(to)} (${to.facts.architecture}) cannot run the same image: name engines of one architecture`,
+      `the Docker engines at ${nameOf(from)} (${from.facts.architecture}) and ${nameOf(to)} (${to.facts.architecture}) cannot run the same image; use engines with the same architecture`,
     );
   }
   note(`copying the image ${name} to ${nameOf(to)}`);
@@ -32,5 +32,5 @@ export async function copyImage(
     copyTimeoutMs,
   );
   if ((await imageOnEngine(to, name)) === undefined)
-    throw new EnvironmentError(`the image ${name} did not arrive at ${nameOf(to)}`);
+    throw new EnvironmentError(`the image ${name} is missing on ${nameOf(to)} after it was copied`);
 }

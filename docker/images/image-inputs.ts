@@ -9,7 +9,7 @@ import { UsageError } from '../../harness/core/errors.ts';
 import { programPath } from '../../harness/core/process/program-path.ts';
 import { type PackedFile, tarball } from './tarball.ts';
 
-/** The software of a node: Faultline's own programs, or that of a system under test. */
+/** A node's software: the built-in servers, or a system under test. */
 export type Software = 'register' | NodeSoftware;
 
 export interface BuildInputs {
@@ -31,7 +31,7 @@ export async function imageInputs(software: Software): Promise<ImageInputs> {
   }
   const { packages = [] } = software;
   const wrong = packages.find((name) => !/^[a-z0-9][a-z0-9+.-]+$/.test(name));
-  if (wrong !== undefined) throw new UsageError(`"${wrong}" is no name of a Debian package`);
+  if (wrong !== undefined) throw new UsageError(`"${wrong}" is not a valid Debian package name`);
   const template = await readFile(besideDist('docker/system.Dockerfile'), 'utf8');
   const dockerfile = template.replace("ARG PACKAGES=''", `ARG PACKAGES='${packages.join(' ')}'`);
   return { dockerfile, defaultBase: baseOf(dockerfile), files: [] };
@@ -40,7 +40,7 @@ export async function imageInputs(software: Software): Promise<ImageInputs> {
 /** The inputs of an image from a user's Dockerfile. */
 export async function ownInputs(path: string): Promise<BuildInputs & { readonly defaultBase?: string }> {
   const dockerfile = await readFile(path, 'utf8').catch((error: Error) => {
-    throw new UsageError(`the Dockerfile ${path} cannot be read: ${error.message}`);
+    throw new UsageError(`cannot read the Dockerfile ${path}: ${error.message}`);
   });
   const defaultBase = namedBase(dockerfile);
   return { dockerfile, files: [], ...(defaultBase === undefined ? {} : { defaultBase }) };
@@ -52,7 +52,7 @@ function namedBase(dockerfile: string): string | undefined {
 
 function baseOf(dockerfile: string): string {
   const base = namedBase(dockerfile);
-  if (base === undefined) throw new Error('the Dockerfile has no line "ARG BASE=…"');
+  if (base === undefined) throw new Error('the Dockerfile has no "ARG BASE=…" line');
   return base;
 }
 

@@ -31,7 +31,7 @@ export interface Image {
 
 interface ImageOptions {
   readonly software: Software;
-  /** The base image; default FAULTLINE_BASE_IMAGE, or that of the Dockerfile. */
+  /** The base image; defaults to FAULTLINE_BASE_IMAGE, then to the Dockerfile's. */
   readonly base?: string;
   /** Receives a line for each step. */
   readonly note: (text: string) => void;
@@ -140,7 +140,7 @@ async function build(engine: Engine, wishes: BuildOptions): Promise<string> {
 }
 
 function interrupted(name: string, signal: AbortSignal): EnvironmentError {
-  return new EnvironmentError(`the image ${name} was not built: interrupted`, { cause: signal.reason });
+  return new EnvironmentError(`interrupted while building the image ${name}`, { cause: signal.reason });
 }
 
 /** Removes all images that were built here. Those that a container uses are returned in `left`, with the reason of the engine. */

@@ -19,8 +19,7 @@ export async function probeAsClient(
   for (let attempt = 0; attempt < attempts && !verdict.isExpected; attempt++) {
     const waitMs = expected === 'silence' ? silenceMs : answerMs;
     const [answeredMs, works] = await Promise.all([answerOf(place, waitMs), control()]);
-    if (!works)
-      verdict = { isExpected: false, seen: `unknown: the probe itself did not work in ${waitMs} ms` };
+    if (!works) verdict = { isExpected: false, seen: `unknown: the probe itself failed within ${waitMs} ms` };
     else if (answeredMs === undefined) {
       verdict = { isExpected: expected === 'silence', seen: `no answer in ${waitMs} ms` };
     } else verdict = { isExpected: expected === 'answer', seen: `answered in ${answeredMs} ms` };

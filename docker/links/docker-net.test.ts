@@ -22,7 +22,7 @@ function networkThatLosesN1(step: string, isOff: boolean): DockerNet {
   const work = (present: string, name: string) => {
     if (name !== 'n1') return;
     isLost ||= present === step;
-    if (isLost) throw new EnvironmentError('n1: the connection has ended');
+    if (isLost) throw new EnvironmentError('n1: the connection was closed');
   };
   const nodes = ['n1', 'n2', 'n3'].map((name) => ({
     name,
@@ -48,11 +48,13 @@ function networkThatLosesN1(step: string, isOff: boolean): DockerNet {
 test.each(steps)('a node that goes off during "%s" does not fail a partition', async (step) => {
   const { verified, seen } = await networkThatLosesN1(step, true).cut(isolated);
   expect(verified).toBe(true);
-  expect(seen['n1→n2']).toBe(step === 'counters' ? 'silence' : 'n1 is off');
+  expect(seen['n1→n2']).toBe(step === 'counters' ? 'silence' : 'n1 is powered off');
 });
 
 test.each(steps)('a node whose connection ends without a reason during "%s" fails it', async (step) => {
-  await expect(networkThatLosesN1(step, false).cut(isolated)).rejects.toThrow('n1: the connection has ended');
+  await expect(networkThatLosesN1(step, false).cut(isolated)).rejects.toThrow(
+    'n1: the connection was closed',
+  );
 });
 
 test('a link in use at the start of a partition is in use although the probes take long', async () => {

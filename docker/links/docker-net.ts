@@ -69,7 +69,7 @@ export class DockerNet implements Net {
       const reason = helper.hello.lacks[capability as HelperAbility] ?? undefined;
       if (reason !== undefined) return reason;
       if (capability === 'cut-clients' && clientProbe === undefined) {
-        return `it could not be verified: the port for probes of ${name} is not published`;
+        return `it could not be verified, because ${name}'s probe port is not published`;
       }
     }
     return undefined;
@@ -140,9 +140,7 @@ export class DockerNet implements Net {
   #node(name: NodeName): NetNode {
     const node = this.#nodes.get(name);
     if (node !== undefined) return node;
-    throw new EnvironmentError(
-      `no node is called "${name}": there are ${[...this.#nodes.keys()].join(', ')}`,
-    );
+    throw new EnvironmentError(`unknown node "${name}"; the nodes are ${[...this.#nodes.keys()].join(', ')}`);
   }
 
   #require(capability: Capability): void {
@@ -206,7 +204,8 @@ export class DockerNet implements Net {
     let open = [...links];
     for (let attempt = 0; attempt < attempts && open.length > 0; attempt++) {
       // Nothing passes there, and no rule is left of an earlier fault.
-      for (const link of open) if (off(link) !== undefined) seen[linkName(link)] = `${off(link)} is off`;
+      for (const link of open)
+        if (off(link) !== undefined) seen[linkName(link)] = `${off(link)} is powered off`;
       open = open.filter((link) => off(link) === undefined);
       const verdicts = await this.#probeOnce(open, expected).catch((error: unknown) => {
         if (open.some((link) => off(link) !== undefined)) return undefined;

@@ -32,13 +32,14 @@ export class HelperConnection {
         if (!this.#isEnding) onLost(message);
       },
     });
-    const onEnd = () => this.#channel.lose('is gone: it ended, or the engine did');
+    const onEnd = () => this.#channel.lose('is gone: either it or the engine exited');
     for (const event of ['error', 'end', 'close']) stdout.on(event, onEnd);
   }
 
   /**
-   * A helper that does not find `addresses`, those of the node, in its network refuses to change that. `onLost` is called once if
-   * the helper ends unexpectedly. `container`: another container that the helper has joined. Throws EnvironmentError if it does not answer.
+   * A helper that does not find the node's `addresses` in its network refuses to change that network. `onLost` is called once if
+   * the helper ends unexpectedly. `container`: another container that the helper has joined. Throws EnvironmentError if it does
+   * not answer.
    */
   static async open(
     node: string,
@@ -57,7 +58,7 @@ export class HelperConnection {
 
   /** The addresses and capabilities that the helper found. */
   get hello(): Hello {
-    if (this.#hello === undefined) throw new Error(`${this.#name} has not said hello`);
+    if (this.#hello === undefined) throw new Error(`${this.#name} has not completed its handshake`);
     return this.#hello;
   }
 

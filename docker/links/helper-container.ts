@@ -70,12 +70,12 @@ export async function startHelper(engine: Engine, options: HelperOptions): Promi
   });
   const attached = await startAttached(engine, container);
   attached.stderr.pipe(createWriteStream(options.logFile, { flags: 'a' }));
-  const facts = await engine.attempt(`look at the container ${container}`, (docker) =>
+  const facts = await engine.attempt(`inspect the container ${container}`, (docker) =>
     docker.getContainer(container).inspect(),
   );
   if (facts.HostConfig.NetworkMode === 'host') {
     throw new EnvironmentError(
-      `${container} uses the host's network: a cut there would disconnect the machine`,
+      `${container} uses host networking, so a partition would disconnect the whole machine`,
     );
   }
   const place = facts.NetworkSettings.Networks[network];

@@ -84,7 +84,7 @@ test.each<[Expectation, ProbeResult, string]>([
   [{ kind: 'reset' }, refused, 'no connection: ECONNREFUSED'],
   [limit, these(20, 150, 1_000), '20000 bytes arrived in 150 ms'],
   [loss, these(210), '90 of 300 packets lost'],
-  [drop, { ...silent, control: false }, 'unknown: the probe itself did not work in 200 ms'],
+  [drop, { ...silent, control: false }, 'unknown: the probe itself failed within 200 ms'],
 ])('for %j, %j is described as: %s', (expected, seen, words) => {
   expect(evaluateProbe(expected, seen, linkProbePlan(expected)).seen).toBe(words);
 });

@@ -99,7 +99,7 @@ export function evaluateProbe(expected: Expectation, seen: ProbeResult, plan: Pr
     return { isExpected: false, seen: `unknown: the probe was not sent: ${seen.sendError}` };
   }
   if (!seen.control) {
-    return { isExpected: false, seen: `unknown: the probe itself did not work in ${seen.waitedMs} ms` };
+    return { isExpected: false, seen: `unknown: the probe itself failed within ${seen.waitedMs} ms` };
   }
   return { isExpected: isConfirmed(expected, seen, plan), seen: describeProbe(expected, seen, plan) };
 }
@@ -175,9 +175,9 @@ function describeProbe(
     case 'loss':
       return `${ofAll(plan.tokens - different)} lost`;
     case 'duplicate':
-      return `${ofAll(arrivals.length - different)} came twice`;
+      return `${ofAll(arrivals.length - different)} duplicated`;
     case 'reorder':
-      return `${ofAll(overtaking(arrivals, expected.delayMs))} overtook`;
+      return `${ofAll(overtaking(arrivals, expected.delayMs))} reordered`;
     case 'limit':
       if (times.length === 0) break;
       return `${bytesOf(arrivals)} bytes arrived in ${Math.max(...times)} ms`;

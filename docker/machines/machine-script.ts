@@ -1,9 +1,8 @@
-// The first process of a node's container: a shell script that runs the commands it reads. It needs only `sh`, `base64` and `setsid`. When
-// the controller is gone the engine closes the input, which ends the script and the container.
+// The first process of a node's container: a shell script that runs the commands it reads. It needs only `sh`, `base64` and
+// `setsid`. When the controller is gone the engine closes the input, which ends the script and the container.
 //
-// Input: `<id> run <base64>`, `<id> start <base64>`, `0 keep -`.
-// Output for run: that of the command as `out <id> <base64>`, and `done <id> <status>`.
-// Output for start: `out <id> <pid>`, `done <id> 0`, and at the end of the program `ended <pid> <status>`.
+// Input: `<id> run <base64>`, `<id> start <base64>`, `0 keep -`. Output for run: the command's output as `out <id> <base64>`, and
+// `done <id> <status>`. Output for start: `out <id> <pid>`, `done <id> 0`, and at the end of the program `ended <pid> <status>`.
 // Lines are short enough for an atomic write to a pipe, so that the lines of several subshells do not mix.
 
 export const machineScript = `

@@ -19,7 +19,7 @@ export class MachineShell implements Shell {
   readonly #attached: Attached;
   readonly #commands: ShellCommands;
 
-  /** `name` is that of the node, for messages. */
+  /** `name` is the node's name, for messages. */
   constructor(name: string, attached: Attached, onProgramEnd: (end: ProgramEnd) => void) {
     this.#attached = attached;
     this.#commands = new ShellCommands(
@@ -33,7 +33,7 @@ export class MachineShell implements Shell {
       // Later than what follows `start`, whose answer may have come with this line.
       if (pid !== undefined) setImmediate(() => onProgramEnd(programEnd(Number(pid), Number(status))));
     });
-    void attached.closed.then(() => this.#commands.end('its machine is gone'));
+    void attached.closed.then(() => this.#commands.end('its container is gone'));
   }
 
   async run(script: string, timeoutMs = defaultTimeoutMs): Promise<ShellResult> {

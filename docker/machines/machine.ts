@@ -93,10 +93,10 @@ export class Machine {
     await this.#act('thaw', (container) => container.unpause());
   }
 
-  /** `share` of one processor; undefined removes the limit. */
+  /** `share` of one CPU; undefined removes the limit. */
   async limitCpu(share: number | undefined): Promise<void> {
     const CpuQuota = share === undefined ? -1 : Math.max(1_000, Math.round(share * cpuPeriodUs));
-    await this.#act('limit the processor of', (container) =>
+    await this.#act('limit the CPU of', (container) =>
       container.update({ CpuPeriod: cpuPeriodUs, CpuQuota }),
     );
   }
@@ -117,7 +117,7 @@ export class Machine {
 
   async #state() {
     const { engine, container } = this.#parts;
-    const { State } = await engine.attempt(`look at the container ${container}`, (docker) =>
+    const { State } = await engine.attempt(`inspect the container ${container}`, (docker) =>
       docker.getContainer(container).inspect(),
     );
     return State;

@@ -29,7 +29,7 @@ export function nodeDisk({ shell, isLimited, setReadOnly }: DiskParts): NonNulla
   return {
     async fill(): Promise<Json> {
       if (!isLimited())
-        throw new EnvironmentError('the disk has no size limit: this would fill the disk of the machine');
+        throw new EnvironmentError("the disk has no size limit, so this would fill the host's disk");
       // Large blocks first, then small ones for the rest.
       const script = `dd if=/dev/zero of=${filling} bs=1M 2>/dev/null
 dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
@@ -37,7 +37,7 @@ dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
       const { status } = await shell().run(script, fillTimeoutMs);
       const after = await seen();
       if (status !== 0 || after.writable) {
-        throw new EnvironmentError(`the disk could not be filled: ${after.freeBytes} bytes are free`);
+        throw new EnvironmentError(`could not fill the disk: ${after.freeBytes} bytes are still free`);
       }
       return after;
     },
@@ -45,16 +45,14 @@ dd if=/dev/zero bs=4k 2>/dev/null >> ${filling}
       await shell().run(`rm -f ${filling}`);
       const after = await seen();
       if (!after.writable)
-        throw new EnvironmentError('the disk is not writable although the filling was removed');
+        throw new EnvironmentError('the disk is still not writable after the filler file was removed');
       return after;
     },
     async setReadOnly(readOnly): Promise<Json> {
       await setReadOnly(readOnly);
       const after = await seen();
       if (after.writable === readOnly) {
-        throw new EnvironmentError(
-          `the disk is ${after.writable ? 'writable' : 'read-only'} although it should not be`,
-        );
+        throw new EnvironmentError(`the disk is unexpectedly ${after.writable ? 'writable' : 'read-only'}`);
       }
       return after;
     },

@@ -68,7 +68,7 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
   };
 }
 
-/** The share of a core that checking takes while a run of a minute goes on. */
+/** The share of a core that checking takes during a one-minute run. */
 async function checkingShare(workload: string, out: string): Promise<number> {
   const config = { workload, environment: 'sim', nemesis: ['partition'], timeLimitMs: 60_000, seed: 1, out };
   const { run } = await runTest(planTest(config));

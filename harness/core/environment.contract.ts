@@ -268,7 +268,7 @@ function testPrograms(cluster: ContractCluster): void {
     await n1.signal('SIGKILL');
     await start(n1);
     expect(await ask(n1, { do: 'kept' })).toEqual({ text: 'precious' });
-    await expect(n1.wipe()).rejects.toThrow(/n1.*wiped/);
+    await expect(n1.wipe()).rejects.toThrow(/n1.*cannot wipe/);
     await n1.signal('SIGKILL');
     await n1.wipe();
     await start(n1);
@@ -296,7 +296,7 @@ function testPrograms(cluster: ContractCluster): void {
     await n1.signal('SIGKILL');
   });
 
-  it('reports a program that ends by itself, with its code and last words', async ([n1]) => {
+  it('reports a crash, with its exit code and last output', async ([n1]) => {
     await ask(n1, { do: 'exit', code: 7, words: 'the disk is on fire' });
     await eventually(async () => expect(exits).toHaveLength(1));
     expect(exits[0]).toMatchObject({ node: 'n1', code: 7, signal: null });

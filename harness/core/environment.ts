@@ -32,7 +32,7 @@ export type Capability =
   /** The monotonic clock's rate as well. */
   | 'clock-monotonic';
 
-/** Software of the nodes, for environments that install it. */
+/** Software for the nodes, in environments that install it. */
 export interface NodeSoftware {
   /** Debian packages. */
   readonly packages?: readonly string[];
@@ -48,17 +48,17 @@ export interface ProgramsHit {
 export interface EnvironmentProvider {
   readonly name: string;
   /**
-   * Set where time is virtual: the start of every run, in milliseconds since 1970. Nothing of such a run may depend
-   * on when and where it is made.
+   * Set if time is virtual: the start time of every run, in milliseconds since 1970. Such a run must not depend on when or where
+   * it is executed.
    */
   readonly epochMs?: number;
   /** The controller itself is simulated. The command outside explains the verdict, and notes the real machine and the commit. */
   readonly simulatesController?: boolean;
-  /** Set if its nodes run already: other tooling starts and stops them, and a system brings only its clients. */
+  /** Set if the nodes are already running: other tooling starts and stops them, and the system provides only clients. */
   readonly attached?: {
     /**
-     * Finds them without changing anything. `hit`: what faults will do to their programs. Throws EnvironmentError if they cannot be
-     * tested, or could not come back.
+     * Inspects the nodes without changing anything. `hit` says what faults will do to their processes. Throws EnvironmentError if
+     * they cannot be tested, or could not recover.
      */
     look(
       nodes: readonly NodeName[],
@@ -66,39 +66,42 @@ export interface EnvironmentProvider {
     ): Promise<{
       /** A line for each node. */
       readonly lines: readonly string[];
-      /** Other things that a run creates there for its time. */
+      /** Other resources that a run creates there temporarily. */
       readonly beside?: readonly string[];
-      /** Faultline has started all of them. */
+      /** Whether Faultline started all of them. */
       readonly areOurs: boolean;
     }>;
   };
-  /** Why a capability is missing, as far as that is known before anything starts; undefined: it may be there. `software` is as for `up`. */
+  /**
+   * Why a capability is missing, as far as is known before anything starts; undefined if it may be available. `software` is as
+   * for `up`.
+   */
   never?(capability: Capability, software?: string | NodeSoftware): string | undefined;
   /**
-   * Brings the machines up, nothing running on them yet. `directory` is the run directory: each node's files go below
-   * `nodes/<name>/`; empty for a run that is kept in memory alone, which only a simulated one can be. Throws
-   * EnvironmentError; what was brought up until then is brought down again.
+   * Brings up the machines, with nothing running on them yet. `directory` is the run directory, with each node's files under
+   * `nodes/<name>/`; it is empty for an in-memory run, which only a simulated run can be. Throws EnvironmentError, after tearing
+   * down whatever was already up.
    */
   up(options: {
     readonly nodes: readonly NodeName[];
     readonly ports: readonly PortName[];
-    /** The usual numbers of its ports, for nodes that other tooling has started. */
+    /** Default port numbers, for nodes that other tooling started. */
     readonly usualPorts?: Readonly<Record<PortName, number>>;
     readonly directory: string;
     readonly signal: AbortSignal;
-    /** Software to install on the nodes; absent: what Faultline's own programs need. */
+    /** Software to install on the nodes. Default: what the built-in servers need. */
     readonly software?: string | NodeSoftware;
-    /** A folder of this machine that programs on the nodes find under the same name, and cannot change. */
+    /** A local directory that the nodes see read-only at the same path. */
     readonly folder?: string;
     /** Capabilities that the run will use, to be prepared. `lacks` says afterwards which are missing. */
     readonly needs?: readonly Capability[];
-    /** Stages and progress, for people. */
+    /** Reports stages and progress to the user. */
     readonly note?: (text: string) => void;
-    /** Called at once when a program ends without a signal from the harness. */
+    /** Called as soon as a process exits without a signal from the harness. */
     readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
     /** Called once when the whole environment is gone, which ends the run. */
     readonly onLost?: (reason: string) => void;
-    /** Called when a program breaks the rules of its environment, which ends the run too. */
+    /** Called when a process breaks the rules of its environment, which also ends the run. */
     readonly onMisuse?: (error: EnvironmentError) => void;
   }): Promise<Environment>;
 }
@@ -107,18 +110,18 @@ export interface UnexpectedExit {
   readonly node: NodeName;
   readonly code: number | null;
   readonly signal: string | null;
-  /** The end of the program's log. */
+  /** The tail of the process's log. */
   readonly lastWords: string;
 }
 
-/** Disposing ends every program, heals every fault and frees every port; it may be called twice. */
+/** Disposing stops every process, heals every fault and frees every port. It is safe to call twice. */
 export interface Environment extends AsyncDisposable {
   readonly name: string;
   readonly nodes: readonly Node[];
   readonly net: Net;
   /** Absent: real time. */
   readonly time?: RunTime;
-  /** Why a capability is missing here, found by trying; undefined: it is there. */
+  /** Why a capability is missing here, determined by trying it; undefined if it is available. */
   lacks(capability: Capability): string | undefined;
   /** Versions and digests of what the nodes run on, for the run's record. */
   readonly versions?: Readonly<Record<string, string>>;
@@ -127,13 +130,13 @@ export interface Environment extends AsyncDisposable {
    * For environments that see claims without sending requests.
    */
   readonly watchClaims?: (tell: (node: NodeName, term: number | undefined) => void) => () => void;
-  /** By the messages between nodes; none if they do not tell. For environments that see messages. */
+  /** Inferred from the messages between nodes; empty if they are inconclusive. Only in environments that observe messages. */
   likelyLeaders?(): Promise<readonly NodeName[]>;
   /** What its nodes have sent to each other and to services; absent: it sees no messages. */
   readonly messageCounts?: () => readonly MessageCount[];
   /** Disposing leaves the nodes running. Returns lines that say how to inspect and how to stop them. */
   keep?(): Promise<readonly string[]>;
-  /** Ends everything at once and synchronously as far as possible: for a second Ctrl-C. */
+  /** Stops everything immediately, and synchronously where possible. Used on a second Ctrl-C. */
   abandon(): void;
 }
 
@@ -143,13 +146,13 @@ export interface MessageCount {
   readonly to: string;
   readonly type: string;
   readonly count: number;
-  /** The number of messages that were sent while a fault was in force on any link. */
+  /** The number of messages that were sent while a fault was active on any link. */
   readonly duringFaults: number;
 }
 
 export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT' | 'SIGINT';
 
-/** The state of the node's program in the operating system at the time of the call. */
+/** The operating system's state for the node's process at the time of the call. */
 export type ProgramState = 'running' | 'paused' | 'dead';
 
 export interface Command {
@@ -162,64 +165,63 @@ export interface Node {
   readonly name: NodeName;
   /** The machine that it shares with other nodes; absent where the environment has only one machine, or one for each node. */
   readonly host?: string;
-  /** The data directory as the node's program sees it. Survives a kill. */
+  /** The data directory as the node's process sees it. Survives a kill. */
   readonly dataDirectory: string;
-  /** The address at which its program must listen. */
+  /** The address on which its process must listen. */
   listen(port: PortName): Address;
   /** The address for the controller and its clients; the nemesis cuts it only with 'cut-clients'. */
   endpoint(port: PortName): Address;
-  /** The address of another node for this node's program: a link that `Net` can cut. */
+  /** The address at which this node reaches another node, over a link that `Net` can cut. */
   peer(name: NodeName, port: PortName): Address;
   /** The command that runs one of Faultline's own programs on this node; `source` as for `programPath`. */
   argvOf(source: string): readonly string[];
-  /** Empties the data directory. Throws while the program lives. */
+  /** Empties the data directory. Throws if the process is running. */
   wipe(): Promise<void>;
-  /** Starts the program; a second call while one lives is an error. Output is appended to the node's log. */
+  /** Starts the process; it is an error if one is already running. Output is appended to the node's log. */
   start(command: Command): Promise<void>;
   /**
-   * Runs a command beside the program until it ends, and returns its output without the last line end. Throws
-   * EnvironmentError if it fails or does not end within `timeoutMs` (default: 10 seconds); it may go on then. Absent: not
-   * possible here.
+   * Runs a command on the node and returns its output without the trailing newline. Throws EnvironmentError if it fails or
+   * exceeds `timeoutMs` (default: 10 seconds), in which case it may still be running. Absent if the environment cannot run
+   * commands.
    */
   run?(command: Command, timeoutMs?: number): Promise<string>;
   /**
-   * To the whole process group. Resolves when the state is seen to have changed: ended, paused or running. Throws when
-   * it does not change in time, and when there is no program to signal. After SIGKILL, SIGTERM and SIGINT an exit is
-   * expected.
+   * Signals the whole process group, and resolves once the new state (exited, paused or running) is observed. Throws if the state
+   * does not change in time, or if there is no process to signal. After SIGKILL, SIGTERM and SIGINT, an exit is expected.
    */
   signal(signal: Signal): Promise<void>;
   state(): Promise<ProgramState>;
   pid(): number | undefined;
-  /** Something else than the harness starts its program again when it has ended. */
+  /** Something other than the harness restarts the process when it exits. */
   readonly restartsItself?: boolean;
-  /** The command line of the program that was started last; absent where other tooling starts it. */
+  /** The most recently started command; absent if other tooling starts the process. */
   readonly argv?: readonly string[];
   /** Log files on the controller's disk. */
   readonly logFiles: readonly string[];
-  /** While true, a program that ends by itself does so because of a fault in force (its disk is full): no unexpected exit. */
+  /** While true, exits are attributed to an active fault (such as a full disk) and are not reported as crashes. */
   excuseExits(excused: boolean): void;
-  /** The machine as a whole. What its disk had not synced is lost, except in clusters that other tooling has started. */
+  /** Controls the whole machine. Unsynced data is lost, except in clusters that other tooling started. */
   readonly power?: {
-    /** The program is dead afterwards. `lost` describes what the disk lost, where the environment knows it. */
+    /** Also kills the process. `lost` describes what the disk lost, if the environment knows. */
     off(): Promise<{ readonly lost: readonly string[] } | void>;
-    /** Nothing runs yet. `start` does it too, where the machine is off. */
+    /** Powers on without starting the process. `start` also powers on a machine that is off. */
     on(): Promise<void>;
   };
-  /** The whole machine stands still, not only the program's own processes. */
+  /** Freezes the whole machine, not just the node's own processes. */
   readonly freezer?: { freeze(): Promise<void>; thaw(): Promise<void> };
   readonly cpu?: {
-    /** At most this share of one processor, from 0.01 to 1; undefined takes the limit away. Gives what was read back. */
+    /** Limits the node to this share of one CPU, from 0.01 to 1; undefined removes the limit. Returns the limit as read back. */
     limit(share: number | undefined): Promise<Json>;
   };
   readonly disk?: {
-    /** Until nothing can be written any more. Gives what was seen. */
+    /** Fills the disk until nothing more can be written. Returns what was observed. */
     fill(): Promise<Json>;
-    /** Takes the filling away. */
+    /** Frees the space that `fill` used. */
     free(): Promise<Json>;
-    /** Only while the program is dead, as after a reboot with a damaged disk. */
+    /** Only allowed while the process is not running, as after a reboot with a damaged disk. */
     setReadOnly(readOnly: boolean): Promise<Json>;
   };
-  /** Absent: through commands, where `run` is there. */
+  /** If absent, files are accessed through `run`, where that is available. */
   readonly files?: NodeFiles;
   readonly clock?: NodeClock | undefined;
   /** The time for timeouts of requests to this node; absent: real time. */
@@ -228,7 +230,7 @@ export interface Node {
   readonly http?: HttpTransport;
 }
 
-/** The files in a node's data directory, by their paths in it. They change only while the program is dead. */
+/** The files in a node's data directory, by relative path. They are modified only while the process is not running. */
 export interface NodeFiles {
   /** The files that are not empty. */
   list(): Promise<readonly DataFile[]>;
@@ -236,9 +238,9 @@ export interface NodeFiles {
   read(path: string, offset: number, length: number): Promise<Uint8Array>;
   /** Replaces one byte. */
   write(path: string, offset: number, byte: number): Promise<void>;
-  /** Cuts the file off after so many bytes. */
+  /** Truncates the file to this many bytes. */
   truncate(path: string, bytes: number): Promise<void>;
-  /** Copies the file to a place outside the directory, in place of an earlier copy. */
+  /** Copies the file to a location outside the directory, replacing any earlier copy. */
   keep(path: string): Promise<void>;
   /** Exchanges the file and its copy. */
   swap(path: string): Promise<void>;
@@ -252,13 +254,13 @@ export interface DataFile {
   readonly checksum: string;
 }
 
-/** The clock as the node's program sees it; never the machine's own. All times in milliseconds. */
+/** The clock as the node's process sees it, never the host's own clock. All times are in milliseconds. */
 export interface NodeClock {
-  /** Adds to what the wall clock shows, forwards or back, at once. */
+  /** Jumps the wall clock forward or backward. */
   bump(byMs: number): Promise<void>;
-  /** How fast the wall clock goes, 1 is right; the reading does not jump. */
+  /** Sets the wall clock's rate (1 is normal) without making it jump. */
   setRate(rate: number): Promise<void>;
-  /** How fast the monotonic clock goes; only where 'clock-monotonic' was asked for. */
+  /** Sets the monotonic clock's rate. Available only if 'clock-monotonic' was requested. */
   setMonotonicRate?(rate: number): Promise<void>;
   /** Back and forth by `deltaMs` every `periodMs` for `durationMs`; resolves when it is over. `reset` ends it early. */
   strobe(how: {
@@ -266,9 +268,9 @@ export interface NodeClock {
     readonly periodMs: number;
     readonly durationMs: number;
   }): Promise<void>;
-  /** The right time at the right rate. */
+  /** Restores the correct time and rate. */
   reset(): Promise<void>;
-  /** By how much the clock is ahead of the right time, read back on the node. */
+  /** How far the clock is ahead of the correct time, as measured on the node. */
   offsetMs(): Promise<number>;
 }
 
@@ -277,19 +279,19 @@ export type Grudge = ReadonlyMap<NodeName, ReadonlySet<NodeName>>;
 
 /** What happens to messages from one node to another. Without a rule they pass. */
 export type LinkRule =
-  /** Silence, on established connections too: bytes wait, as they do under a firewall's DROP, and come late. */
+  /** Silence, on established connections too: as with a firewall's DROP, bytes are held up and arrive late. */
   | { readonly kind: 'drop' }
   /** Connections are reset, new ones as well. */
   | { readonly kind: 'reset' }
-  /** Later by `delayMs`, give or take up to `jitterMs`; the order within a connection is kept. */
+  /** Delays by `delayMs`, plus or minus up to `jitterMs`. Order within a connection is preserved. */
   | { readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs?: number }
-  /** All connections between the two share it. */
+  /** The bandwidth is shared by all connections between the two nodes. */
   | { readonly kind: 'limit'; readonly bytesPerSecond: number }
-  /** This share of the packets is lost, each by chance. */
+  /** This fraction of packets is dropped at random. */
   | { readonly kind: 'loss'; readonly share: number }
-  /** This share of the packets comes twice. */
+  /** This fraction of packets is duplicated. */
   | { readonly kind: 'duplicate'; readonly share: number }
-  /** This share of the packets overtakes the others, which come `delayMs` late. */
+  /** This fraction of packets overtakes the others, which are delayed by `delayMs`. */
   | { readonly kind: 'reorder'; readonly share: number; readonly delayMs: number };
 
 export interface Link {
@@ -308,8 +310,8 @@ export interface Evidence {
 }
 
 /**
- * Rules are desired state: a second `cut` adds to the first, a restarted node finds them in force. A link has one rule
- * at a time, the latest. Whether the system was using the links is seen before a rule comes into force.
+ * Rules are desired state: a second `cut` adds to the first, and they stay active across a node's restart. A link has one rule at
+ * a time, the latest. Whether the system was using a link is observed before its rule takes effect.
  */
 export interface Net {
   /** `clients`: nodes to be cut from all clients as well (capability 'cut-clients'). The evidence names such links `clients→n1`. */

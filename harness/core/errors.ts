@@ -1,16 +1,16 @@
 // Four kinds of failure are kept apart: a failed operation is an Outcome and not an error; the other
 // three are the two classes here and any other Error, which is a bug in Faultline.
 
-/** A mistake in the input: one line with the flag, file or line, what was found and what is allowed. Exit code 254. */
+/** Invalid input: one line with the flag, file or line, what was found and what was expected. Exit code 254. */
 export class UsageError extends Error {
   override name = 'UsageError';
 }
 
-/** A failure of the environment: what was attempted, where, and the answer. Exit code 3; the recorded part is still checked. */
+/** An environment failure: what was attempted, where, and the result. Exit code 3; the recorded history is still checked. */
 export class EnvironmentError extends Error {
   override name = 'EnvironmentError';
   readonly node: string | undefined;
-  /** The lines of a program's log around its error. */
+  /** The process's log lines around the error. */
   readonly log: readonly string[];
   constructor(
     message: string,
@@ -22,7 +22,7 @@ export class EnvironmentError extends Error {
   }
 }
 
-/** The environment cannot inject the fault into this program. */
+/** The environment cannot inject the fault into this process. */
 export class ImpossibleFaultError extends EnvironmentError {
   override name = 'ImpossibleFaultError';
 }

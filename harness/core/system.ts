@@ -7,35 +7,35 @@ import type { Node, NodeName, NodeSoftware, PortName } from './environment.ts';
 export interface System {
   /** A label only: it selects no behavior. */
   readonly name: string;
-  /** Its nodes run Faultline's own server, which has a simulator of its own. */
+  /** Its nodes run the built-in server, which has its own simulator. */
   readonly isBuiltIn?: true;
   readonly ports: readonly PortName[];
-  /** Their usual numbers, by which a cluster is found that other tooling has started. */
+  /** Default port numbers, used to connect to a cluster that other tooling started. */
   readonly usualPorts?: Readonly<Record<PortName, number>>;
   /** For the report: versions, settings, the mutant if there is one. */
   readonly description: { readonly [field: string]: Json };
-  /** Software to install on its nodes; absent: what Faultline's own programs need. */
+  /** Software to install on its nodes. Default: what the built-in servers need. */
   readonly software?: string | NodeSoftware;
-  /** The folder on this machine that holds its programs and their files; containers see it under the same path. */
+  /** The local directory that holds its binaries and their files; containers see it at the same path. */
   readonly folder?: string;
   /**
    * The objects that its clients serve, each with its calls, such as `{ register: ['read', 'write'], set: ['add', 'read'] }`.
    * Absent: only a register, with `calls`.
    */
   readonly objects?: { readonly [object: string]: readonly string[] };
-  /** The calls of its register; absent: all that a workload makes. */
+  /** The calls that its register supports. Default: every call that a workload makes. */
   readonly calls?: readonly string[];
-  /** Empties the node and prepares it. */
+  /** Wipes the node and prepares it. */
   setUp(node: Node, nodes: readonly Node[]): Promise<void>;
-  /** In place of that, where other tooling has started them: these are the nodes of the cluster. */
+  /** Called instead of `setUp` when other tooling started the cluster, to tell the system which nodes it has. */
   adopt?(nodes: readonly Node[]): void;
-  /** Starts the program on data that are there; does not wait until it serves. The signal ends the preparation of a first start. */
+  /** Starts the process on its existing data, without waiting for it to be ready. The signal aborts first-start preparation. */
   start(node: Node, nodes: readonly Node[], signal?: AbortSignal): Promise<void>;
-  /** Resolves when the node serves clients of that object; throws when the signal aborts first. */
+  /** Resolves when the node is ready to serve that object; throws if the signal aborts first. */
   awaitReady(node: Node, signal: AbortSignal, object?: string): Promise<void>;
-  /** What looks wrong before the first operation, once all nodes serve: a line each. */
+  /** Problems noticed once all nodes are ready, before the first operation; one line per entry. */
   readonly warnings?: (nodes: readonly Node[], signal: AbortSignal) => Promise<readonly string[]>;
-  /** Its versions, for the record of the run; asked once it serves. */
+  /** Its versions, saved with the run. Called once it is ready. */
   versions?(nodes: readonly Node[]): Promise<Readonly<Record<string, string>>>;
   /**
    * Starts client processes ahead of the first operation, one for each entry of `nodes`, so that `openClient` finds them running.
@@ -46,53 +46,56 @@ export interface System {
     signal: AbortSignal,
     object?: string,
   ) => Promise<Disposable>;
-  /** One process's connection to one node, for calls on that object (absent: a register). Throws when it cannot connect: nothing was sent then. */
+  /**
+   * Opens one process's connection to one node, for calls on that object (default: a register). Throws if it cannot connect, in
+   * which case nothing was sent.
+   */
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
-  /** Which nodes claim to lead, with the term of the claim; several or none is an answer, not an error. */
+  /** The nodes that claim to be the leader, with their terms. Several or none is a valid result, not an error. */
   leaders?(nodes: readonly Node[], signal: AbortSignal): Promise<readonly LeaderClaim[]>;
   /** The node's internal state, for the check of invariants. Throws UsageError if the adapter returns something else. */
   readonly status?: (node: Node, signal: AbortSignal) => Promise<NodeStatus>;
-  /** The assertions that the node's programs have written so far, as JSON lines in the format of the Antithesis SDKs. */
+  /** The assertions that the node's processes have written so far, as JSON lines in the format of the Antithesis SDKs. */
   readonly assertionOutput?: (node: Node) => Promise<string>;
-  /** The programs and absolute paths in the commands that have started its nodes. */
+  /** The executables and absolute paths in the commands that started its nodes. */
   readonly commandWords?: () => readonly string[];
-  /** Its nodes may be a part of a cluster, whose leader is another node. */
+  /** Its nodes may be part of a larger cluster, whose leader is another node. */
   readonly mayLeadElsewhere?: true;
-  /** The wall-clock time that the node's program sees, in milliseconds since 1970. */
+  /** The wall-clock time that the node's process sees, in milliseconds since 1970. */
   wallClockMs?(node: Node, signal: AbortSignal): Promise<number>;
-  /** Stops the program gracefully. */
+  /** Stops the process gracefully. */
   stop(node: Node): Promise<void>;
   readonly logs?: {
-    /** Lines that must never be logged, such as a panic, a failed assertion or a data race: one is a violation. */
+    /** Patterns that must never be logged, such as a panic, a failed assertion or a data race. A match is a violation. */
     readonly never?: readonly RegExp[];
-    /** Log files that its programs write on a node, to be kept in the run directory. */
+    /** Log files that its processes write on a node, to be saved in the run directory. */
     readonly files?: (node: Node) => readonly string[];
   };
   /**
-   * The files in a node's data directory that hold what clients wrote, for faults that damage them: patterns such as `wal/*.log`,
-   * in which `**` stands for any folders. Absent: not known.
+   * Patterns for the files in a node's data directory that hold client data, such as `wal/*.log`, for faults that damage them.
+   * `**` matches any directories. Absent if unknown.
    */
   readonly dataFiles?: readonly string[];
   /**
-   * How far each log on the node's disk goes: a node whose number is at least as high has everything that the other one has.
-   * Absent: not known.
+   * The end position of each log on the node's disk. A node whose position is at least as high as another's has all of that
+   * node's data. Absent if unknown.
    */
   logEnds?(node: Node, signal: AbortSignal): Promise<readonly number[]>;
-  /** Nodes acknowledge writes before they sync them. A write survives because the others have it. */
+  /** Nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
-  /** The faults of a test that names none, in the syntax of `--nemesis`. */
+  /** The default faults, in `--nemesis` syntax. */
   readonly usualFaults?: readonly string[];
-  /** Faults besides those that every system can have, by name. */
+  /** System-specific faults, by name. */
   readonly faults?: Readonly<Record<string, SystemFault>>;
   /** Configuration values that tests may vary. Absent: none. */
   readonly settings?: Settings;
-  /** Absent: its program has one version. */
+  /** Absent if the system has only one version. */
   readonly releases?: Releases;
-  /** Absent: each node has one program. */
+  /** Absent if each node runs one process. */
   readonly programs?: Programs;
-  /** Operations of an administrator on the running cluster; absent: none. */
+  /** Administrative commands for the running cluster, if it has any. */
   readonly administration?: Administration;
-  /** Absent: all data are in one Raft group. */
+  /** Absent if all data is in one Raft group. */
   readonly shards?: Shards;
 }
 
@@ -102,42 +105,42 @@ export type SettingValues = Readonly<Record<string, SettingValue>>;
 export interface Settings {
   /** The values worth testing, by setting; the first is the default. */
   readonly choices: Readonly<Record<string, readonly SettingValue[]>>;
-  /** For the next run. */
+  /** Applies to the next run. */
   choose(values: SettingValues): void;
 }
 
 /** The versions with which a node can be started. */
 export interface Releases {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly versions: readonly string[];
-  /** Whether a node can go back to an older version on the data of a newer one. */
+  /** Whether an older version can run on data written by a newer one. */
   readonly canDowngrade: boolean;
   of(node: Node): string;
-  /** For the next start of the node. */
+  /** Applies to the node's next start. */
   choose(node: Node, version: string): void;
 }
 
 export type ProgramAction = 'kill' | 'start' | 'pause' | 'resume';
 
-/** Several programs on a node, of which each can be hit alone. */
+/** Several processes on one node, each of which a fault can target. */
 export interface Programs {
   /** Known once the nodes have started; empty if each has only one. */
   names(): readonly string[];
-  /** Resolves when the effect is seen; to false if the program was dead, and only `start` changes that. */
+  /** Resolves once the effect is observed, or to false if the process was not running, which only `start` changes. */
   act(node: Node, program: string, action: ProgramAction): Promise<boolean>;
 }
 
-/** What only this system can suffer, such as a failover that its own tool starts. */
+/** A system-specific fault, such as a failover triggered by the system's own tool. */
 export interface SystemFault {
-  /** One line for people. */
+  /** A one-line description. */
   readonly about: string;
   start(node: Node, signal: AbortSignal): Promise<unknown>;
   stop(node: Node, signal: AbortSignal): Promise<unknown>;
-  /** Whether the fault is in force on this node. Absent: it is once `start` has returned. */
+  /** Whether the fault is active on this node. By default, it counts as active once `start` returns. */
   readonly tookEffect?: (node: Node, signal: AbortSignal) => Promise<boolean>;
 }
 
-/** Parts of the data that move between the groups of a cluster. Both are numbered from 0; at the start, shard s is in group s modulo `groups`. */
+/** Shards that move between a cluster's groups. Both are numbered from 0; initially, shard s is in group s modulo `groups`. */
 export interface Shards {
   readonly count: number;
   readonly groups: number;
@@ -145,48 +148,45 @@ export interface Shards {
   move(shard: number, group: number, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
   /** Groups that are stopped on all nodes: no shard can leave or reach them. */
   readonly stopped: Set<number>;
-  /** Stops the node's replica of the group; the other groups of the node go on. */
+  /** Stops the node's replica of the group; its other groups keep running. */
   stop(group: number, node: Node, signal: AbortSignal): Promise<void>;
-  /** Has no effect on a replica that runs. */
+  /** Has no effect on a running replica. */
   start(group: number, node: Node, signal: AbortSignal): Promise<void>;
 }
 
-/** Each resolves when the cluster has said that it is done, and throws when it has not or the signal aborts. */
+/** Each method resolves once the cluster reports completion, and throws if it does not or if the signal aborts. */
 export interface Administration extends Partial<Membership> {
-  /** Absent: the lead cannot be handed over. */
+  /** Absent if leadership cannot be transferred. */
   handOver?(to: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
   /** Absent: snapshots cannot be requested. */
   readonly snapshots?: Snapshots;
 }
 
-/** All of it, or nothing: a system that cannot replace its members. */
+/** A system implements either all of these methods or, if it cannot replace members, none. */
 export interface Membership {
   /** The voting members. */
   voters(nodes: readonly Node[], signal: AbortSignal): Promise<readonly NodeName[]>;
   /**
-   * Removes the node from the cluster; its program goes on. When this throws, the node may still be removed later, but only
-   * as the present member, never as the one that a later `join` adds. `declined`: the system cannot remove this node now, and has
-   * changed nothing.
+   * Removes the node from the cluster; its process keeps running. If this throws, the removal may still take effect later, but
+   * only for the current member, never for one that a later `join` adds. `declined` means that the system cannot remove this node
+   * now and changed nothing.
    */
   remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void | 'declined'>;
-  /** Starts the program on an empty node as a new member and makes it a voter. */
+  /** Starts the process on an empty node as a new member, and makes it a voter. */
   join(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
-  /**
-   * How long a join may keep other faults from being healed. It starts over after that, with twice the time. Absent: until its
-   * timeout.
-   */
+  /** How long a join may delay the healing of other faults. It is then retried with twice the timeout. Default: until it times out. */
   readonly joinTimeoutMs?: number;
 }
 
 /** Each call concerns one node. */
 export interface Snapshots {
-  /** The log index of the latest snapshot; 0: none. Absent: not known, and `take` has taken one when it resolves. */
+  /** The log index of the latest snapshot, or 0 if there is none. If absent, a snapshot is assumed to exist once `take` resolves. */
   index?(node: Node, signal: AbortSignal): Promise<number>;
-  /** Snapshots received from another node and installed since the program started. Absent: not known. */
+  /** The number of snapshots installed from other nodes since the process started. Absent if unknown. */
   installed?(node: Node, signal: AbortSignal): Promise<number>;
   /**
-   * Resolves when the snapshot is durable. `keepEntries`: at most so many log entries before it are kept, for nodes that are a
-   * little behind; absent: the system's default.
+   * Resolves when the snapshot is durable. `keepEntries` is the maximum number of earlier log entries to keep for slightly
+   * lagging nodes; it defaults to the system's setting.
    */
   take(node: Node, signal: AbortSignal, options?: { readonly keepEntries: number }): Promise<void>;
 }
@@ -194,13 +194,13 @@ export interface Snapshots {
 export interface NodeStatus {
   /** Increases when the node's durable state may be gone, as after a wipe. */
   readonly generation: number;
-  /** Increases with each start of its program. */
+  /** Increases each time its process starts. */
   readonly incarnation: number;
   readonly term?: number;
   readonly role?: string;
   readonly commitIndex?: number;
   readonly appliedIndex?: number;
-  /** Of the state machine. Two hashes must be equal if `hashAt` is. */
+  /** A hash of the state machine. Two hashes must be equal if their `hashAt` is. */
   readonly hash?: string;
   readonly hashAt?: string;
 }
@@ -211,12 +211,12 @@ export interface LeaderClaim {
 }
 
 /**
- * One invocation is at most one attempt: no retry anywhere below. What `invoke` throws becomes `info`. When the signal
+ * One invocation is at most one attempt: no layer below may retry. If `invoke` throws, the outcome is `info`. When the signal
  * aborts, the outcome is unknown and a late reply must be dropped.
  */
 export interface Client {
   invoke(call: Call, signal: AbortSignal): Promise<Outcome>;
-  /** True once its connection may be broken, whatever the outcome was: it is closed, and the next call opens another client. */
+  /** True once the connection may be broken, whatever the outcome was. The client is then closed, and the next call opens a new one. */
   readonly isSpent?: boolean;
   /** The total time that this client has waited for its processes to start. It does not count against a call's timeout. */
   readonly startupMs?: (() => number) | undefined;

@@ -67,7 +67,7 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
 }
 
-/** A program that ended by itself is a violation. */
+/** A crash is a violation. */
 function crashes(exits: readonly UnexpectedExit[]): Checker {
   return {
     name: 'crashes',

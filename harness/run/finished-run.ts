@@ -10,56 +10,56 @@ import type { FaultBand } from './nemesis/nemesis.ts';
 import type { VersionPair } from './nemesis/process/version-pair.ts';
 import type { WatchedNodes } from './watched-nodes.ts';
 
-/** The plan of the run, as written to run.json. */
+/** The run's plan, as written to run.json. */
 export interface PlanSummary {
   readonly name: string;
   readonly workload: string;
-  /** The name of the model, or of a checker that has none. */
+  /** The name of the model, or of the checker if it has no model. */
   readonly model: string;
-  /** What checked it, to check it again; absent where the checker was an object of the program that made the run. */
+  /** The checker, so that the run can be checked again; absent if the checker was passed as an object. */
   readonly checker?: CheckerSpec;
-  /** The functions that have to succeed before, during and after faults. */
+  /** The functions that must succeed before, during and after faults. */
   readonly required: readonly string[];
-  /** They have to succeed once, at any time. */
+  /** Set if each required function only has to succeed once, at any time. */
   readonly isOnceEnough?: true;
-  /** `none` for a history of another tool: then only name, model, nodes and command of this plan are known. */
+  /** `none` for a history from another tool, in which case only this plan's name, model, nodes and command are known. */
   readonly environment: string;
   readonly system: { readonly name: string; readonly [field: string]: Json };
   readonly nodes: readonly string[];
-  /** Threads of clients; 0: not known. */
+  /** The number of client threads; 0 if unknown. */
   readonly concurrency: number;
-  /** Requested operations per second, all threads together. */
+  /** Requested operations per second, across all threads. */
   readonly rate: number;
   readonly timeLimitMs: number;
   readonly opTimeoutMs: number;
   readonly seed: number;
   readonly faults: readonly FaultBand[];
-  /** The versions between which the fault `upgrade` moves the nodes. */
+  /** The versions between which the `upgrade` fault moves the nodes. */
   readonly upgrade?: VersionPair;
-  /** What the run may cost at most. */
+  /** Thresholds that fail the run. */
   readonly costLimits?: CostLimits;
   /** The test as data, with its seed; `parseSavedConfig` validates it. Absent in older runs and if the config contained code. */
   readonly config?: object;
   /** The command that repeats this run, for display; empty if there is none. */
   readonly command: string;
-  /** The recording has no times: events are one millisecond apart, and only their order is meaningful. */
+  /** The history has no timestamps: events are one millisecond apart, and only their order is meaningful. */
   readonly timeless?: true;
   /** Set when the system is a mutant, which every report must show. */
   readonly mutant?: string;
-  /** Advice for a run in which the mutant's bug did not show, a line each. */
+  /** Advice for a run that did not expose the mutant's bug, one line per entry. */
   readonly mutantAdvice?: readonly string[];
 }
 
-/** The result of a run. Violation outranks all; harness/run/exit-codes.ts has the exit codes. */
+/** The result of a run. A violation takes precedence over all others; see harness/run/exit-codes.ts for the exit codes. */
 export type Conclusion = 'valid' | 'violation' | 'unknown' | 'harness-failure' | 'interrupted';
 
 export interface Verdict {
   readonly conclusion: Conclusion;
-  /** The sentence shown by terminal, report, summary and JUnit. */
+  /** The sentence shown in the terminal, the report, the summary and JUnit output. */
   readonly sentence: string;
-  /** The history ends early: interrupted, crashed, or its last line cut off. */
+  /** The history is incomplete: the run was interrupted or crashed, or the last line is truncated. */
   readonly partial: boolean;
-  /** For an unknown verdict: what to change for a definite one, a short line each. */
+  /** For an unknown verdict: what to change to get a definite one, one short line per entry. */
   readonly advice?: readonly string[];
 }
 
@@ -70,11 +70,11 @@ export interface Ending {
   readonly interrupted: boolean;
   /** The history ends before the plan did. */
   readonly partial: boolean;
-  /** The run has no end: its controller was killed, or it is still running. */
+  /** The run never finished: its controller was killed, or it is still running. */
   readonly cutOff?: boolean;
-  /** What ended the run before its time because of --fail-fast; absent where nothing did. */
+  /** Why --fail-fast stopped the run early; absent if it did not. */
   readonly endedEarly?: string;
-  /** If a run is checked again, the violation that was found when it ended. */
+  /** When a run is checked again: the violation that was found originally. */
   readonly violation?: string;
   /** Client operations in the history. */
   readonly operations: number;
@@ -96,7 +96,7 @@ export interface HarnessProblem {
   readonly stage: string;
   readonly message: string;
   readonly node?: string;
-  /** The lines of the node's log around its error. */
+  /** The node's log lines around the error. */
   readonly log?: readonly string[];
 }
 
@@ -130,8 +130,8 @@ export interface TestRun {
   /** The real start of a simulated run, whose `startedAt` is in simulated time. ISO 8601. */
   readonly madeAt?: string;
   readonly versions: { readonly [what: string]: string };
-  /** What the nodes sent each other; absent where that was not seen. */
+  /** Counts of the messages between nodes; absent if the environment cannot observe them. */
   readonly messageCounts?: readonly MessageCount[];
-  /** Read beside the history where reports are made. */
+  /** Loaded along with the history when reports are generated. */
   readonly watched?: WatchedNodes;
 }

@@ -46,7 +46,7 @@ export async function findForbiddenLines(
 async function scan(
   path: string,
   patterns: readonly RegExp[],
-  most: number,
+  max: number,
 ): Promise<Omit<ForbiddenLine, 'node' | 'file'>[]> {
   const found: { line: number; text: string; context: string[]; missing: number }[] = [];
   const recent: string[] = [];
@@ -60,7 +60,7 @@ async function scan(
     const text = whole.slice(0, longest);
     for (const each of found) if (each.missing-- > 0) each.context.push(text);
     // A global pattern would continue behind its last match.
-    if (found.length < most && patterns.some((pattern) => whole.search(pattern) !== -1))
+    if (found.length < max && patterns.some((pattern) => whole.search(pattern) !== -1))
       found.push({ line: number, text, context: [...recent, text], missing: after });
     recent.push(text);
     if (recent.length > before) recent.shift();

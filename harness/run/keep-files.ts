@@ -1,4 +1,4 @@
-// Copies files of the nodes to the run directory: logs that programs write themselves, and the data of programs that ended by themselves.
+// Copies files from the nodes to the run directory: logs that processes write themselves, and the data of crashed nodes.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
@@ -30,7 +30,7 @@ export async function keepLogs(
   await Promise.all(nodes.map(ofNode));
 }
 
-/** Its name, with that of its folder where several files have the same. */
+/** Its name, prefixed with its directory's if several files share that name. */
 function ownName(file: string, files: readonly string[]): string {
   const name = basename(file);
   const isShared = files.some((other) => other !== file && basename(other) === name);

@@ -21,6 +21,6 @@ export function leaderNote(
     return !Array.isArray(targets) || targets.includes(leader);
   });
   if (hits.length === 0) return undefined;
-  const longest = hits.reduce((most, { from, to }) => Math.max(most, to - from), 0) / 1e9;
+  const longest = hits.reduce((max, { from, to }) => Math.max(max, to - from), 0) / 1e9;
   return `the leader never changed, although faults hit ${leader} for up to ${longest.toFixed(1)} s; if failover takes longer than that, raise --nemesis-interval (which lengthens faults) and --time-limit`;
 }

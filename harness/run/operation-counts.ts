@@ -1,4 +1,4 @@
-// Counts of a run that goes on, from its operations as they are recorded.
+// Live counts for a run in progress, from its operations as they are recorded.
 
 import type { Op } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';

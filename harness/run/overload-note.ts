@@ -2,19 +2,16 @@
 
 import { availableParallelism, loadavg } from 'node:os';
 
-/** Programs that want to run, for each processor. Checkers and the cluster of a usual run stay below. */
+/** Runnable processes per CPU. The checkers and the cluster of a typical run stay below this. */
 const max = 4;
 
-/**
- * The load in words; undefined if the processors can serve it. `load`: the mean number of programs that wanted to run during the
- * last minute.
- */
+/** The load in words; undefined if the CPUs can keep up. `load` is the one-minute load average. */
 export function overload(
   load: number = loadavg()[0] ?? 0,
-  processors: number = availableParallelism(),
+  cpuCount: number = availableParallelism(),
 ): string | undefined {
-  if (load < max * processors) return undefined;
-  const on = `${processors} CPU${processors === 1 ? '' : 's'}`;
+  if (load < max * cpuCount) return undefined;
+  const on = `${cpuCount} CPU${cpuCount === 1 ? '' : 's'}`;
   return `this machine is overloaded (load ${Math.round(load)} on ${on})`;
 }
 

@@ -6,7 +6,7 @@ import { version } from './version.ts';
 /** After the commit, if files differed from it. */
 export const withChanges = ' with uncommitted changes';
 
-/** Versions by name; those of the commit only where the working directory is a git checkout. */
+/** Versions by name; commit details only if the working directory is a git checkout. */
 export async function provenance(): Promise<Record<string, string>> {
   return {
     faultline: version(),

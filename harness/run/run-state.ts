@@ -11,7 +11,7 @@ import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import type { Assertion } from './assertions/assertions.ts';
-import { ClientMistakes } from './client-mistakes.ts';
+import { ClientBugs } from './client-bugs.ts';
 import { conclude } from './conclude.ts';
 import { type FailFast, failFast } from './fail-fast.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
@@ -24,15 +24,19 @@ import type { RunObserver, TestPlan } from './test-plan.ts';
 import type { UncaughtErrors } from './uncaught-errors.ts';
 
 /** What problems say when something did not happen in time. */
-const isLate = /did not answer|no answer|in time|within \d|no result after|time[d ]?out|nothing listens/i;
+const isLate =
+  /did not answer|no answer|in time|within \d|no result after|time[d ]?out|nothing is listening/i;
 
 export interface RunOptions {
   readonly observer?: RunObserver;
-  /** Aborting heals, stops, checks what was recorded, and concludes "interrupted" unless a violation was found. */
+  /**
+   * Aborting heals all faults, stops the cluster and checks what was recorded. The result is "interrupted" unless a violation was
+   * found.
+   */
   readonly signal?: AbortSignal;
   /** Uncaught errors of the run and its reports; see {@link survivingErrors}. */
   readonly uncaught?: UncaughtErrors;
-  /** Called when the environment is up: a forced end must then tear it down. */
+  /** Called once the environment is up. From then on, a forced exit must tear it down. */
   readonly onEnvironment?: (environment: Environment) => void;
 }
 
@@ -70,7 +74,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly #crash = new AbortController();
   readonly #failFast: FailFast | undefined;
   readonly #uncaught: UncaughtErrors | undefined;
-  readonly #mistakes = new ClientMistakes();
+  readonly #clientBugs = new ClientBugs();
   readonly #madeAt = new Date();
   #now: () => number;
   readonly #stages: StageTiming[] = [];
@@ -105,8 +109,8 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   /** In memory for the checker, on disk against a crash, and for observers. */
   record(op: Op): void {
     this.#history.append(op);
-    const mistake = op.error && this.#mistakes.add(op.error);
-    if (mistake !== undefined) this.observer.note?.(mistake);
+    const userError = op.error && this.#clientBugs.add(op.error);
+    if (userError !== undefined) this.observer.note?.(userError);
     this.folder.record?.(op);
     this.observer.op?.(op);
     this.#failFast?.watch(op);
@@ -227,7 +231,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
       ...this.#warnings,
       ...this.#causes(verdict),
       ...remarks,
-      ...this.#mistakes.notes(),
+      ...this.#clientBugs.notes(),
       ...(this.#uncaught?.notes() ?? []),
     ];
     const ended = {

@@ -92,7 +92,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   return { run, folder: state.folder };
 }
 
-/** Some mistakes in a plan show only when the interpreter asks it for operations, which reports them as a cause. */
+/** Some errors in a plan surface only when the interpreter asks it for operations, which reports them as a cause. */
 function usageErrorOf(error: unknown): UsageError | undefined {
   if (error instanceof UsageError) return error;
   const cause = error instanceof Error ? error.cause : undefined;

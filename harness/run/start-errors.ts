@@ -1,4 +1,4 @@
-// Programs of nodes that could not start: failures of the machine or of the command line, and not of the store.
+// Node processes that could not start. These are failures of the machine or the command line, not of the store.
 
 import type { Node, UnexpectedExit } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
@@ -24,7 +24,7 @@ export function startError(
   );
 }
 
-/** Whether an interpreter names a file that its command line has. Files of the store's data are the store's own concern. */
+/** Whether an interpreter's error names a file on its command line. The store's data files are the store's own concern. */
 function namesProgram(words: string, node: Node | undefined): boolean {
   const files = (node?.argv ?? []).flatMap((word) => word.split(/\s+/)).filter((word) => /[/\\]/.test(word));
   return files.some((file) => !file.includes(node?.dataDirectory ?? '') && words.includes(file));

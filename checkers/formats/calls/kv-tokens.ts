@@ -33,7 +33,7 @@ function tokensOf({ type, f, ext = {} }: Op): (readonly [string, Json])[] {
   return Object.entries(ext).flatMap(([field, token]) => {
     const name = plainName(field);
     if (token === null || !Object.hasOwn(members, name)) return [];
-    // Beside the value of a get, a revision may be that of the key, which would not be a snapshot of the store.
+    // A revision next to a get's value may be the key's revision, which would not be a snapshot of the store.
     return f === 'get' && name === 'revision' ? [] : [[members[name] as string, token] as const];
   });
 }

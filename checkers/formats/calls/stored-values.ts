@@ -56,7 +56,7 @@ function refuseUnclear(history: History, writes: readonly number[], reads: reado
   );
 }
 
-/** The completions of writes whose value is not that of the call. */
+/** The completions of writes whose value differs from the invocation's. */
 function completedDifferently(history: History): number[] {
   const { value } = history.raw.columns;
   return completionsOf(history, 'write').filter(

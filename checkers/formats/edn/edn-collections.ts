@@ -13,7 +13,7 @@ export function setOf(items: readonly Json[]): Json {
   return { 'edn/set': inOrder(items) };
 }
 
-/** `items`: keys and values in turn. `namespace`: that of the keywords without one. */
+/** `items`: alternating keys and values. `namespace`: the default for keywords that have none. */
 export function mapOf(items: readonly Json[], namespace?: string): Json {
   if (items.length % 2 === 1) throw new FormatError('found "}" after a key; expected its value');
   const entries: [Json, Json][] = [];

@@ -56,7 +56,7 @@ export class EdnReader {
       else if (!text.startsWith('#_', this.at)) return true;
       else {
         this.#following(depth, 2, '#_');
-        // The loop goes on with the character after the form.
+        // The loop continues with the character after the form.
         this.at--;
       }
     }

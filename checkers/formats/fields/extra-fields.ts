@@ -2,7 +2,7 @@ import type { History } from '../../history/history.ts';
 import type { Json } from '../../json.ts';
 import { marks } from '../rules/imported-operation.ts';
 
-/** A field that client operations have in addition to those of the format. */
+/** A field that client operations have in addition to the format's own. */
 export interface ExtraField {
   readonly name: string;
   /** By the index of the event, in increasing order. */

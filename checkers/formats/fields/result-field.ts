@@ -44,7 +44,7 @@ export const resultField: FieldReader = (loaded, { name, values }) => {
   return { ...loaded, history: history.withColumns({ value: column }), notes: [...notes, note] };
 };
 
-/** Whether the completion has a value other than that of its invocation. */
+/** Whether the completion's value differs from its invocation's. */
 function hasOwnResult(history: History, completion: number): boolean {
   const { value } = history.raw.columns;
   return (

@@ -29,7 +29,7 @@ export class EdnLines implements LineFormat {
     this.#reader = new LineReader(history, 'edn');
   }
 
-  readUsual(bytes: Buffer, view: DataView, start: number): number {
+  readFast(bytes: Buffer, view: DataView, start: number): number {
     return this.#reader.read(bytes, view, start);
   }
 

@@ -16,7 +16,7 @@ export class JsonLines implements LineFormat {
     this.#reader = new LineReader(history, 'json');
   }
 
-  readUsual(bytes: Buffer, view: DataView, start: number): number {
+  readFast(bytes: Buffer, view: DataView, start: number): number {
     return this.#reader.read(bytes, view, start);
   }
 

@@ -31,7 +31,7 @@ export class LogLines implements LineFormat {
     this.#reader = new LineReader(history, 'edn');
   }
 
-  readUsual(bytes: Buffer, view: DataView, start: number): number {
+  readFast(bytes: Buffer, view: DataView, start: number): number {
     if (this.#isLogged === undefined) return OTHER;
     if (!this.#isLogged) return this.#reader.readMessage(bytes, view, start, -1);
     const message = this.#prefix?.endIn(bytes, start) ?? OTHER;

@@ -10,7 +10,7 @@ const newline = 10;
 /** How the lines of a format are read. */
 export interface LineFormat {
   /** Adds the usual op on the line that begins at `start`; see {@link LineReader.read}. */
-  readUsual(bytes: Buffer, view: DataView, start: number): number;
+  readFast(bytes: Buffer, view: DataView, start: number): number;
   /** Adds what the line holds; false if it does not stand alone. Throws a FormatError, or a HistoryFileError. */
   readLine(text: string, line: number): boolean;
   /** Reads the rest of the file from the first line on that does not stand alone, or the last line. */
@@ -59,7 +59,7 @@ export class OperationLines {
     const isText = isUtf8(bytes);
     let isRun = false;
     for (let start = 0; start < bytes.length; this.#line++) {
-      const next = isText ? format.readUsual(bytes, view, start) : OTHER;
+      const next = isText ? format.readFast(bytes, view, start) : OTHER;
       const wasRun = isRun;
       isRun = next !== OTHER;
       if (isRun) {

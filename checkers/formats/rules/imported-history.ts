@@ -37,7 +37,7 @@ export class ImportedHistory {
   #cut: LoadedHistory['truncated'];
   /** Undefined before the first record; null if records are events. */
   #form: RecordForm | null | undefined;
-  /** Whether only the order of each process is known, and not that of real time. Set before the first op. */
+  /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
   #isMarked = false;
 

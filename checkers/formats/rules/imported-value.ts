@@ -1,4 +1,4 @@
-// Converts values and errors from and to those of other tools. They have only nil, and Faultline has absent values and null.
+// Converts values and errors to and from other tools' formats. They have only nil, whereas Faultline has absent values and null.
 
 import { type OpError } from '../../history/operation.ts';
 import { canonicalJson, type Json } from '../../json.ts';

@@ -18,7 +18,7 @@ const histories = process.env['FAULTLINE_LONG'] === '1' ? 100_000 : 600;
 
 type Pair = readonly [Json, Json];
 
-/** The model of this form: reported versions and read values must be those of the current state. */
+/** The model of this form: reported versions and read values must match the current state. */
 const recorded: Model<Pair> = {
   ...(versionedRegister() as unknown as Model<Pair>),
   init: () => [0, null],

@@ -78,15 +78,15 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   }
 }
 
-/** The process that the client's number gives; NEMESIS, which is no number of a client, for names. */
+/** The process that corresponds to the client's number; NEMESIS, which no client uses, for named clients. */
 function processOf(client: number): number {
   const process = -2 - client;
   return process >= 0 && process <= largestClient ? process : NEMESIS;
 }
 
-/** Makes all times relative to that of the first call. Throws a FormatError. */
+/** Makes all times relative to the first call. Throws a FormatError. */
 export function countFromFirst({ start, end, line }: CallColumns): void {
-  const first = start.reduce((least, time) => Math.min(least, time), Infinity);
+  const first = start.reduce((min, time) => Math.min(min, time), Infinity);
   for (let call = 0; call < start.length; call++) {
     for (const times of [start, end]) {
       const time = times[call]! - first;

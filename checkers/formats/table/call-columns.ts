@@ -5,7 +5,7 @@ import { ABSENT, type Dictionary } from '../../history/value-dictionary.ts';
 
 export interface CallColumns {
   readonly line: Int32Array;
-  /** Numbers of the history's dictionary. The client is that of a cell, see {@link cellNumber}. */
+  /** Numbers from the history's dictionary. The client is a cell number, see {@link cellNumber}. */
   readonly client: Int32Array;
   readonly f: Int32Array;
   readonly key: Int32Array;
@@ -47,7 +47,7 @@ export function firstCalls(calls: CallColumns, length: number): CallColumns {
   return Object.fromEntries(first) as CallColumns;
 }
 
-/** A cell's number is that of the integer that it holds, or of its text. An empty one is ABSENT. */
+/** A cell's number stands for the integer that it holds, or for its text. An empty cell is ABSENT. */
 export function cellNumber(text: string, dictionary: Dictionary): number {
   return text === '' ? ABSENT : dictionary.intern(cellValue(text));
 }

@@ -34,10 +34,10 @@ const bytesPerRow = 300;
 /** Throws a FormatError, or a HistoryFileError. Clears `file.bytes` when they are not needed any more, since the calls need as much memory. */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes } = history;
-  const usual = usualCalls(file.bytes, history);
-  if (usual !== undefined) {
+  const scanned = scanCalls(file.bytes, history);
+  if (scanned !== undefined) {
     file.bytes = Buffer.alloc(0);
-    addCalls(usual, history);
+    addCalls(scanned, history);
     return;
   }
   const text = textOf(file.bytes, notes);
@@ -56,7 +56,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   else addWholeCalls(calls, values, { start, end }, hasCommas === true, history);
 }
 
-function usualCalls(bytes: Buffer, history: ImportedHistory): CallColumns | undefined {
+function scanCalls(bytes: Buffer, history: ImportedHistory): CallColumns | undefined {
   const layout = isUtf8(bytes) ? layoutOf(bytes.toString('utf8', 0, maxBeginning)) : undefined;
   return layout && scanTable(bytes, layout, history);
 }

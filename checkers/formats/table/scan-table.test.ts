@@ -113,5 +113,5 @@ it('a table is read the same in both ways, damaged or not', { timeout: files * 1
 
 it('a decimal comma counts in the end of a call with an unknown outcome, too', () => {
   const rows = ['f;value;type;start_ms;end_ms', 'write;1;info;1;2,5', 'write;2;ok;3.5;4'];
-  expect(outcomeOf(rows.join('\n'))).toMatch(/^h:3: start_ms is 3.5, and other cells have a decimal comma/);
+  expect(outcomeOf(rows.join('\n'))).toMatch(/^h:3: start_ms is 3.5, but other cells have a decimal comma/);
 });

@@ -36,7 +36,7 @@ const maxHighDigits = 15;
 const shortInteger = 9;
 
 /** Thrown within this file at the first cell that it does not expect. */
-class UnusualTable extends Error {}
+class UnsupportedTable extends Error {}
 
 /** Undefined for an unusual table. `bytes` are valid UTF-8. */
 export function scanTable(
@@ -45,16 +45,16 @@ export function scanTable(
   history: ImportedHistory,
 ): CallColumns | undefined {
   const { start, end, others } = layout.columns;
-  const isUsual =
+  const isSupported =
     start !== undefined &&
     end !== undefined &&
     others.every(({ name }) => isMeasure(name)) &&
     layout.separator < '~';
-  if (!isUsual) return undefined;
+  if (!isSupported) return undefined;
   try {
     return new TableScanner(bytes, layout, start, end, history).read();
   } catch (error) {
-    if (error instanceof UnusualTable || error instanceof FormatError) return undefined;
+    if (error instanceof UnsupportedTable || error instanceof FormatError) return undefined;
     throw error;
   }
 }
@@ -125,17 +125,17 @@ class TableScanner {
       const outcome = types(this.#cell(type));
       const code = outcome & 3;
       const client = known(this.#cell(process));
-      if (client === nemesis || known(this.#cell(error)) !== ABSENT) throw new UnusualTable();
+      if (client === nemesis || known(this.#cell(error)) !== ABSENT) throw new UnsupportedTable();
       const begun = this.#time(this.#start, digitsOf(this.#start.unit ?? likely));
       const hasEnd = this.#from[this.#end.at]! < this.#to[this.#end.at]!;
       // Such as -1 for a call that did not end.
-      if (hasEnd && this.#bytes[this.#from[this.#end.at]!] === minus) throw new UnusualTable();
-      // That of an unknown outcome does not count, but has to be a usual time.
+      if (hasEnd && this.#bytes[this.#from[this.#end.at]!] === minus) throw new UnsupportedTable();
+      // The end of an operation with an unknown outcome is ignored, but must be a well-formed time.
       const until = hasEnd ? this.#time(this.#end, digitsOf(this.#end.unit ?? likely)) : Number.NaN;
       const ended = code === typeCode.info ? Number.NaN : until;
       // Without an end, only the outcome may say so.
       if (ended < begun || (!hasEnd && outcome !== 1 + UNSAID && code !== typeCode.info))
-        throw new UnusualTable();
+        throw new UnsupportedTable();
       if (
         unit === undefined &&
         this.#to[this.#start.at]! - this.#from[this.#start.at]! > this.#longestStart.length
@@ -152,7 +152,7 @@ class TableScanner {
       calls.start[count] = begun;
       calls.end[count++] = ended;
     }
-    if (unit === undefined && likelyUnit(this.#longestStart) !== likely) throw new UnusualTable();
+    if (unit === undefined && likelyUnit(this.#longestStart) !== likely) throw new UnsupportedTable();
     const rows = firstCalls(calls, count);
     countFromFirst(rows);
     const notes = [
@@ -167,13 +167,13 @@ class TableScanner {
   /** Returns the number of the first line below the header. */
   #skipHeader(): number {
     const { line, cells } = this.#layout.header;
-    if (cells.some((cell) => cell.includes('\n'))) throw new UnusualTable();
+    if (cells.some((cell) => cell.includes('\n'))) throw new UnsupportedTable();
     for (let lines = 0; lines < line; lines++) {
       const end = this.#bytes.indexOf(newline, this.#at);
       this.#at = end === -1 ? this.#bytes.length : end + 1;
     }
     // Old files have only these at the ends of lines.
-    if (/\r(?!\n)/.test(this.#bytes.toString('latin1', 0, this.#at))) throw new UnusualTable();
+    if (/\r(?!\n)/.test(this.#bytes.toString('latin1', 0, this.#at))) throw new UnsupportedTable();
     return line + 1;
   }
 
@@ -193,7 +193,7 @@ class TableScanner {
     const bytes = this.#bytes;
     const width = this.#from.length;
     let at = this.#at;
-    if (specialLines.includes(bytes[at]!)) throw new UnusualTable();
+    if (specialLines.includes(bytes[at]!)) throw new UnsupportedTable();
     for (let column = 0; ; column++) {
       at = this.#skipBlanks(at);
       let from = at;
@@ -203,7 +203,7 @@ class TableScanner {
         while (at < bytes.length && bytes[at] !== quote && bytes[at]! >= space) at++;
         to = at;
         // Two quotes stand for one.
-        if (bytes[at] !== quote || bytes[at + 1] === quote) throw new UnusualTable();
+        if (bytes[at] !== quote || bytes[at + 1] === quote) throw new UnsupportedTable();
         at = this.#skipBlanks(at + 1);
       } else {
         while (
@@ -216,14 +216,14 @@ class TableScanner {
         to = at;
         while (to > from && (bytes[to - 1] === space || bytes[to - 1] === tab)) to--;
         // Other characters may count as white space.
-        if (to > from && (isOdd(bytes[from]!) || isOdd(bytes[to - 1]!))) throw new UnusualTable();
+        if (to > from && (isOdd(bytes[from]!) || isOdd(bytes[to - 1]!))) throw new UnsupportedTable();
       }
       const isLast = at >= bytes.length || bytes[at] !== this.#separator;
       if (isLast && column === 0 && from === to) {
         this.#at = this.#afterLineEnd(at);
         return false;
       }
-      if (column >= width) throw new UnusualTable();
+      if (column >= width) throw new UnsupportedTable();
       this.#from[column] = from;
       this.#to[column] = to;
       if (to > from) this.#isUsed[column] = 1;
@@ -231,7 +231,7 @@ class TableScanner {
       else if (column === width - 1) {
         this.#at = this.#afterLineEnd(at);
         return true;
-      } else throw new UnusualTable();
+      } else throw new UnsupportedTable();
     }
   }
 
@@ -244,7 +244,7 @@ class TableScanner {
 
   #afterLineEnd(at: number): number {
     const end = this.#bytes[at] === carriageReturn ? at + 1 : at;
-    if (end < this.#bytes.length && this.#bytes[end] !== newline) throw new UnusualTable();
+    if (end < this.#bytes.length && this.#bytes[end] !== newline) throw new UnsupportedTable();
     return end + 1;
   }
 
@@ -303,26 +303,26 @@ class TableScanner {
     let dot = from;
     while (dot < to && bytes[dot] !== point) dot++;
     const digits = dot - from + places;
-    if (dot === from || dot === to - 1 || digits > maxHighDigits + shortInteger) throw new UnusualTable();
+    if (dot === from || dot === to - 1 || digits > maxHighDigits + shortInteger) throw new UnsupportedTable();
     if (dot < to) this.#hasDecimals = true;
     let [high, low] = [0, 0];
     for (let index = 0, at = from; index < digits; index++, at++) {
       if (at === dot) at++;
       const digit = at < to ? bytes[at]! - zero : 0;
-      if (digit < 0 || digit > 9) throw new UnusualTable();
+      if (digit < 0 || digit > 9) throw new UnsupportedTable();
       if (index < digits - shortInteger) high = 10 * high + digit;
       else low = 10 * low + digit;
     }
     // Digits after the last place are left out.
     for (let at = dot + 1 + places; at < to; at++)
-      if (bytes[at]! < zero || bytes[at]! > zero + 9) throw new UnusualTable();
+      if (bytes[at]! < zero || bytes[at]! > zero + 9) throw new UnsupportedTable();
     if (this.#originHigh === -1) [this.#originHigh, this.#originLow] = [high, low];
     return (high - this.#originHigh) * 1e9 + low - this.#originLow;
   }
 
   #functionOf(cell: number): number {
     const name = this.#text(cell).toLowerCase();
-    if (name === '' || outcomes.has(name)) throw new UnusualTable();
+    if (name === '' || outcomes.has(name)) throw new UnsupportedTable();
     return this.#dictionary.intern(name);
   }
 
@@ -331,14 +331,14 @@ class TableScanner {
     const name = this.#text(cell).toLowerCase();
     if (name === '') return typeCode.ok + UNSAID;
     const type = outcomes.get(name);
-    if (type === undefined || type === 'invoke') throw new UnusualTable();
+    if (type === undefined || type === 'invoke') throw new UnsupportedTable();
     const { header, columns } = this.#layout;
     // What they mean depends on the function.
     if (
       (name === 'true' || name === 'false') &&
       isAnswer(header.cells[columns.roles.get('type') ?? -1] ?? '')
     )
-      throw new UnusualTable();
+      throw new UnsupportedTable();
     return typeCode[type] + (name === 'false' ? UNSAID : 0);
   }
 
@@ -362,7 +362,7 @@ class TableScanner {
       else if (!isText(cell)) continue;
       else if (placeholder(cell) === 1) {
         // Whether they are arguments depends on the other calls.
-        if (!isQuestion) throw new UnusualTable();
+        if (!isQuestion) throw new UnsupportedTable();
         if (placeholders.count++ === 0)
           Object.assign(placeholders, { line: line[call], text: this.#text(cell) });
         value[call] = ABSENT;

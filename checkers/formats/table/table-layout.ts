@@ -46,7 +46,7 @@ function uncommented(text: string): string {
   return text.startsWith('#') ? text.slice(1) : text;
 }
 
-/** Whether the columns are those of a table with one operation or one event per row. */
+/** Whether the columns describe a table with one operation or one event per row. */
 function isHistory({ roles, start, end, time }: TableColumns): boolean {
   if (!roles.has('f')) return false;
   return (

@@ -6,7 +6,7 @@ import type { Json } from '../../json.ts';
 export class Timestamps {
   /** The number of ops without a usable time. */
   missing = 0;
-  /** The number of times earlier than that of the previous op. */
+  /** The number of timestamps that are earlier than the previous op's. */
   back = 0;
   /** The first time, if times are too large for a number, such as nanoseconds since 1970. Others are relative to it. */
   #origin: bigint | undefined;

@@ -114,7 +114,7 @@ function whatIsLeft(
     .filter((operation) => !order.includes(operation))
     .sort((a, b) => Number(isCrashed(a)) - Number(isCrashed(b)) || a.invokedAt - b.invokedAt);
   const first = left.reduce(
-    (least, one) => (one.completedAt < least.completedAt ? one : least),
+    (earliest, one) => (one.completedAt < earliest.completedAt ? one : earliest),
     left[0] ?? culprit,
   );
   const whyNotNext = (operation: Operation): string => {

@@ -19,13 +19,13 @@ export class Effort {
   /** Bytes in use. After giving up for memory: the bytes that would have been in use. */
   bytes = 0;
   readonly #budget: Budget;
-  readonly #most: number;
+  readonly #maxConfigurations: number;
   #steps = 0;
 
-  /** `most`: give up with cause `limit` after this many configurations. */
-  constructor(budget: Budget, most: number) {
+  /** `maxConfigurations`: give up with cause `limit` after this many configurations. */
+  constructor(budget: Budget, maxConfigurations: number) {
     this.#budget = budget;
-    this.#most = most;
+    this.#maxConfigurations = maxConfigurations;
   }
 
   /** Counts steps and regularly checks the budget. Throws {@link GivingUp}. */
@@ -33,7 +33,7 @@ export class Effort {
     this.#steps += steps;
     if (this.#steps < STEPS_PER_LOOK) return;
     this.#steps = 0;
-    if (this.configurations > this.#most) throw new GivingUp('limit');
+    if (this.configurations > this.#maxConfigurations) throw new GivingUp('limit');
     this.allocate(0);
   }
 

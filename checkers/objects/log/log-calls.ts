@@ -92,7 +92,7 @@ function polled(
   return uses?.every((use) => use !== undefined) === true ? uses : undefined;
 }
 
-/** Undefined if this is no list of `[offset, value]`. In a table with texts, offsets are texts too. */
+/** Undefined if this is not a list of `[offset, value]`. In a table with string values, offsets are strings too. */
 function recordsIn(answer: Json): Json[] | undefined {
   if (!Array.isArray(answer)) return undefined;
   const records = (answer as readonly Json[]).map((record) => {

@@ -1,17 +1,17 @@
 // Finds a legal order for a queue with unique values, exactly when there is one.
 //
-// One value must come before another if its enqueue or its dequeue completed before that of the other began. A legal
-// order exists exactly if no two values must each come before the other, and each dequeue that found the queue empty
-// contains an instant at which no value is certainly in it (Abdulla et al., "Efficient linearizability monitoring", 2025;
-// Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs", 2013).
+// One value must come before another if its enqueue or its dequeue completed before the other's began. A legal order exists
+// exactly if no two values must each come before the other, and each dequeue that found the queue empty contains an instant at
+// which no value is certainly in it (Abdulla et al., "Efficient linearizability monitoring", 2025; Henzinger, Sezgin and
+// Vafeiadis, "Aspect-oriented linearizability proofs", 2013).
 //
-// The values are placed one at a time. Of the remaining ones, let `first` be the value whose enqueue completed first, and
-// `next` the one whose dequeue did. One of the two can follow: `first`, unless `next` was dequeued before that, and
-// otherwise `next`, unless it was enqueued after `first`, which violates the rule. Each enqueue and dequeue takes effect as
-// early as the values before it allow.
+// The values are placed one at a time. Of the remaining ones, let `first` be the value whose enqueue completed first, and `next`
+// the one whose dequeue did. One of the two can follow: `first`, unless `next` was dequeued before that, and otherwise `next`,
+// unless it was enqueued after `first`, which violates the rule. Each enqueue and dequeue takes effect as early as the values
+// before it allow.
 //
-// Each crashed dequeue may have taken a value that no other one returned. If any assignment leads to an order, so does the
-// one that gives the first of these values to the first crashed dequeue, and so on.
+// Each crashed dequeue may have taken a value that no other one returned. If any assignment leads to an order, so does the one
+// that gives the first of these values to the first crashed dequeue, and so on.
 
 import type { Algorithm } from '../../linearizability/algorithm.ts';
 import { NONE } from '../../linearizability/subhistory.ts';

@@ -21,7 +21,7 @@ export interface BoxShape {
   readonly puts: number;
   /** Share of operations with an unknown outcome. Half of them take effect at some time. */
   readonly crashed?: number;
-  /** Share of completed takes whose result is exchanged with that of another take. */
+  /** Share of completed takes whose result is exchanged with another take's. */
   readonly wrong?: number;
 }
 

@@ -13,8 +13,8 @@ export class ValueNumbers {
   readonly #last: number;
   readonly #shift: number;
 
-  constructor(most: number) {
-    this.#shift = Math.clz32(4 * most + 3);
+  constructor(max: number) {
+    this.#shift = Math.clz32(4 * max + 3);
     const length = 2 ** (32 - this.#shift);
     this.#last = length - 2;
     if (kept.length < length) {

@@ -51,7 +51,7 @@ export const uniqueStack: Algorithm = uniqueValuesAlgorithm('unique-stack', 'pus
  */
 function withCrashedPops({ stays, empty, crashed }: Contents, poll: Poll): readonly Stay[] {
   if (crashed.length === 0) return stays;
-  // A pop that found the stack empty counts as that of a value below all others.
+  // A pop that found the stack empty counts as popping a value below all others.
   const pops = [
     ...empty.map(({ start, end }) => ({ l: -1, r: start, b: end })),
     ...stays.filter(({ take }) => take !== NONE),

@@ -1,4 +1,4 @@
-// Compares the verdicts on small random histories with those of trying every execution.
+// Compares the verdicts on small random histories with the result of trying every execution.
 
 import { describe, expect, it } from 'vitest';
 import type { Level } from '../levels.ts';

@@ -1,4 +1,4 @@
-// The violations of a level as counterexamples, those of the weakest level first.
+// The violations of a level as counterexamples, weakest level first.
 
 import type { Counterexample, CycleEvidence } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';

@@ -8,7 +8,7 @@ export class LongestListText {
   #bytes = new Int32Array(96);
   length = 0;
 
-  /** The number of bytes from `at`, behind the opening bracket, that are the same as those of this list. */
+  /** The number of bytes from `at`, after the opening bracket, that match this list. */
   commonLength(text: Uint8Array, at: number): number {
     const bytes = this.#bytes;
     const length = this.length;

@@ -39,7 +39,7 @@ const backslash = 92;
 const maxProcesses = 1 << 24;
 
 /** Thrown within this file at the first byte that it does not expect. */
-class UnusualText extends Error {}
+class UnsupportedText extends Error {}
 
 export class TransactionLineReader {
   readonly #totalBytes: number;
@@ -75,11 +75,11 @@ export class TransactionLineReader {
     this.#length += chunk.length;
     this.#table ??= tableFor(this.#bytes.subarray(0, this.#length));
     const isFirst = this.#lines === 0;
-    const isUsual = this.#isUsual(() =>
+    const isSupported = this.#isSupported(() =>
       this.#readLines(this.#bytes.lastIndexOf(newline, this.#length - 1) + 1),
     );
     if (isFirst) this.#makeRoom(this.#totalBytes / chunk.length);
-    return isUsual;
+    return isSupported;
   }
 
   /** `share`: how many times as long as the text so far the whole one is. */
@@ -92,24 +92,24 @@ export class TransactionLineReader {
   /** Undefined if the text has another form. A last line that is cut off has one. */
   end(): TransactionLines | undefined {
     const isCut = this.#length > 0 && this.#bytes[this.#length - 1] !== closeBrace;
-    const isUsual = this.#isUsual(() => {
+    const isSupported = this.#isSupported(() => {
       if (isCut) this.#length = 0;
       else if (this.#length > 0) this.#bytes[this.#length++] = newline;
       this.#readLines(this.#length);
       this.#addUncompleted();
     });
     const table = this.#table;
-    if (!isUsual || table === undefined || table.size === 0) return undefined;
+    if (!isSupported || table === undefined || table.size === 0) return undefined;
     table.events = this.#events.count;
     return { table, events: this.#events, ...(isCut && { cutLine: this.#lines + 1 }) };
   }
 
-  #isUsual(read: () => void): boolean {
+  #isSupported(read: () => void): boolean {
     try {
       read();
       return true;
     } catch (error) {
-      if (error instanceof UnusualText) return false;
+      if (error instanceof UnsupportedText) return false;
       throw error;
     }
   }
@@ -171,16 +171,16 @@ export class TransactionLineReader {
     if (bytes[this.#at] === 13) this.#at++;
     this.#expect(newline);
     const after = this.#at;
-    if (type === -1 || process < NEMESIS) throw new UnusualText();
+    if (type === -1 || process < NEMESIS) throw new UnsupportedText();
     const last = this.#events.count === 0 ? 0 : this.#events.time[this.#events.count - 1]!;
-    if (time !== -1 && time < last) throw new UnusualText();
+    if (time !== -1 && time < last) throw new UnsupportedText();
     const at = time === -1 ? last : time;
     if (process === NEMESIS) {
       this.#events.nemesis.set(this.#events.count, name);
       this.#events.add(type, NEMESIS, ABSENT, at);
       return;
     }
-    if (!isTransaction || value === -1) throw new UnusualText();
+    if (!isTransaction || value === -1) throw new UnsupportedText();
     if (type === INVOKE) this.#invoke(process, value, at);
     else {
       if (!areOperationsRead) {
@@ -199,7 +199,7 @@ export class TransactionLineReader {
       this.#openValue = withRoom(this.#openValue, this.#openEvent.length);
       this.#isRetired = withRoom(this.#isRetired, this.#openEvent.length);
     }
-    if (this.#openEvent[process] !== -1 || this.#isRetired[process] === 1) throw new UnusualText();
+    if (this.#openEvent[process] !== -1 || this.#isRetired[process] === 1) throw new UnsupportedText();
     this.#openEvent[process] = this.#events.count;
     this.#openValue[process] = value;
     this.#kept.delete(process);
@@ -209,7 +209,7 @@ export class TransactionLineReader {
   /** The operations are in the table. */
   #complete(type: number, process: number, time: number): void {
     const invocation = process < this.#openEvent.length ? this.#openEvent[process]! : -1;
-    if (invocation === -1) throw new UnusualText();
+    if (invocation === -1) throw new UnsupportedText();
     this.#checkRequest(process, type === typeCode.ok);
     const event = this.#events.count;
     this.#events.add(type, process, invocation, time);
@@ -219,7 +219,7 @@ export class TransactionLineReader {
     this.#table?.endTransaction(status, process, invocation, status === OK ? event : NEVER);
   }
 
-  /** The operations that were just added must be those of the invocation. Only a completion that is ok adds reads. */
+  /** The operations that were just added must match the invocation's. Only a completion that is ok adds reads. */
   #checkRequest(process: number, hasReads: boolean): void {
     const table = this.#table ?? this.#unusual();
     const [bytes, after] = [this.#bytes, this.#at];
@@ -236,15 +236,15 @@ export class TransactionLineReader {
       const key = this.#keyRows.get(this.#atom());
       this.#skipSeparators();
       if (name === READ) this.#skipValue();
-      else if (this.#atom() !== table.opValue[op]) throw new UnusualText();
+      else if (this.#atom() !== table.opValue[op]) throw new UnsupportedText();
       if (name !== READ || hasReads) {
         const added = table.isWrite[op] === 1 ? write : READ;
-        if (name !== added || key !== table.opKey[op++]) throw new UnusualText();
+        if (name !== added || key !== table.opKey[op++]) throw new UnsupportedText();
       }
       this.#skipSeparators();
       this.#expect(close);
     }
-    if (op !== table.opCount) throw new UnusualText();
+    if (op !== table.opCount) throw new UnsupportedText();
     [this.#bytes, this.#at] = [bytes, after];
   }
 
@@ -275,7 +275,7 @@ export class TransactionLineReader {
       if (name !== READ) {
         const table = this.#tableOf(name === APPEND ? 'lists' : 'registers');
         const value = this.#atom();
-        if (value === NIL) throw new UnusualText();
+        if (value === NIL) throw new UnsupportedText();
         table.addOp(1, this.#keyRow(table, code), value);
       } else if (isOk) this.#read(code);
       else this.#skipValue();
@@ -367,11 +367,11 @@ export class TransactionLineReader {
   }
 
   #unusual(): never {
-    throw new UnusualText();
+    throw new UnsupportedText();
   }
 
   #expect(byte: number): void {
-    if (this.#bytes[this.#at] !== byte) throw new UnusualText();
+    if (this.#bytes[this.#at] !== byte) throw new UnsupportedText();
     this.#at++;
   }
 
@@ -384,15 +384,15 @@ export class TransactionLineReader {
   #fieldName(): number {
     const bytes = this.#bytes;
     const isJson = bytes[this.#at] === quote;
-    if (!isJson && bytes[this.#at] !== colon) throw new UnusualText();
+    if (!isJson && bytes[this.#at] !== colon) throw new UnsupportedText();
     const start = ++this.#at;
     let byte = bytes[this.#at]!;
     while ((byte >= 97 && byte <= 122) || byte === 45 || byte === 95) byte = bytes[++this.#at]!;
     const name = fieldOf(bytes, start, this.#at);
     // Keywords such as `:committed?` go on, and the general readers decide what such fields mean.
-    if (!isJson && !isSeparator(byte)) throw new UnusualText();
+    if (!isJson && !isSeparator(byte)) throw new UnsupportedText();
     if (name === FIELD_OTHER && roleOf(bytes.toString('latin1', start, this.#at)) !== undefined)
-      throw new UnusualText();
+      throw new UnsupportedText();
     if (isJson) {
       this.#expect(quote);
       this.#skipSeparators();
@@ -407,7 +407,7 @@ export class TransactionLineReader {
     for (let type = 0; type < typeNames.length; type++) {
       if (hasName(this.#bytes, start, typeNames[type]!)) return type;
     }
-    throw new UnusualText();
+    throw new UnsupportedText();
   }
 
   #process(): number {
@@ -436,14 +436,14 @@ export class TransactionLineReader {
       digit = bytes[++this.#at]! - 48;
     }
     if (this.#at === start || value > Number.MAX_SAFE_INTEGER || !isEnd(bytes[this.#at]!))
-      throw new UnusualText();
+      throw new UnsupportedText();
     return value;
   }
 
   #operationName(): number {
     const bytes = this.#bytes;
     const isJson = bytes[this.#at] === quote;
-    if (!isJson && bytes[this.#at] !== colon) throw new UnusualText();
+    if (!isJson && bytes[this.#at] !== colon) throw new UnsupportedText();
     const start = ++this.#at;
     while (bytes[this.#at]! >= 97 && bytes[this.#at]! <= 122) this.#at++;
     const length = this.#at - start;
@@ -451,7 +451,7 @@ export class TransactionLineReader {
     if (length === 1 && bytes[start] === 114) return READ;
     if (length === 1 && bytes[start] === 119) return WRITE;
     if (hasName(bytes, start, appendName)) return APPEND;
-    throw new UnusualText();
+    throw new UnsupportedText();
   }
 
   /** The code of an integer, a string or a keyword; NIL for nil. */
@@ -468,7 +468,7 @@ export class TransactionLineReader {
     if (text === 'nil' || text === 'null') return NIL;
     if (first === colon) return this.#codeOf(text);
     if (first === quote && !text.includes('\\')) return this.#codeOf(text.slice(1, -1));
-    throw new UnusualText();
+    throw new UnsupportedText();
   }
 
   #codeOf(value: number | string): number {
@@ -485,7 +485,7 @@ export class TransactionLineReader {
       if (byte === quote) {
         at++;
         while (bytes[at] !== quote) {
-          if (bytes[at] === newline) throw new UnusualText();
+          if (bytes[at] === newline) throw new UnsupportedText();
           at += bytes[at] === backslash ? 2 : 1;
         }
         at++;
@@ -497,13 +497,13 @@ export class TransactionLineReader {
         if (depth === 0) break;
         at++;
         if (--depth === 0) break;
-      } else if (byte === newline) throw new UnusualText();
+      } else if (byte === newline) throw new UnsupportedText();
       else if (depth === 0 && isSeparator(byte)) break;
       else
         do at++;
         while (isPlain[bytes[at]!] === 1);
     }
-    if (at === this.#at) throw new UnusualText();
+    if (at === this.#at) throw new UnsupportedText();
     this.#at = at;
   }
 }

@@ -94,7 +94,7 @@ function searchOrder(
   return holds ? 'holds' : 'unknown';
 }
 
-/** Searches with little patience, then asks whether the transactions around the dead end contradict each other, then goes on. */
+/** Searches with a small budget, checks whether the transactions around the dead end contradict each other, then continues. */
 export function decideStrict(table: TransactionTable, reads: RegisterReads, isOver: IsOver): SerialSearch {
   const quick = searchSerialOrder(table, reads, { attempts, patience, isOver });
   if (quick.verdict !== 'unknown' || isOver()) return quick;

@@ -6,7 +6,7 @@ import type { RegisterReads } from './register-reads.ts';
 /** By transaction: others that must come before it. */
 export type Predecessors = ReadonlyMap<number, readonly number[]>;
 
-/** Depth first in the order of the rows, which is that of completion. Returns undefined if there is a cycle. */
+/** Depth first in row order, which is completion order. Returns undefined if there is a cycle. */
 export function orderByReads(
   { size, isWrite, firstOp }: TransactionTable,
   { source, transactionOf, committed }: RegisterReads,

@@ -12,7 +12,7 @@ function search(transactions: readonly (readonly Json[])[], rules: SearchRules, 
 }
 
 it('allows two missed writes in a row under snapshot isolation only', () => {
-  // T3 missed the write of T1, and T1 that of T2, which T3 saw.
+  // T3 missed T1's write, and T1 missed T2's, which T3 saw.
   const transactions = [
     [['w', 'x', 1]],
     [

@@ -18,7 +18,7 @@ export class WriteOrder {
   /** The writes by key and invocation, and the place of each among them. */
   readonly #writes: Int32Array;
   readonly #placeOf: Int32Array;
-  /** By key: the place of its first write; that of the next key is the end. And of the first one that has not run. */
+  /** By key: the position of its first write (the next key's position marks the end), and of its first write that has not run. */
   readonly #firstPlace: Int32Array;
   readonly #firstOpen: Int32Array;
 

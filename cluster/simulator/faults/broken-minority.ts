@@ -54,7 +54,7 @@ export function handOverTo(
   const leader = latestLeader(world);
   const [to] = broken;
   if (leader === undefined || to === undefined || broken.has(leader.name)) return;
-  happened?.(`${leader.name} is asked to hand over to ${to}`);
+  happened?.(`${leader.name} is asked to transfer leadership to ${to}`);
   // No request of a client has this ticket.
   leader.watched?.replica?.submit({ kind: 'transfer', ticket: -1, to });
 }

@@ -41,7 +41,7 @@ const faults = {
   'crash-new-leader': on(isElected, crash),
   'cut-leader': on(leads, cutOff),
   'cut-at-handover': on(
-    sends('the order to stand for election', ({ kind }) => kind === 'timeout-now', 1, 0.5),
+    sends('a request to start an election', ({ kind }) => kind === 'timeout-now', 1, 0.5),
     cutOff,
   ),
   'late-kind': on(leads, delayKind),

@@ -17,7 +17,7 @@ export class DiskRecord {
   /** Starts with the term at the base. */
   #terms: Term[] = [];
 
-  /** The state of a node that has written nothing since its start is that of its disk. */
+  /** A node that has written nothing since it started has the state on its disk. */
   constructor(raft: Raft, isUnknown: boolean) {
     this.term = raft.term;
     this.newestTerm = raft.term;

@@ -106,7 +106,7 @@ class RaftOracle {
     storage.persist = (what) => {
       record.begins(what);
       const done = persist(what);
-      // This handler is registered before that of the node, so the record is updated first. The node handles errors.
+      // This handler is registered before the node's, so the record is updated first. The node handles errors.
       done.then(
         () => record.ends(what),
         () => {},
@@ -183,7 +183,10 @@ class RaftOracle {
     const { term, membership } = raft;
     const votes = this.#votes.get(`${term} ${name}`);
     if (!isDecided(membership, (id) => id === name || votes?.has(id) === true))
-      this.#tell('election safety', `${name} leads term ${term} without the votes of a majority (§5.2)`);
+      this.#tell(
+        'election safety',
+        `${name} is the leader of term ${term} without votes from a majority (§5.2)`,
+      );
     let index = this.#lastCommitted;
     while ((this.#committed.get(index)?.inTerm ?? 0) >= term) index -= 1;
     const last = this.#committed.get(index)?.entry;
@@ -191,7 +194,7 @@ class RaftOracle {
     if (last !== undefined && (raft.lastIndex < index || (found !== undefined && found.term !== last.term)))
       this.#tell(
         'leader completeness',
-        `${name} leads term ${term} without the committed entry ${index} (§5.4)`,
+        `${name} is the leader of term ${term} but lacks the committed entry ${index} (§5.4)`,
       );
   }
 
@@ -203,7 +206,7 @@ class RaftOracle {
     else if (known.data !== data || (prevTerm ?? known.prevTerm) !== (known.prevTerm ?? prevTerm))
       this.#tell(
         'log matching',
-        `entry ${index} of term ${term} on ${name}, or the one before, differs from that of another node (§5.3)`,
+        `entry ${index} of term ${term} on ${name}, or the entry before it, differs from another node's (§5.3)`,
       );
   }
 
@@ -218,10 +221,10 @@ class RaftOracle {
       else if (last.term !== term)
         this.#tell(
           'commitment',
-          `${name}, which leads term ${term}, commits ${what} by counting replicas (§5.4.2)`,
+          `${name}, the leader of term ${term}, commits ${what} by counting replicas (§5.4.2)`,
         );
       else if (!memberships.some((membership) => isDecided(membership, isStored)))
-        this.#tell('commitment', `${name} commits ${what}, which is not on the disks of a majority (§5.3)`);
+        this.#tell('commitment', `${name} commits ${what}, which a majority does not have on disk (§5.3)`);
       this.#lastCommitted = last.index;
     }
     for (const entry of entries) {
@@ -230,7 +233,7 @@ class RaftOracle {
       else if (known.term !== entry.term || known.data !== entry.data)
         this.#tell(
           'leader completeness',
-          `${name} applies entry ${entry.index} of term ${entry.term}, and the committed one is of term ${known.term} (§5.4)`,
+          `${name} applies entry ${entry.index} of term ${entry.term}, but the committed entry has term ${known.term} (§5.4)`,
         );
     }
   }

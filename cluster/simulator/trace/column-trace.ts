@@ -91,7 +91,7 @@ export class ColumnTrace {
       if (first === undefined || hidden.length < minFolded) shown.push(...rows.slice(begin, end + 1));
       else {
         const until = this.timeText(hidden.at(-1)?.atUs ?? 0);
-        const text = `until ${until} normal operation (${hidden.length} events)`;
+        const text = `normal operation until ${until} (${hidden.length} events)`;
         shown.push(...rows.slice(begin, begin + keptFirst), { ...first, column: undefined, text });
         shown.push(...rows.slice(end - keptLast, end + 1));
       }

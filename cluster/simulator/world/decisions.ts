@@ -1,6 +1,6 @@
-// All random choices of the virtual network and disks. A choice is named by a place ("n1→n2/delay") and a number there
-// (that of the message), which do not depend on other events. A run can therefore be saved as a list of its choices and
-// replayed from it. Removing a choice from the list does not change the others.
+// All random choices of the virtual network and disks. A choice is named by a place ("n1→n2/delay") and a number there (the
+// message's), which do not depend on other events. A run can therefore be saved as a list of its choices and replayed from it.
+// Removing a choice from the list does not change the others.
 
 import { Stream } from '../../../harness/core/random.ts';
 
@@ -15,7 +15,7 @@ export interface Decision {
 export interface Decider {
   /** Whether choice `n` has the unusual outcome, which has this probability. Default: false. */
   isOdd(n: number, probability: number): boolean;
-  /** The amount of choice `n`, which `shape` computes from a number in [0, 1). Default: that of 0.5. */
+  /** The amount of choice `n`, which `shape` computes from a number in [0, 1). Default: the amount for 0.5. */
   amount(n: number, shape: (draw: number) => number): number;
 }
 

@@ -85,7 +85,7 @@ export class Machine {
 
   /** Switches the machine on if necessary. Throws if a program is running or paused. */
   start(program: Program): void {
-    if (this.#running !== undefined) throw new Error(`${this.name}: a program runs already`);
+    if (this.#running !== undefined) throw new Error(`${this.name}: a process is already running`);
     this.powerOn();
     const programRun = this.#world.programRun(this, (error) => {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
@@ -159,12 +159,12 @@ export class Machine {
 
   /** Empties the data directory. Throws if a program is running or paused. */
   wipe(): void {
-    if (this.#running !== undefined) throw new Error(`${this.name}: its program lives`);
+    if (this.#running !== undefined) throw new Error(`${this.name}: its process is still running`);
     this.disk.wipe(this.dataDirectory);
   }
 
   #runningProgram(): Running {
-    if (this.#running === undefined) throw new Error(`${this.name}: no program runs`);
+    if (this.#running === undefined) throw new Error(`${this.name}: no process is running`);
     return this.#running;
   }
 

@@ -4,7 +4,7 @@
 export interface NetworkProfile {
   /** Minimum delay, in microseconds. */
   readonly minUs: number;
-  /** Half of the messages take less than `leastUs + spreadUs`. */
+  /** Half of the messages take less than `minUs + spreadUs`. */
   readonly spreadUs: number;
   /** Maximum delay beyond `minUs`. The distribution has a heavy tail up to this limit. */
   readonly tailUs: number;
@@ -118,10 +118,10 @@ export function stallingDisk(disk: DiskProfile): DiskProfile {
 }
 
 /**
- * Maps a number in [0, 1) to a whole number with a heavy-tailed distribution (Lomax with exponent 1): half of the
- * results are below `spread`, one in a hundred is above 99 times `spread`, and none is above `most`. It only uses basic
- * arithmetic, so that all machines compute the same bits.
+ * Maps a number in [0, 1) to an integer with a heavy-tailed distribution (Lomax with exponent 1): half of the results are below
+ * `spread`, one in a hundred is above 99 times `spread`, and none is above `max`. It only uses basic arithmetic, so that all
+ * machines compute the same bits.
  */
-export function heavyTailed(draw: number, spread: number, most: number): number {
-  return Math.min(Math.floor((spread * draw) / (1 - draw)), most);
+export function heavyTailed(draw: number, spread: number, max: number): number {
+  return Math.min(Math.floor((spread * draw) / (1 - draw)), max);
 }

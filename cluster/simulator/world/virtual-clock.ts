@@ -108,7 +108,7 @@ export class VirtualClock {
 
   /** Sets the rate of the monotonic clock and its timers. 0 stops them. */
   setMonotonicRate(rate: number): void {
-    if (!(rate >= 0)) throw new RangeError(`a clock's rate of ${rate}`);
+    if (!(rate >= 0)) throw new RangeError(`invalid clock rate ${rate}`);
     const { nowUs } = this.#time;
     this.#monotonic.set(nowUs, this.#monotonic.now(nowUs), rate);
     for (const timer of [...this.#timers].sort((a, b) => a.deadlineMs - b.deadlineMs)) {

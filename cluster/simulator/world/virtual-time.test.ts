@@ -64,7 +64,7 @@ describe('virtual time', () => {
     const waiting = time.run(() => false, { waitingFor: 'the last client' });
     await expect(waiting).rejects.toThrow(StuckError);
     await expect(time.run(() => false, { waitingFor: 'a reply' })).rejects.toThrow(
-      'stuck at 7 us: nothing more can happen, waiting for a reply',
+      'deadlock at 7 us while waiting for a reply',
     );
   });
 

@@ -78,7 +78,7 @@ export class VirtualTime {
   /** Takes a time in microseconds. If it has passed, the action runs now, after all events that are already due. */
   at(timeUs: number, run: () => void): Cancel {
     const due = timeUs > this.#nowUs ? Math.ceil(timeUs) : this.#nowUs;
-    if (!Number.isSafeInteger(due)) throw new RangeError(`no time to schedule at: ${timeUs}`);
+    if (!Number.isSafeInteger(due)) throw new RangeError(`cannot schedule an event at ${timeUs}`);
     const event = new Event(due, this.#sequence++, run, this.#remove);
     this.#rise(event, this.#heap.push(event) - 1);
     return event;
@@ -98,7 +98,7 @@ export class VirtualTime {
    * with a StuckError if there are no more events, or with a StormError or an OvertimeError.
    */
   async run(until: () => boolean, options: RunOptions = {}): Promise<void> {
-    if (this.#isRunning) throw new Error('virtual time is running already');
+    if (this.#isRunning) throw new Error('virtual time is already running');
     this.#isRunning = true;
     const { waitingFor = 'the end of the run', limitUs = Number.POSITIVE_INFINITY } = options;
     try {
@@ -140,11 +140,11 @@ export class VirtualTime {
   #runNext(waitingFor: string, limitUs: number): void {
     const [event] = this.#heap;
     if (event === undefined) {
-      throw new StuckError(`stuck at ${this.#nowUs} us: nothing more can happen, waiting for ${waitingFor}`);
+      throw new StuckError(`deadlock at ${this.#nowUs} us while waiting for ${waitingFor}`);
     }
     this.#remove(event);
     if (event.timeUs > limitUs) {
-      throw new OvertimeError(`${limitUs} us have passed, waiting for ${waitingFor}`);
+      throw new OvertimeError(`timed out after ${limitUs} us while waiting for ${waitingFor}`);
     }
     this.#nowUs = event.timeUs;
     this.#events += 1;

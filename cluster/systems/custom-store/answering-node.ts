@@ -31,7 +31,7 @@ export function withNodeNames<Connection>(
       const shown = reported instanceof Promise ? 'a Promise' : describeResult(reported);
       const allowed = getNodes().map((node) => node.name);
       throw new ResultError(
-        `the node that answered was reported as ${shown}; expected a node name (${allowed.join(', ')}) or a node's host:port`,
+        `the responding node was reported as ${shown}; expected a node name (${allowed.join(', ')}) or a node's host:port`,
       );
     }
     names.set(reported, name);

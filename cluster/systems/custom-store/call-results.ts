@@ -22,7 +22,7 @@ export class NoError extends RefusedError {
 /** Calls that return `false` when they have changed nothing: the lock is taken, the token or the balance too low. */
 const answersNo = new Set(['acquire', 'release', 'put', 'transfer']);
 
-/** A result that the function must not return: a mistake in the file of the store, not in the line that found it. */
+/** A result that the function must not return: a bug in the adapter, not in the line that detected it. */
 export class ResultError extends TypeError {
   override stack = '';
 }
@@ -30,11 +30,11 @@ export class ResultError extends TypeError {
 /** Throws what the function has caught and returned, and promises that it did not await: neither is an answer of the store. */
 export function refuseNoAnswer(answer: unknown, f: string): void {
   if (answer instanceof Error) throw answer;
-  if (typeof answer === 'function') throw new ResultError(`${f} returned a function, which it did not call`);
+  if (typeof answer === 'function') throw new ResultError(`${f} returned a function instead of calling it`);
   const parts = typeof answer === 'object' && answer !== null ? Object.values(answer) : [];
   if (parts.some((part) => part instanceof Promise)) {
     throw new ResultError(
-      `${f} returned ${Array.isArray(answer) ? 'a list' : 'an object'} with a promise in it: put \`await\` before what makes it`,
+      `${f} returned ${Array.isArray(answer) ? 'a list' : 'an object'} that contains a promise; add the missing \`await\``,
     );
   }
 }
@@ -73,7 +73,8 @@ export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } 
   if (typeof plain === 'bigint') return valueOf(String(plain), f);
   if (typeof plain === 'string' && /^-?\d{1,15}$/.test(plain)) return { value: Number(plain) };
   const text = isResponse(plain) || isNoNumber(plain) ? undefined : jsonOf(plain);
-  if (text === undefined) throw new ResultError(`${f} returned ${describeResult(answer)}, which is no value`);
+  if (text === undefined)
+    throw new ResultError(`${f} returned ${describeResult(answer)}, which is not a JSON value`);
   return { value: JSON.parse(text) as Json };
 }
 

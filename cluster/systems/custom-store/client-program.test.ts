@@ -43,8 +43,8 @@ test('a client program answers calls with lines', async () => {
 });
 
 test.each([
-  [7, 'answered write with seven?; an answer is a line such as {"type":"ok","value":1}'],
-  [8, 'ended with exit code 3: Error: eight'],
+  [7, 'replied to write with seven?; expected a line such as {"type":"ok","value":1}'],
+  [8, 'exited with code 3: Error: eight'],
 ])(
   'after nonsense or its end the outcome is unknown, and the client is replaced (%i)',
   async (value, reason) => {
@@ -62,7 +62,7 @@ require('readline').createInterface({ input: process.stdin }).on('line', () => {
   console.log(JSON.stringify({ type: 'info', error: 'process ' + process.pid }));
 });`;
 
-test('a program goes on after an unknown outcome, unless only such follow for a second', async () => {
+test('a program continues after an unknown outcome, unless only such follow for a second', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
   const argv = [process.execPath, '-e', answersItsNumber];
   const store = withClientProgram({ name: 's', start: () => ['s'], client: () => argv });
@@ -112,13 +112,13 @@ test.each([
   ["ModuleNotFoundError: No module named 'mysql.connector'", true],
   ['ConnectionRefusedError: [Errno 111] Connection refused', false],
 ])(
-  'an end before the first answer is a mistake unless the cluster was not ready: %s',
-  async (words, isMistake) => {
+  'an end before the first answer is a bug unless the cluster was not ready: %s',
+  async (words, isUserBug) => {
     const dead = new ClientProgram(['sh', '-c', 'echo "$0" >&2; exit 1', words]);
     const error: unknown = await dead
       .ask({ object: 'register', f: 'read', key: 'k', value: null })
       .catch((e) => e);
-    expect(String(error)).toContain(`sh -c ended with exit code 1: ${words}`);
-    expect(error instanceof ClientProgramError).toBe(isMistake);
+    expect(String(error)).toContain(`sh -c exited with code 1: ${words}`);
+    expect(error instanceof ClientProgramError).toBe(isUserBug);
   },
 );

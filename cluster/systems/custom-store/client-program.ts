@@ -24,11 +24,11 @@ const stderrBytes = 4_000;
 /** A program that has answered only `info` for so long may have a broken connection, so another one replaces it. */
 export const maxUnknownMs = 1_000;
 
-/** Words of a program that ended because it could not use the cluster yet. Others end before their first answer because of a mistake. */
+/** Output of a client that exited because the cluster was not ready yet. Any other exit before the first reply is a bug. */
 const isNotReady =
   /refused|reset by|time[ds]?.?out|deadline|connection|can(?:no|')t connect|unavailable|unreachable|no\w*available|leader|loading|starting up|not ready|(?:cluster|master|link).{0,12}down/i;
 
-/** A mistake in the program of a client, or in its command line. */
+/** A bug in a client process, or in its command line. */
 export class ClientProgramError extends ResultError {}
 
 export class ClientProgram {
@@ -69,10 +69,10 @@ export class ClientProgram {
     );
     this.#child.on('close', (code, signal) => {
       const words = errorLine(this.#stderr);
-      const how = signal ?? `exit code ${code}`;
-      const text = `${this.#name} ended with ${how}${words === '' ? '' : `: ${words}`}`;
-      const isMistake = this.firstAnswerMs === undefined && !isNotReady.test(this.#stderr);
-      this.#ended(isMistake ? new ClientProgramError(text) : new Error(text));
+      const how = signal ?? `code ${code}`;
+      const text = `${this.#name} exited with ${how}${words === '' ? '' : `: ${words}`}`;
+      const isUserBug = this.firstAnswerMs === undefined && !isNotReady.test(this.#stderr);
+      this.#ended(isUserBug ? new ClientProgramError(text) : new Error(text));
     });
   }
 
@@ -84,11 +84,11 @@ export class ClientProgram {
     });
     const answer = v.safeParse(answerShape, parseJson(line));
     if (!answer.success) {
-      const mistake = new ClientProgramError(
-        `${this.#name} answered ${call.f} with ${line.slice(0, 200)}; an answer is a line such as {"type":"ok","value":1}`,
+      const userError = new ClientProgramError(
+        `${this.#name} replied to ${call.f} with ${line.slice(0, 200)}; expected a line such as {"type":"ok","value":1}`,
       );
-      this.#ended(mistake);
-      throw mistake;
+      this.#ended(userError);
+      throw userError;
     }
     const { output } = answer;
     this.#unknownSince = output.type === 'info' ? (this.#unknownSince ?? performance.now()) : undefined;

@@ -132,7 +132,7 @@ describe("what a store's functions return and throw", () => {
     await open();
     server.close();
     await once(server, 'close');
-    await expect(open()).rejects.toThrow(`nothing listens at 127.0.0.1:${port}`);
+    await expect(open()).rejects.toThrow(`nothing is listening on 127.0.0.1:${port}`);
   });
 
   it('opening a client fails if a proxy closes the connection', async () => {
@@ -142,7 +142,7 @@ describe("what a store's functions return and throw", () => {
     const store: Store = { name: 's', start: () => ['s'], read: () => 1, write: () => undefined };
     await expect(
       openStoreClient(store, { ...at, port }, realTime, new AbortController().signal),
-    ).rejects.toThrow(`nothing listens at 127.0.0.1:${port}`);
+    ).rejects.toThrow(`nothing is listening on 127.0.0.1:${port}`);
     proxy.close();
   });
 
@@ -154,19 +154,19 @@ describe("what a store's functions return and throw", () => {
         type: 'info',
         error: {
           code: 'client-mistake',
-          message: expect.stringMatching(/^cas returned .* neither true nor/),
+          message: expect.stringMatching(/^cas returned .*; expected true or false/),
         },
       });
   });
 
   it.each<[string, Call, () => unknown]>([
-    ['returned a Response, which is no value', read, () => new Response('7')],
-    ['put `await` before what makes it', write, () => [Promise.resolve()]],
-    ['put `await` before what makes it', read, () => ({ value: Promise.resolve(7) })],
+    ['returned a Response, which is not a JSON value', read, () => new Response('7')],
+    ['add the missing `await`', write, () => [Promise.resolve()]],
+    ['add the missing `await`', read, () => ({ value: Promise.resolve(7) })],
     ['returned a function', write, () => () => 7],
     ['is not defined (custom-store-client.test.ts:', read, throws(new ReferenceError('dta is not defined'))],
     ['reading', write, () => (Object({}) as { a: { b: 1 } }).a.b],
-  ])('a mistake in the code of the user is called one: %s', async (message, call, answer) => {
+  ])('a bug in the code of the user is called one: %s', async (message, call, answer) => {
     expect(await outcome(call, answer)).toMatchObject({
       type: call === read ? 'fail' : 'info',
       error: { code: 'client-mistake', message: expect.stringContaining(message) },
@@ -228,6 +228,6 @@ describe("what a store's functions return and throw", () => {
     expect([undefined, null].map((answer) => valueOf(answer))).toEqual([{}, {}]);
     expect([7n, Buffer.from('7')].map((answer) => valueOf(answer))).toEqual([{ value: 7 }, { value: 7 }]);
     const noValues = [new Response('7'), Number.NaN, () => 7, Symbol('x')];
-    for (const answer of noValues) expect(() => valueOf(answer)).toThrow(/no value/);
+    for (const answer of noValues) expect(() => valueOf(answer)).toThrow(/not a JSON value/);
   });
 });

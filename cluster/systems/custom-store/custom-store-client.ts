@@ -26,7 +26,7 @@ import { withFreshSignal } from './fresh-signal.ts';
 import { kvOutcome, kvReads } from './kv-functions.ts';
 import { placeOfCall } from './label-calls.ts';
 import { callsOf } from './store-calls.ts';
-import { mistakeText } from './until-done.ts';
+import { describeUserBug } from './until-done.ts';
 import { WatchStream } from './watch-stream.ts';
 
 /** Pause after a failed connection, so that clients of a dead node do not use up the rate of operations. */
@@ -71,7 +71,7 @@ export async function openStoreClient<Connection>(
     },
     async invoke(call, late): Promise<StoreOutcome> {
       const does = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
-      if (does === undefined) return failure(call, 'bad-request', `${store.name} has no ${call.f}`);
+      if (does === undefined) return failure(call, 'bad-request', `${store.name} does not support ${call.f}`);
       if (call.f === 'write') written.add(kindOf(call.value));
       try {
         const outcome = await invokeStore(does, connection, call, object, signals.next(late));
@@ -116,7 +116,7 @@ async function openConnection<Connection>(
 ): Promise<Connection> {
   if (store.connect !== undefined) return store.connect(at, signal);
   if (!(await acceptsConnections(at, signal, openForMs)))
-    throw withoutStack(() => new Error(`nothing listens at ${at.host}:${at.port}`));
+    throw withoutStack(() => new Error(`nothing is listening on ${at.host}:${at.port}`));
   return at as Connection;
 }
 
@@ -134,7 +134,7 @@ async function invokeStore<Connection>(
   if (f === 'cas') {
     if (answer === true) return { type: 'ok' };
     if (answer === false) return failure(call, 'cas-mismatch');
-    throw new ResultError(`cas returned ${describeResult(answer)}, which is neither true nor false`);
+    throw new ResultError(`cas returned ${describeResult(answer)}; expected true or false`);
   }
   return { type: 'ok', ...(value === undefined ? valueOf(answer, f) : await valueOfReply(answer, f)) };
 }
@@ -167,8 +167,8 @@ function outcomeOfError(
 ): Outcome {
   const isRead = (object === 'kv' ? kvReads : reads).includes(call.f);
   const message = errorText(error);
-  const mistake = definite ? undefined : mistakeText(call.f, error, place);
-  if (mistake !== undefined) return failedOutcome(call, 'client-mistake', mistake, isRead);
+  const userError = definite ? undefined : describeUserBug(call.f, error, place);
+  if (userError !== undefined) return failedOutcome(call, 'client-mistake', userError, isRead);
   if (gaveUp && !definite) return failure(call, 'gave-up', message);
   const code = definite ? 'refused' : error instanceof RefusedError ? 'not-acknowledged' : 'store-error';
   return failedOutcome(call, code, message, definite || isRead);

@@ -220,29 +220,33 @@ describe("the nodes of a user's store", () => {
 
   it.each<[string, Partial<Store>, RegExp, string?]>([
     ['setUp', { setUp: () => Promise.reject(new Error('no disk')) }, /^small: setUp: no disk$/],
-    ['files', { files: () => ({ x: 1 }) as never }, /^small: files returned \{"x":1\}; it must return texts/],
+    [
+      'files',
+      { files: () => ({ x: 1 }) as never },
+      /^small: files returned \{"x":1\}; it must return an object that maps/,
+    ],
     ['a set', { objects: { set: { add: () => 1, read: () => 7 } } }, /^small: n1 .* read returns 7 /, 'set'],
-    ['start', { start: () => 'nosuch' as never }, /^small: start must return the program .* "?nosuch/],
+    ['start', { start: () => 'nosuch' as never }, /^small: start must return a command .* "?nosuch/],
     [
       'a program',
       { start: () => ({ 'my db': ['db'] }) },
-      /^small: start returned a program 'my db'; allowed: /,
+      /^small: start returned a process with the invalid name 'my db'; use /,
     ],
     [
       'programs',
       { start: () => ({ db: 'db' }) as never },
-      /^small: start must return the program .* \{"db":"db"\}/,
+      /^small: start must return a command .* \{"db":"db"\}/,
     ],
-    ['read', { read: () => () => 7 }, /^small: read returned a function, which is no value/],
+    ['read', { read: () => () => 7 }, /^small: read returned a function, which is not a JSON value/],
     ['cas', { cas: () => 1 as never }, /^small: cas returned 1; it must return true \(swapped\) or false/],
     [
       'write',
       { write: async () => void sleep(5) },
-      /^small: write returned before the store could answer: put `await` before /,
+      /^small: write returned before the store could have replied; `await` the call /,
     ],
-    ['ports', { ports: ['peer'] }, /^the store has a port "peer"; allowed: /],
+    ['ports', { ports: ['peer'] }, /^the adapter has the invalid port name "peer"; expected /],
     ['a lock', { objects: { lock: { acquire: () => ['x'] } } }, /^small: acquire returned \["x"\]/, 'lock'],
-  ])('report a mistake in %s with the name of the function', async (_, change, message, object) => {
+  ])('report a bug in %s with the name of the function', async (_, change, message, object) => {
     await expect(up({ ...small, ...change }, cluster(['n1']).nodes, object)).rejects.toThrow(message);
   });
 });

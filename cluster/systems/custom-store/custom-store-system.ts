@@ -22,10 +22,10 @@ import { actOnProgram } from './store-programs.ts';
 import { parseStatus } from './store-status.ts';
 import { validateStore } from './validate-store.ts';
 
-/** `folder`: contains the store's program and everything that it needs; see `System`. */
+/** Turns an adapter into a `System`. `folder` is the directory with the store's binary and everything that it needs. */
 export function storeSystem<Connection = StoreNode>(given: Store<Connection>, folder?: string): System {
-  const mistake = validateStore(given);
-  if (mistake !== undefined) throw new UsageError(`the store ${mistake}`);
+  const problem = validateStore(given);
+  if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
     (pool === undefined ? given : withClientProgram(given as unknown as Store, pool)) as Store<Connection>,

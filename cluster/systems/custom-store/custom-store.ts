@@ -9,7 +9,7 @@ export interface StorePorts {
   readonly [port: string]: string;
 }
 
-/** Where clients reach one node. Faults do not cut these connections, unless `--cut-clients` is given. */
+/** The address at which clients reach one node. Faults do not cut these connections unless `--cut-clients` is set. */
 export interface StoreEndpoint {
   readonly node: string;
   /** Host and port of `client`. */
@@ -17,40 +17,43 @@ export interface StoreEndpoint {
   readonly port: number;
   /** `http://host:port` */
   readonly url: string;
-  /** Every port of the node. */
+  /** All of the node's ports. */
   readonly ports: StorePorts;
 }
 
-/** A node, for its program and for its clients. */
+/** A node, as seen by its server process and by its clients. */
 export interface StoreNode extends StoreEndpoint {
   readonly name: string;
   /** 1 for the first node, 2 for the second, and so on. */
   readonly number: number;
   /** The addresses to listen on: `client` for clients, `peer` for the other nodes, and those named in `ports`. */
   readonly listen: StorePorts;
-  /** The node's own addresses as the other nodes reach it, to be announced to them. In Docker, `listen` is 0.0.0.0. */
+  /** The addresses at which other nodes reach this node. Announce these, not `listen`, which is 0.0.0.0 in Docker. */
   readonly advertise: StorePorts;
-  /** The addresses of the other nodes, through links that faults cut. */
+  /** The other nodes' addresses. Traffic to them goes through links that faults can cut. */
   readonly peers: readonly (StorePorts & { readonly name: string })[];
   /** All nodes including this one, in the same order on every node. */
   readonly nodes: readonly (StorePorts & { readonly name: string })[];
-  /** The folder for the node's data: empty at the start, and kept when the node is killed. */
+  /** The node's data directory. It starts out empty and survives a kill. */
   readonly data: string;
-  /** The one of `versions` that runs on the node, or starts now; empty if the file names none. */
+  /** The entry of `versions` that the node is running or about to start; empty if the adapter lists none. */
   readonly version: string;
   /** This test's value for each of the adapter's `settings`. */
   readonly settings: Readonly<Record<string, SettingValue>>;
-  /** Whether this is the first start, on an empty folder. */
+  /** Whether this is the node's first start, with an empty data directory. */
   readonly isNew: boolean;
-  /** Whether the node has left the cluster, which has gone on without it, and is not back yet. */
+  /** Whether the node was removed from the cluster and has not rejoined yet. */
   readonly rejoins: boolean;
-  /** Where clients reach an address that nodes know, for stores that redirect clients to their leader. Throws for other addresses. */
+  /**
+   * Translates an address that the nodes use into one that clients can reach, for stores that redirect clients to the leader.
+   * Throws if the address is unknown.
+   */
   readonly reach: (address: string) => { readonly host: string; readonly port: number; readonly url: string };
-  /** Runs a command on the node's machine and returns what it prints. Throws if it fails. */
+  /** Runs a command on the node's machine and returns its output. Throws if the command fails. */
   readonly run: (argv: readonly string[], timeoutMs?: number) => Promise<string>;
 }
 
-/** A call as it is recorded. What the value is depends on the workload. */
+/** A call as recorded in the history. The meaning of its value depends on the workload. */
 export interface StoreCall {
   readonly f: string;
   readonly key: string;
@@ -59,91 +62,90 @@ export interface StoreCall {
 }
 
 /**
- * If a call throws, its outcome is unknown, unless the error has `definite: true` or is in the table `definite`: then the store
- * refused the call and it will never have an effect. After any error the client's connection is closed, and the next call gets a
- * new one. A call must be a single attempt: a client library that retries makes two operations of one.
+ * An adapter, which tells Faultline how to start a store and talk to it.
+ *
+ * If a call throws, its outcome is unknown, unless the error has `definite: true` or matches the `definite` list, which means
+ * that the store rejected the call and it will never take effect. After any error, the client's connection is closed and the next
+ * call opens a new one. Each call must be a single attempt: a client library that retries turns one operation into two.
  */
 export interface Store<Connection = StoreNode> {
   readonly name: string;
   /** Names of the ports that a node listens on besides `client` and `peer`. */
   readonly ports?: readonly string[];
-  /** The usual numbers of its ports, such as `{ client: 6379 }`, by which clients find a cluster that runs already. */
+  /** Default port numbers, such as `{ client: 6379 }`, used to connect to a cluster that is already running. */
   readonly usualPorts?: Readonly<Record<string, number>>;
-  /** Debian packages that containers need. */
+  /** Debian packages to install in the containers. */
   readonly packages?: readonly string[];
-  /** A Dockerfile for the containers, relative to the file of the store. */
+  /** A Dockerfile for the containers, relative to the adapter. */
   readonly dockerfile?: string;
-  /** Versions of the program, the oldest first, for the fault `upgrade`. `start` gets one of them, by default the newest. */
+  /** The store's versions, oldest first, for the `upgrade` fault. `start` gets one of them, by default the newest. */
   readonly versions?: readonly string[];
-  /** False if a node cannot go back to an older version on the data of a newer one. */
+  /** False if an older version cannot run on data written by a newer one. */
   readonly canDowngrade?: boolean;
   /** Values worth testing, such as `{ snapshotEntries: [1000, 10] }`. `fuzz` draws from them; the first is the default. */
   readonly settings?: Readonly<Record<string, readonly SettingValue[]>>;
   /** A command that prints the version. */
   readonly version?: readonly string[];
 
-  /** The files in the folder `data` that the fault `corrupt` may damage, such as `wal/*.log`; `**` stands for any folders. */
+  /** Patterns for the files under `data` that the `corrupt` fault may damage, such as `wal/*.log`. `**` matches any directories. */
   readonly dataFiles?: readonly string[];
-  /** Nodes acknowledge writes before they sync them, and rely on their copies. */
+  /** Set if nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
-  /** The faults of a test that names none, as after `--nemesis`: `['partition', 'kill:all', 'kill:leader']`. */
+  /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
-  /** Lines that must never be in a node's log, such as `/panic|assertion failed|DATA RACE/`: one is a violation. */
+  /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */
   readonly neverLogged?: readonly (string | RegExp)[];
 
-  /** Log files that the program writes besides its output, to be kept in the run directory. */
+  /** Log files that the server writes in addition to stdout and stderr. They are saved in the run directory. */
   logFiles?(node: StoreNode): readonly string[];
-  /** Files to write into the folder `data` before the first start, by their names. */
+  /** Files to write to the `data` directory before the first start, keyed by name. */
   files?(node: StoreNode): Readonly<Record<string, string>>;
   /** Prepares a node before its first start. */
   setUp?(node: StoreNode, signal: AbortSignal): unknown;
-  /** Replaces `setUp` on every node but the first. These nodes are prepared and started once the first one serves. */
+  /** Replaces `setUp` on every node but the first. These nodes are prepared and started once the first one is ready. */
   join?(node: StoreNode, signal: AbortSignal): unknown;
   /**
-   * The command line of one node, or several by the names of their programs, such as `{ db: […], agent: […] }`. Words such as `NAME=value`
-   * in front of a single program set variables. The working directory is a folder of the run.
+   * The command that starts a node, or several named commands, such as `{ db: […], agent: […] }`. Leading `NAME=value` words in a
+   * single command set environment variables. The working directory is inside the run directory.
    */
   start(node: StoreNode): readonly string[] | Readonly<Record<string, readonly string[]>>;
-  /** Called with the first node once it listens, again after an error that has no `definite: true`. */
+  /** Called with the first node once it is listening. Retried after an error, unless the error has `definite: true`. */
   prepare?(node: StoreNode, signal: AbortSignal): unknown;
   /** Called once after `prepare`, with the first node for which `leads` returns true. */
   prepareLeader?(node: StoreNode, signal: AbortSignal): unknown;
-  /** Whether this node is a part of the complete cluster. */
+  /** Whether the cluster has fully formed, with this node in it. */
   isComplete?(node: StoreNode, signal: AbortSignal): boolean | Promise<boolean>;
-  /** Faults that only this store can have, such as `{ failover: { about, start(node), stop(node) } }`, for `--nemesis failover`. */
+  /** Store-specific faults, such as `{ failover: { about, start(node), stop(node) } }` for `--nemesis failover`. */
   readonly faults?: Readonly<Record<string, StoreFault>>;
-  /** Whether this node is the leader by its own view. Faults that aim at leaders use it. */
+  /** Whether this node believes that it is the leader. Used by faults that target the leader. */
   leads?(node: StoreNode, signal: AbortSignal): boolean | Promise<boolean>;
-  /** Whatever the node can tell of its internal state. Faultline samples it and checks invariants. */
+  /** The node's internal state, as far as it can report it. Faultline samples it and checks invariants. */
   status?(node: StoreNode, signal: AbortSignal): StoreStatus | Promise<StoreStatus>;
   /**
-   * Takes the node out of the cluster, by a request to the others. The fault `membership` needs it. Returns `'declined'`, without
-   * sending a request, for a node that the store cannot remove now, such as its leader.
+   * Asks the other nodes to remove this node from the cluster. Required by the `membership` fault. Return `'declined'`, without
+   * sending a request, if the store cannot remove this node right now (for example, because it is the leader).
    */
   leave?(node: StoreNode, signal: AbortSignal): unknown;
-  /** Lets the node join again, before its program starts on an empty folder. Without this function `join` is called, or `setUp`. */
+  /** Prepares a removed node to rejoin, before it starts with an empty data directory. Defaults to `join`, then to `setUp`. */
   rejoin?(node: StoreNode, signal: AbortSignal): unknown;
-  /** Completes a rejoin once the node's new program listens, for stores whose nodes are told to join after they start. */
+  /** Completes a rejoin once the restarted node is listening, for stores whose nodes are told to join after they start. */
   finishRejoin?(node: StoreNode, signal: AbortSignal): unknown;
-  /** The names of the nodes in the cluster, as this node sees them. With it, `membership` counts only once they have changed. */
+  /** The names of the cluster's members, as this node sees them. If defined, a `membership` fault counts only once they change. */
   members?(node: StoreNode, signal: AbortSignal): readonly string[] | Promise<readonly string[]>;
-  /** Has the leader hand over to another node. The fault `transfer` needs it, and `leads`. */
+  /** Transfers leadership to another node. The `transfer` fault requires this and `leads`. */
   transferLeadership?(leader: StoreNode, to: StoreNode, signal: AbortSignal): unknown;
-  /** Has the node take a snapshot, or compact its log. The fault `snapshot` needs it. */
+  /** Makes the node take a snapshot or compact its log. Required by the `snapshot` fault. */
   takeSnapshot?(node: StoreNode, signal: AbortSignal): unknown;
   /**
-   * How far the log on this node's disk goes, such as its last offset; a list if there are several logs. A node with the same
-   * number as another one, or a higher one, has all its data.
+   * The end position of the log on this node's disk, such as its last offset, or a list if there are several logs. A node whose
+   * position is at least as high as another's must have all of that node's data.
    */
   logEnd?(
     node: StoreNode,
     signal: AbortSignal,
   ): number | readonly number[] | Promise<number | readonly number[]>;
 
-  /**
-   * Opens a client's connection; without this function calls get the node. If it throws, the call has certainly not
-   * happened.
-   */
+  /** Opens a client connection. Without it, calls receive the node. If it throws, the call definitely did not happen. */
   connect?(node: StoreNode, signal: AbortSignal): Connection | Promise<Connection>;
   disconnect?(connection: Connection): unknown;
   /**
@@ -151,21 +153,21 @@ export interface Store<Connection = StoreNode> {
    * node. Called after each call that returns. `undefined` means the node that the client was opened for.
    */
   answeredBy?(connection: Connection): string | undefined;
-  /** The command line of a client that takes calls on its standard input, in place of functions. */
+  /** The command for a client process that reads calls from stdin, as an alternative to implementing them as functions. */
   client?(node: StoreNode): readonly string[];
   /**
-   * A call that a node refused goes on to the leader: to the one that the error names as `leader`, else to the other nodes in turn.
-   * An error of a write has to be definite for that.
+   * Forward a rejected call to the leader: to the node in the error's `leader` property, or else to each other node in turn. A
+   * write is forwarded only if its error is definite.
    */
   readonly clientsFollowLeader?: boolean;
-  /** Errors after which a call has certainly not happened: HTTP statuses, codes, or parts of messages. */
+  /** Errors that mean a call definitely did not happen: HTTP statuses, error codes, or parts of messages. */
   readonly definite?: readonly (string | number | RegExp)[];
 
   /** The value, or `undefined` or `null` if the key is absent. */
   read?(connection: Connection, key: string, signal: AbortSignal): unknown;
-  /** Returns when the store has acknowledged the write. */
+  /** Returns once the store has acknowledged the write. */
   write?(connection: Connection, key: string, value: number, signal: AbortSignal): unknown;
-  /** True if the value was `from` and is now `to`. Without this function clients only read and write. */
+  /** Returns true if the value was `from` and is now `to`. Without this function, clients only read and write. */
   cas?(
     connection: Connection,
     key: string,
@@ -173,13 +175,13 @@ export interface Store<Connection = StoreNode> {
     to: number,
     signal: AbortSignal,
   ): boolean | Promise<boolean>;
-  /** The calls on other objects, such as `{ set: { add, read } }`; with `client` their names. */
+  /** Calls for other kinds of objects, such as `{ set: { add, read } }`. With `client`, list only their names. */
   readonly objects?: {
     readonly [object: string]: Readonly<Record<string, StoreFunction<Connection>>> | readonly string[];
   };
 }
 
-/** `term` and `role` must be of one moment, and so must `hash` and its index. */
+/** `term` and `role` must be read atomically, and so must `hash` and its index. */
 export interface StoreStatus {
   readonly term?: number | string | undefined;
   /** `leader`, or any other word. */
@@ -188,16 +190,16 @@ export interface StoreStatus {
   readonly appliedIndex?: number | string | undefined;
   /** A hash of the state machine. */
   readonly hash?: number | string | undefined;
-  /** What the hash covers, if that is not `appliedIndex`: a revision, for example. */
+  /** The position that the hash covers, such as a revision, if it is not `appliedIndex`. */
   readonly hashAt?: number | string | undefined;
 }
 
 export interface StoreFault {
-  /** One line for people. */
+  /** A one-line description. */
   readonly about: string;
   start(node: StoreNode, signal: AbortSignal): unknown;
   stop(node: StoreNode, signal: AbortSignal): unknown;
-  /** Whether the fault is in force on this node. Without this function it is once `start` has returned. */
+  /** Whether the fault is active on this node. By default, it counts as active once `start` returns. */
   tookEffect?(node: StoreNode, signal: AbortSignal): boolean | Promise<boolean>;
 }
 

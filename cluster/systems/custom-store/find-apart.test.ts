@@ -18,9 +18,13 @@ function impatient(polls: number): RunTime {
 it.each<[string, Partial<Store>, RegExp | undefined]>([
   ['a file that cannot say it', {}, undefined],
   ['one leader', { leads: ({ name }) => name === 'n2' }, undefined],
-  ['a leader each', { leads: () => true }, /^n1, n2, n3 lead at the same time: the nodes have not found/],
+  [
+    'a leader each',
+    { leads: () => true },
+    /^n1, n2, n3 are leaders at the same time: the nodes have not formed/,
+  ],
   ['all members everywhere', { members: () => ['n3', 'n2', 'n1'] }, undefined],
-  ['members that miss one', { members: ({ name }) => [name] }, /^n1 names n1 as members: .*`advertise`/],
+  ['members that miss one', { members: ({ name }) => [name] }, /^n1 lists n1 as members: .*`advertise`/],
   ['nodes that do not answer', { members: () => Promise.reject(new Error('refused')) }, undefined],
 ])('%s', async (_, functions, sign) => {
   const found = await findApart({ ...small, ...functions }, nodes, impatient(3), signal);

@@ -9,7 +9,7 @@ const timeoutMs = 5_000;
 const pollMs = 200;
 
 const advice =
-  'the nodes have not found each other. Nodes that announce their own addresses need --env docker or sim, and must announce `advertise`, not `listen`, which is 0.0.0.0 in Docker';
+  'the nodes have not formed a cluster. Nodes that announce their own addresses need --env docker or sim, and must announce `advertise`, not `listen` (which is 0.0.0.0 in Docker)';
 
 /** A sentence, or undefined if they have, or if the file has neither `members` nor `leads`. */
 export async function findApart<Connection>(
@@ -44,8 +44,8 @@ async function signOfSeparation<Connection>(
     (names) => Array.isArray(names) && !nodes.every(({ name }) => names.includes(name)),
   );
   if (lonely !== undefined && lonely >= 0)
-    return `${nodes[lonely]?.name} names ${members?.[lonely]?.join(', ') || 'no node'} as members`;
+    return `${nodes[lonely]?.name} lists ${members?.[lonely]?.join(', ') || 'no nodes'} as members`;
   const leads = store.leads && (await ask((node, fresh) => store.leads?.(node, fresh)));
   const leaders = nodes.filter((_, i) => leads?.[i] === true).map(({ name }) => name);
-  return leaders.length > 1 ? `${leaders.join(', ')} lead at the same time` : undefined;
+  return leaders.length > 1 ? `${leaders.join(', ')} are leaders at the same time` : undefined;
 }

@@ -11,7 +11,7 @@ export interface FirstCalls {
   readonly look?: Call;
   /** Whether the value shows the change. */
   readonly shows: (value: Json | undefined) => boolean;
-  /** Whether the value shows an object that nobody has changed. Absent: it is nothing, 0 or an empty list. */
+  /** Whether the value shows an unmodified object. By default, that is nothing, 0 or an empty list. */
   readonly isEmpty?: (value: Json | undefined) => boolean;
   /** What `shows` accepts. */
   readonly expected: string;
@@ -44,7 +44,7 @@ export const firstCalls: Readonly<Record<string, FirstCalls>> = {
     shows: (value) =>
       isList(value) &&
       value.some((one) => isList(one) && typeof one[0] === 'number' && sameValue(one[1] ?? null, 1)),
-    expected: 'a list of records, each with its offset, [[0, 1]]',
+    expected: 'a list of records with their offsets, [[0, 1]]',
   },
   kv: {
     change: { f: 'put', value: 1 },
@@ -56,14 +56,14 @@ export const firstCalls: Readonly<Record<string, FirstCalls>> = {
   lock: {
     change: { f: 'acquire', value: 'first' },
     shows: (value) => value === undefined || typeof value === 'number',
-    expected: 'nothing or a fencing token, a number',
+    expected: 'nothing, or a numeric fencing token',
     undo: { f: 'release', value: 'first' },
   },
   fencing: {
     change: { f: 'acquire', value: 'first' },
     shows: (value) => typeof value === 'number',
-    expected: 'a fencing token, a number',
+    expected: 'a numeric fencing token',
     undo: { f: 'release', value: 'first' },
   },
-  ids: { change: { f: 'generate' }, shows: (value) => value !== undefined, expected: 'an id' },
+  ids: { change: { f: 'generate' }, shows: (value) => value !== undefined, expected: 'an ID' },
 };

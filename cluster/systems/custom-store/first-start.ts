@@ -22,7 +22,7 @@ export async function prepareNode<Connection>(
     Object.values(files).some((text) => typeof text !== 'string')
   ) {
     throw new UsageError(
-      `${store.name}: files returned ${describeResult(files)}; it must return texts by their names, such as { 'my.conf': 'port 1' }`,
+      `${store.name}: files returned ${describeResult(files)}; it must return an object that maps file names to contents, such as { 'my.conf': 'port 1' }`,
     );
   }
   for (const [name, text] of Object.entries(files as Record<string, string>)) {

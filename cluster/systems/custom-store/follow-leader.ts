@@ -1,4 +1,4 @@
-// A client that goes on to the leader when its own node certainly did not carry out a call, as the libraries of such stores do.
+// A client that retries at the leader when its own node definitely did not execute a call, as such stores' libraries do.
 
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';

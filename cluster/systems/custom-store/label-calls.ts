@@ -1,4 +1,4 @@
-// Labels the calls of a store's functions, so that an uncaught error can be traced to a line of the store's file.
+// Labels calls to an adapter's functions, so that an uncaught error can be traced to a line in the adapter.
 
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';

@@ -12,7 +12,7 @@ import { firstCalls } from './first-calls.ts';
 import { untilAborted } from './fresh-signal.ts';
 import { placeOfCall } from './label-calls.ts';
 import { callsOf } from './store-calls.ts';
-import { CallError, isMistake } from './until-done.ts';
+import { CallError, isUserBug } from './until-done.ts';
 
 /** For stores that answer reads from replicas that lag. */
 const visibleMs = 5_000;
@@ -43,7 +43,7 @@ export async function smokeCheck<Connection>(
     try {
       return await untilAborted(AbortSignal.any([signal, limit]), work);
     } catch (error) {
-      const hint = store.client === undefined ? '' : '; does the program flush each answer?';
+      const hint = store.client === undefined ? '' : '; does the client process flush each reply?';
       throw new CallError(
         name,
         limit.aborted ? new Error(`no result after ${callMs / 1000} s${hint}`) : error,
@@ -86,9 +86,9 @@ export async function smokeCheck<Connection>(
       if (performance.now() - startedAt > visibleMs) {
         const { f } = first.look;
         throw usageError(
-          `${at.node} has acknowledged the ${change.f} of 1 to ${key}, and ${f} returns ` +
-            `${value === undefined ? 'nothing' : JSON.stringify(value)} ${visibleMs / 1000} s later, without any fault: ` +
-            `either ${f} or ${change.f} in the file of the store is wrong, or the store lost the ${change.f}; expected: ${expected}`,
+          `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${f} returns ` +
+            `${value === undefined ? 'nothing' : JSON.stringify(value)} ${visibleMs / 1000} s later, with no fault active: ` +
+            `either the adapter's ${f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
         );
       }
       await time.sleep(pollMs, signal);
@@ -97,9 +97,9 @@ export async function smokeCheck<Connection>(
       const cas = (to: number) =>
         within('cas', (fresh) => detectUnawaited(() => call({ f: 'cas', value: [1, to] }, fresh)));
       // One that swaps, and one that does not.
-      const mistake = (await mistakeInCas(cas, 2)) ?? (await mistakeInCas(cas, 3));
-      if (mistake !== undefined)
-        throw usageError(`${mistake} ${placeOfCall(store, object, 'cas')}`.trimEnd());
+      const userError = (await findCasBug(cas, 2)) ?? (await findCasBug(cas, 3));
+      if (userError !== undefined)
+        throw usageError(`${userError} ${placeOfCall(store, object, 'cas')}`.trimEnd());
     }
   } finally {
     await disconnect(store, connection, time);
@@ -107,11 +107,11 @@ export async function smokeCheck<Connection>(
 }
 
 function unawaited(f: string): string {
-  return `${f} returned before the store could answer: put \`await\` before the call that sends the value`;
+  return `${f} returned before the store could have replied; \`await\` the call that sends the value`;
 }
 
-/** A store may refuse a cas here, so that other errors than those of the user's code say nothing. */
-async function mistakeInCas(
+/** A store may reject a cas here, so only errors in the user's code are meaningful. */
+async function findCasBug(
   cas: (to: number) => Promise<WatchedCall<unknown>>,
   to: number,
 ): Promise<string | undefined> {
@@ -122,7 +122,7 @@ async function mistakeInCas(
       ? undefined
       : `cas returned ${describeResult(answer)}; it must return true (swapped) or false`;
   } catch (error) {
-    return error instanceof CallError && isMistake(error.cause) ? error.message : undefined;
+    return error instanceof CallError && isUserBug(error.cause) ? error.message : undefined;
   }
 }
 
@@ -144,6 +144,6 @@ function isEmpty(object: string, value: Json | undefined): boolean {
 function notEmpty(f: string, key: string, value: Json | undefined): string {
   return (
     `is not empty at the start: ${f} returns ${JSON.stringify(value)} for ${key}, which was never written. ` +
-    `${f} must return undefined or null for an absent key, and the store must keep its data in the folder \`data\``
+    `${f} must return undefined or null for an absent key, and the store must keep its data in the \`data\` directory`
   );
 }

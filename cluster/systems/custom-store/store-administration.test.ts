@@ -95,7 +95,7 @@ describe('the administration of a store', () => {
     const { own: stubborn } = administered({ leave: () => undefined, members: () => ['n1', 'n2', 'n3'] });
     expect(await makeFault('membership', stubborn).nemesis.invoke(shrink, never)).toMatchObject({
       status: 'skipped',
-      reason: 'timed out after 15 s: leave returned, but members still names n2',
+      reason: 'timed out after 15 s: leave returned, but members still lists n2',
     });
   });
 
@@ -122,9 +122,9 @@ describe('the administration of a store', () => {
   });
 
   it.each<[Partial<Store>, string]>([
-    [{ rejoin: () => 0 }, 'has a function rejoin, which needs leave too'],
-    [{ transferLeadership: () => 0 }, 'has a function transferLeadership, which needs leads too'],
-    [{ leave: true as never }, 'has a leave that is no function'],
+    [{ rejoin: () => 0 }, 'defines rejoin, which also requires leave'],
+    [{ transferLeadership: () => 0 }, 'defines transferLeadership, which also requires leads'],
+    [{ leave: true as never }, 'has a leave that is not a function'],
   ])('%o is refused', (functions, message) => {
     expect(validateStore({ ...small, ...functions })).toBe(message);
   });

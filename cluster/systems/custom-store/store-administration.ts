@@ -31,7 +31,7 @@ export function storeAdministration<Connection>(
           const leading = async () => ((await leaders?.(nodes, signal)) ?? []).map(({ node }) => node);
           const [former] = await leading();
           const from = nodes.find(({ name }) => name === former);
-          if (from === undefined) throw new EnvironmentError('no node claims to lead');
+          if (from === undefined) throw new EnvironmentError('no node claims to be the leader');
           await called('transferLeadership', signal, (fresh) =>
             store.transferLeadership?.(cluster.viewOf(from), cluster.viewOf(to), fresh),
           );
@@ -61,7 +61,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const voters: Membership['voters'] = async (running, signal) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined) return present.map(({ name }) => name);
-    let last: unknown = new EnvironmentError('no member runs');
+    let last: unknown = new EnvironmentError('no member is running');
     for (const node of running.filter((each) => present.includes(each))) {
       try {
         return namesFrom(
@@ -92,7 +92,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
           store.leave?.(cluster.viewOf(node), fresh),
         ).then(
           (result) =>
-            result === 'declined' ? new EnvironmentError(`leave declines ${node.name}`) : undefined,
+            result === 'declined' ? new EnvironmentError(`leave declined to remove ${node.name}`) : undefined,
           (error: Error) => error,
         );
         // After a request with an unknown outcome, the node may still be removed.
@@ -102,7 +102,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
         if (store.members !== undefined && !(await isMember(node, others, signal))) return true;
         if (refusal !== undefined) throw refusal;
         if (store.members === undefined) return true;
-        throw new EnvironmentError(`leave returned, but members still names ${node.name}`);
+        throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
       });
       requested.delete(node);
       if (isDeclined) {
@@ -146,7 +146,5 @@ function until<Connection>(
 
 function namesFrom(members: unknown): readonly NodeName[] {
   if (Array.isArray(members) && members.every((name) => typeof name === 'string')) return members;
-  throw new UsageError(
-    `members must return a list of the names of nodes; it returned ${describeResult(members)}`,
-  );
+  throw new UsageError(`members must return a list of node names; it returned ${describeResult(members)}`);
 }

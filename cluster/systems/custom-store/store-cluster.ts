@@ -191,7 +191,7 @@ export class StoreCluster<Connection> {
         // Others may not serve yet.
         if ((await leads().catch(() => false)) === true) return view;
       }
-      throw new EnvironmentError('no node leads yet, says the function leads');
+      throw new EnvironmentError('there is no leader yet: leads has not returned true for any node');
     });
   }
 }
@@ -222,7 +222,7 @@ function isComplete<Connection>(store: Store<Connection>, view: StoreNode) {
   return async (fresh: AbortSignal): Promise<void> => {
     if (await store.isComplete?.(view, fresh)) return;
     throw new EnvironmentError(
-      'isComplete does not return true. Do the nodes announce `advertise`, and not `listen`, which is 0.0.0.0 in Docker?',
+      'isComplete has not returned true. Check that the nodes announce `advertise`, not `listen` (which is 0.0.0.0 in Docker)',
     );
   };
 }
@@ -245,7 +245,7 @@ async function startProgram(
   } catch (error) {
     if (packages === undefined || !errorText(error).includes('ENOENT')) throw error;
     throw new EnvironmentError(
-      `${errorText(error)}. Install ${packages.join(' ')} on this machine, or let --env docker do it`,
+      `${errorText(error)}. Install ${packages.join(' ')} on this machine, or use --env docker, which installs it for you`,
       { node: node.name, cause: error },
     );
   }
@@ -263,11 +263,11 @@ function commandsOf<Connection>(
   const wrong = names.find((name) => !/^[\w-]+$/.test(name));
   if (wrong !== undefined)
     throw new UsageError(
-      `${store.name}: start returned a program '${wrong}'; allowed: names such as 'agent'`,
+      `${store.name}: start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
     );
   if (names.length > 0 && Object.values(programs).every(isCommand)) return started as StorePrograms;
   throw new UsageError(
-    `${store.name}: start must return the program and its arguments as an array of strings, or several such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
+    `${store.name}: start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
   );
 }
 
@@ -290,10 +290,10 @@ async function awaitListening(node: Node, time: RunTime, signal: AbortSignal): P
       host === '127.0.0.1' &&
       (await acceptsConnections({ host: '::1', port }, AbortSignal.timeout(1_000)).catch(() => false));
     const hint = usesIpv6
-      ? `; the program listens at [::1]:${port}, so give it ${host} and not localhost`
+      ? `; the server is listening on [::1]:${port}, so bind it to ${host} instead of localhost`
       : '';
     throw new EnvironmentError(
-      `nothing listens at ${host}:${port}, which start was given as listen.client${hint}`,
+      `nothing is listening on ${host}:${port}, the address passed to start as listen.client${hint}`,
       { cause: error },
     );
   }

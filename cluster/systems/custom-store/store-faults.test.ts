@@ -8,12 +8,12 @@ it.each([
   [{ failover: { ...fault, tookEffect: () => true } }, undefined],
   [undefined, undefined],
   [[], undefined],
-  ['failover', /^has faults that are none/],
-  [{ kill: fault }, /^has a fault kill, which every store has/],
-  [{ all: fault }, /^has a fault all, which every store has/],
-  [{ 'Fail over': fault }, /^has a fault 'Fail over'; allowed: names such as/],
-  [{ failover: { about: 'a', start() {} } }, /^has a fault failover that lacks a part/],
-  [{ failover: { ...fault, tookEffect: true } }, /^has a fault failover that lacks a part/],
+  ['failover', /^has invalid faults/],
+  [{ kill: fault }, /^has a fault named kill, which is a built-in fault/],
+  [{ all: fault }, /^has a fault named all, which is a built-in fault/],
+  [{ 'Fail over': fault }, /^has a fault with the invalid name 'Fail over'; use a name such as/],
+  [{ failover: { about: 'a', start() {} } }, /^has an incomplete fault failover/],
+  [{ failover: { ...fault, tookEffect: true } }, /^has an incomplete fault failover/],
 ])('%o', (faults, message) => {
   if (message === undefined) expect(findFaultError(faults)).toBeUndefined();
   else expect(findFaultError(faults)).toMatch(message);

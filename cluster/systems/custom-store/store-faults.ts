@@ -30,15 +30,16 @@ export function systemFaults(
 export function findFaultError(faults: unknown): string | undefined {
   if (faults === undefined) return undefined;
   const shape = "such as { failover: { about: '…', start(node) {…}, stop(node) {…} } }";
-  if (typeof faults !== 'object' || faults === null) return `has faults that are none, ${shape}`;
+  if (typeof faults !== 'object' || faults === null) return `has invalid faults; expected an object ${shape}`;
   const taken = [...faultNames, ...faultSets.map(({ name }) => name)];
   for (const [name, fault] of Object.entries(faults as Fields)) {
-    if (!/^[a-z][a-z0-9-]*$/.test(name)) return `has a fault '${name}'; allowed: names such as 'failover'`;
-    if (taken.includes(name)) return `has a fault ${name}, which every store has; give it another name`;
+    if (!/^[a-z][a-z0-9-]*$/.test(name))
+      return `has a fault with the invalid name '${name}'; use a name such as 'failover'`;
+    if (taken.includes(name)) return `has a fault named ${name}, which is a built-in fault; rename it`;
     const { about, start, stop, tookEffect } = Object(fault) as Fields;
     const isComplete = typeof about === 'string' && typeof start === 'function' && typeof stop === 'function';
     if (!isComplete || !['undefined', 'function'].includes(typeof tookEffect))
-      return `has a fault ${name} that lacks a part; write it ${shape}`;
+      return `has an incomplete fault ${name}; expected an object ${shape}`;
   }
   return undefined;
 }

@@ -42,7 +42,7 @@ export function storeNode(
     reach(address) {
       const known = nodes.flatMap((other) => ports.map((name) => ({ other, name })));
       const found = known.find(({ other, name }) => textOf(node.peer(other.name, name)) === address);
-      if (found === undefined) throw new Error(`no node listens at ${address}`);
+      if (found === undefined) throw new Error(`no node is listening on ${address}`);
       const endpoint = found.other.endpoint(found.name);
       return { ...endpoint, url: `http://${textOf(endpoint)}` };
     },
@@ -50,7 +50,9 @@ export function storeNode(
     ...start,
     async run(argv, timeoutMs) {
       if (node.run === undefined) {
-        throw new EnvironmentError(`${node.name}: commands cannot run on its machine`, { node: node.name });
+        throw new EnvironmentError(`${node.name}: this environment cannot run commands on the node`, {
+          node: node.name,
+        });
       }
       return node.run({ argv }, timeoutMs);
     },

@@ -56,9 +56,9 @@ onLinux('one of several programs is killed, started, paused and resumed, and the
   }
 });
 
-onLinux('a program that ends by itself ends the node, with the end of its log', async () => {
+onLinux('a process that crashes takes down the node, with the end of its log', async () => {
   const { exitCode, stdout } = await start({ db: ticking, agent: ['sh', '-c', 'echo no disk; exit 3'] });
-  expect(stdout).toBe('agent ended with exit code 3:\nno disk');
+  expect(stdout).toBe('agent exited with code 3:\nno disk');
   expect(exitCode).toBe(3);
   const before = await lines('db');
   expect(await lines('db')).toBe(before);

@@ -14,7 +14,7 @@ export type StorePrograms = Readonly<Record<string, readonly string[]>>;
  * reaches it with all that it has started. `NAME.down` says that its end was requested; if it ends otherwise, all end.
  */
 const startAll = `command -v setsid >/dev/null || {
-  echo 'cannot start several programs: the command setsid is missing, which Linux has'
+  echo 'cannot start several processes: setsid is not installed (it is part of util-linux)'
   exit 126
 }
 rm -f ./*.down first-end
@@ -34,7 +34,7 @@ keep() {
     while [ -e "$1.down" ]; do sleep 0.1; done
   done
   (set -C; echo "$status" >first-end) 2>/dev/null || exit
-  echo "$1 ended with exit code $status:"
+  echo "$1 exited with code $status:"
   tail -n 20 "$1.log"
   kill -USR1 "$$"
 }

@@ -1,4 +1,4 @@
-// Repeats a step while a cluster starts, since a node that does not serve yet and an error in the store's file look alike at first.
+// Retries a step while a cluster starts, since a node that is not ready and an adapter bug look alike at first.
 
 import { basename } from 'node:path';
 import { placesOf } from '../../../harness/core/error-place.ts';
@@ -12,29 +12,29 @@ import { untilAborted } from './fresh-signal.ts';
 const pollMs = 50;
 /** A store may not answer while it elects a leader. */
 const stepMs = 5_000;
-/** After this time an error in the store's file is one. */
-const mistakeMs = 3_000;
-const programMistakeMs = 1_000;
+/** An error in the adapter that persists this long is treated as a bug. */
+const adapterGraceMs = 3_000;
+const clientProcessGraceMs = 1_000;
 
 /** What a function of the store threw. */
 export class CallError extends Error {
   constructor(f: string, cause: unknown) {
-    const place = isMistake(cause) ? placesOf(cause)[0] : undefined;
+    const place = isUserBug(cause) ? placesOf(cause)[0] : undefined;
     const where = place === undefined ? '' : ` (${place.file}:${place.line})`;
     const prefix = cause instanceof ResultError ? '' : `${f}: `;
     super(`${prefix}${errorText(cause)}${where}`, { cause });
   }
 }
 
-/** A mistake in the file of the store, with its line. `place`: the function that was called, such as `(my-store.mjs:5)`. */
-export function mistakeText(f: string, error: unknown, place: string): string | undefined {
+/** A bug in the adapter, with its line. `place`: the function that was called, such as `(my-store.mjs:5)`. */
+export function describeUserBug(f: string, error: unknown, place: string): string | undefined {
   if (error instanceof ResultError) return `${errorText(error)} ${place}`.trimEnd();
-  const thrownAt = isMistake(error) ? placesOf(error)[0] : undefined;
+  const thrownAt = isUserBug(error) ? placesOf(error)[0] : undefined;
   return thrownAt && `${f}: ${errorText(error)} (${basename(thrownAt.file)}:${thrownAt.line})`;
 }
 
 /**
- * Until `step` returns anything but `false`. Throws UsageError for a lasting mistake in the file of the store, and EnvironmentError with
+ * Retries until `step` returns anything but `false`. Throws UsageError for a persistent adapter bug, and EnvironmentError with
  * the last error when the signal aborts.
  */
 export async function untilDone(
@@ -54,8 +54,8 @@ export async function untilDone(
       if (error instanceof UsageError) throw error;
       // If the signal aborted, the error comes from the abort, not from the store.
       if (!signal.aborted) last = limit.aborted ? `no result after ${timeoutMs / 1000} s` : errorText(error);
-      if (error instanceof CallError && isMistake(error.cause)) {
-        const toleratedMs = error.cause instanceof ClientProgramError ? programMistakeMs : mistakeMs;
+      if (error instanceof CallError && isUserBug(error.cause)) {
+        const toleratedMs = error.cause instanceof ClientProgramError ? clientProcessGraceMs : adapterGraceMs;
         if (performance.now() - startedAt > toleratedMs)
           throw new UsageError(`${store.name}: ${error.message}`);
       }
@@ -66,6 +66,6 @@ export async function untilDone(
 }
 
 /** `fetch` throws a TypeError with a cause if it gets no answer. */
-export function isMistake(error: unknown): boolean {
+export function isUserBug(error: unknown): boolean {
   return error instanceof ReferenceError || (error instanceof TypeError && error.cause === undefined);
 }

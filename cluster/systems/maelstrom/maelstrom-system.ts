@@ -56,7 +56,7 @@ export function maelstromSystem(program: MaelstromProgram): System {
     for (const request of requests) {
       const { type } = request;
       const reply = await connection.ask(request, limit).catch(() => undefined);
-      if (reply === undefined) throw new Error(`it did not answer ${type} in ${answerMs / 1000} s`);
+      if (reply === undefined) throw new Error(`it did not answer ${type} within ${answerMs / 1000} s`);
       if (reply['type'] !== `${type}_ok`) connection.refuse(type, reply, `${type}_ok`);
     }
     connection.close();
@@ -126,11 +126,11 @@ function messageOf(line: string): Message | undefined {
 }
 
 function noMessage(line: string, node: Node): string {
-  return `wrote to its standard output what is no message: ${line.trim().slice(0, 200)}. Messages are lines such as {"src":"${node.name}","dest":"c1","body":{…}}; everything else belongs on standard error`;
+  return `wrote a line to stdout that is not a message: ${line.trim().slice(0, 200)}. Messages are lines such as {"src":"${node.name}","dest":"c1","body":{…}}; log everything else to stderr`;
 }
 
 /** What the program says about itself. */
 function stderrOf({ logFiles: [file] }: Node): string {
   const words = file === undefined ? '' : errorLine(logStart(file));
-  return words === '' ? '' : `; on its standard error: ${words}`;
+  return words === '' ? '' : `; stderr: ${words}`;
 }

@@ -5,7 +5,7 @@ import type { Json } from '../../../checkers/json.ts';
 import type { MessageBody } from '../../../harness/environments/messages/message-network.ts';
 
 export interface MessageCall {
-  /** The type of the request; that of its reply ends in `_ok`. */
+  /** The request type; the reply type ends in `_ok`. */
   readonly type: string;
   /** The members of the request. `key`: a number for the key of the call. */
   readonly members?: (call: Call, key: number) => MessageBody;

@@ -49,7 +49,7 @@ export class MessageConnection {
   /** For a reply that the protocol does not have. */
   refuse(request: string, reply: MessageBody, expected: string): void {
     const text = JSON.stringify(reply).slice(0, 200);
-    this.#network.onMisuse?.(this.#node, `answered ${request} with ${text}; it must be ${expected}`);
+    this.#network.onMisuse?.(this.#node, `replied to ${request} with ${text}; expected ${expected}`);
   }
 
   close(): void {
@@ -68,7 +68,7 @@ export function messageClient(
   return {
     async invoke(call, signal) {
       const made = Object.hasOwn(calls, call.f) ? calls[call.f] : undefined;
-      if (made === undefined) return failure(call, 'bad-request', `programs of Maelstrom have no ${call.f}`);
+      if (made === undefined) return failure(call, 'bad-request', `Maelstrom nodes do not support ${call.f}`);
       const key = numberOf(call.key ?? '');
       const { type } = made;
       const reply = await connection.ask({ type, ...made.members?.(call, key) }, signal);

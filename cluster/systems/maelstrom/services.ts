@@ -30,7 +30,7 @@ function effectOf(request: MessageBody, found: Found): Effect {
   const { type, value = null, from = null, to = null } = request;
   if (type === 'write') return { reply: { type: 'write_ok' }, write: value };
   if (type !== 'read' && type !== 'cas')
-    return refusal(10, `there is no request ${canonicalJson(type ?? null)}`);
+    return refusal(10, `unsupported request type ${canonicalJson(type ?? null)}`);
   const isCreated = type === 'cas' && request['create_if_not_exists'] === true;
   if (found === undefined && !isCreated) return refusal(keyDoesNotExist, 'the key does not exist');
   if (type === 'read') return { reply: { type: 'read_ok', value: found?.value ?? null } };
@@ -62,8 +62,8 @@ function linearizableStore(): Service {
 const keptStates = 32;
 
 /**
- * All operations have one order, which keeps that of each client. A client may see a past state, and never goes back. What would change a
- * past state happens to the latest one.
+ * All operations have one order, which respects each client's order. A client may see a past state, and never goes back. What
+ * would change a past state happens to the latest one.
  */
 function sequentialStore(random: Random): Service {
   interface Version {
@@ -124,5 +124,5 @@ function timestamps(): Service {
   return (_client, { type }) =>
     type === 'ts'
       ? { type: 'ts_ok', ts: next++ }
-      : refusal(10, `there is no request ${canonicalJson(type ?? null)}`).reply;
+      : refusal(10, `unsupported request type ${canonicalJson(type ?? null)}`).reply;
 }

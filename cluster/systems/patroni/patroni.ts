@@ -76,7 +76,7 @@ export function patroni({ sync = false } = {}): Store<Socket> {
       const [isStandby] = await query(socket, 'select pg_is_in_recovery()');
       if (isStandby === 'f') return socket;
       socket.destroy();
-      throw new Error('the node is no primary');
+      throw new Error('the node is not the primary');
     },
     definite: [...(server.definite ?? []), 'no primary'],
   };

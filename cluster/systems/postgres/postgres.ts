@@ -23,7 +23,7 @@ export const tables = [
   'create table if not exists accounts (name text primary key, balance int not null)',
 ];
 
-/** `isolation`: the level of transactions, by default that of the server. */
+/** `isolation`: the transaction isolation level; defaults to the server's. */
 export function postgres({
   isolation = 'read committed',
 }: {

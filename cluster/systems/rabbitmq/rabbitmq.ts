@@ -51,7 +51,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
       `RABBITMQ_MNESIA_BASE=${data}/mnesia`,
       `RABBITMQ_LOG_BASE=${data}/log`,
       'RABBITMQ_LOGS=-',
-      // Idle schedulers of Erlang spin otherwise, which takes the processor from the other nodes.
+      // Otherwise idle Erlang schedulers spin, which takes CPU time from the other nodes.
       'RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=+sbwt none +sbwtdcpu none +sbwtdio none',
       server,
     ],
@@ -65,7 +65,8 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
         signal,
       )) as Overview;
       if (Number.parseInt(version, 10) >= 4) {
-        const reason = 'has no mirrored queues any more; --system rabbitmq-quorum tests its quorum queues';
+        const reason =
+          'no longer has mirrored queues; use --system rabbitmq-quorum to test its quorum queues';
         throw Object.assign(new Error(`RabbitMQ ${version} ${reason}`), { definite: true });
       }
       const definition = { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' };
@@ -85,7 +86,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
           const properties = { delivery_mode: 2 };
           const path = 'exchanges/%2F/amq.default/publish';
           const reply = await request(connection.url, 'POST', path, { ...message, properties }, signal);
-          if (!(reply as { routed: boolean }).routed) throw new Error('no queue took the message');
+          if (!(reply as { routed: boolean }).routed) throw new Error('no queue accepted the message');
         },
         async dequeue(connection, { key }, signal) {
           await declare(connection, key, isQuorum, signal);
@@ -95,7 +96,7 @@ export function rabbitmq({ isQuorum = false } = {}): Store<Connection> {
         },
       },
     },
-    definite: ['no queue took the message', 'not declared'],
+    definite: ['no queue accepted the message', 'not declared'],
   };
 }
 

@@ -65,7 +65,7 @@ async function transact(
   );
   const replies = await client.multi(commands).exec();
   return operations.map(([f, key, value], i) => {
-    const [error, found] = replies?.[i] ?? [new Error('the server did not run the block')];
+    const [error, found] = replies?.[i] ?? [new Error('the server did not execute the transaction')];
     // The other commands of the block have run.
     if (error !== null) throw new Error(`in a transaction: ${error.message}`);
     if (f !== 'r') return [f, key, value];

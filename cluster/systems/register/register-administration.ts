@@ -59,7 +59,8 @@ export function registerAdministration(
       installed: async (node, signal) => (await snapshotStatus(node, signal)).counts.snapshotsInstalled,
       async take(node, signal, options) {
         const answer = await ask(node, 'POST', '/snapshot', signal, options);
-        if (answer?.status !== 200) throw new EnvironmentError(`${node.name} did not confirm the snapshot`);
+        if (answer?.status !== 200)
+          throw new EnvironmentError(`${node.name} did not acknowledge the snapshot`);
       },
     },
   };
@@ -124,7 +125,7 @@ async function repeatUntilDone(
   signal: AbortSignal,
   doneCodes: readonly string[] = [],
 ): Promise<string | undefined> {
-  let last = 'no node answers';
+  let last = 'no node responded';
   for (;;) {
     for (const node of nodes) {
       if (signal.aborted) break;

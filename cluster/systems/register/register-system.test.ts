@@ -226,7 +226,7 @@ describe('the program', () => {
     expect(await n1.log()).toContain('MUTANT stale-read');
     expect((await http(n1, 'GET', '/status')).body).toMatchObject({ mutant: 'stale-read' });
     expect(() => registerSystem({ mutant: 'nonsense' })).toThrow(
-      `mutant nonsense: allowed are ${mutants.map(({ name }) => name).join(', ')}`,
+      `unknown mutant nonsense; allowed: ${mutants.map(({ name }) => name).join(', ')}`,
     );
   });
 

@@ -44,8 +44,8 @@ export interface RegisterSystemOptions {
 
 const replication: Readonly<Record<Consistency | 'linearizable', string>> = {
   linearizable: 'Raft, every read confirmed by a majority',
-  lease: 'Raft, reads by the lease of the leader',
-  stale: 'Raft, reads from the state of whatever node is asked',
+  lease: 'Raft with leader lease reads',
+  stale: 'Raft with local reads on any node',
 };
 
 /** Far more than sound clocks drift apart. */
@@ -160,7 +160,7 @@ export function registerSystem(options: RegisterSystemOptions = {}): System {
 function findMutant(name: string): Mutant {
   const found = mutantNamed(name);
   if (found !== undefined) return found;
-  throw new UsageError(`mutant ${name}: allowed are ${mutants.map((mutant) => mutant.name).join(', ')}`);
+  throw new UsageError(`unknown mutant ${name}; allowed: ${mutants.map((mutant) => mutant.name).join(', ')}`);
 }
 
 async function logEndsOf(node: Node, groups: number, signal: AbortSignal): Promise<number[]> {

@@ -168,7 +168,7 @@ async function request(
   send(socket, int(1), int(operation), ...body);
   const reply = await receive(socket);
   const error = reply.readInt32BE(12);
-  if (!Object.values(errors).includes(error)) throw new Error(`ZooKeeper's error ${error}`);
+  if (!Object.values(errors).includes(error)) throw new Error(`ZooKeeper error ${error}`);
   return { error, body: reply.subarray(16) };
 }
 

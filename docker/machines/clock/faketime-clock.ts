@@ -94,12 +94,12 @@ export class FaketimeClock implements NodeClock {
 
   async setRate(rate: number): Promise<void> {
     if (!(rate > 0 && rate <= 1000))
-      throw new RangeError(`a clock's rate is more than 0 and at most 1000, not ${rate}`);
+      throw new RangeError(`the clock rate must be above 0 and at most 1000, not ${rate}`);
     await this.#change('rate', [rate]);
   }
 
   async strobe({ deltaMs, periodMs, durationMs }: Parameters<NodeClock['strobe']>[0]): Promise<void> {
-    if (!(periodMs > 0)) throw new RangeError(`a strobe's period is more than 0 ms, not ${periodMs}`);
+    if (!(periodMs > 0)) throw new RangeError(`the strobe period must be above 0 ms, not ${periodMs}`);
     await this.#change('strobe', [deltaMs / 1000, periodMs / 1000, durationMs / 1000], durationMs);
   }
 
@@ -128,7 +128,7 @@ export class FaketimeClock implements NodeClock {
       .split('\n')
       .map((nanos) => Number(nanos) / 1e6);
     if (status !== 0 || !/^(-?\d{10,}\s+){3}$/.test(`${stdout}\n`)) {
-      throw new EnvironmentError(`the clock cannot be read: date says ${JSON.stringify(stdout.trim())}`);
+      throw new EnvironmentError(`cannot read the clock: date printed ${JSON.stringify(stdout.trim())}`);
     }
     return { tookMs: after - before, offsetMs: shown - (before + after) / 2 };
   }
@@ -168,6 +168,6 @@ async function runClockScript(
   // The script itself must see the real time.
   const script = `unset LD_PRELOAD; exec perl -e ${quoted(clockScript)} -- ${words.map(quoted).join(' ')} 2>&1`;
   const { stdout, status } = await shell.run(script, takesMs + timeoutMs);
-  if (status !== 0) throw new EnvironmentError(`the clock cannot be changed (${command}): ${stdout.trim()}`);
+  if (status !== 0) throw new EnvironmentError(`cannot change the clock (${command}): ${stdout.trim()}`);
   return stdout;
 }

@@ -15,7 +15,7 @@ function program(name: string, content: string): string {
 }
 
 const goReason =
-  'store is a Go program: it reads the clock without the C library, so libfaketime cannot reach it';
+  'store is a Go binary: it reads the clock without the C library, so libfaketime cannot intercept it';
 
 it('accepts programs that use glibc, and unknown files', async () => {
   const loop = program('loop', `#!${join(folder, 'loop')}\n`);
@@ -38,11 +38,11 @@ it('refuses programs that use musl', async () => {
 });
 
 it.skipIf(!existsSync('/sbin/ldconfig'))('refuses static programs', async () => {
-  expect(await reasonOutOfReach(localShell, '/sbin/ldconfig')).toMatch(/^ldconfig\S* is linked statically: /);
+  expect(await reasonOutOfReach(localShell, '/sbin/ldconfig')).toMatch(/^ldconfig\S* is statically linked: /);
 });
 
 it.skipIf(!existsSync('/usr/bin/etcd'))('recognises etcd as a Go program', async () => {
-  expect(await reasonOutOfReach(localShell, 'etcd')).toMatch(/^etcd is a Go program: /);
+  expect(await reasonOutOfReach(localShell, 'etcd')).toMatch(/^etcd is a Go binary: /);
 });
 
 it('finds the programs that a script in the arguments starts', () => {

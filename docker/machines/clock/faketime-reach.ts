@@ -5,14 +5,15 @@ import { basename } from 'node:path';
 import type { NodeSoftware } from '../../../harness/core/environment.ts';
 import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
 
-const inGo = 'is written in Go, which reads the clock without the C library, so libfaketime cannot reach it';
+const inGo =
+  'is written in Go, which reads the clock without the C library, so libfaketime cannot intercept it';
 
 /** Debian packages that need not be installed to know that their servers are out of reach. */
 const unreachablePackages: ReadonlyMap<string, string> = new Map([
   ['etcd-server', inGo],
   ['go-dqlite', inGo],
   ['nats-server', inGo],
-  ['redis-server', 'is linked against jemalloc, with which libfaketime hangs'],
+  ['redis-server', 'is linked against jemalloc, which makes libfaketime hang'],
 ]);
 
 /** Why libfaketime cannot change the clock of this software; undefined if that is not known before it is installed. */
@@ -23,7 +24,7 @@ export function whyPackageOutOfReach({ packages = [] }: NodeSoftware): string | 
 
 /** The message for a clock that cannot be changed. `whyFaketime`: why `faultline-clock` is not used in its place. */
 export function faketimeRefusal(reason: string, whyFaketime: string): string {
-  return `${reason}, and ${whyFaketime}; on Linux x86-64, --env sim changes the clocks of any binary`;
+  return `${reason}, and ${whyFaketime}; on Linux x86-64, --env sim can skew the clocks of any binary`;
 }
 
 /** Limits chains of scripts whose interpreters are scripts. */
@@ -52,16 +53,16 @@ export async function reasonOutOfReach(shell: Shell, program: string): Promise<s
     // A program may be a link to another one, and /proc/PID/exe to any.
     const name = basename(current.startsWith('/proc/') ? file : current);
     if (kind === 'go') {
-      return `${name} is a Go program: it reads the clock without the C library, so libfaketime cannot reach it`;
+      return `${name} is a Go binary: it reads the clock without the C library, so libfaketime cannot intercept it`;
     }
     if (kind === 'musl') {
       return `${name} is linked against musl: libfaketime needs glibc and cannot be loaded into it`;
     }
     if (kind === 'jemalloc') {
-      return `${name} is linked against jemalloc, with which libfaketime hangs`;
+      return `${name} is linked against jemalloc, which makes libfaketime hang`;
     }
     if (/not a dynamic executable|statically linked/.test(kind)) {
-      return `${name} is linked statically: it contains its own C library, so libfaketime cannot reach it`;
+      return `${name} is statically linked: it contains its own C library, so libfaketime cannot intercept it`;
     }
     const interpreter = interpreterOf(line);
     if (kind !== 'script' || interpreter === undefined) return undefined;

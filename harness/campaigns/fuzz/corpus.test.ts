@@ -33,5 +33,7 @@ it('a shrunk scenario is saved beside its trial and can be read back', async () 
   const { trial, scenario, finding, digest } = shrunk;
   expect(await readTrial(path)).toMatchObject({ trial, scenario, finding, digest });
   expect(await isRunPath(path)).toBe(false);
-  await expect(isRunPath(folder)).rejects.toThrow(`holds trials; give one of them, such as ${path}`);
+  await expect(isRunPath(folder)).rejects.toThrow(
+    `is a directory of trials; pass one of them, such as ${path}`,
+  );
 });

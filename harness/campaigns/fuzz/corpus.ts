@@ -48,15 +48,13 @@ export async function readTrial(path: string): Promise<SavedTrial> {
   try {
     data = JSON.parse(text);
   } catch {
-    throw bad('is no JSON; allowed: a trial that faultline fuzz has kept');
+    throw bad('is not valid JSON; expected a trial saved by faultline fuzz');
   }
   const parsed = v.safeParse(fileShape, data);
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
   const where = v.getDotPath(issue) ?? 'the file';
-  throw bad(
-    `${where}: ${issue.received}; allowed: ${issue.expected ?? 'a trial that faultline fuzz has kept'}`,
-  );
+  throw bad(`${where} is ${issue.received}; expected ${issue.expected ?? 'a trial saved by faultline fuzz'}`);
 }
 
 /**
@@ -67,7 +65,9 @@ export async function isRunPath(path: string): Promise<boolean> {
   const names = await readdir(path);
   const trials = names.filter((name) => name.endsWith('.json')).sort();
   if (names.includes('run.json') || trials[0] === undefined) return true;
-  throw new UsageError(`${path}: holds trials; give one of them, such as ${join(path, trials[0])}`);
+  throw new UsageError(
+    `${path}: is a directory of trials; pass one of them, such as ${join(path, trials[0])}`,
+  );
 }
 
 /** Paths of the trials in the folder, sorted by name; empty if the folder does not exist. */

@@ -50,7 +50,7 @@ describe('the fuzz loop', () => {
 
   it('gives up if the first three trials fail in the harness', async () => {
     const failing = reported({ 1: broken, 2: broken, 3: broken }, { jobs: 2 });
-    await expect(failing).rejects.toThrow('none of the first tests worked: no server');
+    await expect(failing).rejects.toThrow('all of the first tests failed to run: no server');
     expect(await reported({ 1: broken, 2: broken, 4: broken }, { jobs: 2 })).toHaveLength(8);
   });
 });

@@ -65,7 +65,7 @@ export async function fuzz<Trial>(
       tally.add(line);
       onTrial(line, tally);
       if (tally.found.get('harness') === tally.trials && tally.trials >= MAX_INITIAL_FAILURES)
-        failure ??= new EnvironmentError(`none of the first tests worked: ${line.finding?.summary}`);
+        failure ??= new EnvironmentError(`all of the first tests failed to run: ${line.finding?.summary}`);
       if (failure !== undefined || (untilFailure && line.finding !== undefined)) enough.abort();
     }
   } finally {

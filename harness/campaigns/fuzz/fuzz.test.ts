@@ -51,9 +51,9 @@ describe('the corpus', () => {
     expect(await corpusFiles(join(path, 'none'))).toEqual([]);
     const file = join(path, 'bad.json');
     await writeFile(file, '{"format": 1');
-    await expect(readTrial(file)).rejects.toThrow(`${file}: is no JSON`);
+    await expect(readTrial(file)).rejects.toThrow(`${file}: is not valid JSON`);
     await writeFile(file, '{"format": 3}');
-    await expect(readTrial(file)).rejects.toThrow(/bad\.json: format: 3; allowed: \(1 \| 2\)$/);
+    await expect(readTrial(file)).rejects.toThrow(/bad\.json: format is 3; expected \(1 \| 2\)$/);
     await expect(readTrial(join(path, 'gone.json'))).rejects.toThrow('gone.json: does not exist');
     expect(await readFile(file, 'utf8')).toBe('{"format": 3}');
   });

@@ -8,7 +8,7 @@ import { durationText } from '../../plan/duration.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { findingLine, fuzzExitCode, Tally, type TrialLine } from './tally.ts';
 
-/** A shard without trials, or one that was killed, is no pass. */
+/** A shard that has no trials, or was killed, does not count as a pass. */
 export async function mergeTrials(files: readonly string[]): Promise<number> {
   const tally = new Tally();
   const missing: string[] = [];
@@ -16,7 +16,7 @@ export async function mergeTrials(files: readonly string[]): Promise<number> {
     const before = tally.trials;
     for await (const line of trialLines(file)) {
       if (line === undefined) {
-        missing.push(`${file} ends within a line: its shard was killed`);
+        missing.push(`${file} ends in the middle of a line, so its shard was killed`);
         continue;
       }
       tally.add(line);
@@ -27,7 +27,7 @@ export async function mergeTrials(files: readonly string[]): Promise<number> {
     if (tally.trials === before) missing.push(`${file} has no trials`);
   }
   const simulated = durationText(Math.round(tally.simulatedMs / 1000) * 1000);
-  const trials = `${plural(tally.trials, 'trial')} of ${plural(files.length, 'shard')}`;
+  const trials = `${plural(tally.trials, 'trial')} from ${plural(files.length, 'shard')}`;
   for (const line of [...missing, ...tally.advice]) process.stderr.write(`${line}\n`);
   process.stdout.write(`${[trials, `${simulated} simulated`, ...tally.results].join('; ')}\n`);
   const code = fuzzExitCode(tally, false);
@@ -50,7 +50,7 @@ async function* trialLines(file: string): AsyncGenerator<TrialLine | undefined> 
   if (broken === undefined) return;
   if (broken < number || broken === 1)
     throw new UsageError(
-      `merge ${file}: line ${broken} is no trial; allowed: the output of "faultline fuzz --json"`,
+      `merge ${file}: line ${broken} is not a trial; expected the output of "faultline fuzz --json"`,
     );
   yield undefined;
 }

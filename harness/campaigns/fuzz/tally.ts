@@ -60,9 +60,9 @@ export class Tally {
     return [
       `${this.trials} ${this.trials === 1 ? 'trial' : 'trials'} in ${seconds.toFixed(1)} s`,
       this.trials < seconds
-        ? `${((60 * this.trials) / seconds).toFixed(1)} seeds a minute`
+        ? `${((60 * this.trials) / seconds).toFixed(1)} seeds/min`
         : `${(this.trials / seconds).toFixed(1)} seeds/s`,
-      `${(this.simulatedMs / Math.max(wallMs, 1)).toFixed(1)} simulated hours an hour`,
+      `${(this.simulatedMs / Math.max(wallMs, 1)).toFixed(1)} simulated hours per hour`,
       ...this.results,
     ].join('; ');
   }
@@ -85,10 +85,12 @@ export class Tally {
     const which =
       missing.length > maxNamed ? `${missing.length} of ${trialFaults.length}` : missing.join(', ');
     return [
-      ...(missing.length === 0 ? [] : [`faults that no trial had: ${which}; more trials have more of them`]),
+      ...(missing.length === 0
+        ? []
+        : [`faults not exercised by any trial: ${which}; run more trials to cover them`]),
       ...(this.firstKept === undefined
         ? []
-        : [`what happened, in a few steps: ${shellWords(['faultline', 'shrink', this.firstKept])}`]),
+        : [`to reduce the finding to a few steps: ${shellWords(['faultline', 'shrink', this.firstKept])}`]),
     ];
   }
 }

@@ -45,17 +45,17 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
   const bad = (what: string): UsageError => new UsageError(`${folder}: ${what}`);
   const { config } = await readSimulatedTest(folder);
   const { versions } = await readSavedRun(folder);
-  if (config.workload !== 'register') throw bad('only runs of the workload register can be shrunk');
+  if (config.workload !== 'register') throw bad('only runs of the register workload can be shrunk');
   const { system } = config;
   const readsByLease = system === 'register-lease';
   if (system !== undefined && system !== 'register' && !readsByLease)
-    throw bad(`of system ${system}, which no trial has`);
+    throw bad(`uses the system ${system}, which fuzz trials do not support`);
   const unsupported = givenSettings(config).find(
     ({ name, value }) => value !== false && !trialSettings.includes(name),
   );
   if (unsupported !== undefined)
     throw bad(
-      `made with --${unsupported.setting.flag}, which no trial has: it can be replayed and not shrunk`,
+      `uses --${unsupported.setting.flag}, which fuzz trials do not support, so it can be replayed but not shrunk`,
     );
   const { summary, nemesisIntervalMs, faults } = planTest(config);
   const trial: Trial = {
@@ -75,7 +75,6 @@ export async function trialOfRun(folder: string): Promise<SavedTrial> {
   };
   const { findings, digest } = await runTrial(trial);
   const [finding] = findings;
-  if (finding === undefined)
-    throw bad('nothing is found when it is done again, so there is nothing to shrink');
+  if (finding === undefined) throw bad('rerunning it finds nothing, so there is nothing to shrink');
   return { trial, finding, digest, version: versions['faultline'] ?? 'unknown' };
 }

@@ -62,7 +62,9 @@ test('--record keeps the first seed that catches a mutant, and the seeds of othe
 
 test('invalid arguments and files are rejected', async () => {
   await expect(run(['--only', 'vote-twice'], () => [])).rejects.toThrow('votes-twice');
-  await expect(run(['--seeds', 'ten'], () => [])).rejects.toThrow('--seeds: ten; allowed: a whole number');
+  await expect(run(['--seeds', 'ten'], () => [])).rejects.toThrow(
+    '--seeds must be an integer of at least 1, but got ten',
+  );
   await writeFile(keptSeeds, '{"votes-twice": "a"}');
   await expect(run(['--quick'], () => [])).rejects.toThrow('not a list of mutants and seeds');
 });

@@ -42,7 +42,7 @@ describe('a run directory', () => {
     expect(same.map(({ file }) => file)).toContain('history.jsonl');
     const other = await differencesOf(first, await made(out, ['--seed=4', '--ops-per-key=20']), false);
     expect(other.find(({ file }) => file === 'history.jsonl')?.isSame).toBe(false);
-    await expect(trialOfRun(first)).rejects.toThrow(`${first}: nothing is found when it is done again`);
+    await expect(trialOfRun(first)).rejects.toThrow(`${first}: rerunning it finds nothing`);
   });
 
   it('with stale lease reads converts to a trial that has them too', { timeout: 120_000 }, async () => {
@@ -111,7 +111,7 @@ describe('two folders', () => {
     expect((await differencesOf(one, two, false)).every(({ isSame }) => isSame)).toBe(true);
     await writeFile(join(two, 'nodes/n1/log.txt'), 'uq\n');
     const differ = (await differencesOf(one, two, false)).filter(({ isSame }) => !isSame);
-    expect(differ).toEqual([{ file: 'nodes/n1/log.txt', isSame: false, what: 'differs from byte 1 on' }]);
+    expect(differ).toEqual([{ file: 'nodes/n1/log.txt', isSame: false, what: 'first differs at byte 1' }]);
   });
 
   it('are equal if only the log of a version without Raft events differs', async () => {

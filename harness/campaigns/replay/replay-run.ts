@@ -24,7 +24,9 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
   const isOlder = made !== version();
   if (isOlder) {
-    say(`${folder} was made by version ${made}, this is ${version()}: a seed may mean another run here.`);
+    say(
+      `${folder} was recorded by version ${made}, but this is version ${version()}, so the same seed may produce a different run.`,
+    );
   }
   const { plan } = await planConfig({ ...config, out });
   if (plan.environment === linuxSimulator)
@@ -35,8 +37,10 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   say(run.verdict.sentence);
   for (const { file, what } of differences) say(`${file}: ${what}`);
   const isSame = differences.every(({ isSame }) => isSame);
-  const same = saved.partial ? 'The same run, as far as it was recorded.' : 'The same run, byte by byte.';
-  say(isSame ? same : 'Another run than the one that was recorded.');
+  const same = saved.partial
+    ? 'The replay is identical to the recorded run, as far as it was recorded.'
+    : 'The replay is identical to the recorded run, byte for byte.';
+  say(isSame ? same : 'The replay differs from the recorded run.');
   say(`Report: ${again.path}/report.html`);
   const code = exitCodeOf(run.verdict.conclusion);
   if (isSame) return code;
@@ -65,14 +69,17 @@ export async function differencesOf(
       const comparison = (isSame: boolean, what: string): Comparison => ({ file, isSame, what });
       if (one === undefined || two === undefined) {
         const isSame = one === two || isPartial;
-        return comparison(isSame, one === undefined ? 'was not there before' : 'is not there now');
+        return comparison(isSame, one === undefined ? 'only in the replay' : 'missing from the replay');
       }
-      if (one.equals(two)) return comparison(true, `the same ${one.length} bytes`);
+      if (one.equals(two)) return comparison(true, `identical (${one.length} bytes)`);
       if (file.endsWith('/log.txt') && legacyStartLine.test(one.toString()))
         return comparison(true, 'not compared: the version that recorded it did not log Raft events');
       if (isPartial && two.subarray(0, one.length).equals(one))
-        return comparison(true, `the same ${one.length} bytes as far as it was recorded, ${two.length} now`);
-      return comparison(false, `differs from byte ${firstDifference(one, two)} on`);
+        return comparison(
+          true,
+          `identical for the ${one.length} bytes that were recorded (${two.length} in the replay)`,
+        );
+      return comparison(false, `first differs at byte ${firstDifference(one, two)}`);
     }),
   );
 }

@@ -24,7 +24,7 @@ const open = (config: SavedConfig, system?: string) =>
 
 it.each<[Partial<SavedConfig>, string]>([
   [{ system: './sent.mjs' }, 'has --system ./sent.mjs'],
-  [{ environment: 'sim', system: './sent.mjs' }, 'no run of this machine has used its store'],
+  [{ environment: 'sim', system: './sent.mjs' }, 'has never been run on this machine'],
   [{ environment: 'sim', workload: './sent.mjs' }, 'has the workload ./sent.mjs'],
   [{ environment: 'sim', system: 'etcd', bin: './sent' }, 'has --bin'],
   [{ environment: 'containers', nodes: ['a'] }, 'has --env containers'],

@@ -17,7 +17,7 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
           validity: 'invalid',
           counterexamples: [{ shape: 'cycle', sentence: 'write skew', evidence: { anomaly: 'G2' } }],
         },
-        crashes: { validity: 'invalid', summary: 'n1 ended by itself' },
+        crashes: { validity: 'invalid', summary: 'n1 crashed' },
         coverage: { validity: 'valid', summary: 'all' },
       },
     },
@@ -25,6 +25,6 @@ it('keeps the kind of every violation: its shape, its anomaly, or the check that
   expect(attemptOf(JSON.stringify(results), 'run', 1).violations).toEqual([
     { key: 'k', shape: 'lost-element', sentence: 'lost' },
     { shape: 'G2', sentence: 'write skew' },
-    { shape: 'crashes', sentence: 'n1 ended by itself' },
+    { shape: 'crashes', sentence: 'n1 crashed' },
   ]);
 });

@@ -24,7 +24,7 @@ export interface Attempt {
 
 export interface Violation {
   readonly key?: string;
-  /** Its kind: that of `results.json`, such as `stale-read`; for transactions the name of the anomaly; else the name of the check. */
+  /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
   readonly shape?: string;
   readonly sentence: string;
 }
@@ -70,7 +70,7 @@ export function failedAttempt(why: string, ms: number): Attempt {
   return { conclusion: 'harness-failure', sentence: `HARNESS FAILURE: ${why}`, ms, violations: [] };
 }
 
-/** A check that finds no operations to show, such as that of programs that ended, is one violation with the name of the check. */
+/** A check with no operations to show, such as the crash check, counts as one violation named after the check. */
 function violationsOf(
   { validity, summary = '', counterexamples = [], parts = {} }: CheckedPart,
   name = 'other',

@@ -76,6 +76,6 @@ function canShareWorker({ system, environment }: RunnableTest): boolean {
 }
 
 function howItEnded(outcome: TaskOutcome<number>): string {
-  if ('result' in outcome) return `ended with exit code ${outcome.result}`;
-  return outcome.crash.isOutOfMemory ? 'ran out of memory' : `ended with ${outcome.crash.exit}`;
+  if ('result' in outcome) return `exited with code ${outcome.result}`;
+  return outcome.crash.isOutOfMemory ? 'ran out of memory' : `crashed with ${outcome.crash.exit}`;
 }

@@ -8,8 +8,8 @@ export function containerAdvice({
   fixedProcessNumbers,
 }: SimulationFacts): string | undefined {
   if (fixedAddresses === false)
-    return 'This container gives programs memory at random addresses; add --security-opt seccomp=unconfined';
+    return 'This container randomizes memory addresses; add --security-opt seccomp=unconfined';
   if (fixedProcessNumbers !== false) return undefined;
   const right = process.getuid?.() === 0 ? '--cap-add SYS_ADMIN' : '--security-opt systempaths=unconfined';
-  return `Without namespaces, programs get other process numbers in each run; in a container, add ${right} --security-opt apparmor=unconfined`;
+  return `Without namespaces, processes get different PIDs in each run; in a container, add ${right} --security-opt apparmor=unconfined`;
 }

@@ -60,7 +60,7 @@ const bestTargets: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * For damage in the middle of a log. Most writes are the last one of their key, so that a lost one stays visible. Few operations
- * leave time for more changes of the leader, and keep a new leader's log shorter than that of the old one.
+ * leave time for more changes of the leader, and keep a new leader's log shorter than the old leader's.
  */
 const forOldData = { 'time-limit': '40s', rate: '25', 'ops-per-key': '4' };
 
@@ -145,7 +145,7 @@ function isPause(fault: string): boolean {
   return fault.startsWith('pause');
 }
 
-/** Some mistakes need faults that follow each other within an election time-out, others one that outlasts it, as two leaders do. */
+/** Some bugs need several faults within one election timeout; others, such as two leaders, need a fault that outlasts it. */
 function intervalsFor(faults: readonly string[]): readonly string[] {
   if (faults.includes('crash-voter')) return ['10ms..2s'];
   // A pause shows most once another leader has written. Common libraries take up to three seconds to elect one.

@@ -54,7 +54,7 @@ describe('the tests of a campaign', () => {
     ]);
   });
 
-  it('draw the seed of a finding anew if the campaign excludes its faults', async () => {
+  it('redraw a finding seed if the campaign excludes its faults', async () => {
     const corpus = await corpusWith('faultline test register --nodes 3 --nemesis partition --seed 7');
     expect(await keptTests(corpus, search)).toEqual([
       { seed: 7, words: drawTest({ ...search, workloads: [{ name: 'register' }] }, 7) },

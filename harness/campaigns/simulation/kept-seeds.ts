@@ -54,7 +54,7 @@ function isWithin({ faults, nodes, settings = {}, ...search }: StoreSearch, { fl
   );
 }
 
-/** The kept tests, then those of the seeds from `firstSeed` to `lastSeed`; of both only the share of this shard. */
+/** The saved tests, then the tests for seeds `firstSeed` to `lastSeed`; of both, only this shard's share. */
 export function* testsToTry(
   kept: readonly SeededTest[],
   search: StoreSearch,

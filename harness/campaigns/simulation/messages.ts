@@ -17,7 +17,7 @@ export interface OpenTime {
 }
 
 /** Other times at which messages like this one were sent, from which on they are not about the operations. */
-const usual = 3;
+const commonCount = 3;
 
 /** `calls`: the saved lines; `beganMs`: the start of the run in their time. */
 export async function messagesDuring(
@@ -48,7 +48,7 @@ export async function messagesDuring(
       last = message;
     } else elsewhere.set(kindOf(message), (elsewhere.get(kindOf(message)) ?? 0) + 1);
   }
-  return found.filter((message) => (elsewhere.get(kindOf(message)) ?? 0) < usual);
+  return found.filter((message) => (elsewhere.get(kindOf(message)) ?? 0) < commonCount);
 }
 
 function kindOf({ from, to, bytes }: Message): string {

@@ -24,7 +24,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
   const interruption = onInterrupt(
     (text) => status.print(text),
     () => {},
-    'ending the simulation',
+    'stopping the simulation',
   );
   const place = await mkdtemp(join(tmpdir(), 'faultline-replay-'));
   const trace = join(place, 'calls.txt');
@@ -46,8 +46,8 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
     say(run.verdict.sentence);
     say(
       isSame
-        ? `The same run: ${facts.calls} calls of all programs are equal.`
-        : 'Another run than the one that was recorded.',
+        ? `The replay is identical to the recorded run: all ${facts.calls} system calls match.`
+        : 'The replay differs from the recorded run.',
     );
     const changed = isSame ? [] : await changedInputs(before, folder);
     if (changed.length > 0) say(`Changed since it was recorded: ${changed.join(', ')}`);
@@ -69,7 +69,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
 
 /** Runs without saved calls have a hash for each second. */
 function secondOfDifference(before?: SimulationFacts, after?: SimulationFacts): string {
-  if (before === undefined || after === undefined) return 'one of the two runs was cut off';
+  if (before === undefined || after === undefined) return 'one of the two runs was cut short';
   const at = before.checkpoints.findIndex(({ hash }, i) => hash !== after.checkpoints[i]?.hash);
   // If all are equal, the difference comes after the last one.
   const from = before.checkpoints.slice(0, at < 0 ? undefined : at).at(-1)?.ms ?? 0;

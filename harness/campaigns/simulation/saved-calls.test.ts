@@ -21,9 +21,9 @@ it('names the first call that differs from the saved ones', async () => {
     await firstDifference(folder, await trace('same', '1 n1 read', '2 n2 write', '3 n1 read')),
   ).toBeUndefined();
   expect(await firstDifference(folder, await trace('other', '1 n1 read', '2 n3 write', '3 n1 read'))).toBe(
-    '"2 n2 write" then, "2 n3 write" now',
+    'recorded "2 n2 write", replayed "2 n3 write"',
   );
   expect(await firstDifference(folder, await trace('short', '1 n1 read'))).toBe(
-    '"2 n2 write" then, "the end" now',
+    'recorded "2 n2 write", replayed "the end"',
   );
 });

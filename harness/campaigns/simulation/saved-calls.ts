@@ -24,7 +24,8 @@ export async function firstDifference(folder: string, trace: string): Promise<st
     for (;;) {
       const [one, two] = await Promise.all([first.next(), second.next()]);
       if (one.done === true && two.done === true) return undefined;
-      if (one.value !== two.value) return `"${one.value ?? 'the end'}" then, "${two.value ?? 'the end'}" now`;
+      if (one.value !== two.value)
+        return `recorded "${one.value ?? 'the end'}", replayed "${two.value ?? 'the end'}"`;
     }
   } finally {
     before.close();

@@ -67,7 +67,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
       else reason ??= own;
     },
   });
-  const failure = reason ?? 'the simulator of machines ended without a reason';
+  const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
   if (!existsSync(join(folder, 'run.json'))) {
     if (hasFailed) throw new EnvironmentError(failure);
@@ -95,7 +95,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
 }
 
 function loopNote(machine: string): string {
-  return `a program on ${machine} computed for 10 s without a system call, as an endless loop does. It was interrupted, so the seed may not repeat this run; a sleep in the loop mends that`;
+  return `a process on ${machine} ran for 10 s without a system call, which suggests an infinite loop. It was interrupted, so the seed may not reproduce this run; add a sleep to the loop to fix that`;
 }
 
 /** Checks a recorded simulation within the budgets of its plan. */
@@ -107,7 +107,7 @@ export function checkSimulation(
   return checkRecording(folder, { read: {}, timeMs, memoryBytes }, { note });
 }
 
-/** The variables of this environment that the store's file names. Others would change the run without need. */
+/** The environment variables that the adapter mentions. Others would change the run needlessly. */
 function variablesNamedIn(file: string): Readonly<Record<string, string>> {
   const names = new Set(readFileSync(file, 'utf8').match(/\b[A-Z][A-Z0-9_]{2,}\b/g));
   return Object.fromEntries(

@@ -98,8 +98,9 @@ async function countEqual(
 
 function repetitionNote(equal: number, facts: SimulationFacts): string {
   const counted = `repeats: ${equal} of ${repetitions}`;
-  if (equal === repetitions) return `${counted}. The same seed gave the same run, call by call`;
-  return `${counted}. ${containerAdvice(facts) ?? 'The others differed; "faultline replay" names the first difference'}`;
+  if (equal === repetitions)
+    return `${counted}. The same seed produced an identical run, down to each system call`;
+  return `${counted}. ${containerAdvice(facts) ?? 'The other runs differed; "faultline replay" shows the first difference'}`;
 }
 
 function print(run: TestRun, folder: string, { json, out, verbose }: TestArguments): void {

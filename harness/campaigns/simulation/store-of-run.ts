@@ -16,9 +16,9 @@ export async function refuseForeignStore(folder: string, system: string): Promis
   const { directory = process.cwd() } = (await readSimulationFacts(folder)) ?? {};
   if (!wasStartedHere(['simulated store', resolve(directory, system)]))
     throw new UsageError(
-      `${folder}: no run of this machine has used its store ${system}; run its command yourself: faultline test … --system ${system}`,
+      `${folder}: its adapter ${system} has never been run on this machine, so it is not loaded automatically; run the test yourself: faultline test … --system ${system}`,
     );
   // Paths and their lengths are a part of the run.
   if (resolve(directory) !== process.cwd())
-    throw new UsageError(`${folder}: was made in another folder; type first: cd ${directory}`);
+    throw new UsageError(`${folder}: was recorded in another directory; first run: cd ${directory}`);
 }

@@ -21,10 +21,10 @@ export async function storeTarget(
   return {
     introduction: [
       `workloads: ${search.workloads.map(({ name }) => name).join(', ')}; faults: ${search.faults.join(', ') || 'none'}`,
-      ...(search.leftOut ?? []).map((reason) => `left out: the workload ${reason}`),
+      ...(search.leftOut ?? []).map((reason) => `skipped: the workload ${reason}`),
       ...(saved.length === 0
         ? []
-        : [`trying first the seeds of earlier findings in ${plan.corpus}: ${savedSeeds}`]),
+        : [`starting with the seeds of earlier findings in ${plan.corpus}: ${savedSeeds}`]),
     ],
     trials: testsToTry(saved, search, plan),
     run: (test, signal) => trials.run(test, signal),

@@ -71,7 +71,7 @@ export class StoreTrials {
       faults: plan.faults,
       workload: plan.summary.workload,
       ...(await coverageOf(first.folder)),
-      ...(isOverLimit && { note: `${limitText}; --trial-cpu changes it` }),
+      ...(isOverLimit && { note: `${limitText}; raise it with --trial-cpu` }),
     };
     if (exitCode === exitCodes.valid || isUnknown || signal.aborted) return line;
     if (first.folder === undefined) throw new EnvironmentError(`exit code ${exitCode}`);
@@ -79,12 +79,12 @@ export class StoreTrials {
     const run = await checkSimulation(kept, plan);
     const kinds = kindsOf(run).map((kind) => `${plan.summary.workload} ${kind}`);
     const isKnown = kinds.length > 0 && kinds.every((kind) => this.#repeated.has(kind));
-    let remark = `not repeated: ${isOverLimit ? limitText : 'a violation of this kind has repeated'}`;
+    let remark = `not repeated: ${isOverLimit ? limitText : 'a violation of this kind has already been reproduced'}`;
     if (!isOverLimit && !isKnown) {
       const trace = join(scratch, 'calls.txt');
       const again = await simulateStore({ ...simulation, out: join(scratch, 'again'), trace });
       const repeats = again.facts?.hash === facts?.hash;
-      remark = repeats ? 'repeats' : 'the repetition was another run';
+      remark = repeats ? 'repeats' : 'the rerun differed';
       if (repeats) {
         await saveCalls(trace, kept);
         for (const kind of kinds) this.#repeated.add(kind);

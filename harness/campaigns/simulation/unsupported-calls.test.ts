@@ -19,7 +19,7 @@ describe('calls that are not simulated', () => {
     const failure = (node: string) =>
       withUnsupportedCalls({ stage: 'start', message: 'it exited', node }, calls).message;
     expect(failure('n1')).toBe(
-      'it exited; a possible cause is that the simulator lacks io_uring_setup (ENOSYS for db on n1)',
+      'it exited; this may be because the simulator does not support io_uring_setup (ENOSYS for db on n1)',
     );
     expect(failure('n3')).toBe('it exited');
   });

@@ -18,7 +18,7 @@ export function withUnsupportedCalls(
   if (relevant.length === 0) return problem;
   return {
     ...problem,
-    message: `${problem.message}; a possible cause is that the simulator lacks ${listCalls(relevant)}`,
+    message: `${problem.message}; this may be because the simulator does not support ${listCalls(relevant)}`,
   };
 }
 

@@ -15,7 +15,7 @@ const exactTries = 3;
 const seedsOfCalls = 12;
 
 /** Before a violation is said not to come back. */
-const patientTries = 12;
+const extendedTries = 12;
 
 /** Single calls that show the violation less often say less than the clients of the workload. */
 const minShareOfCalls = 0.8;
@@ -59,24 +59,24 @@ export async function findCause(
   options: CauseOptions,
 ): Promise<Cause | undefined> {
   const { tries, isExact, signal, onStep, readRun } = options;
-  let usual: Found | undefined;
-  const shows = async (variant: Variant, what: string, most = tries): Promise<boolean> => {
+  let withWorkload: Found | undefined;
+  const shows = async (variant: Variant, what: string, maxTries = tries): Promise<boolean> => {
     if (signal.aborted) return false;
-    const { shown, runs, failure } = await trials.run(variant, { tries: most, enough: 1, isBrief: true });
+    const { shown, runs, failure } = await trials.run(variant, { tries: maxTries, enough: 1, isBrief: true });
     const [first] = shown;
     if (runs > 0)
       onStep(
         `${what}: ${first === undefined ? (failure === undefined ? 'no violation' : shortened(failure, 160)) : 'violation'} (${runs} run${runs === 1 ? '' : 's'})`,
       );
-    if (first !== undefined && usual === undefined)
+    if (first !== undefined && withWorkload === undefined)
       onStep(`so far: ${violationSentence(await readRun(first.folder), false)}`);
-    if (first !== undefined) usual = { variant, shown: first };
+    if (first !== undefined) withWorkload = { variant, shown: first };
     return first !== undefined;
   };
   const all = faultsOfViolation(run);
-  const shrunk = (most?: number) =>
+  const shrunk = (maxTries?: number) =>
     shrinkFaults(all, spanOfViolation(run), (recording, what) =>
-      shows({ recording, overrides: {} }, what, most),
+      shows({ recording, overrides: {} }, what, maxTries),
     );
   let faults = await shrunk();
   if (faults === undefined) {
@@ -86,16 +86,20 @@ export async function findCause(
     const exact = { variant, shown: { folder: options.folder, seed: run.plan.seed, sentence } };
     const single = await singleCalls(exact, trials, options);
     if (single !== undefined) return { usual: variant, ...single };
-    if (await shows(variant, 'all faults again', patientTries)) faults = (await shrunk(patientTries)) ?? all;
+    if (await shows(variant, 'all faults again', extendedTries))
+      faults = (await shrunk(extendedTries)) ?? all;
   }
-  if (faults === undefined || usual === undefined) return undefined;
-  const single = await singleCalls(usual, trials, options);
-  if (single !== undefined) return { usual: usual.variant, ...single };
+  if (faults === undefined || withWorkload === undefined) return undefined;
+  const single = await singleCalls(withWorkload, trials, options);
+  if (single !== undefined) return { usual: withWorkload.variant, ...single };
   // Few clients may all meet nodes that refuse them, so that a kept finding could not pass.
-  const { variant } = usual;
+  const { variant } = withWorkload;
   const rate = Math.max(10, Math.round(run.plan.rate / 4));
   await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
-  return { usual: variant, ...(await countShown(usual, trials, options, { isBrief: isExact })) };
+  return {
+    usual: variant,
+    ...(await countShown(withWorkload, trials, options, { isBrief: isExact })),
+  };
 }
 
 type Counted = Omit<Cause, 'usual'>;
@@ -115,23 +119,23 @@ async function countShown(
 
 /** Replaces the clients of the workload by the calls that the violation needs; undefined if these seldom show it. */
 async function singleCalls(
-  usual: Found,
+  withWorkload: Found,
   trials: TrialRuns,
   options: CauseOptions,
 ): Promise<Counted | undefined> {
   const { signal, isExact, onStep, readRun } = options;
   if (signal.aborted) return undefined;
-  const run = await readRun(usual.shown.folder);
+  const run = await readRun(withWorkload.shown.folder);
   const [violation] = run.result.counterexamples ?? [];
   if (violation === undefined) return undefined;
   // Elsewhere than in simulated time, the last call seldom comes at the same moment.
   for (const isRepeated of isExact ? [false, true] : [true]) {
     const recording = scriptOfRun(run, violation, isRepeated);
-    const variant = { recording, overrides: usual.variant.overrides };
+    const variant = { recording, overrides: withWorkload.variant.overrides };
     const count = recording.operations?.length ?? 0;
     const { shown, runs } = isExact
       ? await trials.run(variant, { tries: seedsOfCalls, enough: 1 })
-      : { shown: [usual.shown], runs: 0 };
+      : { shown: [withWorkload.shown], runs: 0 };
     const [first] = shown;
     if (first === undefined) {
       if (runs > 0) onStep(`${count} operations: no violation (${runs} runs)`);

@@ -1,5 +1,5 @@
-// Whether another run shows the violation that is looked into. The same mistake can make reads stale in one run and lose a write in
-// the next, so that only the findings of different checks differ.
+// Whether another run shows the violation under investigation. One bug can cause stale reads in one run and a lost write in the
+// next, so findings differ only if they come from different checks.
 
 import { type Attempt } from '../runner/attempt.ts';
 

@@ -32,7 +32,7 @@ export async function saveCause(cause: Cause, config: SavedConfig, signal: Abort
   const notes = [
     ...(run.notes ?? []),
     sentence,
-    ...(messages.length === 0 ? [] : [`Messages between the nodes meanwhile: ${messages.join('; ')}`]),
+    ...(messages.length === 0 ? [] : [`Messages between the nodes during that time: ${messages.join('; ')}`]),
   ];
   changeRun(shown.folder, () => ({ notes }));
   await writeReports({ ...run, notes }, openRunFolder(shown.folder), () => {});

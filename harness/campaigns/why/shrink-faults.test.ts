@@ -37,7 +37,7 @@ it('finds the fault that was in force in a few tries, and shortens it', async ()
     held: 2000,
     tries: 3,
   });
-  // That of n4 began later, and was in force for less of the violation.
+  // The fault on n4 began later, and overlapped less of the violation.
   expect(await shrunk((killed) => killed.includes('n3'), { fromMs: 12_000, toMs: 16_500 })).toMatchObject({
     killed: ['n3'],
     tries: 3,

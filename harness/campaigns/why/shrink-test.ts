@@ -1,5 +1,5 @@
-// `faultline test … --faults RUN --shrink`: only the first step of `faultline why`, with the flags of this command rather than those
-// of the run. Real clusters answer differently each time, so each schedule gets several tries.
+// `faultline test … --faults RUN --shrink`: only the first step of `faultline why`, with this command's flags rather than the
+// run's. Real clusters answer differently each time, so each schedule gets several tries.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -31,8 +31,8 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   const folder = await createSeriesFolder(args.out, 'thin', new Date());
   const status = new StatusLine();
   const count = plural(recordedInjections(all).length, 'fault');
-  status.print(`${count}, up to ${plural(tries, 'run')} for each schedule, in ${folder}`);
-  using interruption = onInterrupt(status.print, () => {}, 'ending the current run');
+  status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${folder}`);
+  using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const { signal } = interruption;
   await using trials = new TrialRuns({
     folder,
@@ -56,7 +56,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   };
   await neededFaults(all, shows);
   if (best === undefined) {
-    print(`The violation did not come back in ${plural(trials.runs, 'run')}; --repeat gives it more`);
+    print(`The violation did not reproduce in ${plural(trials.runs, 'run')}; allow more runs with --repeat`);
     if (signal.aborted) return exitCodeOf('interrupted', interruption.by());
     return lastFailure === undefined ? exitCodes.unknown : exitCodes.harnessFailure;
   }
@@ -74,8 +74,8 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   print(
     [
       left === 0
-        ? 'The violation came back without faults'
-        : `The violation came back with ${left} of ${count}:`,
+        ? 'The violation reproduced without faults'
+        : `The violation reproduced with ${left} of ${count}:`,
       ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
       shown.sentence,
       `Report:  ${shown.folder}/report.html`,

@@ -13,7 +13,7 @@ import { seedOfRound, testCell } from '../gate/repeated-test.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { isSameKind } from './same-kind.ts';
 
-/** What is repeated: the faults at their moments, and the settings that differ from those of the run. */
+/** What is repeated: the faults with their timing, and the settings that differ from the run's. */
 export interface Variant {
   readonly recording: FaultRecording;
   readonly overrides: Partial<SavedConfig>;
@@ -60,7 +60,7 @@ export interface Rounds {
 
 const faultFile = 'faults.json';
 
-/** How many runs go on at the same time. Those of processes on this machine mostly wait, and others may share a cluster. */
+/** How many runs execute concurrently. Local runs mostly wait, whereas others may share a cluster. */
 function jobsIn(environment: string): number {
   const { hasVirtualTime, runsLocally } = traitsOf(environment);
   if (hasVirtualTime) return defaultJobs(environment);

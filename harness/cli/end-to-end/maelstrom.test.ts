@@ -121,11 +121,11 @@ describe('a program of Maelstrom', { timeout: 300_000 }, () => {
   });
 
   it.each([
-    ['chatty', /\(n0\): wrote to its standard output what is no message: listening/],
-    ['broken', /n0.* ended .*Error: no such table/],
+    ['chatty', /\(n0\): wrote a line to stdout that is not a message: listening/],
+    ['broken', /n0.* exited .*Error: no such table/],
     [
       'mumbling',
-      /\(n0\): answered echo with \{"type":"echo_ok","text":"hello".*it must be echo_ok with a value "echo"/,
+      /\(n0\): replied to echo with \{"type":"echo_ok","text":"hello".*expected echo_ok with a value "echo"/,
     ],
   ])('that does not keep to the protocol gets one clear line: %s', async (program, line) => {
     const { exitCode, stdout } = await test('echo', program, '--nodes', '1');

@@ -61,7 +61,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
   it('with inconsistent read and write functions fails with one line, not with a violation', async () => {
     const { exitCode, stderr } = await changed('Number(await reply.text())', '{ text: await reply.text() }');
     expect(stderr.split('\n').at(-1)).toMatch(
-      /^faultline: my-store: n\d has acknowledged the write of 1 .* and read returns \{"text":"1"\}/,
+      /^faultline: my-store: n\d acknowledged the write of 1 .* but read returns \{"text":"1"\}/,
     );
     expect(exitCode).toBe(exitCodes.usage);
   });
@@ -69,8 +69,8 @@ describe("a user's store", { timeout: 400_000 }, () => {
   it.each([
     ['', /missing\.mjs: does not exist/, 'missing.mjs'],
     ['export default {', /wrong\.mjs:1: cannot be loaded: SyntaxError: /, 'wrong.mjs'],
-    ['export const store = {};', /has no default export that is an object/, 'wrong.mjs'],
-    ["export default { name: 'x', start() {} };", /wrong\.mjs: has no function read; /, 'wrong.mjs'],
+    ['export const store = {};', /must export an object as its default export/, 'wrong.mjs'],
+    ["export default { name: 'x', start() {} };", /wrong\.mjs: is missing the function read; /, 'wrong.mjs'],
   ])('in a file with %j is rejected in one line', async (text, complaint, name) => {
     if (text !== '') await writeFile(join(place.path, name), text);
     const { exitCode, stderr } = await place.start('test', 'register', '--system', `./${name}`);
@@ -90,7 +90,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
       'const name: string = "x"; export default { name, start() {} };',
     );
     const { exitCode, stderr } = await place.start('test', 'register', '--system', './typed.ts');
-    expect(stderr).toMatch(/typed\.ts: has no function read; /);
+    expect(stderr).toMatch(/typed\.ts: is missing the function read; /);
     expect(exitCode).toBe(exitCodes.usage);
     await writeFile(join(place.path, 'wrong.ts'), 'const a: number = 1;\nexport default {');
     const wrong = await place.start('test', 'register', '--system', './wrong.ts');

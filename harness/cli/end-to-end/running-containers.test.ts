@@ -127,7 +127,7 @@ await describeDocker('containers that run already', (engine) => {
     await eventually(120_000, async () => (said.includes('injected') ? true : undefined));
     expect(JSON.stringify(await state())).toContain('DROP');
     const second = await folder.start('test', 'register', ...flags, '--yes');
-    expect(second.stderr).toContain('is under test by another run (process');
+    expect(second.stderr).toContain('another run is testing');
     expect(second.exitCode).toBe(exitCodes.harnessFailure);
     first.kill('SIGKILL');
     await first;

@@ -73,14 +73,14 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
       '--repeat',
       '1',
     );
-    expect(stdout).toContain('The violation came back with 1 of 2 faults:\n  partition: the leader ');
+    expect(stdout).toContain('The violation reproduced with 1 of 2 faults:\n  partition: the leader ');
     expect(stdout).toContain('INVALID [mutant stale-read]');
     expect(exitCode).toBe(exitCodes.violation);
     const [, smallest = ''] = /faultline replay (\S+)/.exec(stdout) ?? [];
     const history = await readFile(join(places[0].path, smallest, 'history.jsonl'), 'utf8');
     expect(history).toContain('"f":"start-partition"');
     expect(history).not.toContain('"f":"kill"');
-    expect((await places[0].start('replay', smallest)).stdout).toContain('The same run');
+    expect((await places[0].start('replay', smallest)).stdout).toContain('The replay is identical');
   });
 
   it('makes a node install a snapshot', async () => {
@@ -97,7 +97,7 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     [['--keep'], '--keep is not possible with --env sim: its nodes exist only during the simulation'],
     [
       ['--nemesis', 'slow-cpu'],
-      '--nemesis: slow-cpu is not possible with --env sim: simulated programs use no CPU time',
+      '--nemesis: slow-cpu is not possible with --env sim: simulated processes use no CPU time',
     ],
     [['--nodes', 'n1,clients'], '--nodes: "clients" is not a valid node name'],
   ])('%j is rejected in one line', async (argv, line) => {

@@ -80,7 +80,9 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       'later',
     );
     const again = await place.start('replay', 'faultline-runs/latest');
-    expect(again.stdout).toMatch(/^VALID: [^\n]*\nThe same run: \d+ calls of all programs are equal\./);
+    expect(again.stdout).toMatch(
+      /^VALID: [^\n]*\nThe replay is identical to the recorded run: all \d+ system calls match\./,
+    );
     expect(again.exitCode).toBe(exitCodes.valid);
     const run = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
     expect(JSON.parse(run).versions).toMatchObject({ 'commit subject': 'later' });
@@ -125,7 +127,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     const faults = ['--nemesis', 'pause,kill,power', '--nemesis-interval', '300ms', '--seed', '7'];
     const first = await start('test', 'register', '--system', 'sound.mjs', ...flags, ...faults);
     expect(first.stdout).toMatch(/pause applied [1-9]/);
-    expect((await start('replay', 'faultline-runs/latest')).stdout).toContain('The same run');
+    expect((await start('replay', 'faultline-runs/latest')).stdout).toContain('The replay is identical');
     const sendsItsNumber = store('').replace(
       "url + '/' + key, { signal }",
       "url + '/' + key, { signal, headers: { pid: process.pid } }",
@@ -133,7 +135,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     await writeFile(join(place.path, 'numbered.mjs'), sendsItsNumber);
     await start('test', 'register', '--system', 'numbered.mjs', ...flags, '--nemesis', 'none');
     expect((await start('replay', 'faultline-runs/latest')).stdout).toMatch(
-      /\nAnother run.*--cap-add SYS_ADMIN/s,
+      /\nThe replay differs.*--cap-add SYS_ADMIN/s,
     );
   });
 

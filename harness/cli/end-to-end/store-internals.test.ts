@@ -64,7 +64,7 @@ describe.skipIf(!canSimulate)('the internals of a store', { timeout: 600_000 }, 
     const again = await place.start('check', 'faultline-runs/latest');
     for (const { stdout, exitCode } of [run, again]) {
       expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-        /the commit index of n1 decreased without a restart.*n1 failed the assertion "the log is whole"/,
+        /n1's commit index decreased without a restart.*n1 failed the assertion "the log is whole"/,
       );
       expect(exitCode).toBe(exitCodes.violation);
     }

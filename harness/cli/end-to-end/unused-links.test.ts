@@ -77,7 +77,7 @@ describe('faults on links', { timeout: 300_000 }, () => {
     const { exitCode, stdout } = await run('direct.mjs', 'partition', '--time-limit', '8s');
     const connection =
       process.platform === 'linux'
-        ? /partition had no effect: n[23] is connected to n1 directly at 127\.0\.0\.1:\d+, past the link/
+        ? /partition had no effect: n[23] is connected to n1 directly at 127\.0\.0\.1:\d+, bypassing the proxy/
         : unused;
     expect(stdout).toMatch(connection);
     expect(exitCode).toBe(exitCodes.unknown);

@@ -33,7 +33,7 @@ interface CleanedRun {
    * - `elsewhere`: recorded by another user, on another machine, in another container or before a reboot.
    * - `clean`: nothing was left, or all of it was undone.
    * - `dirty`: something could not be undone.
-   * - `skipped`: its files cannot be read or written, for example those of another user.
+   * - `skipped`: its files cannot be read or written, for example because another user owns them.
    */
   readonly state: 'live' | 'elsewhere' | 'clean' | 'dirty' | 'skipped';
   readonly removed: readonly string[];
@@ -57,7 +57,7 @@ export interface CleanOptions {
   readonly dryRun?: boolean;
 }
 
-/** `undoers` are those of the environments, by kind. Throws EnvironmentError if `runsDirectory` cannot be read. */
+/** `undoers` come from the environments, by kind. Throws EnvironmentError if `runsDirectory` cannot be read. */
 export async function clean(
   runsDirectory: string,
   undoers: Readonly<Record<string, Undoer>> = {},

@@ -152,7 +152,7 @@ describe.skipIf(problem !== undefined)('faultline-clock', { timeout }, () => {
     } as const;
     await expect(
       spawnGroup({ ...options, argv: ['no-such-server'], launcher: tracer.launcher }),
-    ).rejects.toThrow('cannot start no-such-server: no such program');
+    ).rejects.toThrow('cannot start no-such-server: command not found');
   });
 
   test('rejects impossible amounts, and keeps the clock', async () => {

@@ -14,7 +14,7 @@ export interface Tracer {
   stop(): Promise<void>;
 }
 
-/** `address` is that of its control socket. Throws EnvironmentError. */
+/** `address` is its control socket's address. Throws EnvironmentError. */
 export async function startTracer(binary: string, address = `@faultline-${randomUUID()}`): Promise<Tracer> {
   // In its own process group, so that Ctrl-C does not reach it.
   const child = spawn(binary, ['serve', address], { detached: true });

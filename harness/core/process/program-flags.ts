@@ -18,10 +18,10 @@ export function programFlags<const F extends Flags>(args: readonly string[], fla
 }
 
 /** Parses an integer of at least `least`. Throws UsageError. */
-export function wholeFlag(flag: string, text: string, least = 1): number {
+export function wholeFlag(flag: string, text: string, min = 1): number {
   const number = Number(text);
-  if (/^\d+$/.test(text) && Number.isSafeInteger(number) && number >= least) return number;
-  throw new UsageError(`--${flag} must be an integer of at least ${least}, but got ${text || 'nothing'}`);
+  if (/^\d+$/.test(text) && Number.isSafeInteger(number) && number >= min) return number;
+  throw new UsageError(`--${flag} must be an integer of at least ${min}, but got ${text || 'nothing'}`);
 }
 
 /** The usage exit code of harness/run/exit-codes.ts, which this folder may not import. */

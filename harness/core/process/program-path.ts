@@ -1,5 +1,5 @@
-// Finds the compiled file of our own programs. Tests that run from the sources start the compiled programs too, since Node 20
-// cannot run TypeScript.
+// Finds the compiled file for one of Faultline's programs. Tests that run from the sources start the compiled programs too, since
+// Node 20 cannot run TypeScript.
 
 import { fileURLToPath } from 'node:url';
 

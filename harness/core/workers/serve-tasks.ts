@@ -33,7 +33,7 @@ export function serveTasks<Result>(
     await send(reply);
     if (reply.worker !== 'done' || reply.isLast || !process.connected) process.exit();
   };
-  // Without the pool's process nobody reads the output, but the task still has to clean up.
+  // Once the pool's process is gone, nothing reads the output, but the task still has to clean up.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   process.on('message', (message: ToWorker<never>) => void serve(message));
   process.on('disconnect', () => (isBusy ? process.kill(process.pid, 'SIGTERM') : process.exit()));

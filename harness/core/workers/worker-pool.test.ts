@@ -41,7 +41,7 @@ describe('a worker pool', { timeout: 120_000 }, () => {
     expect(await pool.run('pid')).not.toEqual(first);
   });
 
-  it('goes on after a crash and after an error', async () => {
+  it('continues after a crash and after an error', async () => {
     await using pool = newPool();
     expect(await pool.run('exit')).toMatchObject({ crash: { exit: 'exit code 7', isOutOfMemory: false } });
     await expect(pool.run('throw')).rejects.toThrow('thrown in the worker');

@@ -29,7 +29,7 @@ const anySystem: System = {
   setUp: async () => {},
   start: async () => {},
   awaitReady: async () => {},
-  openClient: () => Promise.reject(new Error('a fault by hand has no clients')),
+  openClient: () => Promise.reject(new Error('a manually injected fault has no clients')),
   stop: async () => {},
 };
 

@@ -14,7 +14,7 @@ export interface OwnKeys {
 /** More than the keys of a run. */
 const keysOfARun = 10_000;
 
-export const ownKeysInWords = `new ones for each run, which begin with faultline-; in transactions, keys that are numbers are above ${keysOfARun}`;
+export const ownKeysInWords = `fresh keys for each run, prefixed with faultline-; numeric keys in transactions are above ${keysOfARun}`;
 
 export function ownKeys(): OwnKeys {
   const run = randomInt(1, 200_000);

@@ -9,6 +9,6 @@ export function plannedChanges(faults: readonly string[], nodes: readonly NodeNa
     const { onRunningCluster: plan } = faultTraits(fault);
     return 'changes' in plan
       ? `${fault}: ${plan.changes}, on ${nodes.join(', ')}`
-      : `${fault}: refused, because ${plan.refused}`;
+      : `${fault}: not allowed, because ${plan.refused}`;
   });
 }

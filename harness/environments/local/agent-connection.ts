@@ -109,7 +109,7 @@ export class AgentConnection {
     const { code, signal } = await ended;
     const cause = this.#isEnding ? undefined : lastError(logFile);
     const how = signal ?? `exit code ${code}`;
-    this.#channel.lose(`ended (${how})${cause === undefined ? '' : `: ${cause}`}; see ${logFile}`);
+    this.#channel.lose(`exited (${how})${cause === undefined ? '' : `: ${cause}`}; see ${logFile}`);
   }
 }
 

@@ -51,7 +51,7 @@ test.each<[ProbeResult, string]>([
   [arrived, 'arrived in 1 ms, no answer in 200 ms'],
   [answered, 'arrived in 1 ms, answered in 2 ms'],
   [reset, 'reset'],
-  [{ ...silent, control: false }, 'unknown: the probe itself did not work in 200 ms'],
+  [{ ...silent, control: false }, 'unknown: the probe itself failed within 200 ms'],
 ])('the description of %j', (probed, words) => {
   expect(evaluateProbe(drop, probed, probePlan(drop)).seen).toBe(words);
 });

@@ -50,7 +50,7 @@ export interface ProbeVerdict {
 
 export function evaluateProbe(expected: Expectation, probed: ProbeResult, plan: ProbePlan): ProbeVerdict {
   if (!probed.control || (!probed.connected && !probed.reset)) {
-    return { isExpected: false, seen: `unknown: the probe itself did not work in ${probed.waitedMs} ms` };
+    return { isExpected: false, seen: `unknown: the probe itself failed within ${probed.waitedMs} ms` };
   }
   return { isExpected: isConfirmed(expected, probed, plan), seen: describeProbe(probed) };
 }

@@ -109,7 +109,7 @@ export class LocalEnvironment implements Environment {
     if (left.size === 0) await this.#settleAll([agent.identity, ...groups].map(({ pid }) => pid));
     ledger[Symbol.dispose]();
     if (left.size > 0) {
-      throw new EnvironmentError(`processes survived the end of the environment: ${[...left].join(', ')}`);
+      throw new EnvironmentError(`processes survived teardown: ${[...left].join(', ')}`);
     }
     if (failure !== undefined) throw failure;
   }

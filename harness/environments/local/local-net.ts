@@ -37,7 +37,7 @@ export function localNet(nodes: readonly NodeName[], agent: AgentConnection, led
       const found = connections.find((connection) => names.has(linkName(connection)));
       if (found === undefined) continue;
       const { from, to, address } = found;
-      return `${from} is connected to ${to} directly at ${address}, past the link between them`;
+      return `${from} is connected to ${to} directly at ${address}, bypassing the proxy between them`;
     }
     return undefined;
   }
@@ -46,7 +46,7 @@ export function localNet(nodes: readonly NodeName[], agent: AgentConnection, led
   async function setRules(links: readonly Link[], rule: ProxyRule | null): Promise<readonly Link[]> {
     const unknown = links.flatMap(({ from, to }) => [from, to]).find((name) => !nodes.includes(name));
     if (unknown !== undefined)
-      throw new EnvironmentError(`no node is called "${unknown}": there are ${nodes.join(', ')}`);
+      throw new EnvironmentError(`unknown node "${unknown}"; the nodes are ${nodes.join(', ')}`);
     return agent.ask({ kind: 'set-rules', rules: links.map((link) => ({ ...link, rule })) });
   }
 

@@ -104,12 +104,12 @@ export class LocalNode implements Node {
     const place = places?.[port];
     if (place !== undefined) return place;
     const known = Object.keys(places ?? {}).join(', ');
-    throw new EnvironmentError(`${this.name} to ${name}: there is no port "${port}" but ${known}`);
+    throw new EnvironmentError(`${this.name} to ${name}: unknown port "${port}"; the ports are ${known}`);
   }
 
   async wipe(): Promise<void> {
     if ((await this.state()) !== 'dead') {
-      throw new EnvironmentError(`${this.name}: its data cannot be wiped while its program lives`, {
+      throw new EnvironmentError(`${this.name}: cannot wipe its data while its process is running`, {
         node: this.name,
       });
     }
@@ -136,7 +136,7 @@ export class LocalNode implements Node {
     const { agent, ledger, limits } = this.#parts;
     if (signal === 'SIGSTOP' && this.#program !== undefined) {
       const undo = { kind: 'end-group', ...this.#program } as const;
-      this.#pauseEntry ??= await ledger.record(`${this.name}'s program, paused`, undo);
+      this.#pauseEntry ??= await ledger.record(`${this.name}'s paused process`, undo);
     }
     const limitMs = limits[signal];
     await agent.ask({ kind: 'signal', node: this.name, signal, limitMs }, limitMs);

@@ -4,21 +4,21 @@ import { whyNoLocalSkew } from '../../core/clock-skew/clock-binary.ts';
 import type { Capability, LinkRule } from '../../core/environment.ts';
 import type { ProxyRule } from './agent-protocol.ts';
 
-const packets = 'its proxies carry streams of bytes, not packets; --env docker can';
+const packets = 'its proxies carry byte streams, not packets; use --env docker';
 const machine =
-  'its nodes are processes on the controller’s machine, not machines of their own; --env docker can';
-const disk = 'its nodes share the controller’s disk; --env docker can';
+  'its nodes are processes on the controller’s machine, not separate machines; use --env docker';
+const disk = 'its nodes share the controller’s disk; use --env docker';
 
 const reasons: Readonly<Record<Exclude<Capability, ProxyRule['kind'] | 'power' | 'clock'>, string>> = {
   loss: packets,
   duplicate: packets,
   reorder: packets,
-  'cut-clients': 'its clients reach the nodes without a proxy between; --env docker can',
+  'cut-clients': 'its clients connect to the nodes directly, without a proxy; use --env docker',
   freeze: machine,
   cpu: machine,
   'disk-full': disk,
   'disk-read-only': disk,
-  'clock-monotonic': 'its nodes share the controller’s monotonic clock; --env docker or sim can',
+  'clock-monotonic': 'its nodes share the controller’s monotonic clock; use --env docker or sim',
 };
 
 export function missingLocally(capability: Capability): string | undefined {

@@ -131,7 +131,7 @@ test('a signal that did not reach what listens on the port for clients has faile
   const stranger = createServer();
   const { host, port } = node.listen('client');
   await new Promise<void>((resolve) => stranger.listen(port, host, resolve));
-  const reason = `did not reach its server: process ${process.pid} listens on port ${port}`;
+  const reason = `did not reach its server: process ${process.pid} is listening on port ${port}`;
   await expect(node.signal('SIGSTOP')).rejects.toThrow(reason);
   await expect(node.signal('SIGKILL')).rejects.toThrow(reason);
   stranger.close();
@@ -183,7 +183,7 @@ test('the loss of the agent kills the programs, and the next call fails', async 
   send(agent.pid, 'SIGKILL');
   await isDead(program);
   await vi.waitFor(() => expect(node.state()).rejects.toThrow(EnvironmentError), soon);
-  await expect(environment.net.heal()).rejects.toThrow(/agent ended \(SIGKILL\)/);
+  await expect(environment.net.heal()).rejects.toThrow(/agent exited \(SIGKILL\)/);
   await expect(node.signal('SIGKILL')).rejects.toThrow(EnvironmentError);
   expect(exits).toEqual([]);
   await environment[Symbol.asyncDispose]();
@@ -203,7 +203,9 @@ test('ports in use are skipped, and too few free ports are an error', async () =
         expect(port).toBeLessThan(range.to);
       }
     }
-    await expect(up({ ports: { from: 21_400, to: 21_405 } }, ['n1', 'n2'])).rejects.toThrow(/21400 to 21404/);
+    await expect(up({ ports: { from: 21_400, to: 21_405 } }, ['n1', 'n2'])).rejects.toThrow(
+      /21400 and 21404/,
+    );
   } finally {
     stranger.close();
   }
@@ -216,13 +218,13 @@ test('a port that was taken before the start is an error with its node and port'
   const stranger = createServer();
   await new Promise<void>((resolve) => stranger.listen(port, host, resolve));
   const attempt = node.start(contractCommand(node, environment.nodes));
-  await expect(attempt).rejects.toThrow(new RegExp(`n1.*${port} \\(peer\\).*taken`));
+  await expect(attempt).rejects.toThrow(new RegExp(`n1.*${port} \\(peer\\).*in use`));
   await new Promise((resolve) => stranger.close(resolve));
   await start(environment);
 });
 
 test.each(['../n1', '', 'a b'])('the node name %j is refused', async (name) => {
-  await expect(up({}, [name])).rejects.toThrow(/cannot name a node/);
+  await expect(up({}, [name])).rejects.toThrow(/invalid node name/);
 });
 
 test('a power failure loses what was not synced, and nothing else', async () => {
@@ -230,7 +232,7 @@ test('a power failure loses what was not synced, and nothing else', async () => 
   const node = only(environment);
   const lack = environment.lacks('power');
   // Other users cannot mount a disk.
-  if (lack !== undefined) return expect(lack).toMatch(/takes root on Linux/);
+  if (lack !== undefined) return expect(lack).toMatch(/requires root on Linux/);
   const inData = (script: string) =>
     node.run?.({ argv: ['sh', '-c', `cd ${node.dataDirectory} && ${script}`] });
   await inData('echo kept >a && sync a && echo lost >b');
@@ -297,7 +299,7 @@ test('clean does not touch a live run, and kills what a killed controller and ag
   const [run] = (await clean(directory)).runs;
   expect(run?.state).toBe('clean');
   expect(run?.removed).toEqual([
-    `n2's program, paused (process group ${n2.pid})`,
+    `n2's paused process (process group ${n2.pid})`,
     `n1's program (process group ${n1.pid})`,
   ]);
   expect([n1, n2].map(stateOf)).toEqual(['dead', 'dead']);
@@ -316,7 +318,7 @@ test('changes are recorded in the ledger and settled', async () => {
     "n1's program",
     "n2's program",
     'drop n2→n1',
-    "n2's program, paused",
+    "n2's paused process",
   ]);
   await environment.nodes[1]?.signal('SIGKILL');
   await environment.net.heal();

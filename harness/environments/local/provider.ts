@@ -122,7 +122,7 @@ async function addDisks(nodes: readonly LocalNode[]): Promise<string | undefined
 }
 
 function noDisks(reason: string | undefined): string {
-  return `each node needs a disk of its own, which takes root on Linux (${reason}); --env docker or sim can`;
+  return `each node needs its own disk, which requires root on Linux (${reason}); use --env docker or sim`;
 }
 
 function validateNodes(nodes: readonly string[]): void {
@@ -131,8 +131,8 @@ function validateNodes(nodes: readonly string[]): void {
   }
   for (const [index, name] of nodes.entries()) {
     if (!/^[A-Za-z0-9][\w.-]*$/.test(name)) {
-      throw new EnvironmentError(`"${name}" cannot name a node: letters, digits, ".", "_" and "-" can`);
+      throw new EnvironmentError(`invalid node name "${name}"; use only letters, digits, ".", "_" and "-"`);
     }
-    if (nodes.indexOf(name) !== index) throw new EnvironmentError(`two nodes are called "${name}"`);
+    if (nodes.indexOf(name) !== index) throw new EnvironmentError(`duplicate node name "${name}"`);
   }
 }

@@ -15,7 +15,7 @@ export interface MessageJournal {
   close(): void;
 }
 
-/** `folder`: that of the run; empty: none. After 100 MB, messages are only counted. */
+/** `folder`: the run directory, or empty for none. After 100 MB, messages are only counted. */
 export function messageJournal(folder: string): MessageJournal {
   if (folder === '') return { add: () => undefined, close: () => undefined };
   let file: number | undefined = openSync(join(folder, messagesFile), 'w');

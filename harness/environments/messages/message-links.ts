@@ -7,9 +7,9 @@ import { linkName, linksOf, refusedLinks } from '../../core/links.ts';
 import type { MessageNetwork } from './message-network.ts';
 
 const missing: Readonly<Partial<Record<Capability, string>>> = {
-  reset: 'messages pass without connections that could be reset',
-  limit: 'messages pass one by one, whatever their size; try delay',
-  'cut-clients': 'clients are beside the nodes, as in Maelstrom',
+  reset: 'messages are delivered without connections, so there are none to reset',
+  limit: 'messages are delivered one at a time regardless of size; try delay',
+  'cut-clients': 'clients are colocated with the nodes, as in Maelstrom',
 };
 
 export function missingForMessages(capability: Capability): string | undefined {

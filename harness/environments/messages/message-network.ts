@@ -85,7 +85,7 @@ export class MessageNetwork {
     const { src, dest } = message;
     if (!this.#receivers.has(dest) && !this.#clients.has(dest) && !this.#nodes.has(dest)) {
       const known = [...this.#nodes, ...this.#receivers.keys()].filter((name) => !this.#clients.has(name));
-      const text = `sent a message to "${dest}", which does not exist; there are ${[...new Set(known)].join(', ')}`;
+      const text = `sent a message to the unknown destination "${dest}"; known destinations: ${[...new Set(known)].join(', ')}`;
       this.onMisuse?.(src, text);
       return;
     }

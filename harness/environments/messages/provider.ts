@@ -6,7 +6,7 @@ import { messageJournal } from './message-journal.ts';
 import { messageLinks, missingForMessages } from './message-links.ts';
 import type { MessageNetwork } from './message-network.ts';
 
-/** Capabilities of links are those of the network, all others those of `base`. */
+/** Link capabilities come from the network, and all others from `base`. */
 const linkCapabilities = ['drop', 'reset', 'delay', 'limit', 'loss', 'duplicate', 'reorder', 'cut-clients'];
 
 export function withMessages(base: EnvironmentProvider, network: MessageNetwork): EnvironmentProvider {

@@ -47,7 +47,7 @@ export async function compileSimulator(
   const files = sourceFiles(sources).filter((file) => file.endsWith('.c'));
   // Another run may be starting the old binary, or compiling too.
   const temporary = `${target}.${process.pid}.new`;
-  let problem = 'there is no C compiler; install one (Debian: apt install gcc libc6-dev)';
+  let problem = 'no C compiler found; install one (Debian: apt install gcc libc6-dev)';
   for (const [compiler = '', ...flags] of sanitize ? sanitizingCompilers : compilers) {
     const { exitCode, all } = await execa(
       compiler,

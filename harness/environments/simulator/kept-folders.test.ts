@@ -16,6 +16,6 @@ it('a file that no machine would have is refused', () => {
   expect(() => refuseLostFile('./store.mjs', '/tmp')).toThrow(/directly in \/tmp/);
   refuseLostFile('./store.mjs', '/tmp/mine');
   refuseLostFile('./store.mjs', '/srv');
-  expect(() => refuseLostProgram('/tmp/gone/server')).toThrow(/only the project of the store's file/);
+  expect(() => refuseLostProgram('/tmp/gone/server')).toThrow(/only the adapter's project/);
   refuseLostProgram('/usr/bin/gone');
 });

@@ -1,4 +1,4 @@
-// What programs on simulated machines see of folders that each machine has for itself.
+// What simulated nodes see of the directories that are private to each node.
 
 import { existsSync } from 'node:fs';
 import { EnvironmentError } from '../../core/errors.ts';
@@ -22,13 +22,13 @@ export function refuseLostProgram(path = ''): void {
   const own = foldersOfMachines.find((folder) => path.startsWith(`${folder}/`));
   if (own !== undefined && !existsSync(path))
     throw new EnvironmentError(
-      `cannot start ${path}: no such program; simulated machines see of ${own} only the project of the store's file, and the folders in the PATH`,
+      `cannot start ${path}: no such file; under ${own}, simulated nodes can see only the adapter's project and the directories on the PATH`,
     );
 }
 
 export function refuseLostFile(file: string, folder: string): void {
   if (foldersOfMachines.includes(folder))
     throw new EnvironmentError(
-      `${file} is directly in ${folder}, and each simulated machine has another ${folder}; move the file into a folder, such as ${folder}/my-store`,
+      `${file} is directly in ${folder}, but each simulated node has its own ${folder}; move the file to a subdirectory, such as ${folder}/my-store`,
     );
 }

@@ -198,5 +198,5 @@ async function findSeparation(simulator: string): Promise<readonly string[]> {
     if (exitCode === 0) return flags;
     firstProblem ??= stderr.split('\n')[0]?.replace(/^faultline-simulator: /, '');
   }
-  throw new EnvironmentError(firstProblem ?? 'the simulator of machines does not start');
+  throw new EnvironmentError(firstProblem ?? 'the simulator failed to start');
 }

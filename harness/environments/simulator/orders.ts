@@ -20,7 +20,7 @@ export function order(...words: readonly (string | number)[]): string {
   try {
     return readFileSync(`/sim/${words.join(' ')}`, 'utf8');
   } catch (error) {
-    throw new EnvironmentError(`the simulator does not take the order "${words.join(' ')}"`, {
+    throw new EnvironmentError(`the simulator rejected the command "${words.join(' ')}"`, {
       cause: error,
     });
   }

@@ -35,7 +35,9 @@ async function up({
   onUnexpectedExit,
 }: Parameters<EnvironmentProvider['up']>[0]): Promise<Environment> {
   if (insidePlace() === undefined)
-    throw new EnvironmentError('stores are simulated from the command line: faultline test … --env sim');
+    throw new EnvironmentError(
+      'custom stores can only be simulated from the command line: faultline test … --env sim',
+    );
   throwIfAborted(signal);
   const hosts = new Map(
     order('machines', ...names)
@@ -77,14 +79,14 @@ async function up({
   };
 }
 
-const streams = 'the simulator carries streams of bytes, not packets; --env docker can';
-const processor = 'simulated programs use no CPU time; --env docker can limit it';
-const disk = 'simulated disks are never full; --env docker can';
+const streams = 'the simulator carries byte streams, not packets; use --env docker';
+const noCpuLimit = 'simulated processes use no CPU time; use --env docker to limit it';
+const disk = 'simulated disks never fill up; use --env docker';
 
 const reasons: Readonly<Partial<Record<Capability, string>>> = {
   duplicate: streams,
   reorder: streams,
-  cpu: processor,
+  cpu: noCpuLimit,
   'disk-full': disk,
   'disk-read-only': disk,
 };

@@ -1,4 +1,4 @@
-// The clocks of a simulated machine.
+// A simulated node's clocks.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeClock, NodeName } from '../../core/environment.ts';

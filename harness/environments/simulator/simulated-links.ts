@@ -1,4 +1,4 @@
-// The network between simulated machines. The state of the simulator is the evidence: probes would take time and change the run.
+// The network between simulated nodes. The state of the simulator is the evidence: probes would take time and change the run.
 
 import type { Evidence, Link, LinkRule, Net, NodeName } from '../../core/environment.ts';
 import { likelyLeaders, whyUnused } from '../../core/link-use.ts';

@@ -58,11 +58,9 @@ export class SharedMoment {
   /** Such as `n1 replies 2`; undefined: at once. */
   draw(name: NodeName, moments: readonly Moment[]): string | undefined {
     if (this.#drawn === undefined) {
-      const [event, most] = moments[randomBelow(moments.length)] ?? [];
+      const [event, max] = moments[randomBelow(moments.length)] ?? [];
       this.#drawn =
-        event === undefined || most === undefined
-          ? {}
-          : { event: `${name} ${event} ${1 + randomBelow(most)}` };
+        event === undefined || max === undefined ? {} : { event: `${name} ${event} ${1 + randomBelow(max)}` };
       setImmediate(() => {
         this.#drawn = undefined;
       });
@@ -120,7 +118,7 @@ export class SimulatedMachine implements Node {
   }
 
   async wipe(): Promise<void> {
-    if (this.#program !== undefined) throw this.#error('its data cannot be wiped while its program lives');
+    if (this.#program !== undefined) throw this.#error('cannot wipe its data while its process is running');
     // A later power loss must not bring removed files back.
     if (this.#parts.hasDisk) order('disk', this.name);
     for (const file of await readdir(this.dataDirectory)) {
@@ -129,7 +127,7 @@ export class SimulatedMachine implements Node {
   }
 
   async start({ argv, env = {} }: Command): Promise<void> {
-    if (this.#program !== undefined) throw this.#error('its program is alive already');
+    if (this.#program !== undefined) throw this.#error('its process is already running');
     if (this.#isOff) await this.power.on();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
@@ -172,7 +170,7 @@ export class SimulatedMachine implements Node {
   }
 
   async signal(signal: Signal): Promise<void> {
-    if (this.#program === undefined) throw this.#error('its program is dead');
+    if (this.#program === undefined) throw this.#error('its process is not running');
     if (this.#isFrozen) this.#thaw();
     const ends = signal === 'SIGKILL' || signal === 'SIGTERM' || signal === 'SIGINT';
     if (ends) this.#expectedExit = signal === 'SIGKILL' ? signal : 'any';
@@ -180,7 +178,7 @@ export class SimulatedMachine implements Node {
     const isDone =
       (await signalProcesses(() => this.#processes(), signal, signalTimeoutMs)) &&
       (!ends || (await eventually(() => this.#program === undefined, signalTimeoutMs)));
-    if (!isDone) throw this.#error(`after ${signal}, its program is ${await this.state()}`);
+    if (!isDone) throw this.#error(`${signal} was sent, but its process is ${await this.state()}`);
   }
 
   state(): Promise<ProgramState> {
@@ -218,7 +216,7 @@ export class SimulatedMachine implements Node {
       this.#isOff = true;
       await this.#endAt(this.#parts.moment.draw(this.name, powerMoments), `power ${this.name} off`);
       if (!(await eventually(() => this.#program === undefined, signalTimeoutMs)))
-        throw this.#error('its program is alive without power');
+        throw this.#error('its process is still running after the power loss');
       // The process may have exited before the drawn moment came.
       order('power', this.name, 'off');
       return { lost: describeLosses(order('losses', this.name), this.#parts.directory) };

@@ -26,7 +26,7 @@ export function isSupported({ platform, arch }: Platform): boolean {
 export async function ensureSimulator(binary = simulatorBinary, host: Platform = process): Promise<string> {
   if (!isSupported(host))
     throw new EnvironmentError(
-      `--env sim needs Linux on x86-64 to run your own store, and this is ${host.platform} on ${host.arch}; use --env local or --env docker. The built-in register can be simulated everywhere`,
+      `--env sim needs Linux on x86-64 to run your own store, but this is ${host.platform} on ${host.arch}; use --env local or --env docker. The built-in register can be simulated on any platform`,
     );
   if (isExecutableForX64(binary)) return binary;
   const problem = hasAccess(dirname(binary), constants.W_OK)
@@ -35,7 +35,7 @@ export async function ensureSimulator(binary = simulatorBinary, host: Platform =
   if (problem === undefined) return binary;
   const reason = problem.split('\n').find((line) => line.includes('error')) ?? problem.split('\n')[0];
   throw new EnvironmentError(
-    `this package has no simulator for Linux on x86-64, and cannot compile it: ${reason}. Then run the command again, or use --env local`,
+    `this package has no prebuilt simulator for Linux on x86-64, and compiling one failed: ${reason}. Fix that and run the command again, or use --env local`,
   );
 }
 

@@ -1,5 +1,5 @@
-// Simulated machines against the suite for all environments. The suite has to be in the simulation itself, so this file starts
-// Vitest again, there.
+// Runs the shared environment suite against the simulator. The suite must run inside the simulation, so this file starts Vitest
+// again there.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -14,7 +14,7 @@ import { none } from './sources.ts';
 
 const noneOpen: readonly Process[] = [];
 
-/** Runs until one of its calls completes like this. Other threads may still have calls open then; see `eachThread`. */
+/** Runs until one of its calls completes in a way that matches. Other threads may still have calls in flight; see `eachThread`. */
 export function until(isLast: (completion: Op) => boolean): Wrapper {
   return wrapper(noneOpen, {
     next(self, context) {
@@ -39,7 +39,7 @@ function stillOpen(open: readonly Process[], event: Op): readonly Process[] {
   return event.type === 'invoke' ? open : open.filter((process) => process !== event.process);
 }
 
-/** At most `count` calls are open at the same time. */
+/** At most `count` calls are in flight at a time. */
 export function concurrencyLimit(count: number): Wrapper {
   return wrapper(noneOpen, {
     next(self, context) {

@@ -30,14 +30,14 @@ export type Next =
   | {
       readonly kind: 'op';
       readonly op: Planned;
-      /** The generator after this op, if the op is carried out. */
+      /** The generator after this op, if the op is executed. */
       readonly rest: OpGenerator;
-      /** The generator if the op is not carried out; absent if it is unchanged. A sleep, for example, notes when it began. */
+      /** The generator if the op is not executed; absent if it is unchanged. A sleep, for example, notes when it began. */
       readonly kept?: OpGenerator;
     }
   /**
-   * Nothing to do now. `until` promises that nothing changes before that time unless an event happens (Infinity: only an
-   * event helps). Without it the generator is asked again every millisecond.
+   * Nothing to do now. `until` guarantees that nothing changes before that time unless an event happens (Infinity: only an event
+   * helps). Without it the generator is asked again every millisecond.
    */
   | { readonly kind: 'pending'; readonly rest: OpGenerator; readonly until?: number }
   /** Final: the generator is not asked again. */
@@ -64,8 +64,8 @@ export function pending(rest: OpGenerator, until: number | undefined): Next {
 }
 
 /**
- * Turns the answer of an inner generator into that of its wrapper. `onKept` wraps the inner generator if its op was not
- * carried out, `onRest` if it was.
+ * Converts an inner generator's result into its wrapper's. `onKept` wraps the inner generator if its op was not executed,
+ * `onRest` if it was.
  */
 export function rewrap(next: Next, onKept: Wrapper, onRest: Wrapper = onKept): Next {
   if (next.kind === 'pending') return pending(onKept(next.rest), next.until);
@@ -110,7 +110,7 @@ export class Wrapped<State> implements OpGenerator {
     return inner === this.inner && state === this.state ? this : new Wrapped(inner, state, this.behaviour);
   }
 
-  /** Turns an answer of the inner generator into that of this one. `after` is the state if `op` is carried out. */
+  /** Converts the inner generator's result into this one's. `after` is the state if `op` is executed. */
   pass(next: Next, after: State = this.state, op?: Planned): Next {
     if (next.kind === 'pending') return pending(this.around(next.rest), next.until);
     if (next.kind !== 'op') return next;

@@ -16,7 +16,7 @@ export function map(change: (call: Call) => Call): Wrapper {
 /** Calls in a row that a filter may leave out before the test counts as stuck. */
 const MAX_SKIPPED = 100_000;
 
-/** Leaves out calls for which `wanted` is false. Throws if an endless generator has no other calls. */
+/** Drops calls for which `wanted` is false. Throws if an endless generator has no other calls. */
 export function filter(wanted: (call: Call) => boolean): Wrapper {
   return wrapper(undefined, {
     next(self, context) {

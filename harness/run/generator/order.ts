@@ -3,7 +3,7 @@
 import { exhausted, type OpGenerator, pending, rewrap, Wrapped, type Wrapper, wrapper } from './generator.ts';
 import { none } from './sources.ts';
 
-/** One generator after the other, without waiting: the last calls of one may be open when the next begins. */
+/** Runs generators in sequence without waiting: one generator's last calls may be in flight when the next begins. */
 export function concat(...generators: readonly OpGenerator[]): OpGenerator {
   const [first, ...others] = generators;
   return first === undefined ? none : sequenceOf(first, others);
@@ -52,7 +52,7 @@ export function limit(count: number): Wrapper {
 
 export const once: Wrapper = limit(1);
 
-/** Starts again when exhausted, without end or `times` times in all. */
+/** Restarts when exhausted, either forever or `times` times in total. */
 export function cycle(times = Infinity): Wrapper {
   if (times <= 0) return () => none;
   return (original) =>

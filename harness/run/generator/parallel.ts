@@ -72,7 +72,7 @@ export function pickWeighted(weights: readonly number[], draw: number): number {
 
 /**
  * All generators in parallel: the call that can start first is made, and ties alternate. Calls of different generators interleave
- * freely, so a start and its stop belong into the same one.
+ * freely, so a start and its stop belong in the same one.
  */
 export function any(...generators: readonly OpGenerator[]): OpGenerator {
   return inParallel(generators, 0, false);

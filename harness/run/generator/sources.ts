@@ -52,7 +52,7 @@ export function fromState<State>(state: State, steps: Steps<State>): OpGenerator
   return self;
 }
 
-/** The same call, without end or `times` times. */
+/** Repeats the same call, either forever or `times` times. */
 export function repeat(call: Call, times = Infinity): OpGenerator {
   return fromFunction((n) => (n < times ? call : undefined));
 }

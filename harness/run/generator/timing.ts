@@ -1,4 +1,4 @@
-// When calls are made. Rates are those of the whole generator, not of each thread.
+// When calls are made. Rates apply to the whole generator, not to each thread.
 
 import type { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';

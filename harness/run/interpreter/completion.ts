@@ -109,7 +109,7 @@ function unknown(call: Call, error: OpError | undefined): Completion {
   return { type: 'info', ...valueOf(call), ...(error && { error }) };
 }
 
-/** The value of a call without an answer: that of a pure read is unknown, so its argument is not repeated. */
+/** The value of a call without a reply. A pure read's value is unknown, so its argument is not repeated. */
 function valueOf(call: Call): { readonly value?: Json } {
   return isPure(call) || call.value === undefined ? {} : { value: call.value };
 }

@@ -288,7 +288,7 @@ class Interpretation {
     this.#close('soon');
   }
 
-  /** Makes no new calls. Open calls end by themselves or by their timeout; with `soon`, the timeouts are shortened. */
+  /** Makes no new calls. Calls in flight complete or time out; with `soon`, the timeouts are shortened. */
   #close(manner: 'when idle' | 'soon'): void {
     this.#closing = true;
     this.#cancelWait?.();

@@ -29,7 +29,7 @@ describe('while all nodes but one are dead', () => {
   });
 });
 
-it('a skipped injection is drawn anew', () => {
+it('a skipped injection is redrawn', () => {
   const generator = faultSchedule({
     injections: injectionsOn('inject', { impossible: 1, possible: 1 }),
     repair: { f: 'repair' },

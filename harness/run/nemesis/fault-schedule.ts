@@ -47,10 +47,10 @@ export interface ScheduleOptions {
 export function scheduled(
   { intervalMs, shortestWaitMs, minimumFaultMs = Math.min(2_000, intervalMs), targets }: FaultContext,
   stream: Stream,
-  usual: readonly Injection[],
+  defaults: readonly Injection[],
   repair: Call,
 ): Pick<Fault, 'generator' | 'recovery'> {
-  const injections = targets === undefined ? usual : aimedAt(targets, usual);
+  const injections = targets === undefined ? defaults : aimedAt(targets, defaults);
   const options = {
     injections,
     repair,
@@ -105,7 +105,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       if (state.isInjected && isCompletionOf(options, event) && isSkipped(event)) {
         const due = event.time + retryDelayNanos(options.intervalMs);
         const isInjected = choose(options, state.count).isLasting === true;
-        // The next injection is drawn anew, since this one may never be possible.
+        // The next injection is redrawn, since this one may never be possible.
         return scheduleFrom(options, { count: state.count + (isInjected ? 0 : 1), isInjected, due });
       }
       return state.due === undefined || isCompletionOf(options, event)

@@ -73,7 +73,7 @@ describe('the registry of faults', () => {
     expect(parseFaultNames('none')).toEqual([]);
   });
 
-  it('parses all as the usual faults, or those of the environment', () => {
+  it('parses all as the default faults for the environment', () => {
     expect(parseFaultNames('all')).toEqual(usualFaults);
     expect(parseFaultNames('all,kill,delay', { all: [...usualFaults, 'clock'] })).toEqual([
       'partition',

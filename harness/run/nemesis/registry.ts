@@ -20,7 +20,7 @@ import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
 
-/** In the order of their repair: network, paused nodes, processors and disks, dead nodes, clocks. */
+/** In healing order: network, paused nodes, CPUs and disks, dead nodes, clocks. */
 const faults: readonly FaultType[] = [
   partition,
   ...linkFaults,

@@ -285,7 +285,7 @@ describe('a virtual disk', () => {
     ]);
   });
 
-  test('is empty after a wipe, even after a loss of power', async () => {
+  test('is empty after a wipe, even after a power loss', async () => {
     const { disk, start, done } = room();
     await done(written(start().own, 'abc'));
     disk.wipe('/data');

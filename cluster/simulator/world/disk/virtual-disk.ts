@@ -1,5 +1,5 @@
-// The disk of one machine. Later programs on the machine find everything that was written. After a loss of power, only
-// synced data is guaranteed. This applies to the content of files and to names in directories.
+// The disk of one machine. Later processes on the machine find everything that was written. After a power loss, only synced data
+// is guaranteed. This applies to the content of files and to names in directories.
 
 import { dirname } from 'node:path';
 import type { DirectoryLock } from '../../../server/host.ts';
@@ -33,7 +33,7 @@ interface VirtualDiskOptions {
   readonly decisions: Decisions;
 }
 
-/** Number of choices reserved for each loss of power. */
+/** Number of choices reserved for each power loss. */
 const choicesOfLoss = 1_000_000;
 
 export class VirtualDisk {

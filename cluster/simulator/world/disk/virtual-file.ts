@@ -12,7 +12,7 @@ interface Undo {
   /** Previous content, up to the end of the file. */
   readonly before: Buffer;
   readonly sizeBefore: number;
-  /** Whether a part of the change may survive a loss of power. True for writes, false for truncations. */
+  /** Whether a part of the change may survive a power loss. True for writes, false for truncations. */
   readonly mayTear: boolean;
 }
 

@@ -77,7 +77,7 @@ export class VirtualLink implements Link {
     return us + this.#retransmissionUs('loss', n, lossProbability) + this.#ruledUs(nowUs, n, bytes);
   }
 
-  /** What happens to this frame individually. TCP itself never loses, repeats or reorders one, and only those of Raft are affected. */
+  /** What happens to this frame individually. TCP itself never loses, repeats or reorders one, and only Raft's frames are affected. */
   fate(frame: Frame): FrameFate {
     const { rule } = this;
     const { dropProbability, reorderProbability, oddDelayUs } = this.#profile;

@@ -93,7 +93,7 @@ export class VirtualNetwork implements StreamNetwork {
     return this.link(from, to).rule;
   }
 
-  /** The links that are in use, including those of clients. */
+  /** The links that are in use, including client links. */
   get linksInUse(): readonly Link[] {
     return [...this.#links.values()].filter(({ use }) => use.isInUse(this.time.nowUs / 1_000));
   }
@@ -192,7 +192,7 @@ export class VirtualNetwork implements StreamNetwork {
     listening.programRun.run(() => {
       far.events = listening.accept(far);
     });
-    // TCP could not agree on a connection where one side is deaf. Here it can, so that a leader that hears nothing goes on sending.
+    // TCP could not agree on a connection where one side is deaf. Here it can, so that a leader that hears nothing keeps sending.
     const passesCuts = true;
     far.sendNews(() => {
       near.programRun.run(() => {

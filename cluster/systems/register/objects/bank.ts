@@ -45,6 +45,6 @@ export const bankCalls: ObjectCalls = (register) => {
     ];
     const moved = await transact(register, { if: [{ key: keyOf(from), version }], then }, signal);
     if ('outcome' in moved) return moved.outcome;
-    return moved.held ? { type: 'ok' } : refused('conflict', 'the balance changed in between');
+    return moved.held ? { type: 'ok' } : refused('conflict', 'the balance changed concurrently');
   };
 };

@@ -26,7 +26,7 @@ export const fencingCalls: ObjectCalls = (register) => {
       const over = await transact(register, { if: [{ key: token, value: newest }], then }, signal);
       if ('outcome' in over) return over.outcome;
       if (over.held) return { type: 'ok', value: over.results[1]?.['value'] ?? null };
-      return refused('held', 'another client took the lock over');
+      return refused('held', 'another client took over the lock');
     }
     const request =
       f === 'put'
@@ -34,6 +34,6 @@ export const fencingCalls: ObjectCalls = (register) => {
         : { if: [{ key, value }], then: [{ op: 'delete', key }] };
     const done = await transact(register, request, signal);
     if ('outcome' in done) return done.outcome;
-    return done.held ? { type: 'ok' } : refused('not-held', 'another client has taken the lock since');
+    return done.held ? { type: 'ok' } : refused('not-held', 'another client has since taken the lock');
   };
 };

@@ -54,7 +54,7 @@ export async function shrinkTrial(kept: SavedTrial, options: ShrinkOptions): Pro
   const first = await attempt(trial, finding, scenario);
   if (first === undefined) {
     throw new UsageError(
-      `the ${finding.kind} does not appear again with this version (saved by version ${kept.version})`,
+      `the ${finding.kind} does not reproduce with this version (it was saved by version ${kept.version})`,
     );
   }
   const starts = scenario === undefined ? initialScenarios(trial, first) : [{ trial, scenario }];
@@ -92,7 +92,7 @@ function* initialScenarios(trial: Trial, found: ShrinkCandidate): Generator<Cand
   const { history, plan } = result.run;
   const all = recordedCalls(history, { concurrency, keepsWaits: finding.kind === 'liveness' });
   const { events = [], core, ...plain } = trial;
-  // They contain all cuts, including those of the nemesis.
+  // They contain all cuts, including the nemesis's.
   const withSteps = [...all.filter(({ f }) => !f.endsWith('-partition')), ...triggered];
   const starts = [
     ...(events.length > 0 || core !== undefined ? [{ trial: plain, calls: byTime(withSteps) }] : []),
@@ -135,7 +135,7 @@ class Shrinking {
       const { until } = this.#best.attempt;
       if ((until.untilMs ?? Infinity) < (this.#best.scenario.untilMs ?? 0))
         await this.#with('a shorter run', until);
-      await this.#with('a calm network', { world: 'calm' });
+      await this.#with('a reliable network', { world: 'calm' });
       // Without random delays, the scenario does not depend on the seed.
       await this.#with('fixed delays', { decisions: {} });
       await this.#named();
@@ -189,7 +189,7 @@ class Shrinking {
     const recorded = recordedCalls(history, { concurrency: scenario.concurrency, only });
     const calls = byTime([...faults, ...recorded.filter((call) => !isFault(call))]);
     if (calls.length < scenario.calls.length)
-      await this.#with('operations of the finding', { calls }, seedsOfJump);
+      await this.#with("only the finding's operations", { calls }, seedsOfJump);
   }
 
   /** Removes parts by delta debugging. Calls that belong to no part stay. */

@@ -40,7 +40,7 @@ export function describeCommand(command: Command): string {
     case 'once':
       return describeCommand(command.command);
     case 'open-session':
-      return `open a client session that expires after ${command.idleMs} ms without use`;
+      return `open a client session that expires after ${command.idleMs} ms of inactivity`;
     case 'close-session':
       return 'close a client session';
   }

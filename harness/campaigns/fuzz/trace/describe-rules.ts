@@ -15,8 +15,8 @@ const diverged = 'Replicas may diverge, and reads then depend on the node.';
 export const describeRule: Readonly<Record<RaftRule, RuleDescription>> = {
   'election safety': {
     should:
-      'A node votes once in a term, and a leader needs the votes of a majority. So a term has at most one leader.',
-    harm: 'Both leaders acknowledge writes, and those of one of them are lost.',
+      'A node votes once per term, and a leader needs votes from a majority, so a term has at most one leader.',
+    harm: "Both leaders acknowledge writes, and one leader's writes are lost.",
   },
   'state machine safety': {
     should: 'Nodes that have applied the same log entries have the same state.',
@@ -24,12 +24,12 @@ export const describeRule: Readonly<Record<RaftRule, RuleDescription>> = {
   },
   'log matching': {
     should:
-      'A follower accepts entries only if its log contains the preceding entry of the leader. So two logs with one entry in ' +
-      'common have all entries before it in common.',
+      "A follower accepts entries only if its log contains the leader's preceding entry, so two logs that share an entry " +
+      'also share all entries before it.',
     harm: diverged,
   },
   'leader completeness': {
-    should: 'A committed entry is in the logs of all later leaders, and is never replaced.',
+    should: "A committed entry is in every later leader's log, and is never replaced.",
     harm: lostWrite,
   },
   commitment: {
@@ -49,7 +49,7 @@ export const describeRule: Readonly<Record<RaftRule, RuleDescription>> = {
   },
   membership: {
     should:
-      'The membership changes by one voter, or through a joint configuration, and one change is committed before the next ' +
+      'Membership changes one voter at a time or through a joint configuration, and each change is committed before the next ' +
       'begins. Each node uses the latest configuration in its log.',
     harm: 'Two disjoint majorities may acknowledge conflicting writes.',
   },

@@ -94,8 +94,8 @@ export async function scenarioTrace({
   return [
     ...wrapped(findings[0] === undefined ? [] : [`Finding: ${findingText(findings[0])}`, '']),
     ...wrapped([
-      `${world.machines.length} nodes replicate data with Raft. Time runs downwards. Each node has a column with its steps and ` +
-        'the operations of its clients. Lines with -- are about the network or several nodes.',
+      `${world.machines.length} nodes replicate data with Raft. Time runs downward. Each node has a column with its steps and ` +
+        "its clients' operations. Lines marked -- concern the network or several nodes.",
     ]),
     '',
     ...trace.lines(endUs, scenario === undefined && endUs !== undefined ? endUs - lastUs : 0),
@@ -107,7 +107,7 @@ export async function scenarioTrace({
         ? []
         : [
             '',
-            'The results of the clients contradict each other (lines with *):',
+            "The clients' results contradict each other (lines marked *):",
             ...[...smallest.observed, ...smallest.because].map((text) => `  ${withClients(text)}`),
           ]),
     ]),
@@ -115,18 +115,18 @@ export async function scenarioTrace({
 }
 
 /** Operations that the explanation names are marked, and never folded. */
-function describeRow({ row, op, id }: OperationRow, least: Counterexample | undefined): void {
+function describeRow({ row, op, id }: OperationRow, counterexample: Counterexample | undefined): void {
   const text = describeOperation(op);
-  const named = [...(least?.observed ?? []), ...(least?.because ?? [])].join(' ');
+  const named = [...(counterexample?.observed ?? []), ...(counterexample?.because ?? [])].join(' ');
   const isNamed =
-    least?.operations.some((operation) => operation.id === id) === true ||
+    counterexample?.operations.some((operation) => operation.id === id) === true ||
     new RegExp(`\\boperation ${id}\\b`).test(named);
   if (!isNamed) {
     row.text = text;
     row.isUsual = true;
     return;
   }
-  const isEnd = id === least?.culprit && op.type !== 'invoke';
+  const isEnd = id === counterexample?.culprit && op.type !== 'invoke';
   const mark = `(operation ${id})${isEnd ? ' <== contradiction' : ''}`.replaceAll(' ', unbroken);
   row.text = `* ${text} ${mark}`;
 }
@@ -144,7 +144,7 @@ function traceExits(world: World, trace: ColumnTrace, exited: () => void): void 
 }
 
 function traceBroken(world: World, trace: ColumnTrace, { summary }: BrokenRule): void {
-  trace.add(undefined, `RULE BROKEN: ${summary}. The logs in memory at this moment:`);
+  trace.add(undefined, `RULE BROKEN: ${summary}. In-memory logs at this point:`);
   for (const machine of world.machines) trace.add(machine.name, describeLog(machine));
 }
 
@@ -152,7 +152,7 @@ function ruleLines({ rule }: BrokenRule, at: string, isUnseen: boolean): readonl
   const { should, harm } = describeRule[rule];
   return [
     '',
-    `The rule that is broken at ${at} (§ and figures are those of the extended Raft paper):`,
+    `The rule broken at ${at} (§ and figure numbers refer to the extended Raft paper):`,
     `  ${should}`,
     ...(isUnseen ? [`  Not visible to clients yet. ${harm}`] : []),
   ];

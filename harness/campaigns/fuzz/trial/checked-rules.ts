@@ -2,7 +2,7 @@
 
 import type { Checker } from '../../../../checkers/checker.ts';
 
-export const rulesPrefix = 'a rule of Raft is broken, but not visible to clients yet: ';
+export const rulesPrefix = 'a Raft rule is broken, but clients cannot see it yet: ';
 
 /** A violation that clients observed takes precedence and stays unchanged. `broken` is called after the run. */
 export function checkedByRules(
@@ -10,7 +10,7 @@ export function checkedByRules(
   broken: () => { readonly summary: string } | undefined,
 ): Checker {
   return {
-    name: `${checker.name}, and by the rules of Raft`,
+    name: `${checker.name}, and Raft's rules`,
     async check(history, budget) {
       const result = await checker.check(history, budget);
       const what = broken();

@@ -18,7 +18,7 @@ function failures(last: Partial<NewOp>): readonly string[] {
 
 test('a client without an answer at the end is a failure of its node', () => {
   const error = { code: 'gave-up', message: 'the client stopped waiting' };
-  expect(failures({ type: 'info', error })).toEqual(['no replies from n2 after all faults were repaired']);
+  expect(failures({ type: 'info', error })).toEqual(['no replies from n2 after all faults were healed']);
   expect(failures({ type: 'fail', error: { code: 'no-leader' } })).toHaveLength(1);
   expect(failures({ type: 'ok' })).toEqual([]);
 });

@@ -27,7 +27,7 @@ export function livenessFailures(
   }
   const nodes = [...new Set(waiting.values())].sort().join(', ');
   return [
-    ...(hasLeader ? [] : ['no leader after all faults were repaired']),
-    ...(nodes === '' ? [] : [`no replies from ${nodes} after all faults were repaired`]),
+    ...(hasLeader ? [] : ['no leader after all faults were healed']),
+    ...(nodes === '' ? [] : [`no replies from ${nodes} after all faults were healed`]),
   ];
 }

@@ -1,6 +1,7 @@
-// Clients with a session (Ongaro's dissertation, §6.3), like those of client libraries. They retry a command without a reply under the
+// Clients with a session (Ongaro's dissertation, §6.3), as in client libraries. They retry a command without a reply under the
 // same sequence number, at this node or another, until the outcome is known. They also drop some replies, so that executed
-// commands are requested again. Each invocation is one command, and the cluster guarantees that it executes the command only once.
+// commands are requested again. Each invocation is one command, and the cluster guarantees that it executes the command only
+// once.
 
 import type { Call, Op, Outcome } from '../../../../checkers/history/operation.ts';
 import { askNode } from '../../../../cluster/client/ask-node.ts';

@@ -26,7 +26,7 @@ export class TrialRunner implements AsyncDisposable {
     const outcome = await this.#pool.run(task, signal && { signal });
     if ('result' in outcome) return outcome.result;
     const { isOutOfMemory, exit } = outcome.crash;
-    const summary = `the trial's process ${isOutOfMemory ? 'ran out of memory' : `ended with ${exit}`}`;
+    const summary = `the trial's process ${isOutOfMemory ? 'ran out of memory' : `crashed with ${exit}`}`;
     return {
       digest: '',
       simulatedMs: 0,

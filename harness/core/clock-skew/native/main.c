@@ -74,7 +74,7 @@ static _Noreturn void execTraced(char **argv) {
   if (!installSyscallFilter()) fail("seccomp filters are not available", strerror(errno));
   execvp(argv[0], argv);
   // On standard error, the message ends up in a log, where it needs the name.
-  fail(errorFile == STDERR_FILENO ? argv[0] : "", errno == ENOENT ? "no such program, or its interpreter is missing" : strerror(errno));
+  fail(errorFile == STDERR_FILENO ? argv[0] : "", errno == ENOENT ? "command not found, or its interpreter is missing" : strerror(errno));
 }
 
 static _Noreturn void launch(const char *address, char **argv) {

@@ -25,14 +25,14 @@ export interface GuardedCluster {
   /** Throws EnvironmentError if these nodes cannot be tested safely. */
   readonly refuse: (nodes: ReadonlyMap<NodeName, HostFacts>) => void;
   readonly openAccess: (nodes: readonly NodeName[], run: HostRun, signal: AbortSignal) => Promise<HostAccess>;
-  /** The port for clients, if it differs from that of the system. */
+  /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
 }
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
 
 export async function joinCluster(wanted: Wanted, cluster: GuardedCluster): Promise<Environment> {
-  const run = { mark: runMark(), owner: `${userInfo().username} on ${hostname()}, process ${process.pid}` };
+  const run = { mark: runMark(), owner: `${userInfo().username} on ${hostname()}, PID ${process.pid}` };
   const ending = new AbortController();
   const ledger = Ledger.open(resolve(wanted.directory));
   const access = await cluster.openAccess(wanted.nodes, run, ending.signal);
@@ -155,7 +155,7 @@ class JoinedNodes {
   async #makeNode(name: NodeName): Promise<HostNode> {
     const ports = this.#ports;
     if (this.#wanted.ports.includes('client') && ports['client'] === undefined)
-      throw new EnvironmentError('the port for clients is not known; name it with --client-port');
+      throw new EnvironmentError('the client port is unknown; specify it with --client-port');
     const reached = await all(
       this.#wanted.ports.filter((port) => ports[port] !== undefined),
       async (port) => [port, await this.#access.reach(name, ports[port] ?? 0)] as const,
@@ -208,12 +208,12 @@ class JoinedNodes {
 function refuseRemains(left: readonly NodeName[]): void {
   if (left.length === 0) return;
   throw new EnvironmentError(
-    `${left.join(', ')}: the connection was lost before the guard there reported that all faults are undone; it does so by itself, and "faultline heal" makes sure`,
+    `${left.join(', ')}: the connection was lost before the guard confirmed that all faults were healed; the guard heals them automatically, but run "faultline heal" to be sure`,
   );
 }
 
 function of<T>(map: ReadonlyMap<NodeName, T>, name: NodeName): T {
   const found = map.get(name);
   if (found !== undefined) return found;
-  throw new EnvironmentError(`${name} is not there`, { node: name });
+  throw new EnvironmentError(`unknown node ${name}`, { node: name });
 }

@@ -51,7 +51,7 @@ export class GuardedShell implements Shell {
   #isEnding = false;
   #isUndone = false;
   #isGone = false;
-  #whyUndone = 'its faults were healed from elsewhere';
+  #whyUndone = 'its faults were healed by another command';
 
   private constructor(options: GuardedShellOptions) {
     this.#options = options;
@@ -97,7 +97,7 @@ export class GuardedShell implements Shell {
 
   /** As root, with the functions of the run. Throws EnvironmentError if the guard has undone the run. */
   async run(script: string, timeoutMs = runTimeoutMs): Promise<ShellResult> {
-    if (this.#isEnding) throw this.#error('a command did not run: the connection has ended');
+    if (this.#isEnding) throw this.#error('cannot run a command: the connection is closed');
     return this.#commands.run((id) => this.#process.stdin.write(commandLines(id, script)), timeoutMs);
   }
 
@@ -126,17 +126,17 @@ export class GuardedShell implements Shell {
     const { explain, heal } = this.#options;
     const held = this.#lines.find((line) => line.startsWith('held '));
     if (held !== undefined)
-      throw this.#error(`it is under test by another run (${held.slice(5)}); "${heal}" ends that`);
+      throw this.#error(`another run is testing it (${held.slice(5)}); run "${heal}" to stop that run`);
     const refused = this.#lines.find((line) => line.startsWith('refused '));
     throw this.#error(refused?.slice(8) ?? explain(this.#errors));
   }
 
   #receive(line: string): void {
     if (line === 'silent')
-      this.#whyUndone = 'its guard heard nothing for some seconds, and has undone the faults';
+      this.#whyUndone = 'its guard received no heartbeat for several seconds and healed the faults';
     else if (line === 'gone') {
       this.#isGone = true;
-      this.#whyUndone = 'it does not exist any more';
+      this.#whyUndone = 'it no longer exists';
     } else if (line === 'undone') {
       this.#isUndone = true;
       if (this.#options.endsLate === true) this.#process.kill();
@@ -156,7 +156,7 @@ export class GuardedShell implements Shell {
     const wasClosed = this.#isEnding || this.#facts === undefined;
     this.#isEnding = true;
     const why = this.#isUndone ? this.#whyUndone : lastLine(this.#errors);
-    const reason = `the connection has ended${why === '' ? '' : `: ${why}`}`;
+    const reason = `the connection was closed${why === '' ? '' : `: ${why}`}`;
     if (!wasClosed) this.#options.onLost(`${this.#options.node}: ${reason}`, this.#isGone);
     this.#commands.end(reason);
   }

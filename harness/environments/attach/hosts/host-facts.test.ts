@@ -59,19 +59,15 @@ test.each([
     { b: { addresses: ['127.0.0.1', '172.17.0.1', '10.0.0.1'] } },
     'is it the same host as b?',
   ],
-  ['there is no systemd', { a: { loadState: '' } }, 'a: it has no systemd'],
-  [
-    'there is no such service',
-    { a: { loadState: 'not-found' } },
-    'does not know the service etcd (not-found)',
-  ],
+  ['there is no systemd', { a: { loadState: '' } }, 'a: it does not run systemd'],
+  ['there is no such service', { a: { loadState: 'not-found' } }, 'has no service etcd (not-found)'],
   [
     'two programs have the name',
     { b: { ambiguous: ['7: etcd --name a', '9: etcd --name b'] } },
-    /b: faults would hit several programs of one name: 7: etcd --name a; 9: etcd --name b\./,
+    /b: faults would hit several processes with the same name: 7: etcd --name a; 9: etcd --name b\./,
   ],
-  ['faults would end the connection', { a: { holdConnection: true } }, 'a: the ssh connection of Faultline'],
-  ['the program does not run', { b: { pids: [] } }, 'b: etcd does not run there'],
+  ['faults would end the connection', { a: { holdConnection: true } }, "a: Faultline's own ssh connection"],
+  ['the program does not run', { b: { pids: [] } }, 'b: etcd is not running there'],
 ])('hosts are refused if %s', (_why, changes, message) => {
   expect(() => refuseHosts(hosts(changes), { service: 'etcd' })).toThrow(message);
   expect(() => refuseHosts(hosts({}), { service: 'etcd' })).not.toThrow();

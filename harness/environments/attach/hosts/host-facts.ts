@@ -52,8 +52,8 @@ function addressOf(text: string): string {
 }
 
 /**
- * The addresses by which the nodes know each other. Those that several hosts have, such as those of loopback and of container bridges, tell
- * nothing about the sender.
+ * The addresses by which the nodes know each other. Addresses shared by several hosts, such as loopback and container bridges, do
+ * not identify the sender.
  */
 export function distinctAddresses(
   hosts: ReadonlyMap<NodeName, HostFacts>,
@@ -76,26 +76,26 @@ export function refuseHosts(hosts: ReadonlyMap<NodeName, HostFacts>, program: Ho
     const refuse = (reason: string) => new EnvironmentError(`${name}: ${reason}`, { node: name });
     const others = [...hosts.keys()].filter((other) => other !== name);
     if (others.length > 0 && distinct.get(name)?.length === 0)
-      throw refuse(`it has no address of its own: is it the same host as ${others.join(' or ')}?`);
+      throw refuse(`it has no unique address; is it the same host as ${others.join(' or ')}?`);
     const through = others.find((other) => distinct.get(other)?.includes(client));
     if (through !== undefined)
       throw refuse(
-        `its ssh connection comes from ${through}, from which a partition would cut it off: run Faultline, or jump, from a host that is no node`,
+        `its ssh connection comes from ${through}, so a partition would cut it; run Faultline, or your ssh jump host, on a machine that is not a node`,
       );
     const { service, process } = program;
     if (loadState === '')
-      throw refuse('it has no systemd: name the program with --process and --start-command, not --service');
+      throw refuse('it does not run systemd; use --process and --start-command instead of --service');
     if (loadState !== undefined && loadState !== 'loaded')
-      throw refuse(`systemd does not know the service ${service} (${loadState})`);
+      throw refuse(`systemd has no service ${service} (${loadState})`);
     if ((service ?? process) !== undefined && pids.length === 0)
-      throw refuse(`${service ?? process} does not run there: start it first`);
+      throw refuse(`${service ?? process} is not running there; start it first`);
     if (holdConnection)
       throw refuse(
-        `the ssh connection of Faultline belongs to ${service ?? process}, and faults would end it: name another program`,
+        `Faultline's own ssh connection belongs to ${service ?? process}, so faults would close it; choose another process`,
       );
     if (ambiguous.length > 0)
       throw refuse(
-        `faults would hit several programs of one name: ${ambiguous.join('; ')}. Name the one under test with --service, or start it under another name`,
+        `faults would hit several processes with the same name: ${ambiguous.join('; ')}. Select the one under test with --service, or start it under another name`,
       );
   }
 }
@@ -107,7 +107,7 @@ export function describeHost(
 ): string {
   const what = program.service ?? program.process;
   const policy = restartPolicy === undefined ? '' : `, restarted by systemd (${restartPolicy})`;
-  const unnamed = ', no program named: only its links can be broken';
-  const running = what === undefined ? unnamed : `, ${what} (process ${pids.join(', ')})${policy}`;
+  const unnamed = ', no process specified, so only network faults are possible';
+  const running = what === undefined ? unnamed : `, ${what} (PID ${pids.join(', ')})${policy}`;
   return `${name}: ${server.host}${running}`;
 }

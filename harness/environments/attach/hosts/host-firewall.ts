@@ -12,7 +12,7 @@ import { inTurn } from '../../../core/settle-all.ts';
 
 /** Why the queues of a host's interfaces, which delay and limit packets, are never changed. */
 export const queuesAreLeftAlone =
-  'the packet queues of a host are left alone, since they carry its other traffic too';
+  "Faultline does not change a host's packet queues, since they also carry its other traffic";
 
 export interface HostLinks {
   readonly name: NodeName;
@@ -60,7 +60,7 @@ export class HostFirewall {
     this.#inTurn(async () => {
       if (ask.kind === 'set-rules') return this.#firewalls.set(ask);
       if (ask.kind === 'counters') return this.#firewalls.counters();
-      throw new Error(`a host does not answer "${ask.kind}"`);
+      throw new Error(`hosts do not support "${ask.kind}"`);
     })) as NetNode['helper']['ask'];
 }
 

@@ -72,7 +72,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     await eventually(() => !this.isOff, startTimeoutMs);
     const letters = await this.#run(`start_and_wait ${startTimeoutMs / roundMs}`, 3 * startTimeoutMs);
     if (parseState(lastLine(letters)) === 'dead')
-      throw this.error(`its program did not start within ${startTimeoutMs / 1000} s`);
+      throw this.error(`its process did not start within ${startTimeoutMs / 1000} s`);
   }
 
   async signal(signal: Signal): Promise<void> {
@@ -81,12 +81,12 @@ export class HostNode extends RunningNode implements Node, NetNode {
     if (wanted === 'dead') this.endIsExpected = true;
     const command = `signal_program ${signal.slice(3)} ${wanted} ${signalTimeoutMs / roundMs}`;
     const [state, ...pids] = lastLine(await this.#run(command, 3 * signalTimeoutMs)).split(' ');
-    if (pids.length === 0) throw this.error(`${signal} cannot be sent: its program is dead`);
+    if (pids.length === 0) throw this.error(`cannot send ${signal}: its process is not running`);
     if (state === 'ambiguous')
       throw this.error(
-        `${signal} was not sent: several programs have its name, the processes ${pids.join(', ')}`,
+        `${signal} was not sent: several processes have the same name (PIDs ${pids.join(', ')})`,
       );
-    if (state !== wanted) throw this.error(`${signal} was sent, and its program is ${state}`);
+    if (state !== wanted) throw this.error(`${signal} was sent, but its process is ${state}`);
   }
 
   /** Throws EnvironmentError if the port for clients is served by something else than the program, which no signal would silence. */
@@ -100,7 +100,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     const other = otherHolder(await this.#run(`list_holders ${inodes.join(' ')}`));
     if (other === undefined) return;
     throw this.error(
-      `port ${address.port} is served by ${other.name} (process ${other.pid}), which is no child of ${program}: faults would not reach it. Name both with --process ${program},${other.name}, or the systemd service to which they belong with --service`,
+      `port ${address.port} is served by ${other.name} (PID ${other.pid}), which is not a child of ${program}, so faults would not reach it. Specify both with --process ${program},${other.name}, or their systemd service with --service`,
     );
   }
 
@@ -141,7 +141,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
   }
 
   async #run(script: string, timeoutMs?: number): Promise<string> {
-    if (this.isOff) throw this.error('it is gone, and has not come back');
+    if (this.isOff) throw this.error('it went down and has not come back');
     return (await this.#place.shell.run(script, timeoutMs)).stdout;
   }
 }

@@ -196,7 +196,7 @@ test('a server that does not belong to the program is named before a signal', {
     note: nothing,
   });
   await expect(node.signal('SIGSTOP')).rejects.toThrow(
-    new RegExp(`port ${port} is served by \\S+ \\(process ${process.pid}\\)`),
+    new RegExp(`port ${port} is served by \\S+ \\(PID ${process.pid}\\)`),
   );
   expect(processes()).toEqual([expect.objectContaining({ isStopped: false })]);
 });

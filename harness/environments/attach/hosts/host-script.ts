@@ -276,7 +276,7 @@ undo_in_pod() {
 hold() {
   [ -z "$pod" ] || undo_in_pod
   if ! mkdir "$held" 2>/dev/null; then
-    [ -d "$held" ] || { echo "refused $held cannot be made"; exit 0; }
+    [ -d "$held" ] || { echo "refused cannot create $held"; exit 0; }
     if has_guard; then echo "held $(cat "$held/owner")"; exit 0; fi
     undo_left
     mkdir "$held" || exit 1
@@ -339,7 +339,7 @@ guard() {
 } 2>/dev/null
 `;
 
-/** The functions with the settings of a run. `folder` and `cgroups` replace those of the system in tests. */
+/** The functions with the settings of a run. `folder` and `cgroups` replace the system's paths in tests. */
 export function hostFunctions(
   { mark, owner }: HostRun,
   { service = '', process = '', startCommand = '', stopCommand = '', pod = '' }: HostProgram,

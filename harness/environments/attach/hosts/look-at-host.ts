@@ -32,8 +32,8 @@ export async function endRunOn(
 const repairs = `for file in "$held"/*; do
   case \${file##*/} in
     firewall-*) echo 'remove the firewall rules' ;;
-    undo-paused) echo 'resume the program' ;;
-    undo-ended) echo 'start the program' ;;
+    undo-paused) echo 'resume the process' ;;
+    undo-ended) echo 'start the process' ;;
   esac
 done`;
 
@@ -52,6 +52,6 @@ async function linesOf(host: NodeName, script: string, settings: SshSettings): P
   });
   const lines = done.stdout.split('\n');
   if (lines.pop() === 'done') return lines;
-  const why = done.code === 'ENOENT' ? 'there is no program "ssh" here' : explainSsh(host, done.stderr);
+  const why = done.code === 'ENOENT' ? 'ssh is not installed on this machine' : explainSsh(host, done.stderr);
   throw new EnvironmentError(`${host}: ${why}`, { node: host });
 }

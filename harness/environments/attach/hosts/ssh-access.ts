@@ -53,7 +53,7 @@ export async function sshAccess(
     const done = await execa('ssh', args, { reject: false, detached: true, timeout: forwardTimeoutMs });
     if (done.exitCode === 0) return;
     const why = done.stderr.trim().split('\n').at(-1) || done.shortMessage;
-    throw new EnvironmentError(`${host}: ssh cannot forward: ${why}`, { node: host });
+    throw new EnvironmentError(`${host}: ssh port forwarding failed: ${why}`, { node: host });
   }
 
   return {
@@ -85,8 +85,8 @@ export async function sshAccess(
       const cause =
         greetings[failed]?.outcome === 'ended'
           ? 'its sshd must allow forwarding (AllowTcpForwarding)'
-          : 'a firewall between them must let ssh pass';
-      return `its links cannot be probed: it does not reach the ssh port of ${others[failed]}; ${cause}`;
+          : 'any firewall between them must allow ssh';
+      return `cannot probe its links: it cannot reach the ssh port on ${others[failed]}; ${cause}`;
     },
     greet: (link, timeoutMs) => greetingAt(pathOf(link), timeoutMs),
     /**

@@ -38,17 +38,20 @@ export function sshArguments({ configFile }: SshSettings, sharing: Sharing): rea
   ];
 }
 
-/** A shell of root, for a script that goes on to read its input. Its `$0` holds the addresses of the connection. */
+/** A root shell, for a script that then reads its input. Its `$0` holds the connection's addresses. */
 export const rootCommand = `sh -c ${quoted(
   'if [ "$(id -u)" = 0 ]; then exec sh -c "$0" "$SSH_CONNECTION"; else exec sudo -n sh -c "$0" "$SSH_CONNECTION"; fi',
 )} ${quoted(readScript)}`;
 
 const causes: readonly (readonly [RegExp, string])[] = [
-  [/host key verification failed/i, 'its host key is not known: connect once with "ssh HOST", and accept it'],
-  [/permission denied/i, 'it accepts none of your keys: "ssh HOST" must work without a password'],
-  [/sudo: not found|sudo: command not found/i, 'its user is not root, and there is no sudo: log in as root'],
-  [/^sudo: /im, 'its user may not become root: log in as root, or allow sudo without a password'],
-  [/could not resolve/i, 'no such host: --nodes takes the names that "ssh" takes'],
+  [/host key verification failed/i, 'its host key is unknown; run "ssh HOST" once and accept the key'],
+  [/permission denied/i, 'it rejected all of your keys; "ssh HOST" must work without a password'],
+  [
+    /sudo: not found|sudo: command not found/i,
+    'the user is not root and sudo is not installed; log in as root',
+  ],
+  [/^sudo: /im, 'the user cannot become root; log in as root, or allow passwordless sudo'],
+  [/could not resolve/i, 'unknown host; --nodes takes the same names as ssh'],
 ];
 
 /** One line: the cause, and what to do. */
@@ -63,5 +66,5 @@ export function explainSsh(host: string, stderr: string): string {
       ?.trim()
       .replace(/^.*: exec: /, '') ?? '';
   if (found !== undefined) return `${found[1].replace('HOST', host)} (${last})`;
-  return last === '' ? 'ssh ended without a message' : `cannot be reached: ${last}`;
+  return last === '' ? 'ssh exited without a message' : `cannot be reached: ${last}`;
 }

@@ -12,7 +12,7 @@ import type { SshSettings } from './ssh-command.ts';
 
 export interface HostsOptions extends SshSettings {
   readonly program: HostProgram;
-  /** The port for clients, if it differs from that of the system. */
+  /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
 }
 
@@ -21,20 +21,20 @@ const never: Partial<Record<Capability, string>> = {
   limit: queuesAreLeftAlone,
   duplicate: queuesAreLeftAlone,
   reorder: queuesAreLeftAlone,
-  'disk-full': 'the disk of a host is left alone',
-  'disk-read-only': 'the disk of a host is left alone',
-  clock: 'the clock of a host is left alone',
-  'clock-monotonic': 'the clock of a host is left alone',
-  freeze: 'a frozen host could not undo it; pause stops the program',
-  cpu: 'the processor of a host is left alone',
-  'cut-clients': 'the connection of the controller would be cut too',
+  'disk-full': "Faultline does not touch a host's disk",
+  'disk-read-only': "Faultline does not touch a host's disk",
+  clock: "Faultline does not change a host's clock",
+  'clock-monotonic': "Faultline does not change a host's clock",
+  freeze: 'a frozen host could not thaw itself; use pause to stop the process',
+  cpu: "Faultline does not limit a host's CPU",
+  'cut-clients': "it would also cut the controller's connection",
 };
 
 export function sshHosts(options: HostsOptions): EnvironmentProvider {
   const { program, clientPort } = options;
   const lacks = (capability: Capability) =>
     capability === 'power' && program.service === undefined && program.stopCommand === undefined
-      ? 'no command is known that stops the program: name its --service, or give --stop-command'
+      ? 'there is no command to stop the process; pass --service or --stop-command'
       : never[capability];
   return {
     name: 'ssh',
@@ -45,7 +45,7 @@ export function sshHosts(options: HostsOptions): EnvironmentProvider {
         );
         refuseHosts(facts, program);
         const lines = [...facts].map(([name, its]) => describeHost(name, its, program));
-        return { lines, beside: [`the folder ${heldFolder} on each host`], areOurs: false };
+        return { lines, beside: [`the directory ${heldFolder} on each host`], areOurs: false };
       },
     },
     never: lacks,

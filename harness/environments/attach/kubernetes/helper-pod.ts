@@ -80,8 +80,8 @@ export async function openHelper(
     functions: hostFunctions(run, { pod: pod.uid }),
     explain: (stderr) =>
       stderr.includes('AlreadyExists')
-        ? `it is under test by another run; "${heal}" ends that`
-        : `its helper does not start: ${explainKubectl(stderr)}`,
+        ? `another run is testing it; run "${heal}" to stop that run`
+        : `its helper pod failed to start: ${explainKubectl(stderr)}`,
     heal,
   });
 }
@@ -100,7 +100,7 @@ export async function healPod(pod: Pod, settings: HelperSettings): Promise<strin
   const nothing = { onProgram: () => undefined, onLost: () => undefined };
   const shell = await openHelper(pod, { mark: 'heal', owner: 'faultline heal' }, settings, nothing);
   await shell.close();
-  return owner.trim() || 'a run that has crashed';
+  return owner.trim() || 'a crashed run';
 }
 
 /** What {@link healPod} would do. Empty if there is no run. Changes nothing. */

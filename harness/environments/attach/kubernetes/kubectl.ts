@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { EnvironmentError } from '../../../core/errors.ts';
 
 export interface KubectlSettings {
-  /** Default: those of the current context. */
+  /** Defaults come from the current context. */
   readonly namespace?: string;
   readonly context?: string;
 }
@@ -24,7 +24,7 @@ export async function kubectl(settings: KubectlSettings, ...words: readonly stri
   const [program, ...options] = kubectlCommand(settings);
   const done = await execa(program, [...options, ...words], { reject: false, timeout: timeoutMs });
   if (done.exitCode === 0) return done.stdout;
-  if (done.code === 'ENOENT') throw new EnvironmentError('there is no program "kubectl" here');
+  if (done.code === 'ENOENT') throw new EnvironmentError('kubectl is not installed on this machine');
   throw new EnvironmentError(`kubectl ${words[0]}: ${explainKubectl(done.stderr) || done.shortMessage}`);
 }
 

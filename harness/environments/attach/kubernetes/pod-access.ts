@@ -39,7 +39,7 @@ export function podAccess(
       const next = replacementOf(podOf(node), await podsOf(settings), others);
       if (next !== undefined) return next;
     }
-    throw new EnvironmentError(`${node}: no pod has taken its place`, { node });
+    throw new EnvironmentError(`${node}: no replacement pod appeared`, { node });
   }
 
   return {
@@ -67,7 +67,7 @@ export function podAccess(
       if (failed === -1) return undefined;
       const to = others[failed] ?? '';
       const { port } = found(shells, to).facts.server;
-      return `its links cannot be probed: it does not reach port ${port} of ${to}; a NetworkPolicy must let it pass`;
+      return `cannot probe its links: it cannot reach port ${port} on ${to}; your NetworkPolicy must allow that`;
     },
     greet: ({ from, to }: Link, timeoutMs) =>
       greetFrom(found(shells, from), found(shells, to).facts.server, timeoutMs),

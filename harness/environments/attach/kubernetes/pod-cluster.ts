@@ -7,23 +7,23 @@ import { podAccess } from './pod-access.ts';
 import { choosePods, type Pod, podsOf } from './pods.ts';
 
 export interface PodsOptions extends HelperSettings {
-  /** The port for clients, if it differs from that of the system. */
+  /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
 }
 
-const onlyTheFirewall = 'only the firewall of a pod is changed, not its packet queues';
+const onlyTheFirewall = "Faultline changes only a pod's firewall, not its packet queues";
 const never: Partial<Record<Capability, string>> = {
   delay: onlyTheFirewall,
   limit: onlyTheFirewall,
   duplicate: onlyTheFirewall,
   reorder: onlyTheFirewall,
-  'disk-full': 'the disk of a pod is left alone',
-  'disk-read-only': 'the disk of a pod is left alone',
-  clock: 'the clock of a program can only be changed if Faultline starts it',
-  'clock-monotonic': 'the clock of a program can only be changed if Faultline starts it',
-  freeze: 'pause stops all processes of a pod',
-  cpu: 'the limits of a pod are left alone',
-  'cut-clients': 'the connections of clients come from inside the pod',
+  'disk-full': "Faultline does not touch a pod's disk",
+  'disk-read-only': "Faultline does not touch a pod's disk",
+  clock: 'Faultline can only skew the clocks of processes that it starts',
+  'clock-monotonic': 'Faultline can only skew the clocks of processes that it starts',
+  freeze: 'use pause, which stops all processes in a pod',
+  cpu: "Faultline does not change a pod's resource limits",
+  'cut-clients': 'client connections come from inside the pod',
 };
 
 export function kubernetesPods({ clientPort, ...settings }: PodsOptions): EnvironmentProvider {
@@ -35,7 +35,7 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
         const machines = [...new Set(pods.map(({ machine }) => machine))].join(', ');
         const lines = pods.map(({ name, address, machine }) => `${name}: ${address} on ${machine}`);
         return {
-          lines: [...lines, `a helper pod for each, which sees all processes of ${machines}`],
+          lines: [...lines, `one helper pod per pod, which can see all processes on ${machines}`],
           areOurs: false,
         };
       },
@@ -58,5 +58,5 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
 
 function whyIrreplaceable(pods: readonly Pod[]): string | undefined {
   const alone = pods.find(({ owner }) => owner === undefined);
-  return alone && `${alone.name} belongs to no StatefulSet or other controller that would replace it`;
+  return alone && `${alone.name} has no StatefulSet or other controller that would replace it`;
 }

@@ -19,10 +19,10 @@ test('pods are in the order of their numbers', () => {
 });
 
 test.each([
-  [{ status: { phase: 'Pending' } }, 'does not run: it is Pending'],
+  [{ status: { phase: 'Pending' } }, 'is not running (its phase is Pending)'],
   [{ metadata: { deletionTimestamp: '2026-01-01T00:00:00Z' } }, 'is being deleted'],
-  [{ spec: { hostNetwork: true } }, 'would cut off the machine'],
-  [{ spec: { restartPolicy: 'Never' } }, 'might stay dead after a kill'],
+  [{ spec: { hostNetwork: true } }, 'would cut off the whole machine'],
+  [{ spec: { restartPolicy: 'Never' } }, 'might stay down after a kill'],
 ])('%j is refused', (changes, reason) => {
   expect(() => choosePods(podsOf(item('db-0', changes)), ['db-0'])).toThrow(reason);
 });
@@ -30,7 +30,7 @@ test.each([
 test('a replacement has the name of the pod that is gone, or its owner', () => {
   const before = podsOf(item('db-0'), item('db-1'));
   const [gone] = before;
-  if (gone === undefined) throw new Error('there is no pod');
+  if (gone === undefined) throw new Error('no such pod');
   const others = before.slice(1);
   const again = item('db-0', { metadata: { uid: 'another-uid' } });
   expect(replacementOf(gone, podsOf(item('db-1'), item('db-2'), again), others)?.uid).toBe('another-uid');

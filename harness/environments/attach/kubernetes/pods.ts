@@ -58,10 +58,11 @@ export function parsePods(json: string): readonly Pod[] {
 
 function whyRefused({ metadata, spec, status }: v.InferOutput<typeof podShape>): string | undefined {
   if (metadata.deletionTimestamp !== undefined) return 'is being deleted';
-  if (status.phase !== 'Running' || status.podIP === '') return `does not run: it is ${status.phase}`;
-  if (spec.hostNetwork) return 'uses the network of its machine: a fault there would cut off the machine';
+  if (status.phase !== 'Running' || status.podIP === '')
+    return `is not running (its phase is ${status.phase})`;
+  if (spec.hostNetwork) return 'uses host networking, so a fault would cut off the whole machine';
   if (spec.restartPolicy !== 'Always')
-    return `has the restart policy ${spec.restartPolicy}: it might stay dead after a kill`;
+    return `has the restart policy ${spec.restartPolicy}, so it might stay down after a kill`;
   return undefined;
 }
 
@@ -69,7 +70,7 @@ function whyRefused({ metadata, spec, status }: v.InferOutput<typeof podShape>):
 export function choosePods(pods: readonly Pod[], names: readonly NodeName[]): readonly Pod[] {
   return names.map((name) => {
     const pod = pods.find((one) => one.name === name);
-    if (pod === undefined) throw new EnvironmentError(`there is no pod ${name}`, { node: name });
+    if (pod === undefined) throw new EnvironmentError(`no such pod: ${name}`, { node: name });
     if (pod.refused !== undefined)
       throw new EnvironmentError(`the pod ${name} ${pod.refused}`, { node: name });
     return pod;

@@ -30,5 +30,5 @@ export async function forwardPort(
   };
   if (await eventually(isThere, startTimeoutMs)) return end;
   end();
-  throw new EnvironmentError(`${pod}: "${command.join(' ')}" does not forward connections`, { node: pod });
+  throw new EnvironmentError(`${pod}: "${command.join(' ')}" is not forwarding connections`, { node: pod });
 }

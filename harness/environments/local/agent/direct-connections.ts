@@ -14,7 +14,7 @@ import type { ReplyTo } from '../agent-protocol.ts';
 
 type DirectConnections = ReplyTo<'find-direct-connections'>;
 
-/** `processes`: those of each node's program. */
+/** `processes`: each node's processes. */
 export function directConnections(
   processes: ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
 ): DirectConnections {

@@ -13,5 +13,5 @@ export function findStranger(port: number, processes: readonly ProcessIdentity[]
   const other = sockets.find(({ inode }) => !held.has(inode));
   if (other === undefined) return undefined;
   const holder = procTable.all().find(({ pid }) => socketsOf(pid).includes(other.inode));
-  return holder === undefined ? 'a process of another user' : `process ${holder.pid}`;
+  return holder === undefined ? "another user's process" : `process ${holder.pid}`;
 }

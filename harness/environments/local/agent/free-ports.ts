@@ -41,7 +41,7 @@ export class FreePorts {
       if (await listens(server, port)) return port;
     }
     const { from, to } = this.#range;
-    throw new EnvironmentError(`not enough of the ports ${from} to ${to - 1} on ${loopback} are free`);
+    throw new EnvironmentError(`not enough free ports between ${from} and ${to - 1} on ${loopback}`);
   }
 
   /** A port that is free now: another program may take it before it is used. */

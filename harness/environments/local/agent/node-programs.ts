@@ -63,14 +63,14 @@ export class Programs {
     const { node } = ask;
     const former = this.#programs.get(node);
     if (former?.over === false) {
-      throw new EnvironmentError(`${node}: its program is alive already (pid ${former.identity.pid})`, {
+      throw new EnvironmentError(`${node}: its process is already running (PID ${former.identity.pid})`, {
         node,
       });
     }
     if (former !== undefined) await endProgram(former);
     for (const [name, port] of ports) {
       if (await acceptsConnections({ host: loopback, port })) {
-        throw new EnvironmentError(`${node}: its port ${port} (${name}) was taken by another program`, {
+        throw new EnvironmentError(`${node}: its port ${port} (${name}) is in use by another process`, {
           node,
         });
       }
@@ -83,7 +83,7 @@ export class Programs {
     const program = this.#programs.get(node);
     const fail = (reason: string) => new EnvironmentError(`${node}: ${reason}`, { node });
     if (program === undefined || program.over)
-      throw fail(`${signal} cannot be sent, since its program is dead`);
+      throw fail(`cannot send ${signal}: its process is not running`);
     const ends = stateAfter[signal] === 'dead';
     if (ends) program.exitExpected = true;
     const find = () => processesOf(program);
@@ -93,12 +93,14 @@ export class Programs {
     const state = stateOf(program.identity);
     if (!isDone || state !== stateAfter[signal]) {
       const states = find().map((row) => `${row.pid} ${stateOf(row)}`);
-      throw fail(`${limitMs} ms after ${signal} its program is ${state} (${states.join(', ')})`);
+      throw fail(
+        `${signal} was sent, but ${limitMs} ms later its process is ${state} (${states.join(', ')})`,
+      );
     }
     const stranger = signal === 'SIGCONT' ? undefined : findStranger(port, find());
     if (stranger !== undefined) {
       throw fail(
-        `${signal} did not reach its server: ${stranger} listens on port ${port}, and has neither the parent nor the environment of the program that \`start\` returned`,
+        `${signal} did not reach its server: ${stranger} is listening on port ${port}, but is not a descendant of the command that \`start\` returned and does not share its environment`,
       );
     }
   }
@@ -116,7 +118,7 @@ export class Programs {
     const ended = await Promise.all(
       [...this.#programs.values()].map(async (program) => {
         program.exitExpected = true;
-        return (await endProgram(program)) ? [] : [`${program.node}: the program ${program.identity.pid}`];
+        return (await endProgram(program)) ? [] : [`${program.node}: PID ${program.identity.pid}`];
       }),
     );
     return { leftovers: ended.flat() };
@@ -154,7 +156,7 @@ export class Programs {
     };
     this.#programs.set(node, program);
     this.#follow(program, leader, logFile, logStart, recorded).catch((error: unknown) => {
-      process.stderr.write(`${node}: after its program's end: ${String(error)}\n`);
+      process.stderr.write(`${node}: after its process exited: ${String(error)}\n`);
     });
     await recorded;
     return identity;

@@ -18,7 +18,7 @@ export async function runCommand({
     timeout: limitMs,
     forceKillAfterDelay: 1_000,
   });
-  if (end.timedOut) return { output: end.all, status: `no end within ${limitMs / 1000} s` };
+  if (end.timedOut) return { output: end.all, status: `timed out after ${limitMs / 1000} s` };
   if (end.exitCode === 0) return { output: end.all, status: '' };
   const status =
     end.signal ?? (end.exitCode === undefined ? end.originalMessage : `exit code ${end.exitCode}`);

@@ -46,7 +46,7 @@ describe.skipIf(!canSimulate()).each(builds)('faults in the simulator%s', (build
     ['drop n2>n1', 'late', 'Connection timed out after 129 s'],
     ['heal', 'sends keep-alive user-timeout', `${silence} after 2002 s`],
     ['heal', 'floods user-timeout', 'Connection timed out after 3 s'],
-    // A slow link that makes progress is no reason to time out.
+    // A slow link that makes progress must not time out.
     ['limit 1000 n2>n1', 'bursts user-timeout', `${silence} after 2002 s`],
     ['kill n1', 'idle', 'End of file after 1 s'],
   ])('after "%s", a client (%s) sees: %s', async (fault, client, expected) => {

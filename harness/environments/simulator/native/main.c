@@ -45,7 +45,7 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
   errno = 0;
   const u64 number = strtoull(text, &end, 10);
   if (*text < '0' || *text > '9' || *end != 0 || errno != 0 || number < least || number > most)
-    fail("%s %s: expected a whole number from %llu to %llu", flag, text, (unsigned long long)least,
+    fail("%s %s: expected an integer from %llu to %llu", flag, text, (unsigned long long)least,
          (unsigned long long)most);
   return number;
 }

@@ -18,7 +18,7 @@ interface Run {
   readonly summary: { readonly hash: string; readonly repeatable: boolean; readonly simulatedMs: number };
 }
 
-describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s', (build) => {
+describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (build) => {
   let folder: string;
   beforeAll(async () => {
     await ensureBuild(build);
@@ -199,7 +199,7 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
     expect(await run('datagrams')).toEqual(first);
   });
 
-  it('a loss of power takes what was not synced, by chance, in the order in which it was written', async () => {
+  it('a power loss takes what was not synced, by chance, in the order in which it was written', async () => {
     const runs = [await run('power', 1), await run('power', 2), await run('power', 3), await run('power', 4)];
     for (const { lines } of runs) {
       expect(lines.slice(0, 4)).toEqual(['n1 10.0.0.1', 'without a disk -22', 'off 0', 'store -9']);
@@ -244,9 +244,9 @@ describe.skipIf(!canSimulate()).each(builds)('programs on simulated machines%s',
 
   it.each([
     ['unsimulated', 'faultline-simulator: calls calls msgrcv, which is not simulated'],
-    ['endlessLoop', expect.stringContaining('the code of the clients has not yielded for 3 s')],
-    ['endlessCalls', expect.stringContaining('the code of the clients has not yielded for 3 s')],
-    ['deadlock', 'faultline-simulator: all programs wait for each other, and nothing will ever happen'],
+    ['endlessLoop', expect.stringContaining('client code has blocked the event loop for 3 s')],
+    ['endlessCalls', expect.stringContaining('client code has blocked the event loop for 3 s')],
+    ['deadlock', 'faultline-simulator: deadlock: all processes are blocked, and no timer is pending'],
   ])('the run ends with a sentence: %s', async (program, errors) => {
     expect(await run(program)).toMatchObject({ errors, code: 125 });
   });

@@ -177,10 +177,10 @@ class MembershipOrders implements Orders {
   }
 
   /**
-   * The voters according to the leader. Retries for `patienceMs` while there is no leader, or while `leaving` may still be removed
+   * The voters according to the leader. Retries for `timeoutMs` while there is no leader, or while `leaving` may still be removed
    * and the others cannot do without it.
    */
-  async #votersWithin(patienceMs: number, signal: AbortSignal, leaving?: string): Promise<readonly string[]> {
+  async #votersWithin(timeoutMs: number, signal: AbortSignal, leaving?: string): Promise<readonly string[]> {
     const begun = this.#context.timer.now();
     for (;;) {
       try {
@@ -189,19 +189,19 @@ class MembershipOrders implements Orders {
         if (isPending && !this.#canBeRemoved(leaving, voters)) throw new Error(this.#whyNone(voters));
         return voters;
       } catch (error) {
-        if (signal.aborted || elapsedMs(this.#context.timer, begun) >= patienceMs) throw error;
+        if (signal.aborted || elapsedMs(this.#context.timer, begun) >= timeoutMs) throw error;
       }
       await this.#context.timer.sleep(RETRY_MS, signal);
     }
   }
 
-  async #grow(patienceMs: number, signal: AbortSignal): Promise<FaultOutcome> {
+  async #grow(timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome> {
     if (this.#removed.size === 0) return skipped('no node was removed');
     const begun = this.#context.timer.now();
     const targets = [...this.#removed];
     try {
       for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
-        const voters = await this.#votersWithin(patienceMs, signal, node.name);
+        const voters = await this.#votersWithin(timeoutMs, signal, node.name);
         const votes = voters.includes(node.name);
         if (!votes || this.#unconfirmed.has(node.name)) {
           // It keeps running meanwhile, since the others may need it to decide its removal.
@@ -210,7 +210,7 @@ class MembershipOrders implements Orders {
         }
         this.#context.nodeStates.set(node.name, 'removed', false);
       }
-      const voters = await this.#votersWithin(patienceMs, signal);
+      const voters = await this.#votersWithin(timeoutMs, signal);
       const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, begun) };
       const missing = targets.filter((name) => !voters.includes(name));
       if (missing.length > 0)

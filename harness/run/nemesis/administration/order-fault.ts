@@ -42,7 +42,7 @@ export function orderFault(
 ): FaultType {
   const { from, to } = description.band;
   const [settle = ''] = to;
-  const usual = from.map((f) => ({ call: { f }, weight: 1 }));
+  const defaults = from.map((f) => ({ call: { f }, weight: 1 }));
   return {
     description,
     make(context) {
@@ -63,7 +63,7 @@ export function orderFault(
           },
           restore: async () => orders?.restore?.() ?? skipped('there is nothing to undo'),
         },
-        ...scheduled(context, stream, injections ?? usual, { f: settle }),
+        ...scheduled(context, stream, injections ?? defaults, { f: settle }),
         ...(recovery && { recovery: sequence([recovery]) }),
       };
     },

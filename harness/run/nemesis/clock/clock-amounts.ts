@@ -1,4 +1,4 @@
-// Draws by how much a clock is changed. The ranges are those of Jepsen: exponential, so that small and large amounts are equally
+// Draws by how much a clock is changed. The ranges match Jepsen's: exponential, so that small and large amounts are equally
 // frequent. Pure.
 
 import * as v from 'valibot';
@@ -7,8 +7,8 @@ import type { Random } from '../../../core/random.ts';
 import { targetSchema } from '../targets.ts';
 
 /** A value between two bounds, with each power of ten equally likely; `point` is in [0, 1). */
-function exponential(least: number, most: number, point: number): number {
-  return least * (most / least) ** point;
+function exponential(min: number, max: number, point: number): number {
+  return min * (max / min) ** point;
 }
 
 /** Forward or back, in whole milliseconds. */

@@ -150,7 +150,7 @@ describe('single faults', () => {
         status: 'applied',
         evidence: { nodes: { n2: { now: 'dead' } } },
       });
-      expect(cluster.journal).toContain('ended by itself n2');
+      expect(cluster.journal).toContain('exited n2');
       expect(await kill.invoke({ f: 'start' }, never)).toMatchObject({
         status: 'skipped',
         evidence: { nodes: { n2: { reason: expect.stringMatching(/^its disk is (full|read-only)$/) } } },

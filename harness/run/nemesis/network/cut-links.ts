@@ -13,7 +13,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
   async function healAround(others: readonly FaultRule[]): Promise<Evidence> {
     if (!clientsAreCut)
       return joined(await free(linksOf(nodeNames(environment)), rules.of(fault)?.links ?? []));
-    // It removes all rules, so those of the other faults are set again.
+    // It removes all rules, so the other faults' rules are set again.
     const parts = [await net.heal()];
     for (const { links, rule } of others) parts.push(await net.shape(links, rule));
     return joined(parts);

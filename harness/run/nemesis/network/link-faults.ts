@@ -1,4 +1,4 @@
-// Faults that degrade links without cutting them. The amounts are those of Jepsen.
+// Faults that degrade links without cutting them. The amounts match Jepsen's.
 
 import type { LinkRule } from '../../../core/environment.ts';
 import type { FaultType } from '../fault-context.ts';

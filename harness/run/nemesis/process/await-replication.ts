@@ -75,7 +75,7 @@ async function catchUp(
         others.map(async (node) => (await system.logEnds?.(node, signal)) ?? []),
       );
       goal ??= (ends[0] ?? []).map((_, log) => Math.max(...ends.map((end) => end[log] ?? 0)));
-      const isReached = ends.every((end) => goal?.every((least, log) => (end[log] ?? 0) >= least));
+      const isReached = ends.every((end) => goal?.every((min, log) => (end[log] ?? 0) >= min));
       if (isReached) return { othersHadAllDataAfterMs: elapsedMs(timer, begun) };
     } catch (error) {
       onError(error);

@@ -27,7 +27,7 @@ import { startProgram } from './start-program.ts';
 
 const [inject, repair] = ['crash-voter', 'end-crash-voter'] as const;
 
-/** Shorter than most election time-outs. Some programs need seconds of a processor for each start. */
+/** Shorter than most election timeouts. Some servers need seconds of CPU time for each start. */
 const maxLifeMs = 100;
 const maxLives = 3;
 

@@ -74,7 +74,7 @@ const rules = {
   terminate: { from: fromRunning('dead') },
   'crash-loop': { from: fromRunning('dead'), unless: brokenDisk },
   start: { from: fromDead, unless: brokenDisk },
-  // Processor and disk are repaired before dead nodes are started, which is impossible on a machine that is off.
+  // CPU and disk faults are healed before dead nodes are started, which is impossible on a machine that is off.
   'power-off': { from: fromRunning('dead'), unless: ['slow-cpu', ...brokenDisk], begins: 'off' },
   'power-on': { from: fromDead, unless: brokenDisk, ends: 'off' },
   pause: { from: fromRunning('paused') },

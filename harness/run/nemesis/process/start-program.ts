@@ -5,7 +5,7 @@ import { awaitReplication } from './await-replication.ts';
 
 const READY_MS = 3_000;
 
-/** Starts the program of a node on its data, and waits until it serves. Throws Postponed if its data are old and it has to wait. */
+/** Starts a node's process on its data, and waits until it is ready. Throws Postponed if its data is outdated and it has to wait. */
 export async function startProgram(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const isBehind = context.nodeStates.has(node.name, 'behind');
   const waited = isBehind ? await awaitReplication(context, node, signal) : {};

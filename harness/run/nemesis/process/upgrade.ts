@@ -108,7 +108,7 @@ function mover(context: FaultContext, releases: Releases) {
     };
   }
 
-  /** A program that ends on the data of the other version is a finding of the run, like every program that ends by itself. */
+  /** A process that crashes on the other version's data is a finding, like any other crash. */
   async function move(node: Node, version: string, signal: AbortSignal): Promise<NodeOutcome> {
     const before = releases.of(node);
     // Some programs wait for others before they end.

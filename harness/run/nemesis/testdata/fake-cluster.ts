@@ -286,7 +286,7 @@ export class FakeNode implements Node {
   #suffer(): void {
     if (!this.#isDamaged && !(this.needsItsDisk && (this.full || this.readOnly))) return;
     this.program = 'dead';
-    this.#journal.push(`${this.excused ? 'ended by itself' : 'ENDED UNEXCUSED'} ${this.name}`);
+    this.#journal.push(`${this.excused ? 'exited' : 'ENDED UNEXCUSED'} ${this.name}`);
   }
 }
 

@@ -22,7 +22,7 @@ Machine *existingMachine(const char *name) {
 Machine *machineNamed(const char *name) {
   Machine *known = existingMachine(name);
   if (known != NULL) return known;
-  if (machineCount == MAX_MACHINES) fail("there can be %d machines at most", MAX_MACHINES);
+  if (machineCount == MAX_MACHINES) fail("at most %d nodes can be simulated", MAX_MACHINES);
   Machine *machine = &machines[machineCount];
   *machine = (Machine){
       .number = machineCount,

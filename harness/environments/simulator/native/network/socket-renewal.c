@@ -67,7 +67,7 @@ void renewSocket(Thread *thread, const Socket *socket, int borrowed) {
   const int registrationCount = findRegistrations(thread, (int)args.descriptor, registrations);
   const Injection injection = beginInjectionInCall(thread);
   if (!replaceDescriptor(&injection, args.descriptor))
-    fail("%s has no descriptor left to connect again", programName(thread));
+    fail("%s has no free file descriptor to reconnect", programName(thread));
   for (int i = 0; i < registrationCount; i++) {
     const u64 event = scratchMemory(thread, &registrations[i].event, sizeof registrations[i].event);
     injectCall(&injection, SYS_epoll_ctl, (u64)registrations[i].epoll, EPOLL_CTL_ADD, args.descriptor, event, 0, 0);

@@ -113,7 +113,7 @@ int openMounts(void) {
   const pid_t child = fork();
   if (child < 0) failCall("fork");
   if (child == 0) {
-    if (unshare(CLONE_NEWNS) != 0) failCall("make a mount namespace");
+    if (unshare(CLONE_NEWNS) != 0) failCall("create a mount namespace");
     mountMemory("/tmp", "mode=1777");
     mountMemory("/dev/shm", "mode=1777");
     mountRun();
@@ -125,7 +125,7 @@ int openMounts(void) {
   // The simulator's own timer interrupts it.
   do size = read(ready[0], &byte, 1);
   while (size < 0 && errno == EINTR);
-  if (size != 1) fail("a machine's folders could not be mounted");
+  if (size != 1) fail("cannot mount a node's directories");
   close(ready[0]);
   snprintf(path, sizeof path, "/proc/%d/ns/mnt", child);
   const int mounts = open(path, O_RDONLY | O_CLOEXEC);

@@ -44,7 +44,7 @@ static bool canTrace(void) {
 void requireTracing(void) {
   if (canTrace()) return;
   if (isKernelOld()) fail("this kernel is too old: 5.9 or newer is needed");
-  fail("programs cannot be traced here (%s): in a container, add --cap-add SYS_PTRACE", strerror(errno));
+  fail("cannot trace processes here (%s); in a container, add --cap-add SYS_PTRACE", strerror(errno));
 }
 
 /** The message of `check` goes to standard error as in a run. */

@@ -42,7 +42,7 @@ static void becomeOwner(void) {
   char line[64];
   if (user == 0) return;
   if (unshare(CLONE_NEWUSER) != 0)
-    fail("ordinary users cannot make namespaces here (%s): run it with sudo", strerror(errno));
+    fail("unprivileged users cannot create namespaces here (%s); run it with sudo", strerror(errno));
   writeLine("/proc/self/setgroups", "deny");
   snprintf(line, sizeof line, "%u %u 1", user, user);
   writeLine("/proc/self/uid_map", line);
@@ -90,7 +90,7 @@ static void copyTo(int out, const char *root) {
   snprintf(to, sizeof to, "/proc/self/fd/%d/", out);
   fcntl(out, F_SETFD, 0); // `cp` inherits it
   if (!runTool((char *[]){"cp", "-a", from, to, NULL}))
-    fail("the files of the run could not be copied out of %s/lab", root);
+    fail("cannot copy the run's files out of %s/lab", root);
 }
 
 /** Of an earlier run, or of this one. */
@@ -98,7 +98,7 @@ static void removeFiles(const char *root) {
   char lab[300], hidden[300];
   snprintf(lab, sizeof lab, "%s/lab", root);
   snprintf(hidden, sizeof hidden, "%s/.machines", root);
-  if (!runTool((char *[]){"rm", "-rf", lab, hidden, NULL})) fail("%s cannot be emptied", root);
+  if (!runTool((char *[]){"rm", "-rf", lab, hidden, NULL})) fail("cannot empty %s", root);
 }
 
 static void makeLab(const char *root) {
@@ -137,7 +137,7 @@ static void enterNamespaces(const char *root) {
   // AppArmor lets ordinary users make a namespace of users, but gives them no rights in it.
   if (unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS) != 0 ||
       mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
-    fail("namespaces cannot be made here (%s): run it with sudo, or in a fresh container with --no-namespaces",
+    fail("cannot create namespaces here (%s); run it with sudo, or in a fresh container with --no-namespaces",
          strerror(errno));
   mountMemory(root, "mode=777");
 }
@@ -146,7 +146,7 @@ void tryNamespaces(const char *root) {
   int status;
   enterNamespaces(root);
   const pid_t child = forkInto(CLONE_NEWPID | CLONE_NEWNS);
-  if (child < 0) failCall("make a process namespace");
+  if (child < 0) failCall("create a PID namespace");
   if (child == 0) {
     beginInner();
     _exit(0);
@@ -161,7 +161,7 @@ int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
   makeLab(root);
   useMounts();
   inner = forkInto(CLONE_NEWPID | CLONE_NEWNS);
-  if (inner < 0) failCall("make a process namespace");
+  if (inner < 0) failCall("create a PID namespace");
   if (inner == 0) {
     beginInner();
     _exit(simulate());

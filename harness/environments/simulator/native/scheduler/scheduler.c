@@ -93,7 +93,7 @@ static bool isTooLong(const Thread *thread, const Watch *watch) {
 void refuseEndlessLoop(u64 duration) {
   const int longest = 3 * maxLoopSeconds;
   if (duration < (u64)longest * SECONDS) return;
-  fail("the code of the clients has not yielded for %d s; with --env local, the line of the loop is named", longest);
+  fail("client code has blocked the event loop for %d s; run with --env local to see which line", longest);
 }
 
 static void countLoop(Thread *thread, const Watch *watch) {
@@ -119,7 +119,7 @@ static void checkLoop(const Thread *thread, Watch *watch) {
     snprintf(path, sizeof path, "/proc/%d/syscall", thread->tid);
     long number = -1;
     if (readFile(path, text, sizeof text) > 0) sscanf(text, "%ld", &number);
-    fail("%s waits in %s, which is not simulated", programName(thread), callName(number));
+    fail("%s is blocked in %s, which is not simulated", programName(thread), callName(number));
   }
 }
 
@@ -142,7 +142,7 @@ static bool endsTurn(Thread *thread, Watch *watch, int *status) {
   watch->isNoWait = true;
   if (*status != interruption) return true;
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
-  if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("let a loop go on");
+  if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume a loop");
   return false;
 }
 
@@ -250,7 +250,7 @@ static void letRun(Thread *thread) {
   virtualTime[2] = beginTurn(thread);
   thread->mayEnd = thread->signal != 0 || endsThreads(callNumber(thread));
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
-  if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("let a program go on");
+  if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
   thread->signal = 0;
   if (thread->state == LEAVING) return; // its end is reported after that of all other threads
   const int status = awaitThread(thread);
@@ -312,7 +312,7 @@ static void skipTime(void) {
   checkDescriptors();
   if (canAnyRun()) return;
   const u64 next = findNextMoment();
-  if (next == FOREVER) fail("all programs wait for each other, and nothing will ever happen");
+  if (next == FOREVER) fail("deadlock: all processes are blocked, and no timer is pending");
   if (next > now()) passTime(next - now());
   runDue();
 }

@@ -150,7 +150,7 @@ void reapProcess(Process *process) {
   while (process->livingThreads > 0) {
     int status;
     const pid_t tid = awaitStop(-1, &status);
-    if (tid < 0) fail("a program that was ended has not ended");
+    if (tid < 0) fail("a killed process did not exit");
     noticeOther(tid, status);
   }
 }

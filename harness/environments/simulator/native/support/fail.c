@@ -22,7 +22,7 @@ _Noreturn void failCall(const char *what) {
 
 void *allocate(size_t size) {
   void *memory = calloc(1, size);
-  if (memory == NULL) fail("no memory left");
+  if (memory == NULL) fail("out of memory");
   return memory;
 }
 
@@ -30,6 +30,6 @@ void *grow(void *array, int count, size_t elementSize) {
   const int isFull = count == 0 || (count >= 16 && (count & (count - 1)) == 0);
   if (!isFull) return array;
   void *larger = realloc(array, (count < 16 ? 16 : (size_t)count * 2) * elementSize);
-  if (larger == NULL) fail("no memory left");
+  if (larger == NULL) fail("out of memory");
   return larger;
 }

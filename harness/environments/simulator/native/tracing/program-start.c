@@ -78,7 +78,7 @@ Process *startFirstProgram(char *const arguments[], const char *folder) {
   const long events =
       PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESECCOMP;
   if (ptrace(PTRACE_SETOPTIONS, pid, 0, PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL | events) != 0)
-    failCall("trace the first program");
+    failCall("trace the first process");
   Process *process = addProcess(pid, lab, NULL);
   addThread(pid, process);
   return process;
@@ -143,7 +143,7 @@ static void mapClocks(const Injection *injection) {
   for (int i = 0; i < 3; i++) {
     const long place = injectCall(injection, SYS_mmap, pages[i].address, 4096, pages[i].rights, MAP_SHARED | MAP_FIXED,
                                   (u64)file, pages[i].offset);
-    if (place != (long)pages[i].address) fail("%s cannot map the time: %s", programName(thread), strerror((int)-place));
+    if (place != (long)pages[i].address) fail("%s cannot map the clock page: %s", programName(thread), strerror((int)-place));
   }
   injectCall(injection, SYS_close, (u64)file, 0, 0, 0, 0, 0);
 }

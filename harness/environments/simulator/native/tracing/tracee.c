@@ -48,7 +48,7 @@ void patchMemory(const Thread *thread, u64 to, const void *from, size_t size) {
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/mem", thread->tid);
   const int memory = open(path, O_RDWR | O_CLOEXEC);
-  if (memory < 0 || pwrite(memory, from, size, (off_t)to) != (ssize_t)size) failCall("change a program's code");
+  if (memory < 0 || pwrite(memory, from, size, (off_t)to) != (ssize_t)size) failCall("change a process's code");
   close(memory);
 }
 
@@ -156,7 +156,7 @@ static void step(const Thread *thread) {
     if (ptrace(PTRACE_SYSCALL, thread->tid, 0, 0) != 0) failCall("PTRACE_SYSCALL");
     awaitStop(thread->tid, &status);
   } while (WIFSTOPPED(status) && status >> 16 == PTRACE_EVENT_SECCOMP); // the filter sees these calls too
-  if (!WIFSTOPPED(status) || WSTOPSIG(status) != SYSCALL_STOP) fail("a program ended while it was started");
+  if (!WIFSTOPPED(status) || WSTOPSIG(status) != SYSCALL_STOP) fail("a process exited during startup");
 }
 
 Injection beginInjection(Thread *thread) {
@@ -164,7 +164,7 @@ Injection beginInjection(Thread *thread) {
   thread->call = readRegisters(thread);
   Injection injection = {.thread = thread, .registers = thread->call};
   const u64 at = injection.registers.rip;
-  if (!readMemory(thread, at, injection.code, 2)) failCall("read a program's code");
+  if (!readMemory(thread, at, injection.code, 2)) failCall("read a process's code");
   patchMemory(thread, at, "\x0f\x05", 2);
   return injection;
 }

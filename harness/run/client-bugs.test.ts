@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { ClientMistakes } from './client-mistakes.ts';
+import { ClientBugs } from './client-bugs.ts';
 
-test('mistakes are counted by their line, the most frequent first, and other errors are none', () => {
-  const mistakes = new ClientMistakes();
-  const add = (message: string, code = 'client-mistake') => mistakes.add({ code, message });
+test('bugs are counted by their line, the most frequent first, and other errors are none', () => {
+  const bugs = new ClientBugs();
+  const add = (message: string, code = 'client-mistake') => bugs.add({ code, message });
   expect(add('write: no answer', 'timeout')).toBeUndefined();
   expect(add('read: a is undefined (s.mjs:3)')).toBe('bug in client code: read: a is undefined (s.mjs:3)');
   expect(add('cas returned 7 (s.mjs:9)')).toContain('cas returned 7');
   expect(add('cas returned 8 (s.mjs:9)')).toBeUndefined();
-  expect(mistakes.notes()).toEqual([
+  expect(bugs.notes()).toEqual([
     'bug in client code: cas returned 7 (s.mjs:9) (2 calls without a result)',
     'bug in client code: read: a is undefined (s.mjs:3) (1 call without a result)',
   ]);

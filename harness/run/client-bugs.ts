@@ -1,17 +1,17 @@
-// Mistakes in a user's client code that show in the outcomes of its calls. They change no verdict, but belong beside it.
+// Bugs in a user's client code that show up in call outcomes. They do not change the verdict, but are reported next to it.
 
 import type { OpError } from '../../checkers/history/operation.ts';
 
 /** The code of such an outcome. Its message has the place in the user's file. */
-const mistakeCode = 'client-mistake';
+const clientBugCode = 'client-mistake';
 const shown = 10;
 
-export class ClientMistakes {
+export class ClientBugs {
   readonly #counts = new Map<string, { readonly message: string; count: number }>();
 
-  /** Returns a note on the first mistake of its kind. */
+  /** Returns a note for the first occurrence of each bug. */
   add({ code, message = '' }: OpError): string | undefined {
-    if (code !== mistakeCode) return undefined;
+    if (code !== clientBugCode) return undefined;
     // Values and keys may differ each time, the place does not.
     const key = /\([^()]+:\d+\)/.exec(message)?.[0] ?? message;
     const known = this.#counts.get(key);
