@@ -18,7 +18,7 @@ export interface CheckFileOptions {
   readonly spec?: ObjectChecker | ConsistencyChecker;
   /** The isolation level that transactions have to keep, or the guarantee that other objects have to keep. */
   readonly consistency?: RequiredLevel;
-  /** Kinds of findings that are no violation, for the checker of a run. `spec` has its own. */
+  /** Anomalies that a run's checker tolerates. `spec` has its own. */
   readonly allow?: readonly string[];
   /** The value of every key before the history; `unknown`: any. */
   readonly initial?: { readonly value: Json } | 'unknown';

@@ -138,7 +138,7 @@ function violationOf({ violation }: Pick<SavedRun, 'violation'>): { readonly vio
   return { violation: claim + joint + story };
 }
 
-/** The recorded problems, and those of faults that only the history shows if the run was cut off. */
+/** The recorded problems, plus fault problems that only the history shows if the run was cut off. */
 function problemsOf({ problems, history }: SavedRun): readonly HarnessProblem[] {
   const noted = new Set(problems.map(({ stage, message }) => `${stage}: ${message}`));
   const others = faultProblems(history).filter(({ stage, message }) => !noted.has(`${stage}: ${message}`));

@@ -11,7 +11,7 @@ import { clusterSyntax } from './arguments/cluster-arguments.ts';
 import { fuzzSyntax, replaySyntax, shrinkSyntax } from './arguments/fuzz-arguments.ts';
 import { gateSyntax } from './arguments/gate-arguments.ts';
 import { injectSyntax } from './arguments/inject-arguments.ts';
-import * as ofRuns from './arguments/run-arguments.ts';
+import * as results from './arguments/run-arguments.ts';
 import { scorecardSyntax } from './arguments/scorecard-arguments.ts';
 
 interface Described<Positionals extends Flags = Flags, Options extends Flags = Flags>
@@ -151,15 +151,15 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
     command(initSyntax, async (args) => (await import('./init-command.ts')).initCommand(args)),
   ],
   Results: [
-    command(ofRuns.runsSyntax, async (args) => (await import('./runs-command.ts')).runsCommand(args)),
-    command(ofRuns.openSyntax, async (args) => (await import('./open-command.ts')).openCommand(args)),
-    command(ofRuns.explainSyntax, async (args) =>
+    command(results.runsSyntax, async (args) => (await import('./runs-command.ts')).runsCommand(args)),
+    command(results.openSyntax, async (args) => (await import('./open-command.ts')).openCommand(args)),
+    command(results.explainSyntax, async (args) =>
       (await import('./explain-command.ts')).explainCommand(args),
     ),
-    command(ofRuns.whySyntax, async (args) => (await import('./why-command.ts')).whyCommand(args)),
-    command(ofRuns.keepSyntax, async (args) => (await import('./keep-command.ts')).keepCommand(args)),
-    command(ofRuns.serveSyntax, async (args) => (await import('./serve-command.ts')).serveCommand(args)),
-    command(ofRuns.reportSyntax, async (args) => (await import('./report-command.ts')).reportCommand(args)),
+    command(results.whySyntax, async (args) => (await import('./why-command.ts')).whyCommand(args)),
+    command(results.keepSyntax, async (args) => (await import('./keep-command.ts')).keepCommand(args)),
+    command(results.serveSyntax, async (args) => (await import('./serve-command.ts')).serveCommand(args)),
+    command(results.reportSyntax, async (args) => (await import('./report-command.ts')).reportCommand(args)),
   ],
   Histories: [
     command(checkSyntax, async (args) => (await import('./check-command.ts')).checkCommand(args)),

@@ -1,4 +1,4 @@
-// `faultline merge`: one verdict and one page for the shards of a gate, one result for those of a fuzz campaign.
+// `faultline merge`: combines the shards of a gate or of a fuzz campaign into one result.
 
 import { stat } from 'node:fs/promises';
 import { copyCells, gateFolders, mergedGate, readGates } from '../campaigns/gate/merge-gates.ts';

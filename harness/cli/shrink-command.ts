@@ -80,7 +80,7 @@ export async function shrinkCommand({
     print(
       `${sizeText(scenario, happened, 'client operation')}, ${scenario.nodes.length} nodes; reduced in ${seconds()} s`,
     );
-    print(`Saved as ${file}; for a report run: faultline replay ${file}`);
+    print(`Saved as ${file}; for a report, run: faultline replay ${file}`);
     return exitCodes.violation;
   } catch (error) {
     if (error instanceof NothingSmallerError && !interruption.signal.aborted) {

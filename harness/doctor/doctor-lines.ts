@@ -5,6 +5,7 @@ import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { groupBy } from '../core/group-by.ts';
 import type { Diagnosis } from './doctor.ts';
 import type { DoctorCheck } from './doctor-check.ts';
+import { notTested, type Ruling } from './environment-trial.ts';
 import type { FaultRow } from './faults-by-environment.ts';
 
 const stateWidth = 'degraded'.length;
@@ -39,6 +40,11 @@ function findingLines(
     .map((line, i) => (i === 0 ? label : ' '.repeat(label.length)) + line);
 }
 
+function cellText(ruling: Ruling | undefined): string {
+  if (ruling?.verdict !== 'not here') return ruling?.verdict ?? '';
+  return ruling.reason.startsWith(notTested) ? 'untested' : 'no';
+}
+
 /** A table of faults by environment, and below it each reason for a missing one. */
 export function tableLines(rows: readonly FaultRow[], environments: readonly string[]): readonly string[] {
   const missing = rows.flatMap(({ fault, rulings }) =>
@@ -51,14 +57,13 @@ export function tableLines(rows: readonly FaultRow[], environments: readonly str
   );
   const cells = rows.map(({ fault, rulings }) => [
     fault,
-    ...environments.map((name) =>
-      (rulings[name]?.verdict.replace('not here', 'no') ?? '').padEnd(stateWidth),
-    ),
+    ...environments.map((name) => cellText(rulings[name]).padEnd(stateWidth)),
   ]);
   return [
     ...textTable([['Faults', ...environments], ...cells]),
     ...[...groupBy(missing, ({ reason }) => reason)].map(
-      ([reason, of]) => `- ${of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
+      ([reason, of]) =>
+        `- ${of.length === rows.length ? 'all faults' : of.map(({ fault }) => fault).join(', ')} with --env ${reason}`,
     ),
   ];
 }

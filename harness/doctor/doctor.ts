@@ -4,7 +4,7 @@ import type { Engine } from '../../docker/engine/engine.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
 import { type DoctorCheck, finding } from './doctor-check.ts';
 import { capabilityFixes, engineFindings, openEngine, splitAdvice } from './engine-checks.ts';
-import { type Abilities, type Ruling, tryEnvironment } from './environment-trial.ts';
+import { type Abilities, notTested, type Ruling, tryEnvironment } from './environment-trial.ts';
 import {
   assumedTrial,
   type FaultNeeds,
@@ -50,7 +50,7 @@ export async function examine(options: DoctorOptions): Promise<Diagnosis> {
     const engine = name === 'docker' ? await opening : undefined;
     if (typeof engine === 'object') missingImage = await options.declinedPull(engine);
     const reason =
-      typeof engine === 'object' ? missingImage && `not tested without the image ${missingImage}` : engine;
+      typeof engine === 'object' ? missingImage && `${notTested} without the image ${missingImage}` : engine;
     if (reason !== undefined) {
       const ruling: Ruling = { verdict: 'not here', reason };
       trials.set(name, new Map([['basics', ruling], ...needs.map((need) => [need, ruling] as const)]));
@@ -119,6 +119,12 @@ function trialFindings(name: string, trial: Abilities): readonly DoctorCheck[] {
     const fix = capabilityFixes[capability];
     if (name !== 'docker' || works || fix === undefined || trial.get('basics')?.verdict !== 'works')
       return [];
-    return [finding(capability, 'faults that need it', { state: 'degraded', seen: ruling.reason, fix })];
+    return [
+      finding(capability, 'some faults; see the table below', {
+        state: 'degraded',
+        seen: ruling.reason,
+        fix,
+      }),
+    ];
   });
 }

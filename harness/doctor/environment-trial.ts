@@ -22,6 +22,9 @@ export type Ruling =
   | { readonly verdict: 'degraded'; readonly reason: string }
   | { readonly verdict: 'not here'; readonly reason: string };
 
+/** Begins the reason of a ruling on an environment that was skipped. */
+export const notTested = 'not tested';
+
 export type Abilities = ReadonlyMap<Ability, Ruling>;
 
 /** A program that accepts connections from peers until it is killed. */

@@ -34,7 +34,7 @@ const shape = v.strictObject({
   kinds: v.pipe(v.array(text), v.minLength(1)),
   /** The last day on which the test failed, such as 2027-03-12. */
   failedOn: v.pipe(v.string(), v.isoDate()),
-  /** The command without faults and seed. Files are named from the folder above that of the findings. */
+  /** The command without faults and seed. Paths are relative to the parent of the findings directory. */
   test: v.pipe(v.string(), v.startsWith('faultline test ')),
   /** The seed of the first try. Later tries count up from it. */
   seed: nonNegativeInteger,

@@ -10,7 +10,7 @@ const faultsFor: Partial<Record<Condition, readonly string[]>> = {
   transfers: ['transfer'],
 };
 
-/** The most likely advice first. `faults` and `environment` are those of the run. */
+/** The most likely advice first. `faults` and `environment` describe the run. */
 export function mutantAdvice(
   { name, nemesis, unmasking, workload }: Mutant,
   { faults, environment }: { readonly faults: readonly string[]; readonly environment: string },

@@ -1,4 +1,4 @@
-// Reads the faults that `--faults` repeats: those of a run directory, of a kept finding, or of a file that --shrink has written.
+// Reads the faults that `--faults` replays from a run directory, a kept finding, or a file that --shrink has written.
 
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';

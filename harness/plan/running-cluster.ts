@@ -40,7 +40,7 @@ export function podSettings({
   return defined({ image: baseImage ?? helperImage, namespace, context });
 }
 
-/** `services`: those of the project, if they are known. */
+/** `services`: the project's services, if they are already known. */
 export function runningContainers(
   name: string,
   { running, baseImage }: TestConfig,

@@ -32,7 +32,7 @@ export function workloadSpec(name: string, allow: string | undefined): BuiltInCh
   return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
 }
 
-/** Checks while the run goes on. Throws UsageError if the checker of the workload needs the whole history. */
+/** Checks during the run. Throws UsageError if the checker of the workload needs the whole history. */
 export function liveCheckerOf({ name, model = '' }: Workload, spec: CheckerSpec | undefined): LiveChecker {
   const found = makeLiveChecker(spec ?? { checker: 'linearizable', model });
   if (found !== undefined) return found;

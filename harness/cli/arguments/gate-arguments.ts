@@ -1,4 +1,4 @@
-// The arguments of `faultline gate`: those of `faultline test`, of which some take several values, and those of the whole gate.
+// The arguments of `faultline gate`: the `faultline test` flags, some with several values, and the flags that control the gate.
 
 import { type Flags, type Matrix, parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
