@@ -52,7 +52,7 @@ describe('advice on an unknown verdict', () => {
 
   it('names the algorithm that was selected by --algorithm', async () => {
     const result = await checked('time', '', 'unique-queue');
-    expect(result.summary).toContain('no algorithm unique-queue for a cas-register');
+    expect(result.summary).toContain('there is no unique-queue algorithm');
     expect(adviceFor({ result, partial: false })).toEqual([
       'omit --algorithm, so that the checker can choose one',
     ]);

@@ -110,7 +110,7 @@ export function assumptionAdvice(found: readonly Counterexample[]): readonly str
   const text = canonicalJson(first.validIf.value);
   const isKeyed = first.operations[0]?.call.key !== undefined;
   const isShort = text.length <= LONG_VALUE;
-  // The value is that of all keys.
+  // --initial applies to all keys.
   const isShared = found.every(
     ({ validIf }) => validIf?.of === 'initial' && canonicalJson(validIf.value) === text,
   );

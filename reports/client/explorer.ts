@@ -180,8 +180,8 @@ export class Explorer {
       '=': () => state.zoom(0.5),
       '-': () => state.zoom(2),
       '0': () => state.show(0, state.whole),
-      '[': () => this.#selectNeighbour(-1),
-      ']': () => this.#selectNeighbour(1),
+      '[': () => this.#selectNeighbor(-1),
+      ']': () => this.#selectNeighbor(1),
       Escape: () => state.select(undefined),
     };
     const action = event.ctrlKey || event.metaKey || event.altKey ? undefined : actions[event.key];
@@ -191,7 +191,7 @@ export class Explorer {
   }
 
   /** Selects the previous or next operation of the same row, or without a selection the first one in the window. */
-  #selectNeighbour(step: 1 | -1): void {
+  #selectNeighbor(step: 1 | -1): void {
     const { selected, rows, from, to } = this.#state;
     if (selected === undefined) return this.#state.select(this.#operations.between(from, to)[0]);
     for (let op = selected + step; op >= 0 && op < this.#operations.length; op += step) {

@@ -1,10 +1,10 @@
-// Icons and words for verdicts and states. Each has its own shape and word, so that they can be distinguished without colour.
+// Icons and words for verdicts and states. Each has its own shape and word, so that they can be distinguished without color.
 
 import type { Validity } from '../../checkers/checker.ts';
 import type { Conclusion } from '../../harness/run/finished-run.ts';
 import type { FaultAction } from '../model/fault-history.ts';
 import { type Html, html } from './escape.ts';
-import { type Colour, paint } from './palette.ts';
+import { type Color, paint } from './palette.ts';
 
 type Mark = 'tick' | 'cross' | 'question' | 'warning' | 'stop' | 'dash';
 
@@ -58,7 +58,7 @@ const shapes: Readonly<Record<Mark, string>> = {
 
 /** A disc with a mark, or an octagon if the mark is a cross. */
 export function icon({ mark, tone }: Look, size: number): Html {
-  const fill: Colour = tone === 'plain' ? 'fail' : tone;
+  const fill: Color = tone === 'plain' ? 'fail' : tone;
   const outline =
     mark === 'cross'
       ? 'M7.4 1h9.2L23 7.4v9.2L16.6 23H7.4L1 16.6V7.4z'

@@ -1,7 +1,7 @@
 // Legends for the shapes and lines of the pictures.
 
 import { type Html, html } from './escape.ts';
-import { type Colour, paint } from './palette.ts';
+import { type Color, paint } from './palette.ts';
 import { cross } from './pictures/violation-marks.ts';
 
 /** `sample`: a shape of 30 by 16 pixels. */
@@ -26,12 +26,12 @@ export function outcomeLegend(hasViolation: boolean): Html {
 
 export interface LineLook {
   readonly text: string;
-  readonly stroke: Colour;
+  readonly stroke: Color;
   /** Lengths of dashes and gaps; `none` for a solid line. */
   readonly dash: string;
 }
 
-const seriesColors: readonly Colour[] = ['ok', 'infoMark', 'good', 'pink', 'violet', 'teal', 'text', 'fail'];
+const seriesColors: readonly Color[] = ['ok', 'infoMark', 'good', 'pink', 'violet', 'teal', 'text', 'fail'];
 const seriesDashes = ['none', '7 3', '2 3', '10 3 2 3', '4 4'];
 
 /** The line for the i-th node or function. Colors and dash patterns repeat at different periods. */

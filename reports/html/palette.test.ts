@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { faultColour, variables } from './palette.ts';
+import { faultColor, variables } from './palette.ts';
 
 function luminance(hex: string): number {
   const [r, g, b] = [1, 3, 5].map((at) => {
@@ -14,11 +14,11 @@ function contrast(a: string, b: string): number {
   return (high + 0.05) / (low + 0.05);
 }
 
-describe('colours', () => {
+describe('colors', () => {
   it.each(['light', 'dark'] as const)(
     'text has a contrast of at least 4.5 on all of its backgrounds in the %s theme',
     (theme) => {
-      const colours = Object.fromEntries(
+      const colors = Object.fromEntries(
         variables(theme)
           .split(';')
           .map((pair) => pair.slice(2).split(':') as [string, string]),
@@ -34,7 +34,7 @@ describe('colours', () => {
       for (const [ink, on] of Object.entries(papers)) {
         for (const paper of on) {
           expect(
-            contrast(colours[ink] ?? '', colours[paper] ?? ''),
+            contrast(colors[ink] ?? '', colors[paper] ?? ''),
             `${ink} on ${paper}`,
           ).toBeGreaterThanOrEqual(4.5);
         }
@@ -42,16 +42,16 @@ describe('colours', () => {
     },
   );
 
-  it('a pale or dark fault colour keeps its hue and becomes visible in both themes', () => {
-    expect(faultColour('#E9DCA0')).toMatch(/^#[0-9a-f]{6}$/);
-    for (const colour of ['#E9DCA0', '#A0B1E9', '#000000', '#ffffff', '#102030']) {
-      expect(contrast(faultColour(colour), '#ffffff')).toBeGreaterThan(1.5);
-      expect(contrast(faultColour(colour), '#161b23')).toBeGreaterThan(1.5);
+  it('a pale or dark fault color keeps its hue and becomes visible in both themes', () => {
+    expect(faultColor('#E9DCA0')).toMatch(/^#[0-9a-f]{6}$/);
+    for (const color of ['#E9DCA0', '#A0B1E9', '#000000', '#ffffff', '#102030']) {
+      expect(contrast(faultColor(color), '#ffffff')).toBeGreaterThan(1.5);
+      expect(contrast(faultColor(color), '#161b23')).toBeGreaterThan(1.5);
     }
   });
 
-  it('an invalid colour becomes grey', () => {
-    expect(['red', '#fff', '#12345g', '" onload="x'].map(faultColour)).toEqual(
+  it('an invalid color becomes gray', () => {
+    expect(['red', '#fff', '#12345g', '" onload="x'].map(faultColor)).toEqual(
       Array.from({ length: 4 }, () => '#808080'),
     );
   });

@@ -1,10 +1,10 @@
-// The colours of the page for light and dark themes. SVG shapes have them as attributes, which work without a style sheet, and
+// The colors of the page for light and dark themes. SVG shapes have them as attributes, which work without a style sheet, and
 // as classes, with which the style sheet follows the user's theme.
 
 import { Html } from './escape.ts';
 
-/** Light and dark variants. Text colours have a contrast of at least 4.5 on `surface`, `page` and their own tint, and marks one of 3. */
-const colours = {
+/** Light and dark variants. Text colors have a contrast of at least 4.5 on `surface`, `page` and their own tint, and marks one of 3. */
+const colors = {
   page: ['#f4f6f9', '#0d1117'],
   surface: ['#ffffff', '#161b23'],
   sunken: ['#f0f2f6', '#1d2430'],
@@ -36,36 +36,36 @@ const colours = {
   yellowTint: ['#fbf7cf', '#37340f'],
 } as const;
 
-export type Colour = keyof typeof colours;
+export type Color = keyof typeof colors;
 
 export function variables(theme: 'light' | 'dark'): string {
   const place = theme === 'light' ? 0 : 1;
-  return Object.entries(colours)
+  return Object.entries(colors)
     .map(([name, variants]) => `--${name}:${variants[place]}`)
     .join(';');
 }
 
-/** A rule for each colour as SVG fill and as SVG stroke. */
+/** A rule for each color as SVG fill and as SVG stroke. */
 export function paintRules(): string {
-  return Object.keys(colours)
+  return Object.keys(colors)
     .map((name) => `.f-${name}{fill:var(--${name})}.s-${name}{stroke:var(--${name})}`)
     .join('\n');
 }
 
-export function paint(paints: { fill?: Colour; stroke?: Colour }): Html {
+export function paint(paints: { fill?: Color; stroke?: Color }): Html {
   const chosen = Object.entries(paints);
-  const classes = chosen.map(([part, colour]) => `${part.charAt(0)}-${colour}`).join(' ');
-  const attributes = chosen.map(([part, colour]) => `${part}="${colours[colour][0]}"`).join(' ');
+  const classes = chosen.map(([part, color]) => `${part.charAt(0)}-${color}`).join(' ');
+  const attributes = chosen.map(([part, color]) => `${part}="${colors[color][0]}"`).join(' ');
   return new Html(`class="${classes}" ${attributes}`);
 }
 
 /**
- * Adapts the colour of a fault: the hue stays, and the lightness is changed so that it is visible in both themes. Any input
- * other than `#rrggbb` becomes grey.
+ * Adapts the color of a fault: the hue stays, and the lightness is changed so that it is visible in both themes. Any input
+ * other than `#rrggbb` becomes gray.
  */
-export function faultColour(colour: string): string {
-  if (!/^#[0-9a-f]{6}$/i.test(colour)) return '#808080';
-  const [red, green, blue] = [1, 3, 5].map((at) => Number.parseInt(colour.slice(at, at + 2), 16) / 255) as [
+export function faultColor(color: string): string {
+  if (!/^#[0-9a-f]{6}$/i.test(color)) return '#808080';
+  const [red, green, blue] = [1, 3, 5].map((at) => Number.parseInt(color.slice(at, at + 2), 16) / 255) as [
     number,
     number,
     number,
@@ -73,7 +73,7 @@ export function faultColour(colour: string): string {
   const [low, high] = [Math.min(red, green, blue), Math.max(red, green, blue)];
   const lightness = (low + high) / 2;
   const preferred = Math.min(0.58, Math.max(0.44, lightness));
-  // Keeps the saturation: distances from grey scale with the range that the lightness allows.
+  // Keeps the saturation: distances from gray scale with the range that the lightness allows.
   const room = (l: number): number => 1 - Math.abs(2 * l - 1);
   const factor = room(lightness) === 0 ? 0 : room(preferred) / room(lightness);
   const channel = (value: number): string =>

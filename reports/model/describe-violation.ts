@@ -15,7 +15,7 @@ import { describeNodeStates, nodeStates } from './node-states.ts';
 import { withOperationNumbers } from './operation-numbers.ts';
 import { isImported } from './run-facts.ts';
 
-/** Names that differ from that of the shape. */
+/** Titles for the shapes whose identifiers do not read well. */
 const shapeNames: Partial<Record<ViolationShape, string>> = {
   'never-written': 'Read of a value never written',
   'failed-took-effect': 'Failed operation that took effect',

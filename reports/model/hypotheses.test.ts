@@ -67,12 +67,12 @@ function guesses(ops: NewOp[], over: Partial<Counterexample> = {}): string {
 
 describe('hypotheses', () => {
   it.each([
-    ['stale-read', 'from an old state'],
+    ['stale-read', 'from stale state'],
     ['lost-write', 'acknowledged before a majority'],
     ['never-written', 'another key'],
-    ['failed-took-effect', 'has to be reported as unknown'],
-    ['reads-backwards', 'a node that lagged behind'],
-    ['double-cas', 'not one atomic step'],
+    ['failed-took-effect', 'must be recorded as unknown'],
+    ['reads-backwards', 'A lagging node'],
+    ['double-cas', 'were not atomic'],
     ['impossible-count', 'applied twice'],
   ] as const)('for a %s include its usual causes', (shape, words) => {
     expect(guesses([], { shape })).toContain(words);

@@ -77,47 +77,43 @@ function commonCauses({ shape, evidence }: Counterexample): readonly string[] {
   if (evidence?.kind === 'cycle' && !missedConflict.test(evidence.anomaly)) return [];
   if (evidence !== undefined && shape === 'reads-disagree')
     return ['An update did not reach all nodes, or they merged concurrent updates differently.'];
-  return [usual[shape]].flat();
+  return [typicalCauses[shape]].flat();
 }
 
-/** The usual causes of each shape. */
-const usual: Readonly<Record<ViolationShape, string | readonly string[]>> = {
+/** Typical causes of each shape. */
+const typicalCauses: Readonly<Record<ViolationShape, string | readonly string[]>> = {
   'stale-read':
-    'A follower answered the read from an old state, or a leader answered it without checking that it still led.',
+    'A follower served the read from stale state, or a leader served it without confirming its leadership.',
   'lost-write': [
-    'The write was acknowledged before a majority of the nodes had it on disk, and was lost with the nodes that had it.',
+    'The write was acknowledged before a majority had it on disk, and was lost with the nodes that had it.',
     'A node without the write became leader, or an old copy of the data was restored.',
   ],
   'never-written':
-    'The answer belongs to another key or request (responses mixed up on a connection, a buffer used twice), or the value was written by a client that is not in this history.',
+    'The response belongs to another key or request (mixed-up responses on a connection, a reused buffer), or a client outside this history wrote the value.',
   'failed-took-effect':
-    'The operation was reported as failed although the request had been sent. Such an error has to be reported as unknown.',
+    'The operation was reported as failed although its request had been sent. Such an error must be recorded as unknown.',
   'reads-backwards': [
-    'The second read was answered by a node that lagged behind.',
+    'A lagging node served the second read.',
     'The state itself went backwards: a node restarted without data that it had already returned.',
   ],
-  'double-cas':
-    'The comparison and the write were not one atomic step, or two leaders accepted one cas each.',
-  'failed-cas':
-    'The comparison was made with an old state, or the cas took effect and the answer is that of a retry.',
-  'taken-twice':
-    'The operation was retried after its answer was lost, or two nodes that both acted as leader executed one each.',
+  'double-cas': 'The comparison and the write were not atomic, or two leaders accepted one cas each.',
+  'failed-cas': 'The comparison used stale state, or the cas took effect and the response came from a retry.',
+  'taken-twice': 'The operation was retried after its response was lost, or two leaders executed one each.',
   'out-of-order': 'Different nodes received the elements in different orders.',
-  'wrongly-empty': 'The answer came from an old state.',
-  'lost-element': 'The element was acknowledged before a majority of the nodes had it on disk, and was lost.',
-  'resurrected-element': 'The element was added again by a retry after its removal, or the removal was lost.',
-  'reads-disagree': 'The reads were answered by nodes that applied the operations in different orders.',
-  'impossible-count':
-    'An addition was applied twice, as by a retry that was not recognised, or one was lost.',
+  'wrongly-empty': 'The response came from stale state.',
+  'lost-element': 'The element was acknowledged before a majority had it on disk, and was lost.',
+  'resurrected-element': 'A retry added the element again after its removal, or the removal was lost.',
+  'reads-disagree': 'The reads were served by nodes that applied the operations in different orders.',
+  'impossible-count': 'An addition was lost, or applied twice because a retry was not deduplicated.',
   'wrong-total':
     'A transfer was not atomic, two transfers read the same balance, or the read combined two states.',
   'two-holders':
-    'The lock was given away because its holder seemed dead, or by a leader that did not know of the holder.',
-  'released-by-another': 'The lock had been given to another client without notice to its holder.',
-  'stale-write': 'The token was not compared with the newest one in the same atomic step as the write.',
+    'The lock was reassigned because its holder seemed dead, or by a leader that did not know about the holder.',
+  'released-by-another': 'The lock had been reassigned without notifying its holder.',
+  'stale-write': 'The fencing token was not checked atomically with the write.',
   'token-went-back': 'The token counter was lost with a leader, or each node has its own.',
   'lost-append': 'Two appends were based on the same state, and the later one overwrote the earlier.',
-  'appended-twice': 'The append was retried after its answer was lost, and the retry was not recognised.',
+  'appended-twice': 'The append was retried after its response was lost, and the retry was not deduplicated.',
   'torn-read': 'The read combined two states while a change was in progress.',
   cycle: 'The transactions read from different snapshots, and the conflict between them was not detected.',
   other: [],

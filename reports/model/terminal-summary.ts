@@ -17,11 +17,11 @@ export interface TerminalInput {
   readonly folder?: string;
   /** Whether commands find the run without its name. */
   readonly isLatest: boolean;
-  /** Whether the terminal shows colours. */
+  /** Whether the terminal shows colors. */
   readonly colours: boolean;
 }
 
-const colourOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
+const colorOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
   valid: 'green',
   violation: 'red',
   unknown: 'yellow',
@@ -40,7 +40,7 @@ export function terminalSummary(run: TestRun, { columns, folder, isLatest, colou
   const { word, claim, story, circumstances } = sentenceParts(safeLine(shortened(verdict.sentence, 600)));
   const wrap = (text: string): string[] => wrappedText(text, columns).split('\n');
   const headline = wrap(word + claim);
-  const style = colours ? (['bold', colourOf[verdict.conclusion]] as const) : undefined;
+  const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
     ...headline.map((line) => (style === undefined ? line : styleText([...style], line, always))),
@@ -54,7 +54,7 @@ export function terminalSummary(run: TestRun, { columns, folder, isLatest, colou
   ].join('\n');
 }
 
-/** The caller has decided about colours. */
+/** The caller has decided about colors. */
 const always = { validateStream: false } as const;
 
 function fittingDiagram(run: TestRun, columns: number): string[] {

@@ -11,7 +11,7 @@ import { operationText } from '../text/operation-text.ts';
  */
 const widest = 76;
 
-/** The lines of the diagram, without colours. `operations` are those of the counterexample, by invocation. */
+/** The lines of the diagram, without colors. `operations` are those of the counterexample, by invocation. */
 export function textDiagram(
   { operations, culprit }: Pick<Counterexample, 'operations' | 'culprit'>,
   numberOf: (id: number) => number = (id) => id,

@@ -1,5 +1,5 @@
 // The verdict for a terminal: the sentence, the counterexample in words, the faults, and the next commands. It is plain text
-// without colours, and safe to print whatever was recorded.
+// without colors, and safe to print whatever was recorded.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';

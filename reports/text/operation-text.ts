@@ -45,6 +45,8 @@ export function answerText(operation: DescribedOperation, limit?: number): strin
   if (result === undefined) return 'unknown';
   if (result.untold === true) return 'failed';
   if (result.mismatch === true) return `found ${valueText(result.value, limit)}`;
+  if ((call.f === 'dequeue' || call.f === 'pop') && (result.value ?? call.value) === undefined)
+    return 'empty';
   if (call.f !== 'read' && (result.value === undefined || sameText(result.value, call.value))) return 'ok';
   const reply = kvReplyText(call.f, result.value);
   return reply === undefined ? valueText(result.value, limit) : safeText(shortened(reply, 2 * (limit ?? 40)));
@@ -83,7 +85,7 @@ export function operationText(operation: DescribedOperation, limit?: number): st
   return `${callText(operation.call, limit)} → ${answerText(operation, limit)}`;
 }
 
-/** The outcome for shape and colour. A cas that did not match counts as failed. */
+/** The outcome for shape and color. A cas that did not match counts as failed. */
 export function outcomeOf(operation: DescribedOperation): Outcome['type'] {
   if (operation.result === undefined) return 'info';
   const { mismatch, untold } = operation.result;

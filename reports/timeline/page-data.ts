@@ -5,7 +5,7 @@ import type { Op } from '../../checkers/history/operation.ts';
 import { ABSENT } from '../../checkers/history/value-dictionary.ts';
 import { counterexampleLines } from '../files/counterexample-file.ts';
 import { resultsJson } from '../files/results-json.ts';
-import { faultColour } from '../html/palette.ts';
+import { faultColor } from '../html/palette.ts';
 import type { RunView } from '../html/run-view.ts';
 import { outcomeAt } from '../model/run-facts.ts';
 import { keyLinearizations } from './key-linearizations.ts';
@@ -15,8 +15,8 @@ import { type OpData, outcomes, type PageData } from './operations.ts';
 export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): PageData {
   const { history, plan, result } = run;
   const found = result.counterexamples ?? [];
-  const centre = facts.invocations.indexOf(found[0]?.culprit ?? 0);
-  const before = Math.max(0, Math.min(facts.operations - limit, centre - Math.floor(limit / 2)));
+  const center = facts.invocations.indexOf(found[0]?.culprit ?? 0);
+  const before = Math.max(0, Math.min(facts.operations - limit, center - Math.floor(limit / 2)));
   const chosen = facts.invocations.subarray(before, before + limit);
   const members = new Set(found.flatMap(({ operations }) => operations.map(({ id }) => id)));
   const positions = new Map<number, number>();
@@ -31,7 +31,7 @@ export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): Pag
     spans: spans.map(({ name, colour, targets, from, to }) => ({
       name,
       targets,
-      colour: faultColour(colour),
+      colour: faultColor(colour),
       from: microseconds(from),
       to: microseconds(Math.min(to, facts.end)),
     })),

@@ -94,19 +94,32 @@ function complete(
   const done: Configuration[] = [];
   for (const configuration of queue) {
     if (budget.remaining <= 0) break;
-    const { early, crashed } = configuration;
+    const { early } = configuration;
     if (early.includes(completed.id)) {
       done.push({ ...configuration, early: early.filter((id) => id !== completed.id) });
       continue;
     }
     budget.remaining -= pending.size;
-    for (const operation of pending) {
-      if (early.includes(operation.id) || crashed.includes(operation.id)) continue;
-      const next = apply(model, configuration, operation);
-      if (next !== undefined && isNew(next)) queue.push(next);
-    }
+    for (const next of successors(model, configuration, pending)) if (isNew(next)) queue.push(next);
   }
   return done;
+}
+
+/** An operation that only observes the current state can take effect at once, which spares all orders of concurrent reads. */
+function successors(
+  model: Model<unknown>,
+  from: Configuration,
+  pending: ReadonlySet<Operation>,
+): Configuration[] {
+  const all: Configuration[] = [];
+  for (const operation of pending) {
+    if (from.early.includes(operation.id) || from.crashed.includes(operation.id)) continue;
+    const next = apply(model, from, operation);
+    if (next === undefined) continue;
+    if (next.state === from.state && model.isObserver(operation.call, operation.result)) return [next];
+    all.push(next);
+  }
+  return all;
 }
 
 function apply(

@@ -4,7 +4,7 @@
 // failure is hidden.
 
 import { type Html, html, svgProse } from '../html/escape.ts';
-import { type Colour, paint } from '../html/palette.ts';
+import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, gridLines, pathData, place, timeMarks } from '../html/pictures/time-axis.ts';
 import { violationMarks } from '../html/pictures/violation-marks.ts';
@@ -168,7 +168,7 @@ function bar(
 /** Frames around the selected operation and those of violations, so that they stay visible among many others. */
 function marked(layout: Layout): Html {
   const { operations, view, firstRow, count } = layout;
-  const outline = (op: number, stroke: Colour, room: number): Html | undefined => {
+  const outline = (op: number, stroke: Color, room: number): Html | undefined => {
     const row = (view.rows.row[op] as number) - firstRow;
     const isHidden =
       row < 0 || row >= count || operations.begin[op]! > view.to || operations.end[op]! < view.from;
@@ -180,15 +180,15 @@ function marked(layout: Layout): Html {
   return html`${[...members].map((op) => outline(op, 'bad', 1.5))}${view.selected === undefined ? undefined : outline(view.selected, 'accent', 4)}`;
 }
 
-/** The top and height of each outcome as shares of the row. Outcomes differ in height, so that colour is not needed. */
+/** The top and height of each outcome as shares of the row. Outcomes differ in height, so that color is not needed. */
 const shapes: Readonly<Record<OutcomeName, readonly [top: number, height: number]>> = {
   ok: [0.25, 0.5],
   fail: [0.5, 0.5],
   info: [0, 1],
 };
-const columnColours: Readonly<Record<OutcomeName, Colour>> = { ok: 'ok', fail: 'fail', info: 'infoMark' };
+const columnColors: Readonly<Record<OutcomeName, Color>> = { ok: 'ok', fail: 'fail', info: 'infoMark' };
 
-/** Draws the worst outcome in each column of each row. Equal neighbours are merged. */
+/** Draws the worst outcome in each column of each row. Equal neighbors are merged. */
 function columns(layout: Layout, drawn: readonly number[]): Html {
   const { operations, view, scale, top, rowHeight, firstRow, count } = layout;
   const wide = Math.ceil((scale.right - scale.left) / columnWidth);
@@ -220,7 +220,7 @@ function columns(layout: Layout, drawn: readonly number[]): Html {
   return html`${outcomes.map((outcome) =>
     commands[outcome].length === 0
       ? undefined
-      : html`<path d="${pathData(commands[outcome])}" ${paint({ fill: columnColours[outcome] })}/>`,
+      : html`<path d="${pathData(commands[outcome])}" ${paint({ fill: columnColors[outcome] })}/>`,
   )}`;
 }
 

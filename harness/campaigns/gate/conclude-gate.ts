@@ -131,7 +131,7 @@ export function isAbout(known: ExpectedViolation, cell: Cell): boolean {
   );
 }
 
-/** Cells that a budget or `--until-failure` left out are no reason to fail, unless nothing ran. */
+/** Tests skipped by `--budget` or `--until-failure` do not make the gate unknown, unless nothing ran. */
 function isIncomplete(cells: readonly CellOutcome[], { ended }: Gate): boolean {
   const absent = cells.filter(({ state }) => state === 'not-run').length;
   return absent === cells.length || (absent > 0 && ended === undefined);

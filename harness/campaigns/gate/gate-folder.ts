@@ -13,7 +13,7 @@ export const gateFile = 'gate.json';
 
 const texts = v.array(v.string());
 
-/** What reports and commands use. The name of a cell is that of its folder. */
+/** The members that reports and commands use. A test's name is also the name of its directory. */
 const gateSchema = v.looseObject({
   format: v.literal(gateFormat),
   startedAt: v.string(),

@@ -57,7 +57,7 @@ export function compareScorecards(scorecards: readonly Scorecard[]): Comparison 
     ...(isComparable
       ? {}
       : {
-          note: 'Times in the simulator are virtual and cannot be compared with those of other environments.',
+          note: 'Times in the simulator are virtual and cannot be compared with other environments.',
         }),
     rows: [...new Set([...order, ...titles.keys()])].map((name) => {
       const rows = scorecards.map((scorecard) => scorecard.rows.find((row) => row.name === name));
@@ -87,7 +87,7 @@ function measuredText(plot: Plot): string {
   return `${plot.title} (${units[plot.unit]}, ${isLessBetter(plot) ? 'lower' : 'higher'} is better)`;
 }
 
-/** Ratios with an upper bound are those of something that should not grow. */
+/** Lower is better for times, and for ratios with an upper bound. */
 function isLessBetter({ unit, limit }: Plot): boolean {
   return unit === 'ms' || (unit === 'ratio' && limit !== undefined);
 }

@@ -54,6 +54,7 @@ export function promisesPage({ look, title, eyebrow, facts, sections, footer }: 
   return summaryPage({
     title,
     look,
+    addedStyle: '@media (min-width:641px){#promises td:first-child{min-width:16rem}}\n',
     banner: html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${eyebrow}</p>
 <div class="verdict">${icon(look, 52)}<div><h1>${prose(title)}</h1></div></div>
@@ -83,7 +84,7 @@ function promiseTable(rows: readonly Row[]): Html {
     rows.map((row) => [
       hasValues(row) ? html`<a href="#${row.name}">${row.title}</a>` : row.title,
       badge(standingLooks[row.standing]),
-      prose(shortened(row.sentence, 600)),
+      prose(shortened(row.sentence, 2_000)),
     ]),
     { captioned: false, stacked: true },
   );

@@ -7,7 +7,7 @@ import { trendPage } from './trend-page.ts';
 /** The newest ones: each has a file of results to read. */
 const maxRuns = 1_000;
 
-/** `query`: that of the page's address. */
+/** `query`: the parameters of the page's URL. */
 export async function makeTrendPage(root: string, query: URLSearchParams): Promise<string> {
   const all = await listTestedRuns(root);
   const workload = query.get('workload') ?? all[0]?.workload ?? '';

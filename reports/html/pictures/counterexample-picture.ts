@@ -10,7 +10,7 @@ import { decimalsFor, momentText } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { operationAddress } from '../operation-links.ts';
-import { type Colour, paint } from '../palette.ts';
+import { type Color, paint } from '../palette.ts';
 import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
 import { forEachScreen, linkedPicture, place } from './time-axis.ts';
 import { cross } from './violation-marks.ts';
@@ -180,7 +180,7 @@ function arrow(
 function barPicture({ operation, number, label, address, from, to, y }: Bar, found: Counterexample): Html {
   const isCulprit = operation.id === found.culprit;
   const outcome = outcomeOf(operation);
-  const colour: Colour = isCulprit ? 'bad' : outcome;
+  const color: Color = isCulprit ? 'bad' : outcome;
   const [top, bottom] = [y - barHeight / 2, y + barHeight / 2];
   const outline = Number.isFinite(operation.completedAt)
     ? `M${from} ${top}H${to}V${bottom}H${from}Z`
@@ -188,7 +188,7 @@ function barPicture({ operation, number, label, address, from, to, y }: Bar, fou
   const mark = badge(from + 18, y, rankOf(operation.id, found), isCulprit);
   const dash = { ok: 'none', fail: '2 3', info: '6 4' }[outcome];
   return html`<g${isCulprit ? html` data-culprit` : undefined}><title>operation ${number}, process ${operation.process}: ${operationText(operation, 300)}</title>
-<path d="${outline}" stroke-linejoin="round" stroke-width="${isCulprit ? 2.5 : 1.5}" stroke-dasharray="${dash}" ${paint({ fill: `${colour}Tint`, stroke: colour })}/>
+<path d="${outline}" stroke-linejoin="round" stroke-width="${isCulprit ? 2.5 : 1.5}" stroke-dasharray="${dash}" ${paint({ fill: `${color}Tint`, stroke: color })}/>
 ${mark}
 <text x="${from + (mark === undefined ? 8 : 34)}" y="${y + 4.5}" font-family="ui-monospace, monospace" font-size="12.5" ${paint({ fill: 'text' })}>${svgProse(label)}</text>
 <a href="${address}"><text x="${from + 1}" y="${bottom + 12}" font-size="11" text-decoration="underline" ${paint({ fill: 'accent' })}>operation ${number}</text></a></g>`;

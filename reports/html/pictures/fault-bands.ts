@@ -2,7 +2,7 @@
 
 import { durationText } from '../../text/time-text.ts';
 import { escaped, Html, html, svgProse } from '../escape.ts';
-import { faultColour, paint } from '../palette.ts';
+import { faultColor, paint } from '../palette.ts';
 import { place } from './time-axis.ts';
 
 const laneHeight = 18;
@@ -49,7 +49,7 @@ ${bars.map((span) => laneBar(span, top, at))}`;
 function shade(span: Band, at: BandPlacement): Html {
   const x = place(at.x(span.from));
   const width = place(Math.max(1, at.x(span.to) - at.x(span.from)));
-  const colour = faultColour(span.colour);
+  const colour = faultColor(span.colour);
   return html`<rect x="${x}" y="${at.top}" width="${width}" height="${at.bottom - at.top}" fill="${colour}" fill-opacity="0.1"/><path d="M${x} ${at.top}V${at.bottom}M${place(x + width)} ${at.top}V${at.bottom}" stroke="${colour}" stroke-opacity="0.35" fill="none"/>`;
 }
 
@@ -72,16 +72,16 @@ function laneBar(span: Band, top: number, at: BandPlacement): Html {
   const x = at.x(span.from);
   const width = Math.max(3, at.x(span.to) - x);
   const tip = `${[span.name, ...span.targets].join(' ')}, ${durationText(span.to - span.from)}`;
-  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColour(span.colour)}" fill-opacity="0.38" stroke="${faultColour(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, at))}</text></g>`;
+  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColor(span.colour)}" fill-opacity="0.38" stroke="${faultColor(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, at))}</text></g>`;
 }
 
 export function fitting(text: string, characters: number): string {
   return text.length <= characters ? text : `${text.slice(0, Math.max(1, characters - 1))}…`;
 }
 
-/** A small square with the fault's colour, for tables and lists. */
+/** A small square with the fault's color, for tables and lists. */
 export function swatch(colour: string): Html {
   return new Html(
-    `<svg class="swatch" viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><rect x="0.5" y="0.5" width="11" height="11" rx="3" fill="${escaped(faultColour(colour))}" fill-opacity="0.45" stroke="${escaped(faultColour(colour))}"/></svg>`,
+    `<svg class="swatch" viewBox="0 0 12 12" width="12" height="12" aria-hidden="true"><rect x="0.5" y="0.5" width="11" height="11" rx="3" fill="${escaped(faultColor(colour))}" fill-opacity="0.45" stroke="${escaped(faultColor(colour))}"/></svg>`,
   );
 }

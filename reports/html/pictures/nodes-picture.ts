@@ -6,7 +6,7 @@ import type { NodeStrip } from '../../model/node-timelines.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { legend } from '../legend.ts';
-import { type Colour, paint } from '../palette.ts';
+import { type Color, paint } from '../palette.ts';
 import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
 import { frame, picture, place, type TimeAxis, timeAxis, timeGrid } from './time-axis.ts';
 import { type Mark, violationMarks } from './violation-marks.ts';
@@ -18,8 +18,8 @@ const lanes = ['process', 'version', 'leader', 'network', 'clock', 'other'] as c
 
 interface BarLook {
   readonly lane: (typeof lanes)[number];
-  readonly fill: Colour;
-  readonly stroke: Colour;
+  readonly fill: Color;
+  readonly stroke: Color;
   readonly dash?: string;
   readonly meaning: string;
 }
@@ -108,7 +108,7 @@ function barPicture({ kind, text, from, to }: Bar, axis: TimeAxis, y: number): H
 /** For narrow bars: `+30 s` for `ahead by 30 s`, `×2` for a clock rate, and `n2` for `cut from n2`. */
 function abbreviated(text: string): string {
   return text
-    .replace(/^back and forth by /, '±')
+    .replace(/^strobing by /, '±')
     .replace(/^ahead by /, '+')
     .replace(/^back by /, '−')
     .replace(/^at ([\d.]+) times .*/, '×$1')

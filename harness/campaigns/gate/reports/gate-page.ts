@@ -123,9 +123,10 @@ function testDetails(outcome: CellOutcome): Html {
   const { cell, state, attempt } = outcome;
   // The badge has the verdict. The run of a test that missed a threshold is valid, so its note comes first.
   const [sentence = '', ...notes] = explanationOf(outcome);
-  const { claim, joint, story } = sentenceParts(sentence);
+  const { word, claim, joint, story } = sentenceParts(sentence);
+  const mutant = / \[.*\]/.exec(word)?.[0] ?? '';
   const lines = state === 'missed-limit' ? notes : [claim + joint + story, ...notes];
-  return html`<article class="test"><h3>${badge(looks[state])} ${prose(cellName(cell))}</h3>
+  return html`<article class="test"><h3>${badge(looks[state])} ${prose(cellName(cell) + mutant)}</h3>
 ${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
 ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Open the report</a></p>`}
 ${commandBlock(commandOf(cell))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
