@@ -5,6 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { configFromArgv } from '../../plan/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { readSimulatedTest } from '../../plan/test-of-run.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
 import { runTest } from '../../run/run-test.ts';
 import { trialOfRun } from '../fuzz/trial-of-run.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
@@ -43,6 +44,19 @@ describe('a run directory', () => {
     const other = await differencesOf(first, await made(out, ['--seed=4', '--ops-per-key=20']), false);
     expect(other.find(({ file }) => file === 'history.jsonl')?.isSame).toBe(false);
     await expect(trialOfRun(first)).rejects.toThrow(`${first}: rerunning it finds nothing`);
+  });
+
+  it('that replays differently is a harness failure, unless an earlier build made it', {
+    timeout: 120_000,
+  }, async () => {
+    const out = await folder();
+    const run = await made(out, ['--seed=3']);
+    await writeFile(join(run, 'history.jsonl'), '');
+    expect(await replayRun(run, out)).toBe(exitCodes.harnessFailure);
+    const saved = JSON.parse(await readFile(join(run, 'run.json'), 'utf8'));
+    delete saved.plan.config;
+    await writeFile(join(run, 'run.json'), JSON.stringify(saved));
+    expect(await replayRun(run, out)).toBe(exitCodes.unknown);
   });
 
   it('with stale lease reads converts to a trial that has them too', { timeout: 120_000 }, async () => {

@@ -22,10 +22,12 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   const saved = await readSavedRun(folder);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
-  const isOlder = made !== version();
+  // Builds that did not save the test's config had this version number too, but drew other fault targets.
+  const isOlder = made !== version() || saved.plan.config === undefined;
   if (isOlder) {
+    const recorder = made === version() ? 'an earlier build' : `version ${made}`;
     say(
-      `${folder} was recorded by version ${made}, but this is version ${version()}, so the same seed may produce a different run.`,
+      `${folder} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
     );
   }
   const { plan } = await planConfig({ ...config, out });
