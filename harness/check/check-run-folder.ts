@@ -89,6 +89,7 @@ export async function checkRunFolder(
     stages: saved.stages,
     ...defined({ notes, measures, messageCounts }),
     startedAt: saved.startedAt,
+    ...defined({ madeAt: saved.madeAt }),
     versions: saved.versions,
   };
 }

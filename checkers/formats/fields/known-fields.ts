@@ -25,8 +25,8 @@ import { resultField } from './result-field.ts';
 /** Returns undefined if it does not use the field. Throws a HistoryError if the field's meaning is unclear. */
 export type FieldReader = (loaded: LoadedHistory, field: ExtraField) => LoadedHistory | undefined;
 
-/** Faultline records `returned`. The checker of logs reads the others. */
-const knownElsewhere = new Set(['returned', 'rebalance-log', 'seek-to-beginning?', 'final?']);
+/** Faultline records `returned`, and `original` in counterexamples. The log checker reads the others. */
+const knownElsewhere = new Set(['returned', 'original', 'rebalance-log', 'seek-to-beginning?', 'final?']);
 
 /** `file` is the name for messages. Throws a HistoryFileError. */
 export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHistory {
