@@ -97,10 +97,14 @@ export class Follower {
       node.commit = Math.max(node.commit, snapshot.index);
       return;
     }
-    assert(node.rules.mayTruncate(snapshot.index, node.commit), 'a snapshot takes no committed entry away', {
-      snapshot: snapshot.index,
-      commit: node.commit,
-    });
+    assert(
+      node.rules.mayTruncate(snapshot.index, node.commit),
+      'a snapshot never discards a committed entry',
+      {
+        snapshot: snapshot.index,
+        commit: node.commit,
+      },
+    );
     node.install(snapshot);
   }
 }

@@ -49,7 +49,7 @@ export class Log {
 
   /** The entries from `first` to `last`, both included. Empty if first > last. */
   slice(first: Index, last: Index): readonly Entry[] {
-    assert(first > this.base.index || first > last, 'what was dropped is not asked for', {
+    assert(first > this.base.index || first > last, 'compacted entries are never requested', {
       first,
       base: this.base.index,
     });
@@ -91,7 +91,7 @@ export class Log {
   /** Drops all entries up to this one, which becomes the base. */
   compactTo(index: Index): void {
     const term = this.termAt(index);
-    assert(term !== undefined, 'only what is there is dropped', { index, base: this.base.index });
+    assert(term !== undefined, 'only existing entries are compacted', { index, base: this.base.index });
     const dropped = index - this.base.index;
     this.#lengthAtBase = this.#lengthUpTo(index);
     this.#entries = this.#entries.slice(dropped);

@@ -192,12 +192,12 @@ export class NodeState {
   /** Runs after every step. A violated invariant stops the node. */
   checkInvariants(termBefore: Term, commitBefore: Index): void {
     const { term, commit, applied, log, rules } = this;
-    assert(term >= termBefore, 'a term never goes back', { term, before: termBefore });
+    assert(term >= termBefore, 'the term never decreases', { term, before: termBefore });
     assert(applied <= commit, 'only what is committed is applied', { applied, commit });
     // With the paper's rules: the commit index never decreases and is at most lastIndex. Mutants that may truncate
     // committed entries are allowed to continue.
     const facts = { commit, before: commitBefore, lastIndex: log.lastIndex };
-    assert(rules.mayTruncate(commit + 1, commitBefore), 'a commit never goes back', facts);
+    assert(rules.mayTruncate(commit + 1, commitBefore), 'the commit index never decreases', facts);
     assert(rules.mayTruncate(log.lastIndex + 1, commit), 'the log reaches as far as the commit', facts);
   }
 }

@@ -25,7 +25,7 @@ export function recoverState(
   const [base, kept] = snapshot === undefined ? [emptyLogBase, entries] : joinWith(snapshot, entries, rules);
   const log = new Log(kept, base);
   const hardState = rules.stateAfterRestart(saved, log.lastTerm);
-  assert(log.lastTerm <= hardState.term, 'no entry is of a later term than the node has seen', {
+  assert(log.lastTerm <= hardState.term, 'no entry has a higher term than the node', {
     lastTerm: log.lastTerm,
     term: hardState.term,
   });

@@ -8,7 +8,7 @@ import type { VirtualDisk } from '../simulator/world/disk/virtual-disk.ts';
 import { registerSystem } from '../systems/register/register-system.ts';
 import { AdministeredCluster } from './administered-cluster.fixture.ts';
 
-const lost = /^n\d: fatal: .*: its data are lost; remove the node and add it again$/;
+const lost = /^n\d: fatal: .*: its data is lost; remove the node and add it again$/;
 
 /** Returns a function that puts the current files back. */
 function copyOf(disk: VirtualDisk): () => void {
@@ -105,6 +105,6 @@ test('a node that has served before is refused at its start if it has no data, e
     await time.sleep(1_000);
   });
   expect(exits).toEqual([
-    expect.stringMatching(/holds no data of node n1; if they are lost, remove the node and add it again$/),
+    expect.stringMatching(/has no data for node n1; if it is lost, remove the node and add it again$/),
   ]);
 });

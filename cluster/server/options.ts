@@ -27,7 +27,7 @@ const defaultSnapshotEvery = 10_000;
 
 const milliseconds = { unit: ' of milliseconds' };
 /** In bytes. */
-const segmentLimits = { least: 512, most: 1024 * 1024 * 1024 };
+const segmentLimits = { min: 512, max: 1024 * 1024 * 1024 };
 
 const text = { type: 'string' } as const;
 const flags = {
@@ -64,7 +64,7 @@ export function parseNodeOptions(args: readonly string[]): NodeOptions {
   const electionMs = integer('election-ms', values['election-ms'], defaultElectionMs, milliseconds);
   const peers = peersBy(id, values.peer ?? []);
   if (electionMs <= heartbeatMs) {
-    throw new UsageError(`--election-ms ${electionMs}: more than --heartbeat-ms ${heartbeatMs} is allowed`);
+    throw new UsageError(`--election-ms ${electionMs}: must be more than --heartbeat-ms ${heartbeatMs}`);
   }
   return {
     id,
@@ -76,10 +76,10 @@ export function parseNodeOptions(args: readonly string[]): NodeOptions {
     dataDirectory: required('data'),
     requiresData: values['require-data'] ?? false,
     snapshotEvery: integer('snapshot-every', values['snapshot-every'], defaultSnapshotEvery),
-    keepEntries: integer('keep-entries', values['keep-entries'], defaultLimits.keepEntries, { least: 0 }),
+    keepEntries: integer('keep-entries', values['keep-entries'], defaultLimits.keepEntries, { min: 0 }),
     segmentBytes: integer('segment-bytes', values['segment-bytes'], defaultSegmentBytes, segmentLimits),
     powerLoss: values['power-loss'] ?? false,
-    groups: integer('groups', values.groups, 1, { most: shardCount }),
+    groups: integer('groups', values.groups, 1, { max: shardCount }),
     leaseDriftBound: driftBound(values['lease-drift-bound']),
     heartbeatMs,
     electionMs,
@@ -89,24 +89,24 @@ export function parseNodeOptions(args: readonly string[]): NodeOptions {
 function integer(
   flag: Flag,
   text: string | undefined,
-  otherwise: number,
-  { least = 1, most = 999_999, unit = '' } = {},
+  defaultValue: number,
+  { min = 1, max = 999_999, unit = '' } = {},
 ): number {
-  if (text === undefined) return otherwise;
+  if (text === undefined) return defaultValue;
   const value = /^\d{1,10}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= least && value <= most) return value;
-  throw new UsageError(`--${flag} ${text}: a whole number${unit} from ${least} to ${most} is allowed`);
+  if (value >= min && value <= max) return value;
+  throw new UsageError(`--${flag} ${text}: expected an integer${unit} from ${min} to ${max}`);
 }
 
 function driftBound(text: string | undefined): number | null {
   if (text === undefined) return null;
   if (/^\d{1,2}(\.\d{1,6})?$/.test(text) && Number(text) >= 1) return Number(text);
-  throw new UsageError(`--lease-drift-bound ${text}: a number from 1 to 99 is allowed`);
+  throw new UsageError(`--lease-drift-bound ${text}: expected a number from 1 to 99`);
 }
 
 function address(flag: Flag, text: string): Address {
   const parsed = parseAddress(text);
-  if (parsed === undefined) throw new UsageError(`--${flag} ${text}: HOST:PORT is allowed`);
+  if (parsed === undefined) throw new UsageError(`--${flag} ${text}: expected HOST:PORT`);
   return parsed;
 }
 
@@ -115,10 +115,10 @@ function peersBy(id: string, texts: readonly string[]): ReadonlyMap<string, Addr
   for (const text of texts) {
     const [, peer, where] = /^([^=]+)=(.+)$/.exec(text) ?? [];
     if (peer === undefined || where === undefined) {
-      throw new UsageError(`--peer ${text}: ID=HOST:PORT is allowed`);
+      throw new UsageError(`--peer ${text}: expected ID=HOST:PORT`);
     }
     if (peer === id) throw new UsageError(`--peer ${text}: this is the node itself`);
-    if (peers.has(peer)) throw new UsageError(`--peer ${text}: ${peer} was named before`);
+    if (peers.has(peer)) throw new UsageError(`--peer ${text}: ${peer} is listed twice`);
     peers.set(peer, address('peer', where));
   }
   return peers;
@@ -134,10 +134,10 @@ function votersBy(
   for (const voter of voters) {
     if (voter !== id && !peers.has(voter)) {
       throw new UsageError(
-        `--voters ${text}: ${voter === '' ? 'an empty name' : voter} is named by no --peer`,
+        `--voters ${text}: ${voter === '' ? 'an empty name' : voter} is not listed in any --peer`,
       );
     }
   }
-  if (new Set(voters).size < voters.length) throw new UsageError(`--voters ${text}: one node twice`);
+  if (new Set(voters).size < voters.length) throw new UsageError(`--voters ${text}: a node is listed twice`);
   return voters.sort();
 }

@@ -257,7 +257,7 @@ export class Server {
   }
 
   #identity(): NodeIdentity {
-    if (this.#running === undefined) throw new Error('no peer is dialed before the data are recovered');
+    if (this.#running === undefined) throw new Error('no peer is dialed before recovery has finished');
     return this.#running.peerIdentity.identity();
   }
 

@@ -50,7 +50,7 @@ const runningControls = {
 
 const rerunControls = {
   repeat: number(
-    'run the test N times and count the violations; with --shrink, the attempts per schedule [default: 3]',
+    'run the test N times and count the violations; with --shrink, the attempts per schedule (3 by default)',
   ),
   shrink: { ...toggle('with --faults: remove the faults that the violation does not need'), alias: 'thin' },
 };

@@ -149,6 +149,6 @@ describe('§5.5 crashes of followers and candidates', () => {
     };
     expect(
       () => new Raft({ ...options, hardState: { term: 1, votedFor: null }, entries: [entry(1, 2)] }),
-    ).toThrow('broken: no entry is of a later term than the node has seen (lastTerm 2, term 1)');
+    ).toThrow('broken: no entry has a higher term than the node (lastTerm 2, term 1)');
   });
 });

@@ -163,10 +163,10 @@ function parseQuery(text: string): Query {
     if (name === 'consistency') {
       if (value === 'lease' || value === 'stale') query.consistency = value;
       else if (value !== 'linearizable')
-        throw new Refusal('bad-request', 'consistency is linearizable, lease or stale');
+        throw new Refusal('bad-request', 'consistency must be linearizable, lease or stale');
     } else if (name === 'session' || name === 'sequence') {
       if (!/^\d{1,15}$/.test(value))
-        throw new Refusal('bad-request', `${name} is a whole number of at most 15 digits`);
+        throw new Refusal('bad-request', `${name} must be a non-negative integer of at most 15 digits`);
       query[name] = Number(value);
     } else {
       const unknown = JSON.stringify(name.slice(0, 40));
@@ -188,7 +188,7 @@ function inSession(command: RegisterCommand, { consistency, session, sequence }:
   if (consistency !== undefined) throw new Refusal('bad-request', 'only a read takes a consistency');
   if (session === undefined && sequence === undefined) return command;
   if (session === undefined || sequence === undefined) {
-    throw new Refusal('bad-request', 'session and sequence go together');
+    throw new Refusal('bad-request', 'session and sequence must be given together');
   }
   return { op: 'once', session, sequence, command };
 }

@@ -141,7 +141,7 @@ export function transactionOf(http: HttpRequest): Transaction {
     const steps = parsed.output[name];
     if (steps.length > maxSteps) throw new Refusal('too-large', `${name} has more than ${maxSteps} items`);
     for (const step of steps) {
-      if ('limit' in step) throw new Refusal('bad-request', 'an append has no limit of its own');
+      if ('limit' in step) throw new Refusal('bad-request', 'an append does not take a limit');
       if (step.key === '') throw new Refusal('bad-request', `${name} has an empty key`);
       refuseLongKey(step.key);
     }
@@ -150,5 +150,6 @@ export function transactionOf(http: HttpRequest): Transaction {
 }
 
 export function refuseLongKey({ length }: string): void {
-  if (length > maxKeyLength) throw new Refusal('too-large', `a key of ${length}, allowed ${maxKeyLength}`);
+  if (length > maxKeyLength)
+    throw new Refusal('too-large', `a key of ${length}; the limit is ${maxKeyLength}`);
 }

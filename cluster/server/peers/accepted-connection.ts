@@ -59,7 +59,9 @@ export class AcceptedConnection implements ConnectionEvents {
       }
     } catch (error) {
       if (!(error instanceof FrameError)) throw error;
-      this.#events.log(`closed a connection of ${this.hello?.from ?? 'a stranger'}: ${error.message}`);
+      this.#events.log(
+        `closed the connection from ${this.hello?.from ?? 'an unknown peer'}: ${error.message}`,
+      );
       this.destroy();
     }
   }

@@ -31,9 +31,7 @@ describe('frames', () => {
 
   test('a length above the limit is refused before any data arrive', () => {
     const tooLong = encodeFrame('x'.repeat(99)).subarray(0, frameHeaderBytes);
-    expect(() => [...new FrameDecoder(100).push(tooLong)]).toThrow(
-      'a frame of 101 bytes, allowed are 1 to 100',
-    );
+    expect(() => [...new FrameDecoder(100).push(tooLong)]).toThrow('a frame of 101 bytes; expected 1 to 100');
     expect(() => [...new FrameDecoder(100).push(Buffer.alloc(frameHeaderBytes))]).toThrow(
       'a frame of 0 bytes',
     );

@@ -63,10 +63,10 @@ export class FrameDecoder {
   #lengthIn(head: Buffer): number {
     const length = head.readUInt32BE(0);
     if ((length ^ head.readUInt32BE(4)) >>> 0 !== head.readUInt32BE(8)) {
-      throw new FrameError('no head of a frame: damaged, or not from a node of this protocol');
+      throw new FrameError('invalid frame header: corrupted, or from another protocol');
     }
     if (length === 0 || length > this.#limit) {
-      throw new FrameError(`a frame of ${length} bytes, allowed are 1 to ${this.#limit}`);
+      throw new FrameError(`a frame of ${length} bytes; expected 1 to ${this.#limit}`);
     }
     return length;
   }
@@ -81,7 +81,7 @@ export class FrameDecoder {
 }
 
 function payloadIn(head: Buffer, body: Buffer): unknown {
-  if (checksum(body) !== head.readUInt32BE(4)) throw new FrameError('a frame that was damaged on its way');
+  if (checksum(body) !== head.readUInt32BE(4)) throw new FrameError('a frame that was corrupted in transit');
   try {
     return JSON.parse(body.toString('utf8'));
   } catch {

@@ -125,7 +125,7 @@ describe('KnownPeers', () => {
     for (let position = 0; position < text.length; position += 1) {
       disk.put(path, flipped(text, position, position % 8));
       await expect(KnownPeers.open(disk, directory), `byte ${position}`).rejects.toThrow(
-        `${path}: damaged: it is not as it was written`,
+        `${path}: damaged: its contents have changed since it was written`,
       );
     }
   });

@@ -54,7 +54,7 @@ export function checkIdentity(
 }
 
 /**
- * Whether a refused node can conclude that its data are lost. `join` is the number in its own log, `met` the one that the
+ * Whether a refused node can conclude that its data is lost. `join` is the number in its own log, `met` the one that the
  * peer has seen. If its log has no join, it is an initial member, or is being added and has no data yet.
  */
 export function isSurelyLost(join: number, met: number, mayBeFounder: boolean): boolean {
@@ -187,5 +187,5 @@ function identitiesOf(path: string, text: string): ReadonlyMap<NodeId, NodeIdent
   } catch {
     // Unreadable files are reported as damaged below.
   }
-  throw new StorageError(`${path}: damaged: it is not as it was written`);
+  throw new StorageError(`${path}: damaged: its contents have changed since it was written`);
 }

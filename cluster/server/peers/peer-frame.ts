@@ -63,7 +63,7 @@ export function helloOf(payload: unknown): Hello {
   if (kind !== 'hello') throw new FrameError('no hello');
   if (version !== protocolVersion) {
     const found = JSON.stringify(version).slice(0, 40);
-    throw new FrameError(`a hello of protocol version ${found}, ours is ${protocolVersion}`);
+    throw new FrameError(`a hello with protocol version ${found}, ours is ${protocolVersion}`);
   }
   const parsed = v.safeParse(hello, payload);
   if (!parsed.success) throw new FrameError('a hello that is not valid');

@@ -102,7 +102,7 @@ export class PeerIdentity {
     const refusing = knownPeers.refuse(node);
     if (refusing === undefined) return;
     const what = `has acknowledged entries up to ${acknowledged} and lacks some: it refused what follows ${refused}`;
-    log(`node ${node} ${what}; its data are an older copy`);
+    log(`node ${node} ${what}; its data is an older copy`);
     // A failed write has already stopped the node.
     this.#orStop(refusing)
       .then(() => requestHello(node))
@@ -153,7 +153,7 @@ export class PeerIdentity {
     const { id, dataDirectory, onFatal } = this.#options;
     const what = `is not the directory that node ${peer} knows of node ${id}, or an older copy of it`;
     onFatal(
-      new StorageError(`${dataDirectory}: ${what}: its data are lost; remove the node and add it again`),
+      new StorageError(`${dataDirectory}: ${what}: its data is lost; remove the node and add it again`),
     );
   }
 

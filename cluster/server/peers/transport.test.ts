@@ -49,10 +49,10 @@ test('refuses unknown nodes, other clusters, wrong addressees and missing hellos
     [vote, 'no hello'],
     [{ ...hello, cluster: 'other' }, 'a hello for cluster "other", this is "c"'],
     [{ ...hello, to: 'n3' }, 'a hello for node "n3", this is "n1"'],
-    [{ ...hello, from: 'n9' }, 'a hello of node "n9", which is no peer'],
-    [{ ...hello, from: 'x'.repeat(5_000) }, `a hello of node "${'x'.repeat(64)}…"`],
-    [{ ...hello, version: 8 }, `a hello of protocol version 8, ours is ${protocolVersion}`],
-    [{ kind: 'hello', cluster: 'c' }, `a hello of protocol version 1, ours is ${protocolVersion}`],
+    [{ ...hello, from: 'n9' }, 'a hello from node "n9", which is not a peer'],
+    [{ ...hello, from: 'x'.repeat(5_000) }, `a hello from node "${'x'.repeat(64)}…"`],
+    [{ ...hello, version: 8 }, `a hello with protocol version 8, ours is ${protocolVersion}`],
+    [{ kind: 'hello', cluster: 'c' }, `a hello with protocol version 1, ours is ${protocolVersion}`],
     [{ ...hello, life: {} }, 'a hello that is not valid'],
   ] as const) {
     await once(await dialed(payload, vote), 'close');
@@ -65,7 +65,9 @@ test('logs repeated refusals once, and again after the peers have changed', asyn
   const { transport, log, dialed } = await node();
   const knock = async (): Promise<unknown> => once(await dialed({ ...hello, from: 'n9' }), 'close');
   for (const _ of [1, 2, 3]) await knock();
-  expect(log).toEqual(['closed a connection of a stranger: a hello of node "n9", which is no peer']);
+  expect(log).toEqual([
+    'closed the connection from an unknown peer: a hello from node "n9", which is not a peer',
+  ]);
   transport.setPeers(new Map());
   await knock();
   expect(log).toHaveLength(2);

@@ -89,7 +89,7 @@ export class Transport {
       checkPeer: (hello) => this.#checkPeer(hello),
       onFrame: (from, frame) => {
         const link = this.#links.get(from);
-        if (link === undefined) throw new FrameError('it is no peer any more');
+        if (link === undefined) throw new FrameError('it is no longer a peer');
         link.onFrame(frame);
         if (frame.kind !== 'joined') this.#options.onFrame(from, frame);
         else if (frame.incarnation === this.#options.identity().incarnation) link.setJoin(frame.join);
@@ -110,7 +110,7 @@ export class Transport {
       throw new FrameError(`a hello for node ${excerpt(hello.to)}, this is ${excerpt(id)}`);
     }
     if (!this.#links.has(hello.from)) {
-      throw new FrameError(`a hello of node ${excerpt(hello.from)}, which is no peer`);
+      throw new FrameError(`a hello from node ${excerpt(hello.from)}, which is not a peer`);
     }
     const admitted = admit(hello.from, hello.life);
     if (admitted === true || admitted instanceof Promise) this.#closeFormer(hello);

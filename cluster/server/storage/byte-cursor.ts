@@ -11,7 +11,7 @@ export class ByteWriter {
   /** An integer from 0 to 2^53 - 1. Throws RangeError otherwise. */
   number(value: number): void {
     if (!Number.isSafeInteger(value) || value < 0)
-      throw new RangeError(`${value} is no whole number from 0 on`);
+      throw new RangeError(`${value} is not a non-negative integer`);
     this.#reserve(8);
     let rest = value;
     while (rest >= sevenBits) {

@@ -59,7 +59,7 @@ export function decodeFileHeader(file: Buffer, kind: FileKind): FileHeader {
   if (file.readUInt32LE(28) !== checksum(file, 0, 28)) throw new Damage(0, 'the header fails its checksum');
   const version = file.readUInt8(7);
   if (version !== formatVersion) {
-    throw new Damage(0, `it has format ${version}, and this program reads format ${formatVersion}`);
+    throw new Damage(0, `it has format ${version}, but this version reads format ${formatVersion}`);
   }
   const number = Number(file.readBigUInt64LE(8));
   return { kind, number, owner: file.readUInt32LE(16), link: file.readUInt32LE(20) };
@@ -200,7 +200,7 @@ function refuseUnlessHeadTorn(file: Buffer, offset: number): void {
   const sectorEnd = (Math.floor(offset / sectorBytes) + 1) * sectorBytes;
   const endsWithinHead = isZero(file, offset + recordHeaderBytes, file.length);
   if (!endsWithinHead && !isZero(file, offset, sectorEnd)) {
-    throw new Damage(offset, 'the head of a record fails its checksum, and more of it was written');
+    throw new Damage(offset, 'a record header fails its checksum, and more of it was written');
   }
 }
 

@@ -32,7 +32,7 @@ describe('a data directory', () => {
     const text = disk.contents(name);
     disk.put(name, Buffer.from(text.toString().replace('"format":4', '"format":5')));
     await expect(recover(disk)).rejects.toThrow(
-      `${name}: is of format 5, and this program reads formats 2 to 4`,
+      `${name}: has format 5, but this version reads formats 2 to 4`,
     );
     for (let position = 0; position < text.length; position += 1) {
       disk.put(name, flipped(text, position, position % 8));
@@ -94,7 +94,7 @@ describe('a data directory', () => {
     await storage.close();
     disk.put(path, other.contents(path));
     await expect(recover(disk)).rejects.toThrow(
-      `${path}: damaged at byte 0: it is of another cluster or node`,
+      `${path}: damaged at byte 0: it belongs to another cluster or node`,
     );
   });
 
@@ -110,12 +110,12 @@ describe('a data directory', () => {
   test('of format 1 is refused', async () => {
     const disk = new MemoryDisk();
     disk.put(`${directory}/raft.log`, Buffer.from('FLTLOG\0\x01', 'latin1'));
-    await expect(recover(disk)).rejects.toThrow('raft.log: is of format 1, and this program reads format 2');
+    await expect(recover(disk)).rejects.toThrow('raft.log: has format 1, but this version reads format 2');
   });
 
   test('without data is refused if it must have some', async () => {
     await expect(recover(new MemoryDisk(), { mayCreate: false })).rejects.toThrow(
-      `${directory}: holds no data of node n1; if they are lost, remove the node and add it again`,
+      `${directory}: has no data for node n1; if it is lost, remove the node and add it again`,
     );
     const { disk } = await write();
     expect(await recover(disk, { mayCreate: false })).toMatchObject(stateAfter(batches.length));

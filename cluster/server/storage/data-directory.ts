@@ -48,7 +48,7 @@ export async function readDirectory(disk: Disk, directory: string): Promise<Dire
   const names = await disk.list(directory);
   if (names.includes(formerLogName)) {
     const path = join(directory, formerLogName);
-    throw new StorageError(`${path}: is of format 1, and this program reads format ${formatVersion}`);
+    throw new StorageError(`${path}: has format 1, but this version reads format ${formatVersion}`);
   }
   const all = names.flatMap((name) => segmentNumber(name) ?? []).sort((a, b) => a - b);
   const gap = all.findLastIndex((number, i) => i > 0 && number !== (all[i - 1] ?? 0) + 1);
@@ -84,11 +84,11 @@ export async function readIdentity(
     throw new StorageError(`${path}: ${why}`);
   };
   if (![2, 3, identityFormat].includes(format)) {
-    refuse(`is of format ${format}, and this program reads formats 2 to ${identityFormat}`);
+    refuse(`has format ${format}, but this version reads formats 2 to ${identityFormat}`);
   }
   const members = { format, cluster, id, incarnation };
   if (text !== (format === 2 ? `${JSON.stringify(members)}\n` : checkedText(members))) {
-    refuse('damaged: it is not as it was written');
+    refuse('damaged: its contents have changed since it was written');
   }
   if (cluster !== identity.cluster) {
     refuse(`the directory belongs to cluster ${cluster}, not to ${identity.cluster}`);

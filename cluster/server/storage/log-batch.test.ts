@@ -81,7 +81,7 @@ describe('the encoding of a batch', () => {
 
   test('refuses invalid indices', () => {
     for (const index of [-1, 0.5, 2 ** 53, Number.NaN]) {
-      expect(() => encodeBatch({ truncateFrom: index, append: [] })).toThrow('is no whole number from 0 on');
+      expect(() => encodeBatch({ truncateFrom: index, append: [] })).toThrow('is not a non-negative integer');
     }
     expect(() => decodeBatch(Buffer.from([9]))).toThrow('a part of kind 9');
     expect(() => decodeBatch(Buffer.alloc(20, 0xff).fill(4, 0, 1))).toThrow('a number is too large');

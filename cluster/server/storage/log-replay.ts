@@ -37,7 +37,7 @@ export class LogReplay {
     // If the first remaining segment does not start at 1, the older entries were compacted.
     if (!this.#isStarted) this.restart(opening);
     else if (opening !== this.state.next) {
-      throw new RangeError(`a segment goes on with entry ${opening} after entry ${this.state.next - 1}`);
+      throw new RangeError(`a segment continues with entry ${opening} after entry ${this.state.next - 1}`);
     }
     this.#isStarted = true;
     const { first } = this;

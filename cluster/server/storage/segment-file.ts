@@ -74,7 +74,7 @@ export function readSegment(
   mayBeTorn: boolean,
 ): Chain {
   const header = decodeFileHeader(bytes, 'log');
-  if (header.owner !== owner) throw new Damage(0, 'it is of another cluster or node');
+  if (header.owner !== owner) throw new Damage(0, 'it belongs to another cluster or node');
   if (header.number !== number) throw new Damage(0, `it is segment ${header.number}, not ${number}`);
   if (link !== undefined && header.link !== link) {
     throw new Damage(0, `it does not continue where segment ${number - 1} ends: records are missing there`);
@@ -91,10 +91,7 @@ export function replayChain(replay: LogReplay, { records }: Chain): Index {
     try {
       replay.add(decodeBatch(body));
     } catch (error) {
-      throw new Damage(
-        offset,
-        `a record passes its checksum and makes no sense: ${(error as Error).message}`,
-      );
+      throw new Damage(offset, `a record passes its checksum but is malformed: ${(error as Error).message}`);
     }
     lastIndex = Math.max(lastIndex, replay.state.next - 1);
   }

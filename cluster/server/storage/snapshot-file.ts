@@ -80,13 +80,13 @@ export async function readSnapshot(disk: Disk, path: string, owner: number): Pro
 
 function decodeSnapshot(bytes: Buffer, owner: number): Snapshot {
   const header = decodeFileHeader(bytes, 'snapshot');
-  if (header.owner !== owner) throw new Damage(0, 'it is of another cluster or node');
+  if (header.owner !== owner) throw new Damage(0, 'it belongs to another cluster or node');
   const { records, end } = readChain(bytes, { mayBeTorn: false });
   const [first, ...rest] = records.map(({ body }) => body.toString('utf8'));
   if (first === undefined) throw new Damage(end.offset, 'the snapshot ends here');
   const { pieces, ...mark } = JSON.parse(first) as Contents;
   if (mark.index !== header.number)
-    throw new Damage(0, `the header is of index ${header.number}, not ${mark.index}`);
+    throw new Damage(0, `the header has index ${header.number}, not ${mark.index}`);
   if (rest.length !== pieces || end.offset !== bytes.length) {
     throw new Damage(end.offset, 'the snapshot ends here, or should have ended');
   }

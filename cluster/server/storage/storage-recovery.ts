@@ -47,7 +47,7 @@ async function makeLog(
   const { directory } = place;
   if (!mayCreate) {
     throw new StorageError(
-      `${directory}: holds no data of node ${identity.id}; if they are lost, remove the node and add it again`,
+      `${directory}: has no data for node ${identity.id}; if it is lost, remove the node and add it again`,
     );
   }
   if (segments.length > 0) await refuseUnlessUntouched(place, segments);
