@@ -53,7 +53,7 @@ export function exampleNode(object: FirstObjectName): string {
   const calls = Object.entries(firstObjects[object].calls).map(([f, does]) => `  ${f}: ${does},`);
   return `// One node of a toy store, so that the adapter runs as it is. Delete this file
 // once the adapter starts your own system.
-import { existsSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { openSync, readFileSync, truncateSync, writeSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -75,9 +75,14 @@ function apply({ f, key, value }) {
 
 // Operations are synced to this log before they are acknowledged, and replayed on restart.
 const logPath = \`\${dataDirectory}/operations.jsonl\`;
-const entries = existsSync(logPath) ? readFileSync(logPath, 'utf8').split('\\n') : [];
-for (const entry of entries.filter(Boolean)) apply(JSON.parse(entry));
 const log = openSync(logPath, 'as');
+// A power loss can tear the last entry, which was never acknowledged.
+const bytes = readFileSync(logPath);
+const end = bytes.lastIndexOf('\\n') + 1;
+truncateSync(logPath, end);
+for (const entry of bytes.toString('utf8', 0, end).split('\\n')) {
+  if (entry) apply(JSON.parse(entry));
+}
 
 let isPrimaryReachable = true;
 
