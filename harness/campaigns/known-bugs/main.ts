@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { pushTo } from '../../../checkers/push-to.ts';
 import { errorText } from '../../core/error-text.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { durationMs } from '../../plan/duration.ts';
@@ -34,13 +35,18 @@ function rowsOf(
         : `${isFixed ? 'FOUND IN A FIXED VERSION' : 'found'} after ${seconds(first.cpuMs)}, seed ${first.seed}: ${first.run}`;
     return `  ${String(number).padStart(2)}  ${about.padEnd(66)} ${outcome}`;
   });
-  return [
-    `${name}: ${trials} trials in ${seconds(cpuMs)} of CPU time`,
-    ...rows,
-    ...others.map(
-      ({ seed, finding }) => `      other finding, seed ${seed}: ${finding?.summary.slice(0, 160)}`,
-    ),
-  ];
+  return [`${name}: ${trials} trials in ${seconds(cpuMs)} of CPU time`, ...rows, ...otherRows(others)];
+}
+
+/** One row for each kind of finding that matches none of the campaign's bugs. */
+function otherRows(others: CampaignResult['others']): string[] {
+  const seedsByTitle = new Map<string, number[]>();
+  for (const { seed, finding } of others)
+    pushTo(seedsByTitle, finding?.summary.split(': ').slice(0, 2).join(': ') ?? '', seed);
+  return [...seedsByTitle].map(
+    ([title, seeds]) =>
+      `      other finding (${seeds.length}, first with seed ${seeds[0]}): ${title.slice(0, 160)}`,
+  );
 }
 
 function readOptions(): { readonly chosen: readonly Campaign[]; readonly budgetMs: number } {

@@ -36,7 +36,7 @@ interface CampaignOptions {
 
 const nobody = 65_534;
 
-/** Throws if `fuzz` stops by itself. */
+/** Throws if `fuzz` exits early. */
 export async function runCampaign(
   { system, bugs, needsUser }: Campaign,
   { directory, env, budgetMs, onTrial }: CampaignOptions,
@@ -44,8 +44,8 @@ export async function runCampaign(
   await mkdir(directory, { recursive: true });
   const dropsRoot = needsUser === true && process.getuid?.() === 0;
   if (dropsRoot) await chown(directory, nobody, nobody);
-  const words = ['fuzz', ...system, '--for', '24h', '--jobs', '1', '--json'];
-  const child = execa(process.execPath, [programPath('harness/cli/main.ts'), ...words], {
+  const argv = ['fuzz', ...system, '--for', '24h', '--jobs', '1', '--json'];
+  const child = execa(process.execPath, [programPath('harness/cli/main.ts'), ...argv], {
     cwd: directory,
     env: { ...env, ...(dropsRoot && { HOME: directory }) },
     ...(dropsRoot && { uid: nobody, gid: nobody }),
@@ -71,7 +71,7 @@ export async function runCampaign(
     if (isDone) child.kill('SIGINT');
   }
   const { stderr } = await child;
-  if (!isDone) throw new Error(`faultline ${words.join(' ')} stopped: ${stderr.split('\n').at(-1)}`);
+  if (!isDone) throw new Error(`faultline ${argv.join(' ')} stopped: ${stderr.split('\n').at(-1)}`);
   return { trials, cpuMs, found, others };
 }
 
