@@ -91,7 +91,10 @@ const compiledModules: Plugin = {
 const plugins = script === 'test' || isQuick ? [compiledModules] : [];
 
 /** They replace a module, which only Vitest's loader can. */
-const mocking = ['checkers/formats/table/scan-table.test.ts'];
+const mocking = [
+  'checkers/formats/table/scan-table.test.ts',
+  'harness/environments/simulator/simulated-machine.test.ts',
+];
 
 export default defineConfig({
   test: {

@@ -7,7 +7,16 @@ import { runFacts } from './run-facts.ts';
 const second = 1e9;
 
 function span(from: number, to: number, name = 'partition'): ShadedSpan {
-  return { name, colour: '', from: from * second, to: to * second, isHealed: true, harms: 1, met: [] };
+  return {
+    name,
+    colour: '',
+    from: from * second,
+    to: to * second,
+    isHealed: true,
+    harms: 1,
+    met: [],
+    targets: [],
+  };
 }
 
 /** Ten answers per second, except between `from` and `to`. */

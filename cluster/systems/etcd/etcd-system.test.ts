@@ -111,7 +111,7 @@ describe.runIf(isHere)('three etcd members', () => {
   test('keep acknowledged writes, and answer only serializable reads without a majority', async () => {
     expect(await invoke(1, 'register', { f: 'write', key: 'kept', value: 7 })).toEqual({ type: 'ok' });
     await Promise.all(nodes.map((node) => node.signal('SIGKILL')));
-    await expect(invoke(1, 'register', { f: 'read', key: 'kept' })).rejects.toThrow('nothing listens');
+    await expect(invoke(1, 'register', { f: 'read', key: 'kept' })).rejects.toThrow('nothing is listening');
     await Promise.all(nodes.map((node) => system.start(node, nodes)));
     await ready();
     for (const i of nodes.keys()) {

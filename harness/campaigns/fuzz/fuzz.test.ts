@@ -84,7 +84,7 @@ describe('seeds', () => {
   it.each([
     [{ seeds: '9..3' }, '--seeds: "9..3"; allowed: a seed, or FIRST..LAST'],
     [{ seeds: 'x' }, '--seeds: "x"'],
-    [{ shard: '5/4' }, '--shard: "5/4"; allowed: 1/4 to 4/4'],
+    [{ shard: '5/4' }, '--shard: "5/4"; expected INDEX/COUNT with an index from 1 to COUNT'],
     [{ shard: '0/4' }, '--shard: "0/4"'],
     [{ jobs: 0 }, '--jobs: 0; allowed: 1 to 64'],
     [{ mutant: 'lokal-read' }, "unknown 'lokal-read'"],

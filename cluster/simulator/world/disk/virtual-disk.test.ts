@@ -253,7 +253,7 @@ describe('a virtual disk', () => {
     programRun.end('exit');
     for (const promise of [file.write(text('x'), 0), file.close()]) void promise.then(() => heard++);
     time.after(1_000_000, () => {});
-    await expect(time.run(() => false)).rejects.toThrow('stuck');
+    await expect(time.run(() => false)).rejects.toThrow('deadlock');
     expect(heard).toBe(0);
     expect(disk.paths).toEqual([path]);
     expect(disk.contents(path)).toEqual(text('abc'));
@@ -272,7 +272,7 @@ describe('a virtual disk', () => {
     await done(file.write(text('abc'), 0));
     let heard = 0;
     void file.sync().then(() => heard++);
-    await expect(time.run(() => false)).rejects.toThrow('stuck');
+    await expect(time.run(() => false)).rejects.toThrow('deadlock');
     disk.losePower();
     expect(heard).toBe(0);
     expect(disk.contents(path)).toEqual(text('abc'));
