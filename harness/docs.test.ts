@@ -13,16 +13,19 @@ const pages = readPages();
 const readme = pages.find(({ path }) => path === 'README.md');
 
 describe('README.md', () => {
-  it('is short, and its code fits the screen of a phone', () => {
+  it('is short, and its commands fit the screen of a phone', () => {
     expect(readme?.text.trimEnd().split('\n').length).toBeLessThanOrEqual(120);
-    const lines = readme?.blocks.flatMap(({ text }) => text.split('\n')) ?? [];
+    const lines =
+      readme?.blocks.flatMap(({ language, text }) => (language === 'text' ? [] : text.split('\n'))) ?? [];
     expect(lines.filter((line) => line.length > 36)).toEqual([]);
   });
+});
 
-  it('links to every page', () => {
-    const targets = readme === undefined ? [] : linksOf(readme);
-    expect(pages.map(({ path }) => path).filter((path) => !targets.includes(path))).toEqual(['README.md']);
-  });
+it('the index of the manual links to every page', () => {
+  const index = pages.find(({ path }) => path === 'docs/README.md');
+  const targets = (index === undefined ? [] : linksOf(index)).map((link) => `docs/${link}`);
+  const unlinked = pages.map(({ path }) => path).filter((path) => !targets.includes(path));
+  expect(unlinked).toEqual(['README.md', 'docs/README.md']);
 });
 
 describe('the documents', () => {
@@ -91,13 +94,14 @@ describe('the documents', () => {
   it('say which fault is possible where', () => {
     const page = pages.find(({ path }) => path === 'docs/faults-and-environments.md');
     const rows = [
-      ...(page?.prose.matchAll(/^\| (`[a-z].+?) \| .+ \| (everywhere|sim|docker)\b(.*) \|$/gm) ?? []),
+      ...(page?.prose.matchAll(/^\| (`[a-z].+?) \| .+ \| (all|local|sim|docker)\b(.*) \|$/gm) ?? []),
     ];
     const wrong = rows.flatMap(([, faults = '', ...where]) =>
-      [...faults.matchAll(/`([^`]+)`/g)].flatMap(([, fault = '']) =>
+      // `upgrade` also needs an adapter with versions.
+      [...faults.matchAll(/`(?!upgrade`)([a-z-]+)`/g)].flatMap(([, fault = '']) =>
         ['local', 'sim', 'docker']
           .filter((environment) => {
-            const isNamed = where.includes('everywhere') || where.join(' ').includes(environment);
+            const isNamed = where.includes('all') || where.join(' ').includes(environment);
             return isNamed !== isPossible(fault, environment);
           })
           .map((environment) => `${fault} with --env ${environment}`),

@@ -36,7 +36,7 @@ const fromOldValue = [
 ];
 const oldValue = new RegExp(`^INVALID: .*(?:${fromOldValue.join('|')}) on key `);
 
-/** Keep in sync with docs/transactions.md and the table of verdicts in docs/benchmarks.md, which also has what shows only in some runs. */
+/** Keep in sync with docs/systems.md, which also lists violations that show only in some runs. */
 const expected: readonly Expected[] = [
   {
     system: 'etcd',

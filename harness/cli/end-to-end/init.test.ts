@@ -47,6 +47,14 @@ it('a test of the new store passes', { timeout: 300_000 }, async () => {
   expect(exitCode).toBe(exitCodes.valid);
 });
 
+it('writes the adapter that the manual shows first', async () => {
+  await using place = await workplace();
+  await place.start('init');
+  const page = await readFile(new URL('../../../docs/adapters.md', import.meta.url), 'utf8');
+  const [, example = 'none'] = /```js\n\/\/ store\.mjs\n(.*?)```/s.exec(page) ?? [];
+  expect(await readFile(join(place.path, 'store.mjs'), 'utf8')).toContain(example);
+}, 120_000);
+
 it('without a terminal it takes the defaults, and writes no workflow', async () => {
   const { exitCode, stderr } = await place.start('init');
   expect(exitCode).toBe(0);

@@ -1,4 +1,4 @@
-// Tests a user's store: the example file of docs/adapters.md, unchanged, with a program beside it.
+// Tests a user's store: an adapter for a small HTTP server.
 
 import { chmod, copyFile, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -13,8 +13,7 @@ let example = '';
 
 beforeAll(async () => {
   place = await workplace();
-  const page = await readFile(new URL('../../../docs/adapters.md', import.meta.url), 'utf8');
-  example = /```js\n(\/\/ my-store\.mjs\n.*?)```/s.exec(page)?.[1] ?? '';
+  example = await readFile(new URL('testdata/http-store.mjs', import.meta.url), 'utf8');
   expect(example).toContain('export default');
   await writeFile(join(place.path, 'my-store.mjs'), example);
   const program = new URL('../../../cluster/systems/custom-store/testdata/my-store.cjs', import.meta.url);

@@ -25,7 +25,7 @@ const cluster = {
     type: type.nameOr<System>(),
     defaultText: 'register',
     help: 'system under test: the path of an adapter, or a name from "faultline list systems"',
-    link: 'faults-and-environments.md#systems',
+    link: 'systems.md',
     usedBy: [scope.allTests],
   },
   settings: {
@@ -315,7 +315,7 @@ const rerun = {
     flag: 'faults',
     type: type.external('RUN'),
     help: 'replay the faults of this run directory, at the same times and on the same nodes',
-    link: 'running-clusters.md#the-same-faults-again',
+    link: 'causes-and-findings.md#repeat-the-faults-of-a-run',
     usedBy: [scope.allTests],
   },
 } as const satisfies SettingTable;

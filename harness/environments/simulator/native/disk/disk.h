@@ -1,5 +1,5 @@
 // The disk of a machine. The real files always show what processes would see; the disk keeps what is needed to undo
-// the changes that are not durable yet. docs/simulator-and-fuzzing.md has the rules.
+// the changes that are not durable yet. docs/simulator-model.md has the rules.
 #ifndef DISK_DISK_H
 #define DISK_DISK_H
 

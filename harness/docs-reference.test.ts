@@ -1,0 +1,42 @@
+// The manual's reference tables list everything that the code declares.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import ts from 'typescript';
+import { expect, it } from 'vitest';
+import { systems } from '../cluster/systems/registry.ts';
+import { root } from './documents.fixture.ts';
+
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
+
+function fieldsOf(file: string, name: string): string[] {
+  const { statements } = ts.createSourceFile(file, read(file), ts.ScriptTarget.Latest, true);
+  const declaration = statements.filter(ts.isInterfaceDeclaration).find((each) => each.name.text === name);
+  return (declaration?.members ?? []).flatMap((member) => member.name?.getText() ?? []);
+}
+
+/** The names in code spans in the first column of a page's tables, without parameters or a path. */
+function rowsOf(page: string): string[] {
+  const firstCells = [...read(page).matchAll(/^\| (.*?) \|/gm)].map(([, cell = '']) => cell).join(' ');
+  return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
+}
+
+const adapter = 'cluster/systems/custom-store/custom-store.ts';
+
+it.each([
+  ['docs/adapter-reference.md', 'Store', adapter],
+  ['docs/adapter-reference.md', 'StoreNode', adapter],
+  ['docs/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
+  ['docs/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
+  ['docs/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
+  ['docs/configuration.md', 'ExpectedViolation', 'harness/campaigns/gate/gate.ts'],
+])('%s has a row for each field of %s', (page, type, file) => {
+  const fields = fieldsOf(file, type);
+  expect(fields).not.toEqual([]);
+  expect(fields.filter((field) => !rowsOf(page).includes(field))).toEqual([]);
+});
+
+it('docs/systems.md has one row for each system', () => {
+  const rows = rowsOf('docs/systems.md').filter((name) => name !== '--system');
+  expect(rows.toSorted()).toEqual(systems.map(({ name }) => name).toSorted());
+});
