@@ -65,7 +65,7 @@ export class VirtualCluster {
   async call(name: string, call: HttpRequest, withinMs = 3_000): Promise<HttpResult> {
     const { time, network } = this.world;
     const patience = new AbortController();
-    const timeout = time.after(withinMs * 1_000, () => patience.abort(new Error('out of patience')));
+    const timeout = time.after(withinMs * 1_000, () => patience.abort(new Error('timed out')));
     try {
       const connection = await network.openHttp(this.world.address(name, 'client'), patience.signal);
       const attempt = await connection.attempt(call, patience.signal);

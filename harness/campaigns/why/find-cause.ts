@@ -1,7 +1,7 @@
 // From a run with a violation to the few faults and operations that it needs: fewer and shorter faults, then single calls or
 // fewer clients, and how often these show it.
 
-import { shortened } from '../../../reports/text/safe-text.ts';
+import { plural, shortened } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
 import { scriptOfRun } from './script-of-run.ts';
@@ -64,10 +64,8 @@ export async function findCause(
     if (signal.aborted) return false;
     const { shown, runs, failure } = await trials.run(variant, { tries: maxTries, enough: 1, isBrief: true });
     const [first] = shown;
-    if (runs > 0)
-      onStep(
-        `${what}: ${first === undefined ? (failure === undefined ? 'no violation' : shortened(failure, 160)) : 'violation'} (${runs} run${runs === 1 ? '' : 's'})`,
-      );
+    const outcome = first === undefined ? shortened(failure ?? 'not reproduced', 160) : 'reproduced';
+    if (runs > 0) onStep(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined && withWorkload === undefined)
       onStep(`so far: ${violationSentence(await readRun(first.folder), false)}`);
     if (first !== undefined) withWorkload = { variant, shown: first };
@@ -138,7 +136,7 @@ async function singleCalls(
       : { shown: [withWorkload.shown], runs: 0 };
     const [first] = shown;
     if (first === undefined) {
-      if (runs > 0) onStep(`${count} operations: no violation (${runs} runs)`);
+      if (runs > 0) onStep(`${plural(count, 'operation')}: not reproduced (${plural(runs, 'run')})`);
       continue;
     }
     const counted = await countShown({ variant, shown: first }, trials, options, {
@@ -146,7 +144,7 @@ async function singleCalls(
     });
     if (counted.tries === 0) return undefined;
     const { times, tries } = counted;
-    onStep(`${count} operations: violation in ${times} of ${tries} runs`);
+    onStep(`${plural(count, 'operation')}: reproduced in ${times} of ${plural(tries, 'run')}`);
     if (times >= minShareOfCalls * tries) return counted;
   }
   return undefined;

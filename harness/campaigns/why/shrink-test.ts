@@ -49,8 +49,9 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
     const { shown, runs, failure } = await trials.run(variant, { tries, enough: 1, isBrief: true });
     lastFailure = failure ?? lastFailure;
     const [first] = shown;
-    const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'no violation');
-    status.print(`${what}: ${word}${claim} (${plural(runs, 'run')})`);
+    const { word, claim } = sentenceParts(first?.sentence ?? failure ?? 'not reproduced');
+    const outcome = first === undefined ? `${word}${claim}` : `reproduced: ${claim}`;
+    status.print(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined) best = { recording: some, shown: first };
     return first !== undefined;
   };
