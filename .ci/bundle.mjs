@@ -1,5 +1,5 @@
-// Joins the compiled modules into a few files. A command or a node loads hundreds of modules, and finding and reading each takes longer
-// than the rest of its start. Worker threads stay as the compiler wrote them.
+// Bundles the compiled modules into a few files. A command or a node loads hundreds of modules, and resolving and reading them
+// dominates its startup time. Worker thread entry points are not bundled.
 
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -8,7 +8,7 @@ import { build } from 'rolldown';
 const dist = join(import.meta.dirname, '../dist');
 const out = join(dist, 'bundle');
 
-/** Modules find other files by their own address, which has to stay that of the module. */
+/** Modules locate other files relative to `import.meta.url`, so it must keep pointing to the unbundled module. */
 const addresses = {
   name: 'addresses',
   transform: {
@@ -21,7 +21,7 @@ const addresses = {
   },
 };
 
-/** Takes the place of a package. */
+/** Replaces a package with the given code. */
 const replacement = (name, source) => ({
   name,
   resolveId: { filter: { id: new RegExp(`^${name}$`) }, handler: (id) => `\0${id}` },
@@ -29,13 +29,13 @@ const replacement = (name, source) => ({
 });
 
 const replacements = [
-  // Measures the columns of help texts, which are ASCII. The package compiles regular expressions for all emoji when it is loaded, which
-  // takes longer than to check a short history.
+  // Only measures the width of help text, which is ASCII. On load, the package compiles regular expressions for all emoji, which
+  // takes longer than checking a short history.
   replacement('string-width', 'export default (text) => text.length;'),
-  // Lists the user's folder and all above it to guess a version, which the command line states itself. A run in simulated time would differ
-  // with the names of other files there.
+  // Lists the working directory and its ancestors to guess a version, which the command line sets explicitly. Simulated runs would
+  // then depend on the names of unrelated files.
   replacement('escalade/sync', 'export default () => undefined;'),
-  // All of the package would take a third of the time in which `faultline test` starts.
+  // Loading the whole package would take a third of the startup time of `faultline test`.
   replacement(
     'undici',
     `export { default as Client } from 'undici/lib/dispatcher/client.js';
@@ -43,7 +43,7 @@ const replacements = [
   ),
 ];
 
-/** The licences of the packages in the bundle, which have to go with them. */
+/** The licenses of the bundled packages, which must be distributed with them. */
 const licences = {
   name: 'licences',
   generateBundle(_, files) {
@@ -87,7 +87,7 @@ const { output } = await build({
   output: {
     dir: out,
     comments: false,
-    // Worker threads find the model of an object by the name of its function.
+    // Worker threads look up an object's model by function name.
     keepNames: true,
     codeSplitting: {
       groups: [
@@ -110,7 +110,7 @@ const { output } = await build({
   },
 });
 
-/** Files of earlier builds would end up in the package. */
+/** Removes files from earlier builds, which would otherwise end up in the package. */
 function removeOthers(folder, files, before) {
   const written = new Set(files.map(({ fileName }) => join(folder, fileName)));
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
@@ -119,10 +119,10 @@ function removeOthers(folder, files, before) {
   }
 }
 
-// Commands that run now may still load parts of the last build.
+// Running commands may still load chunks from the previous build.
 removeOthers(out, output, Date.now() - 3_600_000);
 
-/** What a cluster consists of. Images of nodes contain these files, and no packages. */
+/** The processes that make up a cluster. Node images contain these bundles, and no npm packages. */
 const programs = ['cluster/server/main', 'docker/helper/main', 'harness/environments/local/agent/main'];
 const programsFolder = join(dist, 'programs');
 const joined = await build({
@@ -130,7 +130,7 @@ const joined = await build({
   platform: 'node',
   plugins: [licences],
   logLevel: 'warn',
-  // Not emptied before: nodes of a cluster that runs now may be started again.
+  // The directory is not emptied first, because a running cluster may restart its nodes.
   output: { dir: programsFolder, comments: false, chunkFileNames: 'shared/[name].js' },
 });
 removeOthers(programsFolder, joined.output, Date.now());

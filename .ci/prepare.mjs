@@ -1,11 +1,11 @@
-// npm runs this after `npm ci` and before it packs. It also does so for `npx faultline` in this folder, because the folder is the package
-// with that command: then the program is built already, perhaps in use by another run, and has to start at once.
+// npm runs this after `npm ci` and before packing. It also runs it for `npx faultline` in this directory. In that case an existing
+// build is reused, because another run may be using it and the command should start immediately.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What the build writes after everything that has to compile. */
+/** The build writes this file after all TypeScript has compiled. */
 const lastBuilt = join('dist', 'reports', 'client.js');
 
 if (process.env.npm_command !== 'exec' || !existsSync(lastBuilt)) {
@@ -14,7 +14,7 @@ if (process.env.npm_command !== 'exec' || !existsSync(lastBuilt)) {
   process.exitCode = status ?? 1;
 }
 
-/** In place of an empty `dist`, which would break the runs that use it now. */
+/** Removes only stale files, because emptying `dist` would break runs in progress. */
 function removeOutputsWithoutSource() {
   if (!existsSync('dist')) return;
   for (const file of readdirSync('dist', { recursive: true })) {

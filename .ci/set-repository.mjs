@@ -1,12 +1,12 @@
-// Before `npm publish`: writes the address of the git remote `origin` into package.json as `repository`, by which the package page finds
-// its links and its picture. After publishing, `npm pkg delete repository` removes it.
+// Before `npm publish`: writes the URL of the git remote `origin` to `repository` in package.json, which the package page uses to
+// resolve links and images. After publishing, `npm pkg delete repository` removes it.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const { stdout } = spawnSync('git', ['remote', 'get-url', 'origin'], { encoding: 'utf8' });
 const origin = stdout?.trim() ?? '';
-// The pages of git@host:owner/name.git and of ssh://git@host:22/owner/name.git are at https://host/owner/name.git.
+// Convert git@host:owner/name.git and ssh://git@host:22/owner/name.git to https://host/owner/name.git.
 const address = origin
   .replace(/^[\w.-]+@([\w.-]+):/, 'https://$1/')
   .replace(/^ssh:\/\/(?:[^/@]+@)?([^/:]+)(?::\d+)?/, 'https://$1');
@@ -18,7 +18,7 @@ if (!/^https?:\/\/./.test(address)) {
   process.exit(1);
 }
 const url = new URL(address);
-// The address of a build server's remote can have a token.
+// On a CI server, the remote URL may contain a token.
 url.username = '';
 url.password = '';
 const manifest = JSON.parse(readFileSync('package.json', 'utf8'));

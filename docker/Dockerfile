@@ -1,6 +1,6 @@
-# The image of nodes and their helpers: our programs, and the tools for faults of the clock and the network.
+# The image for the built-in nodes and the helpers: Faultline's bundles, plus the tools for clock and network faults.
 #
-# BASE is any Debian-like image with Node 20.19 or newer. Where no registry can be reached, docker/base-from-debian.sh creates one that
+# BASE is any Debian-like image with Node 20.19 or newer. If no registry is reachable, docker/base-from-debian.sh builds one that
 # already has all packages, so that the build needs no network.
 ARG BASE=node:22-bookworm-slim
 FROM ${BASE}
@@ -21,7 +21,7 @@ RUN set -eu; missing=''; \
       rm -rf /var/lib/apt/lists/*; \
     fi
 
-# Official images of Node already have a user with this id, under another name.
+# The official Node.js images already have a user with this ID, under another name.
 RUN set -eu; \
     group=$(getent group 1000 | cut -d: -f1); \
     case "$group" in \

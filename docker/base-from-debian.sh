@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
-# Makes the image that docker/Dockerfile builds on, from Debian's packages and the Node on this machine: for where no
-# image registry can be reached.
+# Builds the base image for docker/Dockerfile from Debian packages and this machine's Node.js binary. Use it when no
+# image registry is reachable.
 #
-#   docker/base-from-debian.sh [TAG]         TAG is faultline-base:debian when it is not given
+#   docker/base-from-debian.sh [TAG]         TAG defaults to faultline-base:debian
 #
-# Does nothing where the image is there, made by this script as it is now with this Node.
-# FAULTLINE_DEBIAN_MIRROR: a mirror other than Debian's own. FAULTLINE_BASE_PACKAGES: more packages, comma-separated.
+# Does nothing if the image was already built by this version of the script, with the same Node.js version and packages.
+#
+#   FAULTLINE_DEBIAN_MIRROR   the Debian mirror to use instead of the default
+#   FAULTLINE_BASE_PACKAGES   extra packages, comma-separated
 set -euo pipefail
 
 tag=${1:-faultline-base:debian}
@@ -22,29 +24,29 @@ case "$tag" in
   sed -n '2,/^set/{/^# \{0,1\}/s/^# \{0,1\}//p}' "$0"
   exit 0
   ;;
--*) fail "unknown flag '$tag'; the only argument is the image's tag" ;;
+-*) fail "unknown flag '$tag'; the only argument is the image tag" ;;
 esac
-[ $# -le 1 ] || fail "too many arguments: the only one is the image's tag"
+[ $# -le 1 ] || fail "too many arguments; the only argument is the image tag"
 
 missing=0
 need() {
   command -v "$1" >/dev/null && return
-  echo "base-from-debian: $1 is missing: $2" >&2
+  echo "base-from-debian: $1 not found; $2" >&2
   missing=1
 }
-need mmdebstrap "apt-get install mmdebstrap"
-need docker "apt-get install docker.io"
-need node "install Node 20.19 or newer; the image gets a copy of it"
+need mmdebstrap "run: apt-get install mmdebstrap"
+need docker "run: apt-get install docker.io"
+need node "install Node.js 20.19 or newer, which is copied into the image"
 [ "$missing" = 0 ] || exit 1
 docker version >/dev/null 2>&1 ||
-  fail "no Docker engine answers: $(docker version 2>&1 >/dev/null | tail -n 1)"
+  fail "cannot connect to a Docker engine: $(docker version 2>&1 >/dev/null | tail -n 1)"
 
 node=$(node -p 'process.execPath')
 version=$("$node" --version)
 made_from=$({ cat "$0"; echo "$version ${FAULTLINE_BASE_PACKAGES:-}"; } | sha256sum | cut -c 1-16)
 there=$(docker image inspect --format '{{ index .Config.Labels "faultline.base" }}' "$tag" 2>/dev/null || true)
 if [ "$there" = "$made_from" ]; then
-  echo "$tag is there and up to date; use it with FAULTLINE_BASE_IMAGE=$tag"
+  echo "$tag is up to date; use it with FAULTLINE_BASE_IMAGE=$tag"
   exit 0
 fi
 
@@ -54,8 +56,8 @@ trap 'exit 130' INT
 trap 'exit 143' TERM
 trap 'exit 129' HUP
 
-echo "making $tag: Debian $suite and Node $version"
-# The check runs inside: a Node that leans on libraries of this machine would fail in every container, and worse to read.
+echo "building $tag from Debian $suite and Node.js $version"
+# Run node inside the chroot: a binary that needs this machine's libraries would otherwise fail later, with an obscure error.
 if ! mmdebstrap --quiet --variant=minbase \
   --include="$packages${FAULTLINE_BASE_PACKAGES:+,$FAULTLINE_BASE_PACKAGES}" \
   --dpkgopt='path-exclude=/usr/share/man/*' \
@@ -67,7 +69,7 @@ if ! mmdebstrap --quiet --variant=minbase \
   --customize-hook='chroot "$1" /usr/local/bin/node --version >/dev/null' \
   "$suite" "$work/root.tar" ${FAULTLINE_DEBIAN_MIRROR:+"$FAULTLINE_DEBIAN_MIRROR"} >"$work/log" 2>&1; then
   tail -n 15 "$work/log" >&2
-  fail "Debian could not be put together (the end of mmdebstrap's output is above); are its packages reachable, and does $node run on Debian $suite?"
+  fail "mmdebstrap failed (see its output above); check that a Debian mirror is reachable and that $node runs on Debian $suite"
 fi
 docker import \
   --change 'ENV PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin' \
@@ -75,4 +77,4 @@ docker import \
   --change "LABEL faultline.base=$made_from" \
   --message 'Debian packages and a copy of Node' \
   "$work/root.tar" "$tag" >/dev/null
-echo "made $tag; use it with FAULTLINE_BASE_IMAGE=$tag"
+echo "built $tag; use it with FAULTLINE_BASE_IMAGE=$tag"

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Builds the image of Faultline itself from this folder, which `npm ci` has built before.
+# Builds the Faultline container image from this checkout. Run `npm ci` first.
 #
-#   docker/faultline-image.sh [TAG]          TAG is faultline when it is not given
+#   docker/faultline-image.sh [TAG]          TAG defaults to faultline
 #
-# FAULTLINE_BASE_IMAGE: an image with Node 20.19 or newer, for where no registry can be reached.
+# FAULTLINE_BASE_IMAGE: a base image with Node.js 20.19 or newer, for use when no registry is reachable.
 set -euo pipefail
 
 if [[ "${1:-}" == -* || $# -gt 1 ]]; then
@@ -13,7 +13,7 @@ fi
 tag=${1:-faultline}
 cd "$(dirname "$0")/.."
 [ -e dist/harness/cli/main.js ] || {
-  echo "faultline-image: nothing is built yet: run \`npm ci\` first" >&2
+  echo "faultline-image: Faultline is not built yet; run \`npm ci\` first" >&2
   exit 1
 }
 
@@ -22,9 +22,9 @@ trap 'rm -rf "$context"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 package=$(npm pack --ignore-scripts --silent --pack-destination "$context")
-# Installed here, so that the base image needs neither npm nor a network.
+# Install on the host, so that the base image needs neither npm nor a network.
 npm install --prefix "$context" --ignore-scripts --no-save --no-audit --no-fund --silent "$context/$package"
 rm "$context/$package"
 docker build --quiet --tag "$tag" --file docker/faultline.Dockerfile \
   ${FAULTLINE_BASE_IMAGE:+--build-arg "BASE=$FAULTLINE_BASE_IMAGE"} "$context" >/dev/null
-echo "built $tag: docker run --rm -v \"\$PWD:/work\" $tag test register --env sim"
+echo "built $tag; try it with: docker run --rm -v \"\$PWD:/work\" $tag test register --env sim"

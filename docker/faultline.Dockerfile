@@ -1,4 +1,4 @@
-# The image of Faultline itself, for machines without Node: docker/faultline-image.sh builds it.
+# The Faultline image, for machines without Node.js. Build it with docker/faultline-image.sh.
 #
 # BASE is any image with Node 20.19 or newer.
 ARG BASE=node:24-bookworm-slim

@@ -2,7 +2,7 @@
 // separate process after a warm-up. The output has the verdict, the algorithm and the times, and the same for a reference
 // checker if FAULTLINE_REFERENCE_CHECKER names a program (see reference-checker.ts).
 // Run it compiled:
-// node dist/checkers/bench/checker-bench.js [WORDS OF A ROW …] [--from OPERATIONS] [--up-to OPERATIONS]
+// node dist/checkers/bench/checker-bench.js [FILTER …] [--from OPERATIONS] [--up-to OPERATIONS]
 // For example, `unique 5-clients stale --up-to 100000` measures the rows whose names have all these words. `load` measures how
 // long files take to read.
 
@@ -18,14 +18,14 @@ import { megabytesOfCheck, megabytesOfLoad, returnMemoryEnv } from './memory-use
 import { comparison, Ratios, reference, runReference } from './reference-checker.ts';
 import { runInChild } from './run-in-child.ts';
 
-/** Time limit of the reference for one history. */
+/** The reference checker's time limit per history. */
 const REFERENCE_SECONDS = 60;
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
-/** The exponent of the growth of time with length: the slope of both as logarithms. 1 is linear. */
+/** The slope of time against history length on a log-log scale. 1 is linear. */
 function exponent(points: readonly (readonly [length: number, ms: number])[]): number {
   const logs = points.map(([length, ms]) => [Math.log(length), Math.log(ms)] as const);
   const mean = (pick: 0 | 1): number => logs.reduce((sum, point) => sum + point[pick], 0) / logs.length;
@@ -41,7 +41,7 @@ function line(operations: number, measures: Measures, megabytes: unknown): strin
     `  ${operations.toLocaleString('en-US').padStart(9)}  ${verdict} by ${algorithm}: ` +
     `columns ${columnsMs.toFixed(1)} ms, decision ${decideMs.toFixed(1)} ms (${speed.toFixed(1)} M ops/s), ` +
     `verification ${verifyMs.toFixed(1)} ms; whole check ${checkMs.toFixed(1)} ms, ${inMegabytes(megabytes)}` +
-    (shown === undefined ? '' : `, shown by ${shown} operations`)
+    (shown === undefined ? '' : `, counterexample of ${shown} operations`)
   );
 }
 
@@ -79,7 +79,11 @@ function benchRow(program: string, { name, model, lengths, seeds }: BenchRow, ra
       const other = runReference(rival, file, model, { seconds: REFERENCE_SECONDS, runs: RUNS });
       print(`             ${comparison(other, measures.checkMs)}`);
       if (other.ms !== undefined && other.verdict !== 'unknown' && isKeyed(name)) {
-        ratios.add(`${operations.toLocaleString('en-US')} operations over keys`, other.ms, measures.checkMs);
+        ratios.add(
+          `${operations.toLocaleString('en-US')} operations on multiple keys`,
+          other.ms,
+          measures.checkMs,
+        );
       }
       isReferenceLost = other.ms === undefined || other.verdict === 'unknown';
     }
@@ -87,7 +91,7 @@ function benchRow(program: string, { name, model, lengths, seeds }: BenchRow, ra
     points.push([operations, measures.columnsMs + measures.decideMs + measures.verifyMs]);
   }
   rmSync(file, { force: true });
-  if (points.length > 1) print(`  time grows with the length to the power of ${exponent(points).toFixed(2)}`);
+  if (points.length > 1) print(`  time scales as n^${exponent(points).toFixed(2)}`);
 }
 
 function isKeyed(name: string): boolean {
@@ -98,24 +102,24 @@ function seedLine(operations: number, measures: SeedMeasures): string {
   const { histories, decided, soon, medianMs, longestMs, algorithms } = measures;
   return (
     `  ${operations.toLocaleString('en-US').padStart(9)}  ${decided} of ${histories} decided, ${soon} within 10 s, ` +
-    `median ${medianMs.toFixed(0)} ms, longest ${longestMs.toFixed(0)} ms; by ${algorithms.join(', ')}`
+    `median ${medianMs.toFixed(0)} ms, max ${longestMs.toFixed(0)} ms; by ${algorithms.join(', ')}`
   );
 }
 
 async function bench(program: string, args: readonly string[]): Promise<void> {
   const words: string[] = [];
   let from = 0;
-  let withDeadline = Infinity;
+  let upTo = Infinity;
   for (let i = 0; i < args.length; i++) {
     if (args[i] === '--from') from = Number(args[++i]);
-    else if (args[i] === '--up-to') withDeadline = Number(args[++i]);
+    else if (args[i] === '--up-to') upTo = Number(args[++i]);
     else words.push(args[i] as string);
   }
   print(
-    `node ${process.version}; medians of ${RUNS} or more runs: steps in CPU time of one thread, the whole check in CPU time of all threads`,
+    `node ${process.version}; medians of ${RUNS} or more runs; each step is CPU time on one thread, the whole check is CPU time across all threads`,
   );
   const ratios = new Ratios();
-  const isAsked = (length: number): boolean => length >= from && length <= withDeadline;
+  const isAsked = (length: number): boolean => length >= from && length <= upTo;
   for (const row of rows) {
     if (!words.every((word) => row.name.split(' ').includes(word))) continue;
     benchRow(program, { ...row, lengths: row.lengths.filter(isAsked) }, ratios);
@@ -127,7 +131,7 @@ async function bench(program: string, args: readonly string[]): Promise<void> {
       print,
     );
   }
-  if (words.includes('formats')) benchFormats(Math.min(withDeadline, 1_000_000), print);
+  if (words.includes('formats')) benchFormats(Math.min(upTo, 1_000_000), print);
   // The summary is printed last.
   for (const line of ratios.lines()) print(line);
 }

@@ -72,9 +72,7 @@ export function benchFormats(operations: number, print: (text: string) => void):
       const seconds = median(rounds.map((round) => round[index]?.seconds ?? 0));
       const ratio = median(rounds.map((round) => (round[index]?.seconds ?? 0) / (round[0]?.seconds ?? 0)));
       const megabytes = median(rounds.map((round) => round[index]?.megabytes ?? 0)).toFixed(0);
-      print(
-        `  ${file.padEnd(18)} ${seconds.toFixed(2)} s, ${ratio.toFixed(2)} times JSON lines, ${megabytes} MB`,
-      );
+      print(`  ${file.padEnd(18)} ${seconds.toFixed(2)} s, ${ratio.toFixed(2)}x JSON lines, ${megabytes} MB`);
     }
   } finally {
     rmSync(directory, { recursive: true, force: true });
@@ -94,7 +92,7 @@ function writeFiles(directory: string, history: History): string[] {
 function useOf(path: string): { readonly seconds: number; readonly megabytes: number } {
   const args = ['--import', reportUse, commandLine, 'check', path, '--model', 'cas-register'];
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  if (status !== 0) throw new Error(`faultline check ${path} ended with ${status}: ${stderr}`);
+  if (status !== 0) throw new Error(`faultline check ${path} exited with code ${status}: ${stderr}`);
   const last = stderr.trimEnd().split('\n').at(-1) ?? '';
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(last) as NodeJS.ResourceUsage;
   return { seconds: (userCPUTime + systemCPUTime) / 1e6, megabytes: maxRSS / 1024 };

@@ -14,7 +14,7 @@ import { simulatedHistory } from './simulated-history.ts';
 
 const RUNS = 3;
 const MODEL = 'cas-register';
-/** Time limit of the reference for one file. */
+/** The reference checker's time limit per file. */
 const REFERENCE_SECONDS = 60;
 const commandLine = fileURLToPath(new URL('../../harness/cli/main.js', import.meta.url));
 
@@ -58,7 +58,7 @@ async function readingTimes(path: string): Promise<string> {
   const ratio = median(ours) / median(parse);
   return (
     `read in ${median(ours).toFixed(0)} ms, JSON.parse ${median(parse).toFixed(0)} ms, ratio ${ratio.toFixed(2)}; ` +
-    `first time ${firstMs.toFixed(0)} ms by the clock`
+    `first read ${firstMs.toFixed(0)} ms wall-clock`
   );
 }
 
@@ -82,7 +82,8 @@ function commandTimes(path: string): string {
     );
   }
   const command = `faultline check: ${median(ours).toFixed(0)} ms from start to verdict`;
-  if (others.length === 0) return `${command}; no reference: FAULTLINE_REFERENCE_CHECKER names no program`;
+  if (others.length === 0)
+    return `${command}; set FAULTLINE_REFERENCE_CHECKER to compare with another checker`;
   const ratio = median(others) / median(ours);
   return `${command}; reference: ${verdict} in ${median(others).toFixed(0)} ms, ratio ${ratio.toFixed(1)}`;
 }

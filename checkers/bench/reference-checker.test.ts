@@ -6,7 +6,7 @@ it('reports the median and the lowest ratio by name', () => {
   for (const ms of [10, 60, 20]) ratios.add('keys', ms, 10);
   ratios.add('files', 5, 10);
   expect(ratios.lines()).toEqual([
-    '  ratio to the reference, keys: median 2.0, lowest 1.0, of 3',
-    '  ratio to the reference, files: median 0.5, lowest 0.5, of 1',
+    '  reference time / Faultline time, keys: median 2.0, min 1.0 (n = 3)',
+    '  reference time / Faultline time, files: median 0.5, min 0.5 (n = 1)',
   ]);
 });

@@ -1,4 +1,4 @@
-// Runs a reference checker on the same histories. An environment variable has the path of its program.
+// Runs a reference checker on the same histories. FAULTLINE_REFERENCE_CHECKER is the path to its binary.
 
 import { execFileSync } from 'node:child_process';
 import { median } from './process-usage.ts';
@@ -15,7 +15,7 @@ interface ReferenceMeasures {
 }
 
 /**
- * Calls `program FILE MODEL SECONDS RUNS`: a history of Faultline in JSON lines, the name of the model, the time limit, and how
+ * Calls `program FILE MODEL SECONDS RUNS`: a Faultline history in JSON lines, the name of the model, the time limit, and how
  * often to check the history. The program prints one line of JSON: {@link ReferenceMeasures}.
  */
 export function runReference(
@@ -44,7 +44,7 @@ export function runReference(
 export function comparison({ verdict, ms, megabytes }: ReferenceMeasures, ourMs: number): string {
   const size = megabytes === undefined ? '' : `, ${megabytes.toFixed(0)} MB`;
   if (ms === undefined) return `reference: ${verdict}${size}`;
-  const ratio = verdict === 'unknown' ? '' : `; ours takes 1/${(ms / ourMs).toFixed(1)} of that`;
+  const ratio = verdict === 'unknown' ? '' : `; ${(ms / ourMs).toFixed(1)}x Faultline's time`;
   return `reference: ${verdict} in ${ms.toFixed(1)} ms${size}${ratio}`;
 }
 
@@ -63,8 +63,8 @@ export class Ratios {
   lines(): string[] {
     return [...this.#byName].map(
       ([name, ratios]) =>
-        `  ratio to the reference, ${name}: median ${median(ratios).toFixed(1)}, ` +
-        `lowest ${Math.min(...ratios).toFixed(1)}, of ${ratios.length}`,
+        `  reference time / Faultline time, ${name}: median ${median(ratios).toFixed(1)}, ` +
+        `min ${Math.min(...ratios).toFixed(1)} (n = ${ratios.length})`,
     );
   }
 }

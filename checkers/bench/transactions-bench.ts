@@ -71,9 +71,9 @@ else {
         break;
       }
       const { ms, megabytes, strongest } = measures;
-      const growth = before === undefined ? '' : `, ${(ms / before).toFixed(1)} times the row above`;
+      const growth = before === undefined ? '' : `, ${(ms / before).toFixed(1)}x the previous row`;
       process.stdout.write(
-        `  ${length}  ${ms.toFixed(1)} ms${growth}, ${megabytes.toFixed(0)} MB; holds: ${strongest.join(', ')}\n`,
+        `  ${length}  ${ms.toFixed(1)} ms${growth}, ${megabytes.toFixed(0)} MB; strongest level: ${strongest.join(', ')}\n`,
       );
       before = ms;
     }

@@ -1,6 +1,6 @@
-// Measures how many operations the harness itself makes, records and checks: its clients call a store in their own process, which
-// answers at once, while faults stop the store's node. Per second of CPU time, because other load slows the clock. Then it measures
-// what --fail-fast costs at the usual rate.
+// Measures the throughput of the harness itself. Clients call an in-process store that replies immediately, while faults pause
+// its node. Rates are per CPU second, because wall-clock rates depend on other load. Also measures the overhead of --fail-fast
+// at the default rate.
 //   npm run bench:harness -- --runs 3 --seconds 10
 
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -31,7 +31,7 @@ function instantStore() {
 }
 
 interface Speed {
-  readonly perProcessorSecond: number;
+  readonly perCpuSecond: number;
   readonly perSecond: number;
 }
 
@@ -63,7 +63,7 @@ async function speedOf(seed: number, seconds: number, concurrency: number, out: 
   const used = (begun[first + 1]?.[1] ?? Number.NaN) - (begun[first]?.[1] ?? Number.NaN);
   const operations = finished.history.length / 2;
   return {
-    perProcessorSecond: operations / (used / 1e6),
+    perCpuSecond: operations / (used / 1e6),
     perSecond: finished.measures?.achievedRate ?? Number.NaN,
   };
 }
@@ -88,15 +88,13 @@ await sayMisuse(async () => {
   const out = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
   try {
     for (let seed = 1; seed <= runs; seed++) {
-      const { perProcessorSecond, perSecond } = await speedOf(seed, seconds, concurrency, out);
-      const [used, clock] = [perProcessorSecond, perSecond].map((rate) =>
-        Math.round(rate).toLocaleString('en-US'),
-      );
-      process.stdout.write(`${used} operations per second of CPU time, ${clock} by the clock\n`);
+      const { perCpuSecond, perSecond } = await speedOf(seed, seconds, concurrency, out);
+      const [used, clock] = [perCpuSecond, perSecond].map((rate) => Math.round(rate).toLocaleString('en-US'));
+      process.stdout.write(`${used} operations per CPU second, ${clock} per wall-clock second\n`);
     }
     for (const workload of ['register', 'append']) {
       const percent = (100 * (await checkingShare(workload, out))).toFixed(1);
-      process.stdout.write(`checking ${workload} during a run: ${percent} % of a core\n`);
+      process.stdout.write(`checking ${workload} during a run: ${percent}% of one CPU\n`);
     }
   } finally {
     await rm(out, { recursive: true, force: true });

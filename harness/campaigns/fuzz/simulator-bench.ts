@@ -53,7 +53,7 @@ await sayMisuse(async () => {
     const simulated = median(measured.map(([seconds]) => seconds)).toFixed(1);
     const events = median(measured.map(([, perSecond]) => perSecond)).toFixed(0);
     process.stdout.write(
-      `${size.rate} operations a second: ${simulated} simulated seconds and ${events} events per CPU second\n`,
+      `${size.rate} operations/s: ${simulated} simulated seconds and ${events} events per CPU second\n`,
     );
   }
 });

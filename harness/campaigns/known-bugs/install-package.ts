@@ -20,7 +20,9 @@ export async function installPackage(
   if ((await debianVersion(name)) === '') await execa('apt-get', ['install', '-y', name]);
   const installed = await debianVersion(name);
   if (!installed.startsWith(version))
-    throw new Error(`${name} is at version ${installed}, not ${version}; Debian 12 has that version`);
+    throw new Error(
+      `${name} is at version ${installed}, not ${version}; Debian 12 ships the required version`,
+    );
   return {};
 }
 

@@ -98,7 +98,7 @@ const lostWrite: KnownBug = {
 
 const serializability: KnownBug = {
   number: 9,
-  about: 'G2-item at the level serializable',
+  about: 'G2-item under serializable isolation',
   matches: (found) => says(found, /G2-item/),
 };
 

@@ -78,7 +78,7 @@ export async function mutantBoard(
   ];
   await forEachConcurrently(tasks, jobs, (task) => task());
   say(`${caught} of ${wanted.length} mutants caught`);
-  if (names.includes(control) && isSound) say(`correct cluster: no finding in ${controlSeeds} seeds`);
+  if (names.includes(control) && isSound) say(`correct cluster: no findings in ${controlSeeds} seeds`);
   if (record) {
     const all = mutants.flatMap(({ name }) => (kept.has(name) ? [[name, kept.get(name)]] : []));
     await writeFile(path, `${JSON.stringify(Object.fromEntries(all), undefined, 2)}\n`);
