@@ -6,6 +6,7 @@ import {
   chmodSync,
   copyFileSync,
   existsSync,
+  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
@@ -16,6 +17,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { execa } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { HostNode, type HostPlace } from './host-node.ts';
 import { commandLines, guardScript, hostFunctions } from './host-script.ts';
@@ -248,6 +250,24 @@ test('a service of systemd is found by its cgroup, and started again', { timeout
   await line(/^undone$/);
   await expect.poll(processes).toHaveLength(1);
 });
+
+test.each([[['']], [['systemd']], [['unified']], [['unified', 'systemd']]])(
+  'the processes of a service are listed once with the cgroup hierarchies %j',
+  { timeout: 60_000 },
+  async (roots) => {
+    installSystemctl();
+    const { pid } = spawn(join(folder, program), ['600'], { stdio: 'ignore' });
+    for (const root of roots) {
+      mkdirSync(join(folder, root, 'db.service'), { recursive: true });
+      writeFileSync(join(folder, root, 'db.service/cgroup.procs'), `${pid}\n`);
+    }
+    const functions = hostFunctions({ mark: 'a7', owner: 'a test' }, { service: 'db' }, { cgroups: folder });
+    const { stdout } = await execa('sh', ['-c', `${functions}\nfind_program; echo $pids`], {
+      env: { PATH: `${folder}:${process.env['PATH']}` },
+    });
+    expect(stdout).toBe(String(pid));
+  },
+);
 
 test('rules and pauses end with the connection', { timeout: 60_000 }, async () => {
   const { run, line, end } = host('b2');

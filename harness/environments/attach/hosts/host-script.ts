@@ -63,7 +63,8 @@ find_program() {
     group=$(systemctl show -p ControlGroup "$service")
     group=\${group#ControlGroup=}
     case $group in
-      /?*) set -- $(cat "$cgroups$group/cgroup.procs" "$cgroups/systemd$group/cgroup.procs" 2>/dev/null) ;;
+      # systemd's hierarchy under cgroup v2, the hybrid layout and cgroup v1.
+      /?*) set -- $(for root in '' /unified /systemd; do cat "$cgroups$root$group/cgroup.procs" 2>/dev/null && break; done) ;;
     esac
   elif [ -n "$process" ]; then
     for folder in /proc/[0-9]*; do
