@@ -26,6 +26,7 @@ export async function fuzzCommand(args: FuzzArguments): Promise<number> {
     () => process.exit(exitCodes.interrupted),
     'failures found so far are saved',
   );
+  if (args.steer) status.print('--steer has no effect: every trial is drawn from its seed alone');
   for (const line of target.introduction) status.print(line);
   const startedAt = performance.now();
   let loggedAt = startedAt;

@@ -34,7 +34,7 @@ export const fuzzSyntax = {
     jobs: { ...number('number of parallel trials [default: one per CPU]'), alias: 'j' },
     shard: text('run only this share of the seeds, such as 1/4'),
     'until-failure': toggle('stop at the first failure'),
-    steer: toggle('coverage-guided search: mutate trials that reached new behavior'),
+    steer: toggle('has no effect; accepted for older scripts'),
     mutant: testOptions.mutant,
     corpus: text('directory of saved trials: they run first, and new failures are added', 'faultline-corpus'),
     json: toggle('print one JSON line per trial'),

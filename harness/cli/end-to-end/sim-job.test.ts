@@ -93,6 +93,12 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
     );
   });
 
+  it('of the fuzzer accepts --steer, and says that it has no effect', async () => {
+    const { stderr, exitCode } = await places[0].start('fuzz', '--steer', '--seeds', '1', '--jobs', '1');
+    expect(stderr).toContain('--steer has no effect');
+    expect(exitCode).toBe(exitCodes.valid);
+  });
+
   it.each([
     [['--keep'], '--keep is not possible with --env sim: its nodes exist only during the simulation'],
     [
