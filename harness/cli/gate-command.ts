@@ -4,7 +4,7 @@ import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
-import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
+import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
 import { findingsFolder, readFindings } from '../campaigns/gate/findings/findings-folder.ts';
 import { type Gate, gateFormat, type Policy } from '../campaigns/gate/gate.ts';
 import { matrixOf, policyOf, refuseWrongImage } from '../campaigns/gate/gate-config.ts';
@@ -12,9 +12,9 @@ import { gateFile, readGate } from '../campaigns/gate/gate-folder.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
 import { findConfig, loadConfig } from '../campaigns/gate/load-config.ts';
 import type { Matrix } from '../campaigns/gate/matrix.ts';
-import { planCells } from '../campaigns/gate/plan-cells.ts';
-import { commandOf } from '../campaigns/gate/reports/cell-groups.ts';
+import { planTests } from '../campaigns/gate/plan-tests.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
+import { commandOf } from '../campaigns/gate/reports/test-groups.ts';
 import { runGate } from '../campaigns/gate/run-gate.ts';
 import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
 import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
@@ -33,7 +33,7 @@ import {
   type GateArguments,
   type GateSettings,
   gateSettings,
-  givenCellFlags,
+  givenTestFlags,
   refuseReplanning,
   withFlags,
 } from './arguments/gate-arguments.ts';
@@ -42,8 +42,8 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   const settings = gateSettings(args);
   const { gate, folder } = args.resume ? await earlierGate(args) : await plannedGate(args, settings);
   if (folder === undefined) {
-    const cells = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
-    print(cells.map(commandOf).join('\n'));
+    const tests = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
+    print(tests.map(commandOf).join('\n'));
     return exitCodes.valid;
   }
   const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
@@ -59,7 +59,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     verdict = await runGate(gate, folder, {
       ...settings,
       signal: interruption.signal,
-      onCell: (checked, done, all) => progress.cell(checked, done, all),
+      onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
     });
   } finally {
     progress.end();
@@ -83,9 +83,9 @@ async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings)
   const { image } = args;
   if (image !== undefined) refuseWrongImage('--image', image);
   const policy = image === undefined ? configured : { ...configured, image };
-  const cells = [
-    ...(await Promise.all(findings.map(findingCells))).flat(),
-    ...(await planCells(
+  const tests = [
+    ...(await Promise.all(findings.map(testsOfFinding))).flat(),
+    ...(await planTests(
       withDrawnSeeds(
         matrices.map((matrix) => withFlags(matrix, args)),
         shard !== undefined,
@@ -93,21 +93,21 @@ async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings)
       rounds,
     )),
   ];
-  if (shard !== undefined && shard.count > cells.length)
+  if (shard !== undefined && shard.count > tests.length)
     throw new UsageError(
-      `--shard: ${shard.count} shards for ${cells.length} tests; use at most one shard per test`,
+      `--shard: ${shard.count} shards for ${tests.length} tests; use at most one shard per test`,
     );
   const startedAt = new Date();
   const gate: Gate = {
     format: gateFormat,
     startedAt: startedAt.toISOString(),
-    cells,
+    cells: tests,
     policy,
     ...(shard === undefined ? {} : { shard }),
     results: {},
   };
   if (args['dry-run']) return { gate, folder: undefined };
-  rememberStart(['plan', cells]);
+  rememberStart(['plan', tests]);
   return { gate, folder: await createSeriesFolder(args.out, 'gate', startedAt) };
 }
 
@@ -137,7 +137,7 @@ async function matricesOf(
   const path = args.config ?? findConfig(process.cwd());
   if (path === undefined) {
     // A project with findings has a store of its own, about which the built-in register says nothing.
-    const describesTests = args.names.length > 0 || givenCellFlags(args).length > 0;
+    const describesTests = args.names.length > 0 || givenTestFlags(args).length > 0;
     return { matrices: hasFindings && !describesTests ? [] : [defaultMatrix(args)], policy: {} };
   }
   process.stderr.write(`Configuration: ${path}\n`);

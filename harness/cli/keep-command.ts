@@ -4,7 +4,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { plural } from '../../reports/text/safe-text.ts';
-import { findingCells } from '../campaigns/gate/findings/finding-cells.ts';
+import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
 import {
   findingPath,
   findingsFolder,
@@ -84,7 +84,7 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
 
 /** The number of the first try with the violation, from 1. */
 async function firstFailure(kept: NamedFinding, out: string): Promise<number | undefined> {
-  const cells = await findingCells(kept);
+  const tests = await testsOfFinding(kept);
   const folder = await createSeriesFolder(out, 'keep', new Date());
   const status = new StatusLine();
   const { signal, release } = onInterrupt(
@@ -94,11 +94,11 @@ async function firstFailure(kept: NamedFinding, out: string): Promise<number | u
   );
   await using runner = new TestRunner();
   try {
-    for (const [i, cell] of cells.entries()) {
-      const attempt = await runner.run(cell, folder, signal);
+    for (const [i, testCase] of tests.entries()) {
+      const attempt = await runner.run(testCase, folder, signal);
       if (signal.aborted) return undefined;
       if (isSameKind(attempt, kept.finding.kinds)) return i + 1;
-      status.show(`try ${i + 1} of ${cells.length}: ${attempt.sentence}`);
+      status.show(`try ${i + 1} of ${tests.length}: ${attempt.sentence}`);
     }
     return undefined;
   } finally {

@@ -1,7 +1,7 @@
 // `faultline merge`: combines the shards of a gate or of a fuzz campaign into one result.
 
 import { stat } from 'node:fs/promises';
-import { copyCells, gateFolders, mergedGate, readGates } from '../campaigns/gate/merge-gates.ts';
+import { copyRunFolders, gateFolders, mergedGate, readGates } from '../campaigns/gate/merge-gates.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { closeGate } from '../campaigns/gate/run-gate.ts';
 import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
@@ -16,7 +16,7 @@ export async function mergeCommand(paths: readonly string[], out: string): Promi
   const folders = [...new Set((await Promise.all(paths.map(gateFolders))).flat())];
   const gate = mergedGate(await readGates(folders));
   const folder = await createSeriesFolder(out, 'gate', new Date());
-  await copyCells(folders, folder);
+  await copyRunFolders(folders, folder);
   const verdict = closeGate(gate, folder);
   print(gateText(verdict, folder));
   for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);

@@ -48,10 +48,10 @@ describe('a plan from elsewhere', () => {
   });
 
   it('is refused if its folder has links to other positionals', async () => {
-    await mkdir(join(folder, 'cell'));
-    await symlink('cell', join(folder, 'latest'));
+    await mkdir(join(folder, 'test'));
+    await symlink('test', join(folder, 'latest'));
     await expect(check('test register')).resolves.toBeUndefined();
-    await symlink(join(folder, '..', 'not-there'), join(folder, 'cell', 'output.txt'));
+    await symlink(join(folder, '..', 'not-there'), join(folder, 'test', 'output.txt'));
     await expect(check('test register')).rejects.toThrow(
       'output.txt: is a symbolic link that points outside',
     );

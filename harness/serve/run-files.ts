@@ -8,7 +8,7 @@ const idPattern = /^[^/\\\0]{1,200}(?:\/[^/\\\0]{1,200}){1,3}$/;
 
 import { realPathIn } from '../run/run-folder/file-in-folder.ts';
 
-/** The folder of a run by its id (`<name>/<time>`, in a gate `gate/<time>/<cell>/<time>`); undefined: it does not exist. */
+/** A run's directory by ID (`<name>/<time>`, or `gate/<time>/<test>/<time>` in a gate); undefined if it does not exist. */
 export async function runFolder(root: string, id: string): Promise<string | undefined> {
   if (!idPattern.test(id) || id.split('/').some((part) => part === '.' || part === '..')) return undefined;
   return inside(root, id, 'directory');

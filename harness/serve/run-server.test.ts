@@ -173,7 +173,7 @@ describe('trends', () => {
   it('show the commit with the first violation, also for the runs of gates, as text', async () => {
     const runs = [
       { name: 'mine', day: 1, commit: 'aaaaaaaaaaaa', conclusion: 'valid' },
-      { name: `gate/${stamp(2)}/one-cell`, day: 2, commit: 'bbbbbbbbbbbb', conclusion: 'violation' },
+      { name: `gate/${stamp(2)}/one-test`, day: 2, commit: 'bbbbbbbbbbbb', conclusion: 'violation' },
     ];
     for (const { name, day, commit, conclusion } of runs) {
       await makeRun(name, stamp(day), { conclusion, seed: 1, fault: 'kill' });
@@ -192,7 +192,7 @@ describe('trends', () => {
     expect(body).not.toMatch(/NaN|Infinity|undefined/);
     const [, compared = ''] = /href="(\/compare[^"]*)"/.exec(body) ?? [];
     expect((await get(compared.replaceAll('&amp;', '&'))).body).toContain('<strong>it is violation</strong>');
-    expect((await get(`/runs/gate/${stamp(2)}/one-cell/${stamp(2)}/results.json`)).status).toBe(200);
+    expect((await get(`/runs/gate/${stamp(2)}/one-test/${stamp(2)}/results.json`)).status).toBe(200);
   });
 
   it('say what they need if there is one version only', async () => {

@@ -11,7 +11,7 @@ const run = (conclusion: Conclusion) => ({
   folder: 'faultline-runs/register/1',
 });
 
-it('a pass is a pass', () => {
+it('accepts a valid run', () => {
   assertLinearizable(run('valid'));
   expect(run('valid')).toBeLinearizable();
   expect({ validity: 'valid', summary: 's' }).toBeLinearizable();

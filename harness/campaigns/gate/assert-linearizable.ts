@@ -1,4 +1,4 @@
-// For test runners: a run or a check that does not pass becomes a failed assertion.
+// Test runner integration: turns a run or check that is not valid into a failed assertion.
 
 import { AssertionError } from 'node:assert';
 import { inspect } from 'node:util';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { concludeGate } from './conclude-gate.ts';
-import { attempt, cell, gateOf } from './gate.fixture.ts';
+import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate, Policy } from './gate.ts';
 
 function gateWith(conclusions: readonly (Conclusion | undefined)[], changes: Partial<Gate> = {}): Gate {
   return gateOf(
     conclusions.map((conclusion, i) => [
-      cell(`c${i}`, { seed: i }),
+      testCase(`c${i}`, { seed: i }),
       conclusion && attempt(conclusion, { availability: 0.9, recoveryMs: 500 }),
     ]),
     changes,
@@ -18,7 +18,7 @@ function verdictOf(gate: Gate): string {
   return concludeGate(gate, '2026-05-01').sentence;
 }
 
-describe('the verdict of a gate', () => {
+describe("a gate's verdict", () => {
   it.each([
     [['valid', 'unknown', 'harness-failure', 'violation'], 'violation'],
     [['valid', 'unknown', 'harness-failure'], 'harness-failure'],
@@ -26,31 +26,31 @@ describe('the verdict of a gate', () => {
     [['valid', 'valid'], 'valid'],
     [['valid', undefined], 'unknown'],
     [[], 'unknown'],
-  ] as const)('of %j is %s', (conclusions, expected) => {
+  ] as const)('for %j is %s', (conclusions, expected) => {
     expect(concludeGate(gateWith(conclusions), '2026-05-01').conclusion).toBe(expected);
   });
 
-  it('is a pass if a budget left out cells, unless it left out all', () => {
+  it('is valid if the budget skipped some tests, but not if it skipped all', () => {
     expect(verdictOf(gateWith(['valid', undefined], { ended: 'budget' }))).toBe(
       'VALID: 2 tests: 1 valid, 1 not run (skipped by --budget)',
     );
     expect(concludeGate(gateWith([undefined], { ended: 'budget' }), '').conclusion).toBe('unknown');
   });
 
-  it('keeps a violation that an interruption or a later attempt follows', () => {
+  it('keeps a violation that is followed by an interruption or another attempt', () => {
     const gate = gateWith(['valid', undefined], { ended: 'interrupted' });
     expect(concludeGate(gate, '').conclusion).toBe('interrupted');
     const results = { ...gate.results, c1: { attempts: [attempt('violation'), attempt('valid')] } };
     expect(concludeGate({ ...gate, results }, '').conclusion).toBe('violation');
   });
 
-  it('is about the cells of its shard', () => {
+  it('covers only the tests in its shard', () => {
     const gate = gateWith(['valid', undefined, undefined, 'valid'], { shard: { index: 1, count: 2 } });
     expect(verdictOf(gate)).toBe('VALID: part 1 of 2: 2 tests: 2 valid');
   });
 });
 
-describe('the policy of a gate', () => {
+describe("a gate's policy", () => {
   it.each<readonly [Policy, string]>([
     [{ leastAvailability: 0.9, longestRecoveryMs: 500 }, 'VALID: 1 test: 1 valid'],
     [{ leastAvailability: 0.95 }, 'INVALID: 1 test: 1 missed a threshold'],
@@ -66,7 +66,7 @@ describe('the policy of a gate', () => {
     [{ leastAvailability: 0.95 }, 'availability was 90 %, below the required 95 %'],
     [{ longestRecoveryMs: 499 }, 'recovery took 500 ms, more than the allowed 499 ms'],
   ])('%j says by how much it was missed', (policy, note) => {
-    expect(concludeGate(gateWith(['valid'], { policy }), '').cells[0]).toMatchObject({ note });
+    expect(concludeGate(gateWith(['valid'], { policy }), '').tests[0]).toMatchObject({ note });
   });
 
   it.each([
@@ -76,9 +76,9 @@ describe('the policy of a gate', () => {
       'sha256:ffffffffffff',
       'UNKNOWN: 1 test: 1 valid; missing: a test of the image sha256:ffffffffffff instead of store:1 (sha256:0123456789abcdef)',
     ],
-  ])('needs a test of the image %s that is to be released', (image, sentence) => {
+  ])('requires a test of the release image %s', (image, sentence) => {
     const tested = attempt('valid', { image: 'store:1 (sha256:0123456789abcdef)' });
-    expect(verdictOf(gateOf([[cell('c0'), tested]], { policy: { image } }))).toBe(sentence);
+    expect(verdictOf(gateOf([[testCase('c0'), tested]], { policy: { image } }))).toBe(sentence);
     expect(verdictOf(gateWith(['valid'], { policy: { image } }))).toContain('missing: a test of the image');
   });
 
@@ -86,7 +86,7 @@ describe('the policy of a gate', () => {
     const known = { workload: 'register', fault: 'partition', reason: 'bug 7', until: '2026-05-01' };
     const gate = gateWith(['violation', 'valid'], { policy: { expectedViolations: [known] } });
     expect(concludeGate(gate, '2026-05-01').conclusion).toBe('valid');
-    expect(concludeGate(gate, '2026-05-02').cells[0]).toMatchObject({
+    expect(concludeGate(gate, '2026-05-02').tests[0]).toMatchObject({
       state: 'violation',
       note: 'was accepted until 2026-05-01: bug 7',
     });
@@ -111,10 +111,10 @@ describe('an expected violation', () => {
   const entry = { workload: 'register', reason: 'ticket 123', until: '2026-05-01' };
   const checked = (found: readonly string[], ...expectedViolations: readonly object[]) => {
     const violations = found.map((shape) => ({ shape, sentence: shape }));
-    const gate = gateOf([[cell('c0'), attempt('violation', { violations })]], {
+    const gate = gateOf([[testCase('c0'), attempt('violation', { violations })]], {
       policy: { expectedViolations } as Policy,
     });
-    return concludeGate(gate, '2026-05-01').cells[0];
+    return concludeGate(gate, '2026-05-01').tests[0];
   };
 
   it.each([

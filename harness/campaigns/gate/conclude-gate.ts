@@ -6,19 +6,19 @@ import type { Conclusion } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import { acceptanceOf } from './expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
-import type { Cell, ExpectedViolation, Gate, Policy } from './gate.ts';
+import type { ExpectedViolation, Gate, Policy, TestCase } from './gate.ts';
 
 /** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: a violation that the policy accepts. */
-export type CellState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
+export type TestState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
 
-export interface CellOutcome {
-  readonly cell: Cell;
-  readonly state: CellState;
-  /** What decided the state; absent if the cell was not run. */
+export interface TestOutcome {
+  readonly testCase: TestCase;
+  readonly state: TestState;
+  /** The attempt that determined the state; absent if the test was not run. */
   readonly attempt?: Attempt;
-  /** Runs that were repeated because the harness had failed. */
+  /** The number of retries after harness failures. */
   readonly retries: number;
-  /** The reason for the state, in addition to the sentence of the run. */
+  /** The reason for the state, in addition to the run's summary. */
   readonly note?: string;
   /** Entries for the configuration file that would accept the violation. */
   readonly entries?: readonly ExpectedViolation[];
@@ -26,12 +26,12 @@ export interface CellOutcome {
 
 export interface GateVerdict {
   readonly conclusion: Conclusion;
-  /** `part 1 of 2`, if other machines run the rest of the cells. */
+  /** `part 1 of 2`, if other machines run the remaining tests. */
   readonly part?: string;
   readonly sentence: string;
-  readonly cells: readonly CellOutcome[];
+  readonly tests: readonly TestOutcome[];
   readonly policy: Policy;
-  /** What the policy requires and the gate did not do. */
+  /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
   /** One line for each saved finding. */
   readonly findings: readonly string[];
@@ -39,64 +39,64 @@ export interface GateVerdict {
   readonly notes: readonly string[];
 }
 
-/** `today` is an ISO date. The cells of other shards are left out. */
+/** `today` is an ISO date. Tests in other shards are ignored. */
 export function concludeGate(gate: Gate, today: string): GateVerdict {
-  const checked = shardOf(gate).map((cell) => cellOutcome(cell, gate, today));
+  const checked = shardOf(gate).map((testCase) => testOutcome(testCase, gate, today));
   const failed = new Set(
-    checked.flatMap(({ cell, attempt }) =>
-      attempt?.conclusion === 'violation' ? (cell.finding?.name ?? []) : [],
+    checked.flatMap(({ testCase, attempt }) =>
+      attempt?.conclusion === 'violation' ? (testCase.finding?.name ?? []) : [],
     ),
   );
-  // One failure of a finding is enough, and its other tries are left out.
-  const cells = checked.filter(
-    ({ cell, state }) => state !== 'not-run' || !failed.has(cell.finding?.name ?? ''),
+  // One failure settles a finding, so ignore its tries that were not run.
+  const tests = checked.filter(
+    ({ testCase, state }) => state !== 'not-run' || !failed.has(testCase.finding?.name ?? ''),
   );
   const missing = [
-    ...missingNames('workload', gate.policy.requiredWorkloads, cells, ({ workload }) => [workload]),
-    ...missingNames('fault', gate.policy.requiredFaults, cells, ({ faults }) => faults),
-    ...missingImage(gate.policy.image, cells),
+    ...missingNames('workload', gate.policy.requiredWorkloads, tests, ({ workload }) => [workload]),
+    ...missingNames('fault', gate.policy.requiredFaults, tests, ({ faults }) => faults),
+    ...missingImage(gate.policy.image, tests),
   ];
   const { shard } = gate;
   const part = shard && `part ${shard.index} of ${shard.count}`;
-  const states = new Set(cells.map(({ state }) => state));
-  const isLacking = missing.length > 0 || isIncomplete(cells, gate);
+  const states = new Set(tests.map(({ state }) => state));
+  const isLacking = missing.length > 0 || isIncomplete(tests, gate);
   const conclusion = conclusionOf(states, gate.ended === 'interrupted', isLacking);
-  const absent = cells.filter(({ state }) => state === 'not-run').length;
-  const counts = `${plural(cells.length, gate.isRepetition === true ? 'run' : 'test')}: ${countsText(cells)}`;
+  const absent = tests.filter(({ state }) => state === 'not-run').length;
+  const counts = `${plural(tests.length, gate.isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`;
   const left = absent > 0 && (gate.ended === 'budget' || gate.ended === 'failure');
   const lacking = missing.length === 0 ? '' : `; missing: ${missing.join(', ')}`;
   return {
     conclusion,
     ...(part !== undefined && { part }),
     sentence: `${words[conclusion]}: ${part === undefined ? '' : `${part}: `}${counts}${left ? ` (skipped by ${gate.ended === 'budget' ? '--budget' : '--until-failure'})` : ''}${lacking}`,
-    cells,
+    tests,
     policy: gate.policy,
     missing,
-    findings: findingLines(cells, today),
-    notes: unexpectedPasses(cells, gate.policy, today),
+    findings: findingLines(tests, today),
+    notes: unexpectedPasses(tests, gate.policy, today),
   };
 }
 
-export function shardOf({ cells, shard }: Gate): readonly Cell[] {
-  if (shard === undefined) return cells;
+export function shardOf({ cells: tests, shard }: Gate): readonly TestCase[] {
+  if (shard === undefined) return tests;
   const { index, count } = shard;
-  // Shifted by one in each round, because every count-th cell can have the same environment and take as long.
-  return cells.filter((_, i) => (i + Math.floor(i / count)) % count === index - 1);
+  // Rotate by one each round. Otherwise a shard could get every test of one slow environment.
+  return tests.filter((_, i) => (i + Math.floor(i / count)) % count === index - 1);
 }
 
-export function cellOutcome(cell: Cell, { results, policy }: Gate, today: string): CellOutcome {
-  const attempts = results[cell.name]?.attempts ?? [];
+export function testOutcome(testCase: TestCase, { results, policy }: Gate, today: string): TestOutcome {
+  const attempts = results[testCase.name]?.attempts ?? [];
   const attempt = attempts.find(({ conclusion }) => conclusion === 'violation') ?? attempts.at(-1);
-  if (attempt === undefined) return { cell, state: 'not-run', retries: 0 };
-  const checked = { cell, attempt, retries: attempts.length - 1 };
+  if (attempt === undefined) return { testCase, state: 'not-run', retries: 0 };
+  const checked = { testCase, attempt, retries: attempts.length - 1 };
   if (attempt.conclusion === 'violation') {
-    const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, cell));
+    const known = (policy.expectedViolations ?? []).filter((each) => isAbout(each, testCase));
     const { isAccepted, ...why } = acceptanceOf(attempt, known, today);
     return { ...checked, state: isAccepted ? 'expected' : 'violation', ...why };
   }
   if (attempt.conclusion !== 'valid') return { ...checked, state: attempt.conclusion };
-  // Its faults are a large part of its time.
-  if (cell.finding !== undefined) return { ...checked, state: 'valid' };
+  // Thresholds do not apply to saved findings, because faults are active for much of their runs.
+  if (testCase.finding !== undefined) return { ...checked, state: 'valid' };
   const missed = missedLimit(attempt, policy);
   return missed === undefined ? { ...checked, state: 'valid' } : { ...checked, ...missed };
 }
@@ -104,7 +104,7 @@ export function cellOutcome(cell: Cell, { results, policy }: Gate, today: string
 function missedLimit(
   { availability, recoveryMs }: Attempt,
   { leastAvailability, longestRecoveryMs }: Policy,
-): Pick<CellOutcome, 'state' | 'note'> | undefined {
+): Pick<TestOutcome, 'state' | 'note'> | undefined {
   if (leastAvailability !== undefined && (availability ?? 0) < leastAvailability) {
     const note = `availability was ${percentText(availability ?? 0)}, below the required ${percentText(leastAvailability)}`;
     return { state: 'missed-limit', note };
@@ -122,51 +122,51 @@ export function percentText(share: number): string {
   return `${Math.floor(share * 1e4 + 1e-6) / 100} %`;
 }
 
-export function isAbout(known: ExpectedViolation, cell: Cell): boolean {
+export function isAbout(known: ExpectedViolation, testCase: TestCase): boolean {
   return (
     (['test', 'workload', 'system', 'environment'] as const).every(
-      (name) => known[name] === undefined || known[name] === cell[name],
+      (name) => known[name] === undefined || known[name] === testCase[name],
     ) &&
-    (known.fault === undefined || cell.faults.includes(known.fault))
+    (known.fault === undefined || testCase.faults.includes(known.fault))
   );
 }
 
 /** Tests skipped by `--budget` or `--until-failure` do not make the gate unknown, unless nothing ran. */
-function isIncomplete(cells: readonly CellOutcome[], { ended }: Gate): boolean {
-  const absent = cells.filter(({ state }) => state === 'not-run').length;
-  return absent === cells.length || (absent > 0 && ended === undefined);
+function isIncomplete(tests: readonly TestOutcome[], { ended }: Gate): boolean {
+  const absent = tests.filter(({ state }) => state === 'not-run').length;
+  return absent === tests.length || (absent > 0 && ended === undefined);
 }
 
-/** A name is covered by a cell with a verdict: a valid one proves that its faults took effect. */
+/** A name is covered only by a test that reached a verdict: a valid verdict proves that its faults took effect. */
 function missingNames(
   what: string,
   required: readonly string[] = [],
-  cells: readonly CellOutcome[],
-  namesOf: (cell: Cell) => readonly string[],
+  tests: readonly TestOutcome[],
+  namesOf: (testCase: TestCase) => readonly string[],
 ): readonly string[] {
-  const covered = new Set(cells.filter(hasVerdict).flatMap(({ cell }) => namesOf(cell)));
+  const covered = new Set(tests.filter(hasVerdict).flatMap(({ testCase }) => namesOf(testCase)));
   return required.filter((name) => !covered.has(name)).map((name) => `the required ${what} ${name}`);
 }
 
-export function hasVerdict({ state }: CellOutcome): boolean {
+export function hasVerdict({ state }: TestOutcome): boolean {
   return state !== 'not-run' && state !== 'harness-failure' && state !== 'unknown';
 }
 
 /** The Docker images that were tested, with their IDs. */
-export function imagesOf(cells: readonly CellOutcome[]): readonly string[] {
-  return [...new Set(cells.flatMap(({ attempt }) => attempt?.image ?? []))];
+export function imagesOf(tests: readonly TestOutcome[]): readonly string[] {
+  return [...new Set(tests.flatMap(({ attempt }) => attempt?.image ?? []))];
 }
 
-export function missingImage(released: string | undefined, cells: readonly CellOutcome[]): readonly string[] {
+export function missingImage(released: string | undefined, tests: readonly TestOutcome[]): readonly string[] {
   if (released === undefined) return [];
-  const tested = imagesOf(cells);
+  const tested = imagesOf(tests);
   const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
   if (tested.length > 0 && others.length === 0) return [];
   return [`a test of the image ${released}${others.length === 0 ? '' : ` instead of ${others.join(', ')}`}`];
 }
 
 function conclusionOf(
-  states: ReadonlySet<CellState>,
+  states: ReadonlySet<TestState>,
   isInterrupted: boolean,
   isLacking: boolean,
 ): Conclusion {
@@ -184,8 +184,8 @@ const words: Readonly<Record<Conclusion, string>> = {
   interrupted: 'INTERRUPTED',
 };
 
-/** The worst first. */
-export const stateNames: Readonly<Record<CellState, string>> = {
+/** Ordered from worst to best. */
+export const stateNames: Readonly<Record<TestState, string>> = {
   violation: 'invalid',
   'missed-limit': 'missed a threshold',
   'harness-failure': 'harness failure',
@@ -196,32 +196,32 @@ export const stateNames: Readonly<Record<CellState, string>> = {
   'not-run': 'not run',
 };
 
-const gravity: readonly CellState[] = Object.keys(stateNames) as CellState[];
+const gravity: readonly TestState[] = Object.keys(stateNames) as TestState[];
 
 /** The tests that ran and are not valid, worst first. */
-export function troubledCells(cells: readonly CellOutcome[]): readonly CellOutcome[] {
-  return cells
+export function troubledTests(tests: readonly TestOutcome[]): readonly TestOutcome[] {
+  return tests
     .filter(({ state }) => state !== 'valid' && state !== 'not-run')
     .sort((a, b) => gravity.indexOf(a.state) - gravity.indexOf(b.state));
 }
 
 /** `1 invalid, 11 valid`. */
-export function countsText(cells: readonly CellOutcome[]): string {
+export function countsText(tests: readonly TestOutcome[]): string {
   return Object.entries(stateNames)
-    .map(([state, name]) => [cells.filter((each) => each.state === state).length, name] as const)
+    .map(([state, name]) => [tests.filter((each) => each.state === state).length, name] as const)
     .filter(([count]) => count > 0)
     .map(([count, name]) => `${count} ${name}`)
     .join(', ');
 }
 
 function unexpectedPasses(
-  cells: readonly CellOutcome[],
+  tests: readonly TestOutcome[],
   { expectedViolations = [] }: Policy,
   today: string,
 ): readonly string[] {
   return expectedViolations
     .filter((known) => {
-      const about = cells.filter(({ cell, state }) => isAbout(known, cell) && state !== 'not-run');
+      const about = tests.filter(({ testCase, state }) => isAbout(known, testCase) && state !== 'not-run');
       return today <= known.until && about.length > 0 && about.every(({ state }) => state === 'valid');
     })
     .map(({ reason }) => `an expected violation did not occur: ${reason}`);

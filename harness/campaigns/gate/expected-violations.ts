@@ -1,4 +1,4 @@
-// Whether the policy of a gate accepts the violations of a cell. Every kind that was found needs an entry.
+// Decides whether a gate's policy accepts a test's violations. Each kind of violation needs its own entry.
 
 import { type Attempt } from '../runner/attempt.ts';
 import type { ExpectedViolation } from './gate.ts';
@@ -10,17 +10,20 @@ export interface Acceptance {
   readonly entries?: readonly ExpectedViolation[];
 }
 
-/** What an entry without a kind accepts, as in configurations of earlier versions. Anything worse, such as lost data, has to be named. */
+/**
+ * The kinds that an entry without `kind` accepts, for compatibility with older configurations. Anything worse, such as data
+ * loss, must be named.
+ */
 const oldValues: readonly string[] = ['stale-read', 'reads-backwards'];
 
-/** `known`: the entries about the cell. `today` is an ISO date. */
+/** `known`: the entries that match the test. `today` is an ISO date. */
 export function acceptanceOf(
   { violations }: Pick<Attempt, 'violations'>,
   known: readonly ExpectedViolation[],
   today: string,
 ): Acceptance {
   const kinds = new Set(violations.map(({ shape = 'other' }) => shape));
-  // Earlier versions recorded no kind of some violations.
+  // Earlier versions did not record a kind for some violations.
   const found = kinds.size === 0 ? [undefined] : [...kinds];
   const current = known.filter(({ until }) => today <= until);
   const missing = found.filter((kind) => !current.some((entry) => accepts(entry, kind)));
@@ -47,11 +50,11 @@ export function acceptanceOf(
 
 function accepts(entry: ExpectedViolation, kind: string | undefined): boolean {
   if (entry.kind === undefined) return kind === undefined || oldValues.includes(kind);
-  // As in the sentence of the verdict: `stale read`.
+  // Also accept the spelling used in verdicts: `stale read`.
   return entry.kind.replaceAll(' ', '-') === kind;
 }
 
-/** Entries to copy, one a line. */
+/** Entries to paste into the configuration file, one per line. */
 export function entryLines(entries: readonly ExpectedViolation[] = []): readonly string[] {
   return entries.map((entry) => JSON.stringify(entry));
 }

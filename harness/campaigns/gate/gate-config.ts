@@ -1,5 +1,5 @@
-// The configuration file of a gate: named tests, and what a release needs. Its settings have the names of those of `run()`, and those
-// that take a list make a matrix.
+// A gate's configuration file: named tests, and the requirements for a release. Settings have the same names as in `run()`,
+// and those given as lists form a matrix.
 
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -15,12 +15,12 @@ import { type Matrix, parseSeeds } from './matrix.ts';
 
 type OneOrMore<T> = T | readonly T[];
 
-/** One test, or several: each combination of the values is a run. */
+/** A test or a test matrix: each combination of values is one run. */
 export interface GateTest
   extends Omit<TestConfig, 'name' | 'workload' | 'system' | 'environment' | 'nemesis' | 'seed' | 'out'> {
-  /** Absent: all workloads that the system serves. */
+  /** Default: all workloads that the system supports. */
   readonly workload?: OneOrMore<string>;
-  /** A name, or the path of a file from the folder of the configuration file. */
+  /** A system name, or an adapter path relative to the configuration file. */
   readonly system?: OneOrMore<string>;
   readonly environment?: OneOrMore<string>;
   /** The faults of a run, or a list of such lists. */
@@ -113,7 +113,7 @@ function refuseUnknownNames(
   if (wrong !== undefined) throw unknownName(where, wrong, allowed);
 }
 
-/** Throws UsageError unless the text is the ID of a Docker image, full or short. */
+/** Throws UsageError unless `image` is a full or short Docker image ID. */
 export function refuseWrongImage(where: string, image: string): void {
   if (/^(?:sha256:)?[0-9a-f]{12,64}$/.test(image)) return;
   throw new UsageError(
@@ -131,7 +131,7 @@ export function policyOf(config: GateConfig): Policy {
   return policy;
 }
 
-/** `systemPath` makes the path of a system's file relative to the working directory. */
+/** `systemPath` makes an adapter path relative to the working directory. */
 export function matrixOf(name: string, test: GateTest, systemPath: (system: string) => string): Matrix {
   const { workload, system, environment, seeds, nemesis, ...others } = test;
   return {

@@ -1,4 +1,4 @@
-// The folder of a gate: gate.json, a folder for each cell, and the reports.
+// A gate's directory: gate.json, one directory per test, and the reports.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

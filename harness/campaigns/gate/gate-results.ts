@@ -1,4 +1,4 @@
-// Gates among the results in a folder of runs: how they are listed, and which of their runs stands for them.
+// Lists gates alongside runs, and picks the run that represents each gate.
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
@@ -12,7 +12,7 @@ import {
   type RunListing,
   unreadable,
 } from '../../run/run-folder/list-runs.ts';
-import { concludeGate, type GateVerdict, troubledCells } from './conclude-gate.ts';
+import { concludeGate, type GateVerdict, troubledTests } from './conclude-gate.ts';
 import { gateFile, readGate } from './gate-folder.ts';
 import { today } from './run-gate.ts';
 
@@ -33,8 +33,8 @@ export async function latestResult(root: string): Promise<string> {
   const run = await latestRun(root).catch(() => undefined);
   if (run === undefined) return gate;
   // A resumed gate is as new as its last run. Folders are named by their start time.
-  const cells = await readMany(await directories(gate), (cell) => directories(join(gate, cell)));
-  return [basename(gate), ...cells.flat()].some((stamp) => stamp > basename(run)) ? gate : run;
+  const tests = await readMany(await directories(gate), (name) => directories(join(gate, name)));
+  return [basename(gate), ...tests.flat()].some((stamp) => stamp > basename(run)) ? gate : run;
 }
 
 export interface GateResult {
@@ -49,13 +49,13 @@ export interface GateResult {
 /** Throws UsageError if the gate cannot be read. */
 export async function gateResult(folder: string): Promise<GateResult> {
   const verdict = concludeGate(await readGate(folder), today());
-  const troubled = troubledCells(verdict.cells);
+  const troubled = troubledTests(verdict.tests);
   const chosen =
     verdict.conclusion === 'valid'
-      ? (troubled[0] ?? verdict.cells.findLast(({ attempt }) => attempt !== undefined))
+      ? (troubled[0] ?? verdict.tests.findLast(({ attempt }) => attempt !== undefined))
       : troubled.find(({ state }) => state !== 'expected');
   const run = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
-  // gate.json may come from elsewhere, and must not lead out of its folder.
+  // gate.json is untrusted, so reject paths that escape its directory.
   if (run === undefined || relative(folder, join(folder, run)).startsWith('..')) return { verdict };
   return { verdict, run: join(folder, run) };
 }
@@ -70,9 +70,9 @@ async function gateFolders(root: string): Promise<string[]> {
 async function gateListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const { startedAt, cells, verdict } = await readGate(path);
+    const { startedAt, cells: tests, verdict } = await readGate(path);
     const all = (field: 'workload' | 'system' | 'environment'): string =>
-      [...new Set(cells.map((cell) => cell[field]))].join(',');
+      [...new Set(tests.map((testCase) => testCase[field]))].join(',');
     return {
       kind: 'gate',
       path,
@@ -83,7 +83,7 @@ async function gateListing(root: string, path: string): Promise<RunListing> {
       workload: all('workload'),
       system: all('system'),
       environment: all('environment'),
-      faults: [...new Set(cells.flatMap(({ faults }) => faults))],
+      faults: [...new Set(tests.flatMap(({ faults }) => faults))],
     };
   } catch (error) {
     return { kind: 'gate', ...unreadable(path, id, (error as Error).message) };

@@ -1,10 +1,10 @@
-// Cells and gates for tests.
+// Fixtures for gates and their test cases.
 
 import type { Conclusion } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import type { Cell, Gate } from './gate.ts';
+import type { Gate, TestCase } from './gate.ts';
 
-export function cell(name: string, changes: Partial<Cell> = {}): Cell {
+export function testCase(name: string, changes: Partial<TestCase> = {}): TestCase {
   return {
     name,
     workload: 'register',
@@ -22,9 +22,9 @@ export function attempt(conclusion: Conclusion, changes: Partial<Attempt> = {}):
   return { conclusion, sentence: `${conclusion} sentence`, ms: 1500, violations: [], ...changes };
 }
 
-/** A gate of cells with one attempt each; undefined: not run. */
+/** A gate with one attempt per test. An undefined attempt means that the test was not run. */
 export function gateOf(
-  outcomes: readonly (readonly [Cell, Attempt | undefined])[],
+  outcomes: readonly (readonly [TestCase, Attempt | undefined])[],
   changes: Partial<Gate> = {},
 ): Gate {
   return {

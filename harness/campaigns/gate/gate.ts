@@ -1,4 +1,4 @@
-// A gate: many tests with one verdict. This is the content of gate.json, whose format calls a test of the matrix a cell.
+// A gate runs many tests and gives one verdict. These types describe gate.json.
 
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
@@ -10,43 +10,46 @@ export interface Gate {
   readonly format: typeof gateFormat;
   /** ISO 8601. */
   readonly startedAt: string;
-  /** All cells in the order in which they run, those of other shards included. */
-  readonly cells: readonly Cell[];
+  /** All tests in execution order, including those in other shards. The member name is part of the stored format. */
+  readonly cells: readonly TestCase[];
   readonly policy: Policy;
-  /** The cells are runs of one test, as with --repeat. */
+  /** The tests are repetitions of a single test, as with --repeat. */
   readonly isRepetition?: true;
-  /** From 1; absent if one machine runs all cells. */
+  /** `index` is 1-based. Absent if one machine runs all tests. */
   readonly shard?: { readonly index: number; readonly count: number };
-  /** Why cells have no result; absent while the gate runs, and if all have one. */
+  /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
   readonly ended?: 'budget' | 'failure' | 'interrupted';
   /** Absent while the gate runs. */
   readonly verdict?: { readonly conclusion: Conclusion; readonly sentence: string };
-  /** By the name of the cell. */
-  readonly results: Readonly<Record<string, CellResult>>;
+  /** Keyed by test name. */
+  readonly results: Readonly<Record<string, TestResult>>;
 }
 
-/** One run of the matrix. */
-export interface Cell {
-  /** Unique, and the name of the cell's folder. */
+/** One concrete test: a single combination from a matrix, or one try of a finding or repetition. */
+export interface TestCase {
+  /** Unique within the gate, and used as the directory name. */
   readonly name: string;
-  /** The name of its test in the configuration file. */
+  /** The name of the configuration file entry (`GateTest`) that it was expanded from. */
   readonly test?: string;
   readonly workload: string;
   readonly system: string;
   readonly environment: string;
   readonly faults: readonly string[];
-  /** The versions of the fault `upgrade`. */
+  /** The versions for the `upgrade` fault. */
   readonly upgrade?: VersionPair;
   readonly seed: number;
   readonly timeLimitMs: number;
-  /** The kept finding that it tries again. */
+  /** The saved finding that this test tries to reproduce. */
   readonly finding?: { readonly name: string; readonly failedOn: string };
-  /** Its command without `faultline`. */
+  /** The command-line arguments, without `faultline`. */
   readonly words: readonly string[];
 }
 
-export interface CellResult {
-  /** More than one after failures of the harness, or of a cell that was continued. The worst counts, except for those. */
+export interface TestResult {
+  /**
+   * Includes retries after harness failures. A violation in any attempt decides the result; otherwise the last attempt
+   * does.
+   */
   readonly attempts: readonly Attempt[];
 }
 
@@ -57,18 +60,18 @@ export interface Policy {
   readonly leastAvailability?: number;
   readonly longestRecoveryMs?: number;
   readonly expectedViolations?: readonly ExpectedViolation[];
-  /** The ID of the Docker image to be released, such as `sha256:81551dadaee9…`: no cell may have tested another one. */
+  /** The ID of the Docker image to be released, such as `sha256:81551dadaee9…`. No test may use a different image. */
   readonly image?: string;
 }
 
-/** A known violation, in cells that have all of the named properties. */
+/** A known violation. It applies to tests that match all of the given properties. */
 export interface ExpectedViolation {
   readonly test?: string;
   readonly workload?: string;
   readonly system?: string;
   readonly environment?: string;
   readonly fault?: string;
-  /** The kind of violation, such as `stale-read`. Absent: reads of old values, and nothing worse. */
+  /** The kind of violation, such as `stale-read`. If absent, only reads of old values are accepted. */
   readonly kind?: string;
   readonly reason: string;
   /** The last day on which it is accepted, such as 2027-03-31. */

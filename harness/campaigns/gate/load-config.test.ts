@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { findConfig } from './load-config.ts';
 
-it('finds the configuration of a folder above, and none that came with results', async () => {
+it('finds a configuration in a parent directory, but not inside a results directory', async () => {
   const place = await mkdtemp(join(tmpdir(), 'faultline-config-'));
   onTestFinished(() => rm(place, { recursive: true }));
   const run = join(place, 'faultline-runs', 'register', '2026');

@@ -1,4 +1,4 @@
-// Finds and loads the configuration file of a gate.
+// Finds and loads a gate's configuration file.
 
 import { existsSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -10,10 +10,13 @@ import { type GateConfig, refuseMisshapenGate } from './gate-config.ts';
 
 const names = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `faultline.config.${extension}`);
 
-/** Files in folders of results. */
+/** Files that mark a results directory. */
 const results = ['run.json', 'gate.json', 'scorecard.json'];
 
-/** In `start` or the nearest folder above it, up to the root of the repository. Throws UsageError for one among results. */
+/**
+ * Searches `start` and its ancestors, up to the repository root. Throws UsageError if the file is inside a results
+ * directory.
+ */
 export function findConfig(start: string): string | undefined {
   for (const folder of foldersFrom(start)) {
     const found = names.map((name) => join(folder, name)).find((path) => existsSync(path));
@@ -26,7 +29,7 @@ export function findConfig(start: string): string | undefined {
   return undefined;
 }
 
-/** Results can come from elsewhere, and a configuration starts code. */
+/** Results may come from an untrusted source, and a configuration file can execute code. */
 export function refuseAmongResults(config: string): void {
   const folder = foldersFrom(dirname(config)).find((each) =>
     results.some((name) => existsSync(join(each, name))),
@@ -37,7 +40,7 @@ export function refuseAmongResults(config: string): void {
   );
 }
 
-/** The folder and all above it. */
+/** The directory and its ancestors. */
 export function foldersFrom(start: string): readonly string[] {
   const folder = resolve(start);
   return dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))];

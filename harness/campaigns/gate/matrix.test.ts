@@ -28,7 +28,7 @@ describe('combinationsOf', () => {
   });
 });
 
-it('interleaved takes turns', () => {
+it('interleaved alternates between lists', () => {
   expect(interleaved([[1, 2, 3], [4], [], [5, 6]])).toEqual([1, 4, 5, 2, 6, 3]);
 });
 

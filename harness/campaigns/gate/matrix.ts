@@ -1,5 +1,5 @@
-// The cells of a matrix: every combination of its values. All first seeds come before the second ones, so that a gate that
-// ends early has tried each combination.
+// Expands a test matrix into every combination of its values. All combinations run with the first seed before any runs with
+// the second, so a gate that stops early still covers as many as possible.
 
 import { UsageError } from '../../core/errors.ts';
 import { flagsToArgv } from '../../plan/flag-values.ts';
@@ -10,9 +10,9 @@ export type Flags = Readonly<Record<string, string | number | boolean>>;
 export interface Matrix {
   /** Its name in the configuration file. */
   readonly test?: string;
-  /** Undefined: every workload that the system serves. */
+  /** If undefined, every workload that the system supports. */
   readonly workloads: readonly string[] | undefined;
-  /** Values of flags; each combination is a cell. */
+  /** The values for each flag. Each combination is one test. */
   readonly axes: Readonly<Record<string, readonly string[]>>;
   readonly seeds: readonly number[];
   /** The seeds are offsets from a seed that the gate draws when it starts. */
@@ -25,7 +25,7 @@ export interface Combination {
   readonly workload: string;
   readonly flags: Flags;
   readonly seed: number;
-  /** From 1; above 1 for repetitions. */
+  /** 1-based; greater than 1 for repetitions. */
   readonly round: number;
 }
 
@@ -53,7 +53,7 @@ export function combinationsOf(
   );
 }
 
-/** Takes turns, so that the first combinations of every matrix come first. */
+/** Merges the lists round-robin, so that every matrix gets an early turn. */
 export function interleaved<T>(lists: readonly (readonly T[])[]): readonly T[] {
   const longest = Math.max(0, ...lists.map(({ length }) => length));
   return Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list.slice(i, i + 1))).flat();

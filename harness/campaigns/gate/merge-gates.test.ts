@@ -3,18 +3,18 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { concludeGate } from './conclude-gate.ts';
-import { attempt, cell, gateOf } from './gate.fixture.ts';
+import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
 import { gateFolders, mergedGate } from './merge-gates.ts';
 
-const cells = [cell('a'), cell('b'), cell('c')];
+const tests = [testCase('a'), testCase('b'), testCase('c')];
 
 function shard(
   index: number,
   names: readonly string[],
   changes: Partial<Gate> = {},
 ): readonly [string, Gate] {
-  const outcomes = cells.map(
+  const outcomes = tests.map(
     (each) => [each, names.includes(each.name) ? attempt('valid') : undefined] as const,
   );
   return [`shard-${index}`, gateOf(outcomes, { shard: { index, count: 2 }, ...changes })];
@@ -29,7 +29,7 @@ describe('mergedGate', () => {
     expect(verdictOf(shard(1, ['a', 'c']), shard(2, ['b']))).toBe('VALID: 3 tests: 3 valid');
   });
 
-  it('is no pass if a shard is missing, also if the others had a budget', () => {
+  it('is not valid if a shard is missing, even if the others had a budget', () => {
     const budget = { ended: 'budget' } as const;
     expect(verdictOf(shard(1, ['a'], budget))).toBe('UNKNOWN: 3 tests: 1 valid, 2 not run');
     expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(
@@ -37,15 +37,15 @@ describe('mergedGate', () => {
     );
   });
 
-  it('refuses gates with other cells', () => {
-    const other = gateOf([[cell('x'), undefined]]);
+  it('rejects gates with different tests', () => {
+    const other = gateOf([[testCase('x'), undefined]]);
     expect(() => mergedGate([shard(1, []), ['other', other]])).toThrow(
       'merge: other has different tests or requirements than shard-1',
     );
   });
 });
 
-it('gateFolders leaves out the copies of a gate that a CI server makes of links', async () => {
+it('gateFolders ignores symlinks that a CI server has turned into copies', async () => {
   const place = await mkdtemp(join(tmpdir(), 'faultline-merge-'));
   for (const name of ['2026-05-01', 'latest']) {
     await mkdir(join(place, 'shard-1', name), { recursive: true });

@@ -1,4 +1,4 @@
-// Joins the gates of several machines to one, with copies of their run directories.
+// Merges the gates from several machines into one, and copies their run directories.
 
 import type { Dirent } from 'node:fs';
 import { cp, readdir, stat } from 'node:fs/promises';
@@ -8,7 +8,7 @@ import { readMany } from '../../core/read-many.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { gateFile, readGate } from './gate-folder.ts';
 
-/** CI servers put the results of a job into folders of their own. */
+/** CI servers nest each job's artifacts in extra directories. */
 const deepest = 5;
 
 /** The folders with a gate in or below `path`. Throws UsageError if there is none. */
@@ -41,8 +41,8 @@ export async function readGates(folders: readonly string[]): Promise<readonly (r
 export function mergedGate(gates: readonly (readonly [folder: string, gate: Gate])[]): Gate {
   const [first, ...others] = gates;
   if (first === undefined) throw new UsageError('merge: no gate directory was given');
-  const [firstFolder, { cells, policy }] = first;
-  const plan = JSON.stringify([cells, policy]);
+  const [firstFolder, { cells: tests, policy }] = first;
+  const plan = JSON.stringify([tests, policy]);
   for (const [folder, gate] of others) {
     if (JSON.stringify([gate.cells, gate.policy]) !== plan)
       throw new UsageError(
@@ -60,22 +60,22 @@ export function mergedGate(gates: readonly (readonly [folder: string, gate: Gate
   return {
     format: gateFormat,
     startedAt: gates.map(([, { startedAt }]) => startedAt).sort()[0] ?? '',
-    cells,
+    cells: tests,
     policy,
     ...(ended === undefined || isShardMissing(gates) ? {} : { ended }),
     results,
   };
 }
 
-/** The cells of a missing shard are not left out on purpose. */
+/** A missing shard's tests must not count as deliberately skipped. */
 function isShardMissing(gates: readonly (readonly [string, Gate])[]): boolean {
   const shards = gates.flatMap(([, { shard }]) => shard ?? []);
   const count = shards[0]?.count ?? 0;
   return new Set(shards.map(({ index }) => index)).size < count && shards.length === gates.length;
 }
 
-/** Copies the run directories of the gates, which have different names unless a cell was run twice. */
-export async function copyCells(from: readonly string[], to: string): Promise<void> {
+/** Copies the gates' run directories. Their names collide only if a test was run twice. */
+export async function copyRunFolders(from: readonly string[], to: string): Promise<void> {
   for (const folder of from) {
     for (const entry of await readdir(folder, { withFileTypes: true })) {
       if (!isOriginal(entry)) continue;

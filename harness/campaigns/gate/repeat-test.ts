@@ -14,7 +14,7 @@ import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { gateFile } from './gate-folder.ts';
-import { repetitionSummary, seedOfRound, testCell } from './repeated-test.ts';
+import { repetitionSummary, seedOfRound, testCaseWithSeed } from './repeated-test.ts';
 import { runGate } from './run-gate.ts';
 
 export async function repeatTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
@@ -28,7 +28,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     format: gateFormat,
     startedAt: startedAt.toISOString(),
     cells: Array.from({ length: runs }, (_, i) =>
-      testCell(
+      testCaseWithSeed(
         `run-${String(i + 1).padStart(digits, '0')}`,
         argv,
         plan.summary,
@@ -47,7 +47,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     retries: 0,
     untilFailure: false,
     signal: interruption.signal,
-    onCell({ attempt }, done) {
+    onTestEnd({ attempt }, done) {
       const { word, claim } = sentenceParts(attempt?.sentence ?? '');
       const seconds = ((attempt?.ms ?? 0) / 1000).toFixed(1);
       status.print(`${String(done).padStart(digits)}/${runs}  ${word}${claim} (${seconds} s)`);
@@ -56,7 +56,7 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
   process.stdout.write(
     args.json
       ? readFileSync(join(folder, gateFile))
-      : `${repetitionSummary(verdict.cells)}\nReport: ${folder}/report.html\n`,
+      : `${repetitionSummary(verdict.tests)}\nReport: ${folder}/report.html\n`,
   );
   return exitCodeOf(verdict.conclusion, interruption.by());
 }

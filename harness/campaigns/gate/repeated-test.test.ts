@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { concludeGate } from './conclude-gate.ts';
-import { attempt, cell, gateOf } from './gate.fixture.ts';
+import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import { repetitionSummary, seedOfRound } from './repeated-test.ts';
 
 const violation = (shape: string) => attempt('violation', { violations: [{ shape, sentence: '' }] });
@@ -13,8 +13,8 @@ it.each([
     'Invalid in 3 of 4 runs: stale read 2, lost write 1 (1 with a harness failure, 1 not run)',
   ],
 ])('the violations of repeated runs are counted by kind (%#)', (attempts, expected) => {
-  const gate = gateOf([...attempts, undefined].map((each, i) => [cell(`run-${i}`), each]));
-  expect(repetitionSummary(concludeGate(gate, '2026-05-01').cells)).toBe(expected);
+  const gate = gateOf([...attempts, undefined].map((each, i) => [testCase(`run-${i}`), each]));
+  expect(repetitionSummary(concludeGate(gate, '2026-05-01').tests)).toBe(expected);
 });
 
 it('only the simulator needs another seed for each run', () => {

@@ -1,14 +1,19 @@
-// One test as many cells, and how often its violation came back.
+// Expands one test into repeated runs, and summarizes how often they found a violation.
 
 import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import { type CellOutcome, troubledCells } from './conclude-gate.ts';
-import type { Cell } from './gate.ts';
+import { type TestOutcome, troubledTests } from './conclude-gate.ts';
+import type { TestCase } from './gate.ts';
 
-/** `words` are its command without `faultline` and without a seed. */
-export function testCell(name: string, words: readonly string[], plan: PlanSummary, seed: number): Cell {
+/** `words` is the command line, without `faultline` and without a seed. */
+export function testCaseWithSeed(
+  name: string,
+  words: readonly string[],
+  plan: PlanSummary,
+  seed: number,
+): TestCase {
   return {
     name,
     workload: plan.workload,
@@ -22,8 +27,8 @@ export function testCell(name: string, words: readonly string[], plan: PlanSumma
 }
 
 /**
- * The seed of each run. In the simulator a seed repeats the run to the byte, so each run gets another one. Elsewhere a seed that
- * was chosen stays.
+ * The seed for one round. The simulator is deterministic, so each round needs a different seed. Other environments keep a
+ * seed that the user chose.
  */
 export function seedOfRound(
   { seed, environment }: Pick<PlanSummary, 'seed' | 'environment'>,
@@ -34,8 +39,8 @@ export function seedOfRound(
 }
 
 /** `Invalid in 7 of 20 runs: stale read 6, lost write 1`, then the runs without a verdict. */
-export function repetitionSummary(cells: readonly CellOutcome[]): string {
-  const ran = cells.filter(({ state }) => state !== 'not-run');
+export function repetitionSummary(tests: readonly TestOutcome[]): string {
+  const ran = tests.filter(({ state }) => state !== 'not-run');
   const kinds = new Map<string, number>();
   for (const { state, attempt } of ran) {
     if (state !== 'violation' || attempt === undefined) continue;
@@ -44,11 +49,11 @@ export function repetitionSummary(cells: readonly CellOutcome[]): string {
   }
   const counts = [...kinds].sort(([, a], [, b]) => b - a);
   const found = counts.reduce((sum, [, count]) => sum + count, 0);
-  const others = troubledCells(ran).filter(({ state }) => state !== 'violation');
+  const others = troubledTests(ran).filter(({ state }) => state !== 'violation');
   const unclear = [
     ...countOf(others, 'harness-failure', 'with a harness failure'),
     ...countOf(others, 'unknown', 'unknown'),
-    ...countOf(cells, 'not-run', 'not run'),
+    ...countOf(tests, 'not-run', 'not run'),
   ];
   const runs = plural(ran.length, 'run');
   const words =
@@ -59,11 +64,11 @@ export function repetitionSummary(cells: readonly CellOutcome[]): string {
 }
 
 function countOf(
-  cells: readonly CellOutcome[],
-  wanted: CellOutcome['state'],
+  tests: readonly TestOutcome[],
+  wanted: TestOutcome['state'],
   words: string,
 ): readonly string[] {
-  const count = cells.filter(({ state }) => state === wanted).length;
+  const count = tests.filter(({ state }) => state === wanted).length;
   return count === 0 ? [] : [`${count} ${words}`];
 }
 

@@ -1,13 +1,13 @@
-// The requirements of a gate's configuration, each with whether the tests met it.
+// Evaluates each requirement in a gate's configuration against the test results.
 
 import { plural } from '../../../reports/text/safe-text.ts';
 import {
-  type CellOutcome,
   hasVerdict,
   imagesOf,
   isAbout,
   missingImage,
   percentText,
+  type TestOutcome,
 } from './conclude-gate.ts';
 import type { ExpectedViolation, Policy } from './gate.ts';
 
@@ -18,11 +18,11 @@ export interface Requirement {
   readonly evidence: string;
 }
 
-/** Those that are not met come first. */
-export function requirementsOf(policy: Policy, tests: readonly CellOutcome[]): readonly Requirement[] {
+/** Unmet requirements come first. */
+export function requirementsOf(policy: Policy, tests: readonly TestOutcome[]): readonly Requirement[] {
   const { requiredWorkloads = [], requiredFaults = [], expectedViolations = [], image } = policy;
   const decided = tests.filter(hasVerdict);
-  const tested = (text: string, { length }: readonly CellOutcome[]): Requirement => ({
+  const tested = (text: string, { length }: readonly TestOutcome[]): Requirement => ({
     text,
     status: length > 0 ? 'met' : 'not met',
     evidence: length > 0 ? `${plural(length, 'test')} with a verdict` : 'no test with a verdict',
@@ -31,13 +31,13 @@ export function requirementsOf(policy: Policy, tests: readonly CellOutcome[]): r
     ...requiredWorkloads.map((name) =>
       tested(
         `Workload ${name} is tested`,
-        decided.filter(({ cell }) => cell.workload === name),
+        decided.filter(({ testCase }) => testCase.workload === name),
       ),
     ),
     ...requiredFaults.map((name) =>
       tested(
         `Fault ${name} is tested`,
-        decided.filter(({ cell }) => cell.faults.includes(name)),
+        decided.filter(({ testCase }) => testCase.faults.includes(name)),
       ),
     ),
     ...thresholds(policy, tests),
@@ -48,13 +48,13 @@ export function requirementsOf(policy: Policy, tests: readonly CellOutcome[]): r
   return requirements.sort((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
 }
 
-/** Thresholds apply to valid runs, except those of saved findings. */
+/** Thresholds apply to valid runs, except for runs of saved findings. */
 function thresholds(
   { leastAvailability: min, longestRecoveryMs: maxMs }: Policy,
-  tests: readonly CellOutcome[],
+  tests: readonly TestOutcome[],
 ): Requirement[] {
-  const runs = tests.flatMap(({ cell, attempt }) =>
-    attempt?.conclusion === 'valid' && cell.finding === undefined ? [attempt] : [],
+  const runs = tests.flatMap(({ testCase, attempt }) =>
+    attempt?.conclusion === 'valid' && testCase.finding === undefined ? [attempt] : [],
   );
   const threshold = (
     text: string,
@@ -94,7 +94,7 @@ function thresholds(
   ].flat();
 }
 
-function imageRequirement(image: string, tests: readonly CellOutcome[]): Requirement {
+function imageRequirement(image: string, tests: readonly TestOutcome[]): Requirement {
   return {
     text: `Only the image ${image} is tested`,
     status: missingImage(image, tests).length === 0 ? 'met' : 'not met',
@@ -102,9 +102,9 @@ function imageRequirement(image: string, tests: readonly CellOutcome[]): Require
   };
 }
 
-function exception(entry: ExpectedViolation, tests: readonly CellOutcome[]): Requirement {
+function exception(entry: ExpectedViolation, tests: readonly TestOutcome[]): Requirement {
   const text = `No violation other than the one expected until ${entry.until} (${entry.reason})`;
-  const covered = tests.filter((each) => hasVerdict(each) && isAbout(entry, each.cell));
+  const covered = tests.filter((each) => hasVerdict(each) && isAbout(entry, each.testCase));
   if (covered.length === 0) return { text, status: 'not checked', evidence: 'no test with a verdict' };
   const rejected = covered.filter(({ state }) => state === 'violation');
   const accepted = covered.filter(({ state }) => state === 'expected').length;

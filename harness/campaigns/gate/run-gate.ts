@@ -2,37 +2,37 @@
 
 import { type Attempt } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
-import { type CellOutcome, cellOutcome, concludeGate, type GateVerdict, shardOf } from './conclude-gate.ts';
-import type { CellResult, Gate } from './gate.ts';
+import { concludeGate, type GateVerdict, shardOf, type TestOutcome, testOutcome } from './conclude-gate.ts';
+import type { Gate, TestResult } from './gate.ts';
 import { writeGate } from './gate-folder.ts';
-import { runCells, type Schedule } from './run-cells.ts';
+import { runTests, type Schedule } from './run-tests.ts';
 import { writeGateReports } from './write-gate-reports.ts';
 
 export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
-  /** Undefined: the default of each cell's environment. */
+  /** If undefined, the default for each test's environment. */
   readonly jobs?: number | undefined;
-  /** End at the first cell that does not pass. */
+  /** Stop at the first test that does not pass. */
   readonly untilFailure: boolean;
-  /** After each cell: how many of how many have a result. */
-  readonly onCell: (checked: CellOutcome, done: number, all: number) => void;
+  /** Called after each test, with the number of finished tests and the total. */
+  readonly onTestEnd: (checked: TestOutcome, done: number, all: number) => void;
 }
 
 export function today(): string {
   return new Date().toISOString().slice(0, 10);
 }
 
-/** Cells that have a result are not run again, unless their harness failed. */
+/** Tests that already have a result are skipped, unless it was a harness failure. */
 export async function runGate(planned: Gate, folder: string, run: GateRun): Promise<GateVerdict> {
   const { ended: _ended, verdict: _verdict, ...started } = planned;
-  const results: Record<string, CellResult> = { ...planned.results };
+  const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
   writeGate(folder, gate());
-  const cells = shardOf(planned);
+  const tests = shardOf(planned);
   await using runner = new TestRunner();
   const begun = performance.now();
-  const ended = await runCells(
-    cells.filter(({ name }) => {
+  const ended = await runTests(
+    tests.filter(({ name }) => {
       const last = earlier(name).at(-1);
       return last === undefined || last.conclusion === 'harness-failure';
     }),
@@ -42,19 +42,19 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
       now: () => performance.now() - begun,
     },
     {
-      run: (cell) => runner.run(cell, folder, run.signal),
+      run: (testCase) => runner.run(testCase, folder, run.signal),
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&
-        cells.some(
+        tests.some(
           (each) =>
             each.finding?.name === finding.name && earlier(each.name).at(-1)?.conclusion === 'violation',
         ),
-      onResult(cell, result) {
-        results[cell.name] = { attempts: [...earlier(cell.name), ...result.attempts] };
+      onResult(testCase, result) {
+        results[testCase.name] = { attempts: [...earlier(testCase.name), ...result.attempts] };
         writeGate(folder, gate());
-        const checked = cellOutcome(cell, gate(), today());
-        run.onCell(checked, Object.keys(results).length, cells.length);
+        const checked = testOutcome(testCase, gate(), today());
+        run.onTestEnd(checked, Object.keys(results).length, tests.length);
         return run.untilFailure && checked.state !== 'valid' && checked.state !== 'expected';
       },
     },

@@ -2,7 +2,7 @@ import { relative, resolve } from 'node:path';
 import type { SavedConfig } from '../../plan/saved-config.ts';
 import { isSystemFile } from '../../plan/system-file.ts';
 
-/** The path from `here` of a system's file that is named from `folder`. */
+/** Converts an adapter path that is relative to `folder` into one relative to `here`. */
 export function systemFromHere(system: string, folder: string, here = process.cwd()): string {
   if (!isSystemFile(system)) return system;
   const path = relative(here, resolve(folder, system));

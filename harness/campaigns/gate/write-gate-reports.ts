@@ -1,4 +1,4 @@
-// Writes the reports of a gate beside its cells, and where the CI server looks for them.
+// Writes a gate's reports to its directory, and to where the CI server expects them.
 
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ export function writeGateReports(gate: Gate, verdict: GateVerdict, folder: strin
   replaceFile(join(folder, 'summary.md'), gateSummary(verdict));
 }
 
-/** In a job of GitHub Actions: the summary on the job's page, and lines for the output of the step, which become annotations. */
+/** Under GitHub Actions, writes the job summary and returns the annotation lines to print. */
 export function githubLines(verdict: GateVerdict, env: NodeJS.ProcessEnv): readonly string[] {
   if (env['GITHUB_ACTIONS'] !== 'true') return [];
   const page = env['GITHUB_STEP_SUMMARY'];

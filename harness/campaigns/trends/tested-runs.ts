@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { parseJson } from '../../../checkers/json.ts';
 import { readMany } from '../../core/read-many.ts';
-import { listCellRuns, listRuns, type RunListing } from '../../run/run-folder/list-runs.ts';
+import { listGateRuns, listRuns, type RunListing } from '../../run/run-folder/list-runs.ts';
 
 const named = v.looseObject({ name: v.string() });
 
@@ -34,7 +34,7 @@ export interface TestedRun extends RunListing, Pick<Results, 'plan' | 'versions'
 
 /** All runs that reached a verdict, including those of gates, newest first. */
 export async function listTestedRuns(root: string): Promise<RunListing[]> {
-  const runs = [...(await listRuns(root)), ...(await listCellRuns(root))];
+  const runs = [...(await listRuns(root)), ...(await listGateRuns(root))];
   return runs
     .filter(({ conclusion }) => ['valid', 'violation', 'unknown'].includes(conclusion))
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt));

@@ -1,5 +1,5 @@
-// From a run with a violation to the few faults and operations that it needs: fewer and shorter faults, then single calls or
-// fewer clients, and how often these show it.
+// Minimizes a failing run. Tries fewer and shorter faults, then single operations or fewer clients, and measures how often
+// the result reproduces the violation.
 
 import { plural, shortened } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run/finished-run.ts';
@@ -8,16 +8,16 @@ import { scriptOfRun } from './script-of-run.ts';
 import { shrinkFaults } from './shrink-faults.ts';
 import type { Shown, TrialRuns, Variant } from './trial-runs.ts';
 
-/** Runs that should be equal need no more. */
+/** A few tries are enough for deterministic runs. */
 const exactTries = 3;
 
-/** Simulated runs of the same calls: some may have another leader than the violation needs. */
+/** Seeds to try for scripted operations in the simulator, since some seeds elect the wrong leader for the violation. */
 const seedsOfCalls = 12;
 
-/** Before a violation is said not to come back. */
+/** Tries before concluding that a violation does not reproduce. */
 const extendedTries = 12;
 
-/** Single calls that show the violation less often say less than the clients of the workload. */
+/** If scripted operations reproduce the violation less often than this, keep the workload instead. */
 const minShareOfCalls = 0.8;
 
 interface Found {
@@ -26,13 +26,13 @@ interface Found {
 }
 
 export interface Cause {
-  /** With the clients of the workload, so that other versions of the store show the violation too. */
+  /** The variant that keeps the workload, so that it also reproduces the violation in other versions of the store. */
   readonly usual: Variant;
-  /** The smallest variant: that with single calls, if it shows the violation. */
+  /** The smallest variant. It uses scripted operations if those reproduce the violation. */
   readonly smallest: Variant;
-  /** What the smallest variant showed. */
+  /** A failing run of the smallest variant. */
   readonly shown: Shown;
-  /** How often the smallest one was run again, and had the violation. */
+  /** The smallest variant was rerun `tries` times, and reproduced the violation `times` times. */
   readonly tries: number;
   readonly times: number;
 }
@@ -40,19 +40,19 @@ export interface Cause {
 export interface CauseOptions {
   /** The run's directory. */
   readonly folder: string;
-  /** The most runs of a variant until the violation comes back. */
+  /** The maximum number of runs per variant. */
   readonly tries: number;
-  /** Runs of the smallest variant. */
+  /** How many times to rerun the smallest variant. */
   readonly counted: number;
   /** The same seed gives the same run. */
   readonly isExact: boolean;
   readonly signal: AbortSignal;
-  /** After each step. */
+  /** Called with a progress line after each step. */
   readonly onStep: (text: string) => void;
   readonly readRun: (folder: string) => Promise<TestRun>;
 }
 
-/** Undefined if the violation does not come back. */
+/** Returns undefined if the violation does not reproduce. */
 export async function findCause(
   run: TestRun,
   trials: TrialRuns,
@@ -78,7 +78,7 @@ export async function findCause(
     );
   let faults = await shrunk();
   if (faults === undefined) {
-    // Some violations need the calls that the clients of the run had made, others luck.
+    // Some violations need the exact operations from the original run, and others just need more tries.
     const variant = { recording: all, overrides: {} };
     const sentence = violationSentence(run, false);
     const exact = { variant, shown: { folder: options.folder, seed: run.plan.seed, sentence } };
@@ -90,7 +90,8 @@ export async function findCause(
   if (faults === undefined || withWorkload === undefined) return undefined;
   const single = await singleCalls(withWorkload, trials, options);
   if (single !== undefined) return { usual: withWorkload.variant, ...single };
-  // Few clients may all meet nodes that refuse them, so that a kept finding could not pass.
+  // Save the variant with all clients: a few clients might only reach nodes that reject them, and the finding could never
+  // be valid.
   const { variant } = withWorkload;
   const rate = Math.max(10, Math.round(run.plan.rate / 4));
   await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
@@ -115,7 +116,9 @@ async function countShown(
   return { smallest: variant, shown: shown[0] ?? first, tries: runs, times: shown.length };
 }
 
-/** Replaces the clients of the workload by the calls that the violation needs; undefined if these seldom show it. */
+/**
+ * Replaces the workload with just the operations that the violation needs. Returns undefined if they rarely reproduce it.
+ */
 async function singleCalls(
   withWorkload: Found,
   trials: TrialRuns,
@@ -126,7 +129,7 @@ async function singleCalls(
   const run = await readRun(withWorkload.shown.folder);
   const [violation] = run.result.counterexamples ?? [];
   if (violation === undefined) return undefined;
-  // Elsewhere than in simulated time, the last call seldom comes at the same moment.
+  // In real time, the last operation rarely lands at the same moment, so always repeat it.
   for (const isRepeated of isExact ? [false, true] : [true]) {
     const recording = scriptOfRun(run, violation, isRepeated);
     const variant = { recording, overrides: withWorkload.variant.overrides };

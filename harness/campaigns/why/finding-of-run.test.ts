@@ -7,7 +7,7 @@ import { faultsOfViolation } from './finding-of-run.ts';
 const ms = 1_000_000;
 const grudge = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] };
 
-/** The partition of n1, which was seen to lead this long after it. */
+/** A partition of n1, which is observed as the leader `seenAfterMs` later. */
 function partitionOf(seenAfterMs: number) {
   const applied = { status: 'applied', evidence: { grudge } };
   const history = History.of([
@@ -21,7 +21,7 @@ function partitionOf(seenAfterMs: number) {
   return faultsOfViolation(runOf(history, { plan, watched: { logs: [], leaders } })).calls[0]?.value;
 }
 
-it('aims a fault at the leader, also if its claim was seen a moment later', () => {
+it('targets the leader, even if its leadership was observed a moment later', () => {
   expect(partitionOf(-10)).toBe('leader');
   expect(partitionOf(500)).toBe('leader');
   expect(partitionOf(3000)).toEqual(grudge);

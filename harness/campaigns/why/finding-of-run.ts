@@ -1,4 +1,4 @@
-// A kept finding from a run with a violation.
+// Builds a finding to save from an invalid run.
 
 import { phases } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
@@ -16,7 +16,7 @@ import { today } from '../gate/run-gate.ts';
 import { attemptOf } from '../runner/attempt.ts';
 import type { Span } from './shrink-faults.ts';
 
-/** Enough for the violation to come back while its cause is there. */
+/** Enough tries to reproduce the violation for as long as the bug exists. */
 export const defaultTries = 20;
 
 /** How long a new leader may go unobserved on a busy machine. */
@@ -49,7 +49,7 @@ export function findingOfRun(
   };
 }
 
-/** What to do to see it. `isShrunk`: the run has no other faults than those that it needs. */
+/** The steps to reproduce the violation. `isShrunk`: the run contains only the faults that the violation needs. */
 export function violationSentence(run: TestRun, isShrunk: boolean): string {
   const [found] = run.result.counterexamples ?? [];
   return singleLine(
@@ -62,7 +62,7 @@ export function kindsOfRun(run: TestRun): string[] {
   return [...new Set(attemptOf(resultsJson(run), '', 0).violations.map(({ shape = 'other' }) => shape))];
 }
 
-/** Since the start of the phase with faults. */
+/** Relative to the start of the fault phase. */
 export function spanOfViolation({ history, result }: TestRun): Span {
   const main = mainPhase(history);
   const { from, to } = result.counterexamples?.[0] ?? { from: main, to: history.time(history.length - 1) };
@@ -73,7 +73,7 @@ function mainPhase(history: History): number {
   return phases(history).find(({ name }) => name === 'main')?.time ?? 0;
 }
 
-/** The faults until the violation, aimed at roles where the leaders are known. */
+/** The faults up to the violation. Where the leader is known, they target roles instead of node names. */
 export function faultsOfViolation(run: TestRun): FaultRecording {
   const { plan, history, watched } = run;
   const main = mainPhase(history);

@@ -1,4 +1,4 @@
-// The messages between nodes that belong to the violation of a simulated store, in words.
+// Describes the messages between nodes that are relevant to a simulated store's violation.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
@@ -12,7 +12,7 @@ import { traceRun } from '../simulation/trace-run.ts';
 const maxLines = 12;
 const maxText = 120;
 
-/** A line each; none for runs that are not of machines in simulated time. */
+/** One line per message. Empty unless the run used the simulator for Linux binaries. */
 export async function messagesOfRun(
   folder: string,
   { plan, history, watched }: TestRun,

@@ -1,4 +1,4 @@
-// A run from its folder, checked again, with the leaders that were seen.
+// Reads a saved run and checks it again, including the observed leaders.
 
 import { checkRecording } from '../../check/check-recording.ts';
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';

@@ -3,7 +3,7 @@
 
 import { type Attempt } from '../runner/attempt.ts';
 
-/** Kinds that are no answers to clients. */
+/** Violations that are not about results returned to clients. */
 const apart: readonly string[] = ['crashes', 'logs', 'liveness', 'invariants', 'assertions'];
 
 export function isSameKind({ conclusion, violations }: Attempt, kinds: readonly string[]): boolean {
@@ -14,7 +14,7 @@ export function isSameKind({ conclusion, violations }: Attempt, kinds: readonly 
 
 function classesOf(kinds: readonly string[]): ReadonlySet<string> {
   const classes = new Set(kinds.map(classOf));
-  // A program that ends often shows wrong answers too, which are what matters to its users.
+  // A crash often comes with wrong results, and those are what matters to users.
   return classes.has('answers') ? new Set(['answers']) : classes;
 }
 

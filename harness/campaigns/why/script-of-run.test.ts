@@ -28,7 +28,7 @@ function script(isRepeated: boolean) {
   return scriptOfRun(run, found as unknown as Counterexample, isRepeated);
 }
 
-it('repairs a fault after the operations that had completed before the repair did', () => {
+it('heals a fault only after the operations that completed before the original heal', () => {
   const { calls, operations = [] } = script(false);
   expect(calls.map(({ f, atMs }) => [f, atMs])).toEqual([
     ['kill', 500],
@@ -43,7 +43,7 @@ it('repairs a fault after the operations that had completed before the repair di
   ]);
 });
 
-it('repeats the last read from the repair on, since the node can be back sooner or later', () => {
+it('repeats the last read from the heal onward, since recovery time varies', () => {
   const times = script(true).operations?.flatMap(({ f, atMs }) => (f === 'read' ? [atMs] : [])) ?? [];
   expect(times.slice(0, 2)).toEqual([1850, 1900]);
   expect(times).toContain(4900);

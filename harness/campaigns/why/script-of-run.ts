@@ -1,4 +1,4 @@
-// The calls of a run that its violation needs, as faults and operations at their moments. Pure.
+// Turns a violation into a timed script of just the faults and operations that it needs. Pure.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
@@ -8,22 +8,27 @@ import { type FaultRecording, nemesisValues, type RecordedOperation } from '../.
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { recordedCalls } from '../fuzz/shrink/recorded-scenario.ts';
 
-/** The time of the first call: connections need a moment. */
+/** When the first operation starts, leaving time to connect. */
 const firstMs = 500;
-/** Between two calls that may show the violation, and how long they go on: a restart can take longer than before. */
+/**
+ * The interval and time limit for repeating the operation that shows the violation, since a restart can be slower than in
+ * the original run.
+ */
 const repeatMs = 50;
 const timeoutMs = 2_000;
-/** Reads at all nodes after all repairs, which show whether a newer value is lost or was only missed. */
+/** Final reads on every node after all heals, which tell a lost value from a stale read. */
 const finalReads = 3;
 const finalPauseMs = 800;
-/** From the end of an operation to a repair that follows it. */
+/** The gap between an operation's completion and a heal that follows it. */
 const marginMs = 50;
-/** From the end of an operation to the next call: its first answer can take longer, and then the two would be at the same time. */
+/**
+ * The minimum gap between a completion and the next invocation, so that a slower reply does not make the two concurrent.
+ */
 const roomMs = 150;
 
 /**
- * The operations of the violation, those that wrote what these have read, and the faults until then. `isRepeated`: the operation that
- * showed it is made again and again, a read also before, since other answers may take another time.
+ * Scripts the violation's operations, the writes that they observed, and the faults up to that point. With `isRepeated`,
+ * the operation that exposed the violation is repeated (a read also starts earlier), because timing varies between runs.
  */
 export function scriptOfRun(
   { plan, history }: { readonly plan: PlanSummary; readonly history: History },
@@ -75,7 +80,7 @@ export function scriptOfRun(
   };
 }
 
-/** By the time of the call, both as in recorded calls. */
+/** Maps invocation time to completion time, both on the recording's clock. */
 function endTimes(history: History, only: ReadonlySet<number>): ReadonlyMap<number, number> {
   const ended = [...only].filter((index) => history.partner(index) > index);
   return new Map(
@@ -85,7 +90,7 @@ function endTimes(history: History, only: ReadonlySet<number>): ReadonlyMap<numb
 
 const recordedMs = (history: History, index: number): number => Math.round(history.time(index) / 1e3) / 1e3;
 
-/** Calls that came after the end of an operation, with all later ones, come later if they were close to it. */
+/** If a call starts too soon after an operation completes, delays it and all later calls. */
 function withRoom<Timed extends { readonly atMs: number }>(
   calls: readonly Timed[],
   ends: ReadonlyMap<number, number>,
@@ -116,8 +121,8 @@ function repeated(last: RecordedOperation, beforeMs: number): readonly RecordedO
 }
 
 /**
- * When to start each repair, by its time in the run: after the operations that had completed before it did, because it can be faster
- * the next time.
+ * Maps each heal's original time to its new one. A heal may be faster next time, so it must start after the operations that
+ * completed before it did.
  */
 function repairTimes(
   plan: PlanSummary,
@@ -136,7 +141,7 @@ function repairTimes(
   return times;
 }
 
-/** A cas needs the value of the operation before it, which is left out. */
+/** A cas depends on the preceding operation, which the script omits, so turn it into a write. */
 function asWrite(operation: RecordedOperation): RecordedOperation {
   const { f, value } = operation;
   return f === 'cas' && Array.isArray(value)

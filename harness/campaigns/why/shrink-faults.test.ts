@@ -31,7 +31,7 @@ async function shrunk(
   };
 }
 
-it('finds the fault that was in force in a few tries, and shortens it', async () => {
+it('finds the active fault in a few tries, and shortens it', async () => {
   expect(await shrunk((killed, held) => killed.includes('n6') && held >= 1500)).toEqual({
     killed: ['n6'],
     held: 2000,

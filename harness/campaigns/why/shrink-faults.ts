@@ -1,22 +1,23 @@
-// Finds fewer and shorter faults that still lead to the violation, from the one that was in force longest meanwhile to all of them.
+// Finds fewer and shorter faults that still reproduce the violation. Starts with the fault that overlaps it most, and adds
+// more as needed.
 
 import { type FaultRecording, recordedInjections, withInjections } from '../../plan/fault-recording.ts';
 import { withoutIdleTime, withShorterFaults } from '../../plan/shorter-recording.ts';
 import { ddmin } from '../fuzz/shrink/ddmin.ts';
 
-/** Whether the violation came back with these faults. */
+/** Whether these faults reproduce the violation. */
 export type Shows = (recording: FaultRecording, what: string) => Promise<boolean>;
 
-/** Shorter ones would save less time than it takes to try them. */
+/** Shortening faults below this would save less time than the extra tries take. */
 const shortMs = 2_000;
 
-/** Since the start of the phase with faults. */
+/** Relative to the start of the fault phase. */
 export interface Span {
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** `violation`: from its first to its last operation. Undefined if it does not come back. */
+/** `violation` spans the counterexample's operations. Returns undefined if it does not reproduce. */
 export async function shrinkFaults(
   recording: FaultRecording,
   violation: Span,
@@ -27,9 +28,9 @@ export async function shrinkFaults(
 }
 
 /**
- * The first step of `why`, and all of `test --shrink`: removes faults by delta debugging, and leaves the times of the others
- * unchanged. With the span of the violation, the faults that overlap it most are tried first; without it, all of them.
- * Undefined if the violation does not come back.
+ * The first step of `why`, and all of `test --shrink`: removes faults by delta debugging, without changing the timing of
+ * the rest. Given the violation's span, it starts with the faults that overlap it most; otherwise it starts with all of
+ * them. Returns undefined if the violation does not reproduce.
  */
 export async function neededFaults(
   recording: FaultRecording,

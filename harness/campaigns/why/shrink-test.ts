@@ -64,7 +64,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   const { shown } = best;
   const { history, plan: shownPlan } = await readSavedRun(shown.folder);
   const left = recordedInjections(best.recording).length;
-  // In simulated time another command is another run.
+  // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = traitsOf(plan.summary.environment).isDeterministic
     ? ['replay', shown.folder]
     : [
@@ -86,7 +86,10 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
   return exitCodes.violation;
 }
 
-/** The violations of the run whose faults are repeated. A file of faults has none; most are wrong answers. */
+/**
+ * The kinds of violation in the run that `--faults` names. A schedule file has none, so assume wrong results, the most
+ * common kind.
+ */
 async function kindsIn(folder: string): Promise<readonly string[]> {
   const results = await readFile(join(folder, 'results.json'), 'utf8').catch(() => undefined);
   const violations = results === undefined ? [] : attemptOf(results, folder, 0).violations;

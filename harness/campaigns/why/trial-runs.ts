@@ -1,4 +1,4 @@
-// Repeats a test with other faults and fewer clients.
+// Reruns a test with different faults and fewer clients.
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import type { FaultRecording } from '../../plan/fault-recording.ts';
 import { faultFileText } from '../../plan/recorded-faults.ts';
 import type { SavedConfig } from '../../plan/saved-config.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
-import { seedOfRound, testCell } from '../gate/repeated-test.ts';
+import { seedOfRound, testCaseWithSeed } from '../gate/repeated-test.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { isSameKind } from './same-kind.ts';
 
@@ -31,7 +31,7 @@ export interface Outcome {
   /** The runs with the violation. */
   readonly shown: readonly Shown[];
   readonly runs: number;
-  /** Why a run had no verdict, if there was one. */
+  /** Why a run had no verdict, if any run lacked one. */
   readonly failure?: string;
 }
 
@@ -41,20 +41,20 @@ export interface TrialRunsOptions {
   /** The test without its faults and seed. */
   readonly config: SavedConfig;
   readonly plan: PlanSummary;
-  /** The violations of the run. */
+  /** The kinds of violation in the original run. */
   readonly kinds: readonly string[];
   readonly signal: AbortSignal;
 }
 
 export interface Rounds {
   readonly tries: number;
-  /** Ends after so many runs with the violation; absent: after all tries. */
+  /** Stop once this many runs reproduce the violation. Default: run all tries. */
   readonly enough?: number;
-  /** Ends after more runs without the violation; absent: after all tries. */
+  /** Stop once more than this many runs fail to reproduce it. Default: run all tries. */
   readonly maxMisses?: number;
-  /** The seed of every try. If it is absent, each simulated try gets another one. */
+  /** The seed for every try. If absent, each simulated try gets a different seed. */
   readonly seed?: number;
-  /** Ends each run at its first violation, where the workload's checker can see it during the run. */
+  /** Stop each run at its first violation, if the workload supports online checking. */
   readonly isBrief?: boolean;
 }
 
@@ -70,7 +70,9 @@ function jobsIn(environment: string): number {
 export class TrialRuns implements AsyncDisposable {
   readonly #runner = new TestRunner();
   readonly #options: TrialRunsOptions;
-  /** The same variant gets the same command, without which a seed would mean another simulated run. */
+  /**
+   * Each variant keeps its name and thus its command line. Otherwise the same seed would produce a different simulated run.
+   */
   readonly #names = new Map<Variant, string>();
   runs = 0;
 
@@ -89,7 +91,7 @@ export class TrialRuns implements AsyncDisposable {
       ...(isBrief && canEndEarly ? ['--fail-fast'] : []),
     ];
     const shown: Shown[] = [];
-    // Runs that are still going on when there are enough say nothing more.
+    // Cancels the remaining runs once there are enough results.
     const suffices = new AbortController();
     const end = AbortSignal.any([signal, suffices.signal]);
     let runs = 0;
@@ -99,9 +101,9 @@ export class TrialRuns implements AsyncDisposable {
       while (next < tries && !end.aborted) {
         const own = seed ?? seedOfRound(plan, next, true);
         next++;
-        const cell = testCell(place, words, plan, own);
-        const attempt = await this.#runner.run(cell, folder, end);
-        // A run that was ended from outside says nothing without a violation.
+        const testCase = testCaseWithSeed(place, words, plan, own);
+        const attempt = await this.#runner.run(testCase, folder, end);
+        // A canceled run counts only if it found a violation.
         if (end.aborted && attempt.conclusion !== 'violation') return;
         runs++;
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;

@@ -81,7 +81,7 @@ export type GateArguments = ArgumentsOf<{
 }>;
 
 /** The names of the given flags that describe the gate's tests. */
-export function givenCellFlags(args: GateArguments): readonly string[] {
+export function givenTestFlags(args: GateArguments): readonly string[] {
   return Object.keys({ ...matrixFlags, ...forwardedOptions }).filter(
     (name) => (args as Readonly<Record<string, unknown>>)[name] !== undefined,
   );
@@ -90,7 +90,7 @@ export function givenCellFlags(args: GateArguments): readonly string[] {
 /** Throws UsageError for flags that would change the plan of a gate that is continued. Its systems may be named again. */
 export function refuseReplanning(args: GateArguments): void {
   const { names, shard } = args;
-  const given = givenCellFlags(args).find((name) => name !== 'system');
+  const given = givenTestFlags(args).find((name) => name !== 'system');
   const wrong =
     names[0] ??
     (given === undefined ? (shard === undefined ? undefined : '--shard') : `--${given}`) ??

@@ -1,4 +1,4 @@
-// End-to-end tests of a gate: cells of all kinds, an interruption, shards, and the workflow of a CI server.
+// End-to-end tests for gates: every kind of result, interruption, shards, and the CI workflow.
 
 import { mkdir, readFile, realpath, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ afterAll(() => place[Symbol.asyncDispose]());
 const latest = (out: string, file: string) => readFile(join(place.path, out, 'gate', 'latest', file), 'utf8');
 
 describe('a gate', { timeout: 300_000 }, () => {
-  it('has one verdict for cells that pass, fail, are unknown and break', async () => {
+  it('gives one verdict for valid, invalid, unknown and broken tests', async () => {
     await writeFile(
       join(place.path, 'broken.mjs'),
       `export default { name: 'broken', start: () => ['/does/not/exist'], read: () => 1, write: () => 1 };`,
@@ -53,7 +53,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     }
   });
 
-  it('continues after an interruption, and joins its shards', async () => {
+  it('resumes after an interruption, and merges its shards', async () => {
     await writeFile(
       join(place.path, 'shards.json'),
       JSON.stringify({
@@ -108,7 +108,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     const [command, nightly] = workflow.match(/(?<=run: )exec npx --no faultline .*/g) ?? [];
     const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
     expect(drawn.stderr).toMatch(/^Random seeds: \d+\.\.\d+/m);
-    // The real cells would take a minute.
+    // The default tests would take a minute.
     const quick = `${command} --env sim --seeds 1 --time-limit 3s`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
     expect(stdout).toMatch(/^[A-Z]+: 1 test: 1 (valid|unknown)/m);

@@ -40,8 +40,8 @@ export function newestFirst(a: RunListing, b: RunListing): number {
 /** The folders that hold gates. The runs of `test --repeat` are stored as a gate too. */
 export const gateKinds: readonly string[] = ['gate', 'repeat'];
 
-/** The runs that gates and repetitions in this folder have made: `gate/<timestamp>/<cell>/<timestamp>`. */
-export async function listCellRuns(root: string): Promise<RunListing[]> {
+/** The runs made by gates and repetitions: `gate/<timestamp>/<test>/<timestamp>`. */
+export async function listGateRuns(root: string): Promise<RunListing[]> {
   const below = async (folders: readonly string[]): Promise<string[]> =>
     (
       await readMany(folders, async (folder) => (await directories(folder)).map((name) => join(folder, name)))

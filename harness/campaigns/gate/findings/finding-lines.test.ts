@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { type Attempt } from '../../runner/attempt.ts';
 import { concludeGate } from '../conclude-gate.ts';
-import { attempt, cell, gateOf } from '../gate.fixture.ts';
+import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 
 const failedOn = '2027-03-12';
-const lostWrite = (n: number) => cell(`lost-write-${n}`, { finding: { name: 'lost-write', failedOn } });
+const lostWrite = (n: number) => testCase(`lost-write-${n}`, { finding: { name: 'lost-write', failedOn } });
 
 function concluded(outcomes: readonly (Attempt | undefined)[], today = '2027-05-01') {
   return concludeGate(gateOf(outcomes.map((outcome, i) => [lostWrite(i), outcome])), today);
 }
 
-it('a finding that fails no more is a pass', () => {
+it('a finding that no longer reproduces is valid', () => {
   const valid = attempt('valid');
   expect(concluded([valid, valid])).toMatchObject({
     conclusion: 'valid',
@@ -21,16 +21,16 @@ it('a finding that fails no more is a pass', () => {
   ]);
 });
 
-it('one failure decides, and the tries after it are left out', () => {
+it('one failure settles a finding, and its remaining tries are ignored', () => {
   const failed = concluded([attempt('valid'), attempt('violation'), undefined, undefined]);
   expect(failed).toMatchObject({
     conclusion: 'violation',
     findings: ['lost-write: still invalid in 1 of 2 runs'],
   });
-  expect(failed.cells).toHaveLength(2);
+  expect(failed.tests).toHaveLength(2);
 });
 
-it('a try without a verdict is no pass', () => {
+it('a try without a verdict does not count as valid', () => {
   expect(concluded([attempt('valid'), attempt('unknown')])).toMatchObject({
     conclusion: 'unknown',
     findings: ['lost-write: last invalid on 12 March, now valid in 1 of 2 runs'],

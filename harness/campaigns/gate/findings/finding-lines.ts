@@ -2,26 +2,26 @@
 
 import { plural } from '../../../../reports/text/safe-text.ts';
 import { groupBy } from '../../../core/group-by.ts';
-import type { Cell } from '../gate.ts';
+import type { TestCase } from '../gate.ts';
 
-interface TriedCell {
-  readonly cell: Cell;
+interface TriedTest {
+  readonly testCase: TestCase;
   readonly state: string;
 }
 
-export function findingLines(cells: readonly TriedCell[], today: string): readonly string[] {
-  return [...groupBy(cells, ({ cell }) => cell.finding?.name)].flatMap(([name, tried]) => {
+export function findingLines(tests: readonly TriedTest[], today: string): readonly string[] {
+  return [...groupBy(tests, ({ testCase }) => testCase.finding?.name)].flatMap(([name, tried]) => {
     const ran = tried.filter(({ state }) => state !== 'not-run');
     const passed = ran.filter(({ state }) => state === 'valid').length;
     const failed = ran.filter(({ state }) => state === 'violation' || state === 'expected').length;
     if (name === undefined || ran.length === 0) return [];
     if (failed > 0) return [`${name}: still invalid in ${failed} of ${plural(ran.length, 'run')}`];
-    const since = dayText(tried[0]?.cell.finding?.failedOn ?? today, today);
+    const since = dayText(tried[0]?.testCase.finding?.failedOn ?? today, today);
     return [`${name}: last invalid on ${since}, now valid in ${passed} of ${plural(tried.length, 'run')}`];
   });
 }
 
-/** `12 March`, with the year if that is another one. */
+/** `12 March`, plus the year if it is not the current one. */
 function dayText(day: string, today: string): string {
   const isThisYear = day.slice(0, 4) === today.slice(0, 4);
   return new Date(`${day}T00:00:00Z`).toLocaleDateString('en-GB', {

@@ -1,4 +1,4 @@
-// The folder with the kept findings of a project.
+// The directory of a project's saved findings.
 
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
@@ -15,7 +15,10 @@ export interface NamedFinding {
   readonly finding: KeptFinding;
 }
 
-/** In `start` or the nearest folder above it, up to the root of the repository; otherwise beside the configuration file, or in `start`. */
+/**
+ * Searches `start` and its ancestors, up to the repository root. Falls back to the configuration file's directory, or to
+ * `start`.
+ */
 export function findingsFolder(start: string): string {
   for (const folder of foldersFrom(start)) {
     const found = join(folder, folderName);
@@ -34,10 +37,10 @@ export function findingPath(folder: string, name: string): string {
   return join(folder, `${name}.json`);
 }
 
-/** By name. Throws UsageError that names a malformed file. */
+/** Sorted by name. Throws a UsageError that names any malformed file. */
 export async function readFindings(folder: string): Promise<readonly NamedFinding[]> {
   const files = (await readdir(folder).catch(() => [])).filter((file) => file.endsWith('.json')).sort();
-  // Findings start programs, as a configuration does.
+  // Like a configuration file, a finding can execute code.
   if (files.length > 0) refuseAmongResults(folder);
   return Promise.all(
     files.map(async (file) => {

@@ -1,20 +1,20 @@
-// Annotations on the page of a GitHub job. GitHub shows at most ten errors and ten warnings of a step and drops the others, so the
-// last one of each says how many there are.
+// Annotations for a GitHub Actions job. GitHub shows at most ten errors and ten warnings per step, so the last one of each
+// level reports the overflow.
 
 import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
-import type { CellOutcome, GateVerdict } from '../conclude-gate.ts';
-import { cellName, explanationOf } from './cell-groups.ts';
+import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
+import { explanationOf, testName } from './test-groups.ts';
 
 const maxAnnotations = 10;
 
 type Level = 'error' | 'warning' | 'notice';
 
 /** Lines for the standard output of the step. */
-export function annotations({ cells, notes, conclusion, part, sentence }: GateVerdict): readonly string[] {
-  const about = (level: Level, ...states: readonly CellOutcome['state'][]): readonly string[] =>
-    cells
+export function annotations({ tests, notes, conclusion, part, sentence }: GateVerdict): readonly string[] {
+  const about = (level: Level, ...states: readonly TestOutcome['state'][]): readonly string[] =>
+    tests
       .filter(({ state }) => states.includes(state))
-      .map((each) => annotation(level, cellName(each.cell), explanationOf(each).join('\n')));
+      .map((each) => annotation(level, testName(each.testCase), explanationOf(each).join('\n')));
   const lines = [
     ...limited('error', about('error', 'violation', 'missed-limit')),
     ...limited('warning', [
@@ -23,7 +23,7 @@ export function annotations({ cells, notes, conclusion, part, sentence }: GateVe
     ]),
   ];
   if (conclusion !== 'valid') return lines.length > 0 ? lines : [annotation('error', 'Faultline', sentence)];
-  // The job is green, and its page should not look as if all cells had passed.
+  // A shard's job may be green, but it should not look as if the whole gate had passed.
   return part === undefined ? lines : [...lines, annotation('notice', 'Faultline', sentence)];
 }
 

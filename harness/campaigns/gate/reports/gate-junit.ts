@@ -1,31 +1,31 @@
-// junit.xml of a gate: a test case for each cell, also for those that were not run.
+// A gate's junit.xml, with a test case for every test, including those that were not run.
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
 import { defined } from '../../../core/defined.ts';
-import type { CellOutcome, GateVerdict } from '../conclude-gate.ts';
+import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
-import { commandOf, explanationOf } from './cell-groups.ts';
+import { commandOf, explanationOf } from './test-groups.ts';
 
-export function gateJunit(gate: Gate, { cells, part }: GateVerdict): string {
+export function gateJunit(gate: Gate, { tests, part }: GateVerdict): string {
   return junitXml(
-    cells.map((each) => caseOf(each, gate)),
+    tests.map((each) => caseOf(each, gate)),
     part,
   );
 }
 
-function caseOf(checked: CellOutcome, { startedAt, results, ended }: Gate): RunCase {
-  const { cell, attempt } = checked;
-  const attempts = results[cell.name]?.attempts ?? [];
+function caseOf(checked: TestOutcome, { startedAt, results, ended }: Gate): RunCase {
+  const { testCase, attempt } = checked;
+  const attempts = results[testCase.name]?.attempts ?? [];
   const trouble = troubleOf(checked, ended);
   return {
-    ...cell,
+    ...testCase,
     startedAt,
     ms: attempts.reduce((sum, { ms }) => sum + ms, 0),
     ...(trouble !== undefined && { trouble }),
     properties: defined({
       sentence: attempt?.sentence,
-      command: commandOf(cell),
+      command: commandOf(testCase),
       report: attempt?.folder === undefined ? undefined : `${attempt.folder}/report.html`,
       image: attempt?.image,
     }),
@@ -35,8 +35,8 @@ function caseOf(checked: CellOutcome, { startedAt, results, ended }: Gate): RunC
 
 const kinds = { violation: 'failure', 'missed-limit': 'failure', expected: 'skipped' } as const;
 
-function troubleOf(checked: CellOutcome, ended: Gate['ended']): RunCase['trouble'] {
-  const { cell, state, attempt, note } = checked;
+function troubleOf(checked: TestOutcome, ended: Gate['ended']): RunCase['trouble'] {
+  const { testCase, state, attempt, note } = checked;
   if (state === 'valid') return undefined;
   if (attempt === undefined) {
     const isOnPurpose = ended === 'budget' || ended === 'failure';
@@ -49,7 +49,7 @@ function troubleOf(checked: CellOutcome, ended: Gate['ended']): RunCase['trouble
       ({ key, sentence }) => `- ${key === undefined ? '' : `key ${key}: `}${sentence}`,
     ),
     ...(attempt.folder === undefined ? [] : [`Report: ${attempt.folder}/report.html`]),
-    `Repeat: ${commandOf(cell)}`,
+    `Repeat: ${commandOf(testCase)}`,
     ...entryLines(checked.entries).map((line) => `To accept it, add to expectedViolations: ${line}`),
   ].join('\n');
   const message = state === 'violation' ? attempt.sentence : (note ?? attempt.sentence);

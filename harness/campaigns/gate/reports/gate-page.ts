@@ -1,4 +1,4 @@
-// report.html of a gate: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
+// A gate's report.html: the verdict, the failures, the requirements, and a table of all tests with links to their reports.
 
 import { code, commandBlock, type Html, html, prose } from '../../../../reports/html/escape.ts';
 import { badge, conclusionLooks, type Look } from '../../../../reports/html/icons.ts';
@@ -12,25 +12,25 @@ import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { durationText } from '../../../plan/duration.ts';
 import {
-  type CellOutcome,
-  type CellState,
   type GateVerdict,
   imagesOf,
-  troubledCells,
+  type TestOutcome,
+  type TestState,
+  troubledTests,
 } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
 import { type Requirement, requirementsOf } from '../requirements.ts';
-import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
+import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
-const cellStyle = `.cells{display:flex;flex-wrap:wrap;gap:6px}
-.cells a{text-decoration:none}
-.cells a:hover{text-decoration:underline}
+const seedListStyle = `.seeds{display:flex;flex-wrap:wrap;gap:6px}
+.seeds a{text-decoration:none}
+.seeds a:hover{text-decoration:underline}
 .test+.test{border-top:1px solid var(--border);margin-top:18px}
 .test h3{margin-top:14px}
 `;
 
-const looks: Readonly<Record<CellState, Look>> = {
+const looks: Readonly<Record<TestState, Look>> = {
   valid: { mark: 'tick', word: 'valid', tone: 'good' },
   violation: { mark: 'cross', word: 'invalid', tone: 'bad' },
   'missed-limit': { mark: 'cross', word: 'missed a threshold', tone: 'bad' },
@@ -42,45 +42,45 @@ const looks: Readonly<Record<CellState, Look>> = {
 };
 
 export function gatePage(gate: Gate, verdict: GateVerdict): string {
-  const { cells, conclusion, sentence } = verdict;
-  const failures = troubledCells(cells).filter(({ state }) => state !== 'expected');
-  const expected = cells.filter(({ state }) => state === 'expected');
+  const { tests, conclusion, sentence } = verdict;
+  const failures = troubledTests(tests).filter(({ state }) => state !== 'expected');
+  const expected = tests.filter(({ state }) => state === 'expected');
   const sections = [
     {
       id: 'failures',
       title: 'Failures',
       body: () => (failures.length === 0 ? undefined : html`${failures.map(testDetails)}`),
     },
-    { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, cells) },
+    { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, tests) },
     {
       id: 'expected',
       title: 'Expected violations',
       body: () => (expected.length === 0 ? undefined : html`${expected.map(testDetails)}`),
     },
-    { id: 'tests', title: `All ${unitsOf(gate).toLowerCase()}`, body: () => cellTable(cells) },
+    { id: 'tests', title: `All ${unitsOf(gate).toLowerCase()}`, body: () => testTable(tests) },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
     title: sentence,
     look: conclusionLooks[conclusion],
-    addedStyle: cellStyle,
+    addedStyle: seedListStyle,
     banner: banner(gate, verdict),
     sections,
     footer: 'The linked reports are in directories next to this file.',
   });
 }
 
-function banner(gate: Gate, { cells, conclusion, part, sentence, findings, notes }: GateVerdict): Html {
+function banner(gate: Gate, { tests, conclusion, part, sentence, findings, notes }: GateVerdict): Html {
   const look = conclusionLooks[conclusion];
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
-  const retries = cells.reduce((sum, each) => sum + each.retries, 0);
-  const images = imagesOf(cells);
+  const retries = tests.reduce((sum, each) => sum + each.retries, 0);
+  const images = imagesOf(tests);
   return html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${gate.isRepetition === true ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part === undefined ? '' : ` · ${part}`}</p>
 ${verdictHeading(conclusion, sentence)}
 ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) => html`<li><strong>Note</strong>: ${prose(note)}</li>`)}</ul>`}
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
-  [unitsOf(gate), cells.length],
+  [unitsOf(gate), tests.length],
   ['Total run time', durationText(attempts.reduce((sum, { ms }) => sum + ms, 0))],
   ['Retries after harness failures', retries],
 ])}
@@ -92,26 +92,26 @@ function unitsOf({ isRepetition }: Gate): string {
   return isRepetition === true ? 'Runs' : 'Tests';
 }
 
-function cellTable(cells: readonly CellOutcome[]): Html {
+function testTable(tests: readonly TestOutcome[]): Html {
   return table(
     'Runs by combination',
     ['Test', 'Environment', 'Faults', 'Result', 'Runs'].map((title) => ({ title })),
-    cellGroups(cells).map(({ texts: [title, ...others], cells: group }) => [
+    testGroups(tests).map(({ texts: [title, ...others], tests: group }) => [
       prose(title),
       ...others,
-      html`<span class="cells">${group.map(cellLink)}</span>`,
+      html`<span class="seeds">${group.map(testLink)}</span>`,
     ]),
     { captioned: false, stacked: true },
   );
 }
 
-function cellLink({ cell, state, attempt }: CellOutcome): Html {
+function testLink({ testCase, state, attempt }: TestOutcome): Html {
   const look = looks[state];
-  const word = `seed ${cell.seed}${state === 'valid' ? '' : `: ${look.word}`}`;
+  const word = `seed ${testCase.seed}${state === 'valid' ? '' : `: ${look.word}`}`;
   const shown = badge({ ...look, word });
   return attempt?.folder === undefined
     ? shown
-    : html`<a href="${reportOf(attempt.folder)}" aria-label="seed ${cell.seed}: ${look.word}">${shown}</a>`;
+    : html`<a href="${reportOf(attempt.folder)}" aria-label="seed ${testCase.seed}: ${look.word}">${shown}</a>`;
 }
 
 /** Relative, so that the folder can be moved. */
@@ -119,17 +119,17 @@ function reportOf(folder: string): string {
   return `${folder.split('/').map(encodeURIComponent).join('/')}/report.html`;
 }
 
-function testDetails(outcome: CellOutcome): Html {
-  const { cell, state, attempt } = outcome;
+function testDetails(outcome: TestOutcome): Html {
+  const { testCase, state, attempt } = outcome;
   // The badge has the verdict. The run of a test that missed a threshold is valid, so its note comes first.
   const [sentence = '', ...notes] = explanationOf(outcome);
   const { word, claim, joint, story } = sentenceParts(sentence);
   const mutant = / \[.*\]/.exec(word)?.[0] ?? '';
   const lines = state === 'missed-limit' ? notes : [claim + joint + story, ...notes];
-  return html`<article class="test"><h3>${badge(looks[state])} ${prose(cellName(cell) + mutant)}</h3>
+  return html`<article class="test"><h3>${badge(looks[state])} ${prose(testName(testCase) + mutant)}</h3>
 ${lines.map((line) => html`<p>${prose(asSentence(shortened(line, 2_000)))}</p>`)}
 ${attempt?.folder === undefined ? undefined : html`<p><a href="${reportOf(attempt.folder)}">Open the report</a></p>`}
-${commandBlock(commandOf(cell))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
+${commandBlock(commandOf(testCase))}${entryLines(outcome.entries).map((line) => html`<p>To accept it, add to <code>expectedViolations</code>:</p>${commandBlock(line)}`)}</article>`;
 }
 
 const requirementLooks: Readonly<Record<Requirement['status'], Look>> = {
@@ -138,8 +138,8 @@ const requirementLooks: Readonly<Record<Requirement['status'], Look>> = {
   'not checked': { mark: 'dash', word: 'not checked', tone: 'plain' },
 };
 
-function requirementTable({ policy }: Gate, cells: readonly CellOutcome[]): Html | undefined {
-  const rows = requirementsOf(policy, cells).map(({ text, status, evidence }) => [
+function requirementTable({ policy }: Gate, tests: readonly TestOutcome[]): Html | undefined {
+  const rows = requirementsOf(policy, tests).map(({ text, status, evidence }) => [
     prose(shortened(text, 400)),
     badge(requirementLooks[status]),
     prose(shortened(evidence, 400)),

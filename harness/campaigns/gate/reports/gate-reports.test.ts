@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { describeInBrowser } from '../../../../reports/testdata/opened-page.ts';
 import { tableRows } from '../../../../reports/testdata/table-rows.ts';
 import { concludeGate } from '../conclude-gate.ts';
-import { attempt, cell, gateOf } from '../gate.fixture.ts';
+import { attempt, gateOf, testCase } from '../gate.fixture.ts';
 import type { Gate } from '../gate.ts';
 import { annotations } from './annotations.ts';
 import { gateJunit } from './gate-junit.ts';
@@ -12,9 +12,9 @@ import { gateText } from './gate-text.ts';
 
 const hostile = '</script><b>&"\u0000\ud800|`';
 const gate: Gate = gateOf([
-  [cell('a'), attempt('valid', { folder: 'a/run' })],
+  [testCase('a'), attempt('valid', { folder: 'a/run' })],
   [
-    cell('b', { seed: 2, faults: ['partition', 'kill'] }),
+    testCase('b', { seed: 2, faults: ['partition', 'kill'] }),
     attempt('violation', {
       sentence: `INVALID: ${hostile}`,
       folder: 'b/run 1',
@@ -24,8 +24,8 @@ const gate: Gate = gateOf([
       ],
     }),
   ],
-  [cell('c', { seed: 3, system: 'a-system-with-quite-a-long-name' }), attempt('harness-failure')],
-  [cell('d', { seed: 4 }), undefined],
+  [testCase('c', { seed: 3, system: 'a-system-with-quite-a-long-name' }), attempt('harness-failure')],
+  [testCase('d', { seed: 4 }), undefined],
 ]);
 const verdict = concludeGate(gate, '2026-05-01');
 
@@ -41,8 +41,8 @@ describe('junit.xml of a gate', () => {
   });
 
   it('has other names for each workload of a test, and for repetitions', () => {
-    const cells = [{ workload: 'set' }, { workload: 'queue' }, { workload: 'queue' }];
-    const many = gateOf(cells.map((each, i) => [cell(`c${i}`, { test: 'nightly', ...each }), undefined]));
+    const tests = [{ workload: 'set' }, { workload: 'queue' }, { workload: 'queue' }];
+    const many = gateOf(tests.map((each, i) => [testCase(`c${i}`, { test: 'nightly', ...each }), undefined]));
     expect(new Set(namesIn(gateJunit(many, concludeGate(many, '2026-05-01')))).size).toBe(3);
   });
 
@@ -97,8 +97,8 @@ it('failures come first, then each requirement with its status', () => {
   const policy = { requiredFaults: ['partition', 'clock'], leastAvailability: 0.9, longestRecoveryMs: 500 };
   const strict = gateOf(
     [
-      [cell('a'), attempt('valid', { availability: 0.8, recoveryMs: 100 })],
-      [cell('b', { seed: 2 }), attempt('valid', { availability: 0.95, recoveryMs: 400 })],
+      [testCase('a'), attempt('valid', { availability: 0.8, recoveryMs: 100 })],
+      [testCase('b', { seed: 2 }), attempt('valid', { availability: 0.95, recoveryMs: 400 })],
     ],
     {
       policy: { ...policy, expectedViolations: [{ workload: 'set', reason: 'bug 7', until: '2027-01-01' }] },
@@ -140,11 +140,11 @@ it('the text fits 80 columns, except for paths and commands', () => {
   expect(lines.at(-1)).toBe('Report: faultline-runs/gate/2026/report.html');
 });
 
-it('a part of a gate never looks like the whole', () => {
+it('a shard is never presented as the whole gate', () => {
   const part: Gate = {
     ...gateOf([
-      [cell('a'), attempt('valid')],
-      [cell('b'), undefined],
+      [testCase('a'), attempt('valid')],
+      [testCase('b'), undefined],
     ]),
     shard: { index: 1, count: 2 },
   };
@@ -167,8 +167,8 @@ describe('annotations', () => {
     expect(lines.join('')).not.toContain('\n');
   });
 
-  it('are at most ten of a level', () => {
-    const many = gateOf(Array.from({ length: 30 }, (_, i) => [cell(`c${i}`), attempt('violation')]));
+  it('are limited to ten per level', () => {
+    const many = gateOf(Array.from({ length: 30 }, (_, i) => [testCase(`c${i}`), attempt('violation')]));
     const lines = annotations(concludeGate(many, '2026-05-01'));
     expect(lines).toHaveLength(10);
     expect(lines.at(-1)).toContain('21 more are in the report');
@@ -176,7 +176,7 @@ describe('annotations', () => {
 });
 
 describeInBrowser('the reports of a gate in a browser', ({ emptyPage }) => {
-  it('junit.xml is well-formed, with times, keys and one failure a violation', async () => {
+  it('junit.xml is well-formed, with times, keys and one failure per violation', async () => {
     const page = await emptyPage();
     const [totals, ...cases] = await page.evaluate<readonly string[][]>(`(() => {
       const xml = new DOMParser().parseFromString(${JSON.stringify(gateJunit(gate, verdict))}, 'application/xml');

@@ -1,4 +1,4 @@
-// summary.md of a gate, for the page of a CI job.
+// A gate's summary.md, for the CI job page.
 
 import {
   escapedMarkdown,
@@ -7,28 +7,28 @@ import {
   verdictIcons,
 } from '../../../../reports/files/markdown-text.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
-import { type CellOutcome, type GateVerdict, imagesOf, troubledCells } from '../conclude-gate.ts';
+import { type GateVerdict, imagesOf, type TestOutcome, troubledTests } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
 import { requirementsOf } from '../requirements.ts';
-import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
+import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
-const shownCells = 20;
+const maxShownTests = 20;
 
-export function gateSummary({ conclusion, sentence, cells, findings, notes, policy }: GateVerdict): string {
-  const troubled = troubledCells(cells);
-  const images = imagesOf(cells);
-  const rows = cellGroups(cells).map(
+export function gateSummary({ conclusion, sentence, tests, findings, notes, policy }: GateVerdict): string {
+  const troubled = troubledTests(tests);
+  const images = imagesOf(tests);
+  const rows = testGroups(tests).map(
     ({ texts: [title, ...others] }) => `| ${[escapedMarkdown(title), ...others].join(' | ')} |`,
   );
-  const requirements = requirementsOf(policy, cells).map(
+  const requirements = requirementsOf(policy, tests).map(
     ({ text, status, evidence }) => `| ${[text, status, evidence].map(escapedMarkdown).join(' | ')} |`,
   );
   return fittingMarkdown([
     `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
     ...findings.map((line) => escapedMarkdown(line)),
     ...notes.map((note) => `Note: ${escapedMarkdown(note)}`),
-    ...troubled.slice(0, shownCells).flatMap(cellParts),
-    ...(troubled.length > shownCells ? [`${troubled.length - shownCells} more in report.html.`] : []),
+    ...troubled.slice(0, maxShownTests).flatMap(testParts),
+    ...(troubled.length > maxShownTests ? [`${troubled.length - maxShownTests} more in report.html.`] : []),
     ...(requirements.length === 0
       ? []
       : [
@@ -41,12 +41,12 @@ export function gateSummary({ conclusion, sentence, cells, findings, notes, poli
   ]);
 }
 
-function cellParts(checked: CellOutcome): readonly string[] {
+function testParts(checked: TestOutcome): readonly string[] {
   const icon = { violation: '❌', 'missed-limit': '❌', expected: '✅' } as const;
   return [
-    `### ${icon[checked.state as keyof typeof icon] ?? '❔'} ${escapedMarkdown(cellName(checked.cell))}`,
+    `### ${icon[checked.state as keyof typeof icon] ?? '❔'} ${escapedMarkdown(testName(checked.testCase))}`,
     ...explanationOf(checked).map((line) => escapedMarkdown(shortened(line, 2_000))),
-    `Repeat: ${inCode(commandOf(checked.cell))}`,
+    `Repeat: ${inCode(commandOf(checked.testCase))}`,
     ...entryLines(checked.entries).map(
       (line) => `To accept it, add to \`expectedViolations\`: ${inCode(line)}`,
     ),

@@ -1,24 +1,26 @@
-// The end of a gate in the terminal: a table of the cells, those that did not pass, the verdict and the next command. It fits 80
-// columns.
+// A gate's terminal summary, in 80 columns: a table of the tests, details of those that are not valid, the verdict and the
+// next command.
 
 import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import { type CellOutcome, type GateVerdict, troubledCells } from '../conclude-gate.ts';
+import { type GateVerdict, type TestOutcome, troubledTests } from '../conclude-gate.ts';
 import { entryLines } from '../expected-violations.ts';
-import { cellGroups, cellName, commandOf, explanationOf } from './cell-groups.ts';
+import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const width = 80;
-const shownCells = 5;
+const maxShownTests = 5;
 
-/** Lines without a final newline. `folder` is the folder of the gate. */
+/** Has no trailing newline. `folder` is the gate's directory. */
 export function gateText(verdict: GateVerdict, folder: string): string {
-  const { cells, sentence, findings, notes } = verdict;
-  const troubled = troubledCells(cells);
+  const { tests, sentence, findings, notes } = verdict;
+  const troubled = troubledTests(tests);
   return [
-    ...tableLines(cells),
+    ...tableLines(tests),
     ...(findings.length === 0 ? [] : ['', ...findings]),
-    ...troubled.slice(0, shownCells).flatMap((cell) => ['', ...cellLines(cell, folder)]),
-    ...(troubled.length > shownCells ? ['', `${troubled.length - shownCells} more in the report.`] : []),
+    ...troubled.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, folder)]),
+    ...(troubled.length > maxShownTests
+      ? ['', `${troubled.length - maxShownTests} more in the report.`]
+      : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map((note) => `Note: ${note}`)]),
     '',
     wrappedText(sentence, width),
@@ -27,8 +29,8 @@ export function gateText(verdict: GateVerdict, folder: string): string {
 }
 
 /** A row that is too long for the line continues on the next one. */
-function tableLines(cells: readonly CellOutcome[]): readonly string[] {
-  const rows = cellGroups(cells).map(({ texts }) => texts);
+function tableLines(tests: readonly TestOutcome[]): readonly string[] {
+  const rows = testGroups(tests).map(({ texts }) => texts);
   const widths = [0, 1, 2].map((i) => Math.min(30, Math.max(...rows.map((row) => row[i]?.length ?? 0))));
   return rows.flatMap((row) => {
     const line = row.map((text, i) => text.padEnd(widths[i] ?? 0)).join('  ');
@@ -38,13 +40,13 @@ function tableLines(cells: readonly CellOutcome[]): readonly string[] {
   });
 }
 
-function cellLines(checked: CellOutcome, folder: string): readonly string[] {
-  const { cell, attempt } = checked;
+function testLines(checked: TestOutcome, folder: string): readonly string[] {
+  const { testCase, attempt } = checked;
   return [
-    wrappedText(`${cellName(cell)}:`, width),
+    wrappedText(`${testName(testCase)}:`, width),
     ...explanationOf(checked).map((line) => wrappedText(`  ${safeLine(shortened(line, 400))}`, width)),
     ...(attempt?.folder === undefined ? [] : [`  Report: ${folder}/${attempt.folder}/report.html`]),
-    `  Repeat: ${commandOf(cell)}`,
+    `  Repeat: ${commandOf(testCase)}`,
     ...entryLines(checked.entries).map((line) => `  To accept it, add to expectedViolations: ${line}`),
   ];
 }

@@ -1,25 +1,30 @@
-// A kept finding as cells of a gate: its test many times with nearby seeds, since a seed means another run after each change of the
-// store.
+// Expands a saved finding into gate tests. It runs with many consecutive seeds, because any change to the store changes the
+// run that a seed produces.
 
 import { dirname, relative } from 'node:path';
 import { toArgv } from '../../../plan/config-command.ts';
 import { configOfFinding } from '../../../plan/kept-finding.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { without } from '../../../plan/saved-config.ts';
-import type { Cell } from '../gate.ts';
-import { testCell } from '../repeated-test.ts';
+import type { TestCase } from '../gate.ts';
+import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';
 import type { NamedFinding } from './findings-folder.ts';
 
-/** Throws UsageError if its test cannot run any more. */
-export async function findingCells({ name, path, finding }: NamedFinding): Promise<readonly Cell[]> {
+/** Throws UsageError if the finding's test can no longer run. */
+export async function testsOfFinding({ name, path, finding }: NamedFinding): Promise<readonly TestCase[]> {
   const test = configFromHere(configOfFinding(finding), dirname(dirname(path)));
   const config = { ...without(test, 'seed'), faults: relative(process.cwd(), path) };
   const { plan } = await planConfig(config);
   const argv = toArgv(config);
   const digits = String(finding.tries).length;
   return Array.from({ length: finding.tries }, (_, i) => ({
-    ...testCell(`${name}-${String(i + 1).padStart(digits, '0')}`, argv, plan.summary, finding.seed + i),
+    ...testCaseWithSeed(
+      `${name}-${String(i + 1).padStart(digits, '0')}`,
+      argv,
+      plan.summary,
+      finding.seed + i,
+    ),
     test: name,
     finding: { name, failedOn: finding.failedOn },
   }));

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import { attempt, cell } from './gate.fixture.ts';
-import type { Cell } from './gate.ts';
-import { runCells, type Schedule } from './run-cells.ts';
+import { attempt, testCase } from './gate.fixture.ts';
+import type { TestCase } from './gate.ts';
+import { runTests, type Schedule } from './run-tests.ts';
 
-/** Runs cells that take one second each on a clock of the test. */
+/** Runs tests that each take one second on a fake clock. */
 async function ran(
-  cells: readonly Cell[],
+  tests: readonly TestCase[],
   { answers = {}, ...changes }: Partial<Schedule> & { answers?: Record<string, readonly Conclusion[]> },
   stopAt?: string,
 ) {
   let now = 0;
   const tries = new Map<string, number>();
   const results: Record<string, readonly Attempt[]> = {};
-  const ended = await runCells(
-    cells,
+  const ended = await runTests(
+    tests,
     {
       jobsIn: () => 1,
       budgetMs: Number.POSITIVE_INFINITY,
@@ -45,10 +45,10 @@ async function ran(
   };
 }
 
-const [a, b, c] = [cell('a'), cell('b'), cell('c')];
+const [a, b, c] = [testCase('a'), testCase('b'), testCase('c')];
 
-describe('runCells', () => {
-  it('tries only failures of the harness again, and not forever', async () => {
+describe('runTests', () => {
+  it('retries only harness failures, a limited number of times', async () => {
     const answers = {
       a: ['harness-failure', 'valid'],
       b: ['violation', 'valid'],
@@ -60,25 +60,25 @@ describe('runCells', () => {
     });
   });
 
-  it('starts no cell that would exceed the budget, but later ones that fit', async () => {
-    const slow = cell('slow', { environment: 'local', timeLimitMs: 60_000 });
+  it('skips a test that would exceed the budget, but runs later ones that fit', async () => {
+    const slow = testCase('slow', { environment: 'local', timeLimitMs: 60_000 });
     expect(await ran([a, slow, b, c], { budgetMs: 2500 })).toEqual({
       ended: 'budget',
       conclusions: ['a: valid', 'b: valid'],
     });
   });
 
-  it('ends when a result asks for it', async () => {
+  it('stops when onResult returns true', async () => {
     expect(await ran([a, b, c], {}, 'b')).toEqual({
       ended: 'failure',
       conclusions: ['a: valid', 'b: valid'],
     });
   });
 
-  it('runs simulated cells together, and a cell in real time alone', async () => {
+  it('runs simulated tests concurrently, and a real-time test alone', async () => {
     const running = new Set<string>();
     const started: string[] = [];
-    const local = cell('local', { environment: 'local' });
+    const local = testCase('local', { environment: 'local' });
     const schedule: Schedule = {
       jobsIn: (environment) => (environment === 'local' ? 1 : 2),
       budgetMs: Number.POSITIVE_INFINITY,
@@ -86,7 +86,7 @@ describe('runCells', () => {
       signal: new AbortController().signal,
       now: () => 0,
     };
-    await runCells([a, b, local, c, cell('d')], schedule, {
+    await runTests([a, b, local, c, testCase('d')], schedule, {
       async run({ name }) {
         started.push([...running.add(name)].join('+'));
         await new Promise((resolve) => setImmediate(resolve));
@@ -98,7 +98,7 @@ describe('runCells', () => {
     expect(started).toEqual(['a', 'a+b', 'local', 'c', 'c+d']);
   });
 
-  it('keeps no result of an interrupted cell', async () => {
+  it('discards the result of an interrupted test', async () => {
     const answers = { b: ['interrupted'] } as const;
     expect(await ran([a, b, c], { answers })).toEqual({ ended: 'interrupted', conclusions: ['a: valid'] });
   });

@@ -1,5 +1,5 @@
-// From matrices to cells. Every cell is planned as `faultline test` would do it, so that mistakes are found before the first
-// one starts.
+// Expands matrices into tests. Each is planned as `faultline test` would plan it, so configuration errors surface before
+// any test starts.
 
 import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -9,36 +9,36 @@ import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/system-file.ts';
 import { versionPairs } from '../../plan/version-pair.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
-import type { Cell } from './gate.ts';
+import type { TestCase } from './gate.ts';
 import { type Combination, combinationsOf, interleaved, type Matrix, wordsOf } from './matrix.ts';
 
-/** Throws UsageError for the first cell that cannot run. */
-export async function planCells(matrices: readonly Matrix[], rounds: number): Promise<readonly Cell[]> {
+/** Throws UsageError for the first test that cannot run. */
+export async function planTests(matrices: readonly Matrix[], rounds: number): Promise<readonly TestCase[]> {
   const lists: (readonly Combination[])[] = [];
   for (const matrix of matrices) {
     const chosen = matrix.workloads ?? (await servedWorkloads(matrix));
     lists.push(combinationsOf({ ...matrix, workloads: chosen }, rounds));
   }
-  const cells = new Map<string, Cell>();
+  const tests = new Map<string, TestCase>();
   const combinations = await Promise.all(interleaved(lists).map(withFaults));
   for (const combination of combinations.flat()) {
-    const cell = await planCell(combination);
-    // Cells can have the same name if they differ in a minor flag only.
-    let name = cell.name;
-    for (let n = 2; cells.has(name); n++) name = `${cell.name}-${n}`;
-    cells.set(name, { ...cell, name });
+    const testCase = await planTestCase(combination);
+    // Tests that differ only in a minor flag would get the same name.
+    let name = testCase.name;
+    for (let n = 2; tests.has(name); n++) name = `${testCase.name}-${n}`;
+    tests.set(name, { ...testCase, name });
   }
-  return [...cells.values()];
+  return [...tests.values()];
 }
 
-/** The workloads that all systems of the matrix serve. */
+/** The workloads that every system in the matrix supports. */
 async function servedWorkloads(matrix: Matrix): Promise<readonly string[]> {
   const served: string[] = [];
   let refusal: unknown;
   for (const { name } of workloads) {
     try {
       for (const combination of combinationsOf({ ...matrix, workloads: [name], seeds: [1] }, 1))
-        for (const each of await withFaults(combination)) await planCell(each);
+        for (const each of await withFaults(combination)) await planTestCase(each);
       served.push(name);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
@@ -49,7 +49,7 @@ async function servedWorkloads(matrix: Matrix): Promise<readonly string[]> {
   return served;
 }
 
-/** With the usual faults of the system where none are named. */
+/** Fills in the system's default faults if none are given. */
 async function withFaults(combination: Combination): Promise<readonly Combination[]> {
   const { nemesis, env, system, ...flags } = combination.flags;
   if (nemesis !== undefined) return withVersionPairs(combination);
@@ -65,7 +65,7 @@ async function withFaults(combination: Combination): Promise<readonly Combinatio
   });
 }
 
-/** A combination for each pair of versions where `upgrade:pairs` stands among the faults. */
+/** Expands `upgrade:pairs` into one combination per version pair. */
 async function withVersionPairs(combination: Combination): Promise<readonly Combination[]> {
   const { flags } = combination;
   const faults = String(flags['nemesis'] ?? '').split(',');
@@ -79,7 +79,7 @@ async function withVersionPairs(combination: Combination): Promise<readonly Comb
   });
 }
 
-async function planCell(combination: Combination): Promise<Cell> {
+async function planTestCase(combination: Combination): Promise<TestCase> {
   const { test, workload, seed, round } = combination;
   const words = wordsOf(combination);
   const planned = async () => planConfig(configFromArgv(words));

@@ -2,21 +2,21 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { planCells } from './plan-cells.ts';
+import { planTests } from './plan-tests.ts';
 
 let folder = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'cells-'));
+  folder = await mkdtemp(join(tmpdir(), 'gate-tests-'));
 });
 afterAll(() => rm(folder, { recursive: true }));
 
-it('tests a system with its usual faults, unless others are named', async () => {
+it("uses the system's default faults unless others are given", async () => {
   const file = join(folder, 'store.mjs');
   const store = "{ name: 'mine', usualFaults: ['kill:all', 'pause'], start() {}, read() {}, write() {} }";
   await writeFile(file, `export default ${store};`);
   const matrix = { workloads: ['register'], seeds: [1], flags: { nodes: '3' } };
   const faultsOf = async (axes: Readonly<Record<string, readonly string[]>>) =>
-    (await planCells([{ ...matrix, axes: { env: ['local'], ...axes } }], 1)).map(({ words }) =>
+    (await planTests([{ ...matrix, axes: { env: ['local'], ...axes } }], 1)).map(({ words }) =>
       words.join(' '),
     );
   expect(await faultsOf({ system: ['register', file] })).toEqual([

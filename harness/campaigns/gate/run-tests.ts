@@ -1,0 +1,90 @@
+// Runs a gate's tests concurrently, within a time budget. Only harness failures are retried.
+
+import { traitsOf } from '../../core/environment-traits.ts';
+import { forEachConcurrently } from '../../core/workers/concurrently.ts';
+import { type Attempt } from '../runner/attempt.ts';
+import type { Gate, TestCase, TestResult } from './gate.ts';
+
+export interface Schedule {
+  /** How many tests run concurrently in an environment. */
+  readonly jobsIn: (environment: string) => number;
+  readonly budgetMs: number;
+  /** The maximum number of retries after a harness failure. */
+  readonly retries: number;
+  readonly signal: AbortSignal;
+  /** Milliseconds since the start. */
+  readonly now: () => number;
+}
+
+export interface TestCallbacks {
+  readonly run: (testCase: TestCase) => Promise<Attempt>;
+  /** Called before each test; true skips it. */
+  readonly isNeedless?: (testCase: TestCase) => boolean;
+  /** Returns true to stop the gate. */
+  readonly onResult: (testCase: TestCase, result: TestResult) => boolean;
+}
+
+/** Resolves to the reason why some tests have no result, if any. */
+export async function runTests(
+  tests: readonly TestCase[],
+  schedule: Schedule,
+  { run, isNeedless = () => false, onResult }: TestCallbacks,
+): Promise<Gate['ended']> {
+  const waiting = [...tests];
+  const finished: { readonly testCase: TestCase; readonly ms: number }[] = [];
+  let ended: Gate['ended'];
+
+  const next = (): TestCase | undefined => {
+    if (schedule.signal.aborted) ended = 'interrupted';
+    if (ended === 'interrupted' || ended === 'failure') return undefined;
+    while (waiting[0] !== undefined && isNeedless(waiting[0])) waiting.shift();
+    const leftMs = schedule.budgetMs - schedule.now();
+    const testCase = waiting.find((each) => expectedMs(each, finished) <= leftMs);
+    ended = testCase === undefined && waiting.length > 0 ? 'budget' : undefined;
+    return testCase;
+  };
+  /** Yields tests until one needs a different concurrency. */
+  function* batch(jobs: number): Generator<TestCase> {
+    for (
+      let testCase = next();
+      testCase !== undefined && schedule.jobsIn(testCase.environment) === jobs;
+      testCase = next()
+    ) {
+      waiting.splice(waiting.indexOf(testCase), 1);
+      yield testCase;
+    }
+  }
+  const runWithRetries = async (testCase: TestCase): Promise<void> => {
+    const attempts: Attempt[] = [];
+    do attempts.push(await run(testCase));
+    while (
+      attempts.at(-1)?.conclusion === 'harness-failure' &&
+      attempts.length <= schedule.retries &&
+      !schedule.signal.aborted
+    );
+    finished.push({ testCase, ms: attempts.reduce((sum, { ms }) => sum + ms, 0) });
+    // An interrupted test runs again when the gate is resumed.
+    if (attempts.at(-1)?.conclusion === 'interrupted') ended = 'interrupted';
+    else if (onResult(testCase, { attempts })) ended = ended === 'interrupted' ? ended : 'failure';
+  };
+  for (let first = next(); first !== undefined; first = next()) {
+    const jobs = schedule.jobsIn(first.environment);
+    await forEachConcurrently(batch(jobs), jobs, runWithRetries);
+  }
+  return ended;
+}
+
+/** Estimates the duration from the slowest similar test so far. Without one, uses the time limit, or 0 in virtual time. */
+function expectedMs(
+  { workload, environment, timeLimitMs }: TestCase,
+  finished: readonly { readonly testCase: TestCase; readonly ms: number }[],
+): number {
+  const similar = finished.filter(
+    ({ testCase }) =>
+      testCase.workload === workload &&
+      testCase.environment === environment &&
+      testCase.timeLimitMs >= timeLimitMs,
+  );
+  if (similar.length > 0) return Math.max(...similar.map(({ ms }) => ms));
+  return traitsOf(environment).hasVirtualTime ? 0 : timeLimitMs;
+}
