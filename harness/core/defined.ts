@@ -1,4 +1,4 @@
-// For types whose optional members may be absent, but not undefined.
+// Drops undefined members, for types that use exact optional properties.
 
 type Defined<T> = {
   readonly [Name in keyof T as undefined extends T[Name] ? never : Name]: T[Name];

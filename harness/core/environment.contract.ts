@@ -1,5 +1,5 @@
-// One test suite that every environment must pass. What it needs besides the provider is a program for the nodes
-// (harness/core/testdata/contract-program.mjs, or its like where programs are not processes) and a way to ask it.
+// The contract test suite that every environment must pass. Besides the provider, it needs a test server for the nodes
+// (harness/core/testdata/contract-program.mjs, or an equivalent if nodes are not processes) and a way to send it requests.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,16 +18,16 @@ import { EnvironmentError } from './errors.ts';
 import { nanosPerMs } from './time/clock.ts';
 import { type RunTime, realTime } from './time/run-time.ts';
 
-/** What the contract's program can be asked. */
+/** A request to the test server. */
 export type ContractRequest =
   | { readonly do: 'hello' | 'heard' | 'kept' | 'ignore-term' }
   | {
       readonly do: 'say';
       readonly to: NodeName;
       readonly text: string;
-      /** On a connection of its own rather than the one there is. */
+      /** Use a new connection instead of the existing one. */
       readonly fresh?: boolean;
-      /** And ends its side of the connection, still listening. */
+      /** Half-close the connection afterward, and keep reading. */
       readonly end?: boolean;
     }
   | { readonly do: 'shout'; readonly to: NodeName; readonly bytes: number }
@@ -36,28 +36,28 @@ export type ContractRequest =
 
 export interface ContractSubject {
   readonly provider: EnvironmentProvider;
-  /** The contract's program for a node; its ports are `client` and `peer`. */
+  /** The command that runs the test server on a node. Its ports are `client` and `peer`. */
   command(node: Node, nodes: readonly Node[]): Command;
-  /** By the port `client`. Throws when there is no answer within `limitMs`. */
+  /** Sends a request to the `client` port. Throws if there is no reply within `limitMs`. */
   ask(node: Node, request: ContractRequest, limitMs: number): Promise<unknown>;
-  /** Programs see a new connection over a link with resets as refused then. */
+  /** Set if a new connection over a link with a reset rule appears as refused. */
   readonly resetsFirstPacket?: boolean;
-  /** Titles of tests that cannot hold here, with the reason. */
+  /** Tests that do not apply to this environment: maps each title to the reason. */
   readonly skips?: Readonly<Record<string, string>>;
 }
 
 interface Heard {
   readonly heard: readonly { readonly from: string; readonly text: string }[];
   readonly answers: readonly { readonly from: string; readonly text: string }[];
-  /** Connections that this node opened, by the number that `say` gave. */
+  /** Broken connections that this node opened, identified by the number that `say` returned. */
   readonly broken: readonly { readonly connection: number; readonly code: string }[];
 }
 
 const names = ['n1', 'n2', 'n3'];
 const answerMs = 20_000;
-/** How long nothing must be heard for a link to count as silent. */
+/** A link counts as silent if nothing arrives for this long. */
 const silenceMs = 150;
-/** A wait for what has to come. */
+/** Polling settings for events that must eventually happen. */
 const soon = { limitMs: 30_000, everyMs: 10 };
 
 export function environmentContract(subject: ContractSubject): void {
@@ -81,7 +81,7 @@ export function environmentContract(subject: ContractSubject): void {
   });
 }
 
-/** The environment under test, and what the tests do with its nodes. */
+/** The environment under test, with helpers for driving its nodes. */
 class ContractCluster {
   readonly subject: ContractSubject;
   readonly directory = mkdtempSync(join(tmpdir(), 'faultline-contract-'));
@@ -97,7 +97,7 @@ class ContractCluster {
     return this.#environment;
   }
 
-  /** Resolves when every node runs the process. */
+  /** Resolves when the test server is running on every node. */
   async bringUp(): Promise<void> {
     const { nodes } = (this.#environment = await this.up(this.directory));
     await this.time().drive(() => Promise.all(nodes.map((node) => this.start(node))));
@@ -152,7 +152,7 @@ class ContractCluster {
     await node.start(this.subject.command(node, where.nodes));
     await this.eventually(() => this.ask(node, { do: 'hello' }));
   };
-  /** Gives the number of the connection. */
+  /** Returns the connection's number. */
   readonly say = async (
     from: Node,
     to: Node,
@@ -162,7 +162,7 @@ class ContractCluster {
     const said = await this.ask(from, { do: 'say', to: to.name, text, ...more });
     return (said as { connection: number }).connection;
   };
-  /** One node keeps speaking to the other until the work is done. */
+  /** Keeps traffic flowing from one node to the other while `work` runs. */
   readonly whileTalking = async <Result>(from: Node, to: Node, work: () => Promise<Result>) => {
     const done = new AbortController();
     const talk = async () => {
@@ -204,10 +204,10 @@ function testNodes(cluster: ContractCluster): void {
     for (const node of nodes) expect(node.pid()).toBeGreaterThan(0);
   });
 
-  // The first test in which nodes speak to each other.
+  // This must be the first test in which nodes send each other traffic.
   it('says whether the system was using the links that are cut', async ([n1, n2, n3]) => {
     const unused = 'n1 and n2 were not using the links between them';
-    // Probes have used the link by the second time, which does not count.
+    // By the second iteration, probes have used the link. That traffic must not count.
     for (let i = 0; i < 2; i++) {
       expect(await cluster.environment.net.cut(grudge([n2, [n1]]))).toMatchObject({ verified: true, unused });
       await cluster.environment.net.heal();
@@ -348,7 +348,7 @@ function testCuts(cluster: ContractCluster): void {
     await isAnswered(n1, 'n2 heard we are connected');
     const evidence = await cluster.environment.net.cut(grudge([n1, [n2]]));
     expect(evidence).toMatchObject({ verified: true, seen: { 'n2→n1': expect.any(String) } });
-    // On the connection there is: a new one cannot be agreed on where one side is deaf, unless a proxy does it.
+    // Use the existing connection: without a proxy, a handshake cannot complete over a one-way cut.
     await say(n1, n2, 'you cannot answer');
     await isHeard(n2, 'you cannot answer');
     await say(n2, n1, 'you cannot hear');
@@ -392,7 +392,7 @@ function testLinkRules(cluster: ContractCluster): void {
     await isAnswered(n1, 'n2 heard before the reset');
     const evidence = await cluster.environment.net.shape(link('n1', 'n2'), { kind: 'reset' });
     expect(evidence.verified).toBe(true);
-    // A firewall answers with a reset only where something is said.
+    // A firewall sends a reset only in response to traffic.
     await say(n1, n2, 'into the reset');
     const broken = async () => (await heardBy(n1)).broken;
     await eventually(async () =>
@@ -423,7 +423,7 @@ function testLinkRules(cluster: ContractCluster): void {
     const begun = nowMs();
     for (const text of ['first', 'second', 'third']) await say(n1, n2, `delayed ${text}`);
     const early = await textsHeardBy(n2);
-    // A busy machine may have taken as long to say it.
+    // On a busy machine, sending alone may have taken as long as the delay.
     if (nowMs() - begun < 145) expect(early).not.toContain('delayed first');
     await isHeard(n2, 'delayed first');
     expect(nowMs() - begun).toBeGreaterThan(145);

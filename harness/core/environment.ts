@@ -1,5 +1,5 @@
-// What a place to run must offer: nodes to start programs on, and a network between them that can be broken.
-// It knows nothing of the system under test.
+// The environment interface: nodes that run processes, and a network between them that accepts faults. An environment knows
+// nothing about the system under test.
 
 import type { Json } from '../../checkers/json.ts';
 import type { EnvironmentError } from './errors.ts';
@@ -8,7 +8,7 @@ import type { RunTime } from './time/run-time.ts';
 
 export type NodeName = string;
 
-/** A port by its purpose ("client", "peer"); the environment says where it is. */
+/** A port's logical name, such as "client" or "peer". The environment maps it to an address. */
 export type PortName = string;
 
 export interface Address {
@@ -29,7 +29,7 @@ export type Capability =
   | 'disk-full'
   | 'disk-read-only'
   | 'clock'
-  /** The monotonic clock's rate as well. */
+  /** Can also change the monotonic clock's rate. */
   | 'clock-monotonic';
 
 /** Software for the nodes, in environments that install it. */
@@ -52,7 +52,10 @@ export interface EnvironmentProvider {
    * it is executed.
    */
   readonly epochMs?: number;
-  /** The controller itself is simulated. The command outside explains the verdict, and notes the real machine and the commit. */
+  /**
+   * The controller itself runs in the simulator. The outer command explains the verdict, and records the real machine and
+   * the commit.
+   */
   readonly simulatesController?: boolean;
   /** Set if the nodes are already running: other tooling starts and stops them, and the system provides only clients. */
   readonly attached?: {
@@ -101,7 +104,7 @@ export interface EnvironmentProvider {
     readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
     /** Called once when the whole environment is gone, which ends the run. */
     readonly onLost?: (reason: string) => void;
-    /** Called when a process breaks the rules of its environment, which also ends the run. */
+    /** Called when a process violates the environment's protocol, which also ends the run. */
     readonly onMisuse?: (error: EnvironmentError) => void;
   }): Promise<Environment>;
 }
@@ -132,7 +135,7 @@ export interface Environment extends AsyncDisposable {
   readonly watchClaims?: (tell: (node: NodeName, term: number | undefined) => void) => () => void;
   /** Inferred from the messages between nodes; empty if they are inconclusive. Only in environments that observe messages. */
   likelyLeaders?(): Promise<readonly NodeName[]>;
-  /** What its nodes have sent to each other and to services; absent: it sees no messages. */
+  /** The messages that nodes have sent to each other and to services. Absent if the environment cannot see messages. */
   readonly messageCounts?: () => readonly MessageCount[];
   /** Disposing leaves the nodes running. Returns lines that say how to inspect and how to stop them. */
   keep?(): Promise<readonly string[]>;
@@ -163,7 +166,7 @@ export interface Command {
 /** A machine of the cluster. */
 export interface Node {
   readonly name: NodeName;
-  /** The machine that it shares with other nodes; absent where the environment has only one machine, or one for each node. */
+  /** The host that it shares with other nodes. Absent if all nodes are on one host, or each has its own. */
   readonly host?: string;
   /** The data directory as the node's process sees it. Survives a kill. */
   readonly dataDirectory: string;
@@ -224,9 +227,9 @@ export interface Node {
   /** If absent, files are accessed through `run`, where that is available. */
   readonly files?: NodeFiles;
   readonly clock?: NodeClock | undefined;
-  /** The time for timeouts of requests to this node; absent: real time. */
+  /** The time source for request timeouts. Default: real time. */
   readonly time?: RunTime;
-  /** HTTP to its ports; absent: over sockets. */
+  /** The HTTP transport to its ports. Default: real sockets. */
   readonly http?: HttpTransport;
 }
 
@@ -244,7 +247,7 @@ export interface NodeFiles {
   keep(path: string): Promise<void>;
   /** Exchanges the file and its copy. */
   swap(path: string): Promise<void>;
-  /** The offset of the first difference between the file and its copy. Only for different ones. */
+  /** The offset of the first difference between the file and its copy, which must differ. */
   difference(path: string): Promise<number>;
 }
 
@@ -262,7 +265,9 @@ export interface NodeClock {
   setRate(rate: number): Promise<void>;
   /** Sets the monotonic clock's rate. Available only if 'clock-monotonic' was requested. */
   setMonotonicRate?(rate: number): Promise<void>;
-  /** Back and forth by `deltaMs` every `periodMs` for `durationMs`; resolves when it is over. `reset` ends it early. */
+  /**
+   * Moves the clock back and forth by `deltaMs` every `periodMs`, and resolves after `durationMs`. `reset` ends it early.
+   */
   strobe(how: {
     readonly deltaMs: number;
     readonly periodMs: number;
@@ -279,9 +284,12 @@ export type Grudge = ReadonlyMap<NodeName, ReadonlySet<NodeName>>;
 
 /** What happens to messages from one node to another. Without a rule they pass. */
 export type LinkRule =
-  /** Silence, on established connections too: as with a firewall's DROP, bytes are held up and arrive late. */
+  /**
+   * Drops traffic, including on established connections. As with a firewall's DROP rule, the bytes arrive once it is
+   * lifted.
+   */
   | { readonly kind: 'drop' }
-  /** Connections are reset, new ones as well. */
+  /** Resets both existing and new connections. */
   | { readonly kind: 'reset' }
   /** Delays by `delayMs`, plus or minus up to `jitterMs`. Order within a connection is preserved. */
   | { readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs?: number }
@@ -305,7 +313,9 @@ export interface Evidence {
   readonly verified: boolean;
   /** Results of the probe, by node or link. */
   readonly seen: { readonly [subject: string]: Json };
-  /** Set when a rule has no effect on the system: why its nodes do not depend on these links. Traffic of probes does not count. */
+  /**
+   * Set if the rule cannot affect the system, and says why its nodes do not use these links. Probe traffic does not count.
+   */
   readonly unused?: string;
 }
 

@@ -1,4 +1,4 @@
-// Where an error was thrown: files and lines of its stack.
+// Extracts source locations from an error's stack trace.
 
 import { fileURLToPath } from 'node:url';
 
@@ -8,14 +8,14 @@ export interface SourceLine {
   readonly line: number;
 }
 
-/** The calls of the stack, innermost first, without those inside Node. */
+/** The stack frames, innermost first, excluding Node.js internals. */
 export function placesOf(error: unknown): readonly SourceLine[] {
   const { stack } = Object(error) as { stack?: unknown };
   if (typeof stack !== 'string') return [];
   return stack.split('\n').flatMap((line) => placeOf(/^\s+at (.+)$/.exec(line)?.[1] ?? '') ?? []);
 }
 
-/** `call` as a stack has it: `name (file:line:column)`, or the part in brackets alone. */
+/** `call` is a stack frame: `name (file:line:column)`, or just `file:line:column`. */
 function placeOf(call: string): SourceLine | undefined {
   const [, place = call.replace(/^async /, '')] = /\(([^()]*)\)$/.exec(call) ?? [];
   const [, file = '', line = ''] = /^((?:file:|\/|[A-Za-z]:\\).*):(\d+):\d+$/.exec(place) ?? [];

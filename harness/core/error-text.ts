@@ -1,6 +1,6 @@
 // The message of an error, which in user code and client libraries may be any thrown value.
 
-/** With the innermost cause, which `fetch` and others hide. */
+/** Includes the innermost cause, which `fetch` and other libraries hide. */
 export function errorText(error: unknown): string {
   const messages = causes(error).map(messageOf);
   const outermost = messages[0] ?? messageOf(error);
@@ -20,7 +20,7 @@ function messageOf(thrown: unknown): string {
   }
 }
 
-/** The error and everything behind it. */
+/** The error and all of its causes. */
 function causes(error: unknown): readonly object[] {
   const found: object[] = [];
   for (const queue = [error]; queue.length > 0 && found.length < 10; ) {

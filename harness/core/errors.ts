@@ -1,5 +1,5 @@
-// Four kinds of failure are kept apart: a failed operation is an Outcome and not an error; the other
-// three are the two classes here and any other Error, which is a bug in Faultline.
+// There are four kinds of failure. A failed operation is an Outcome, not an error. Bad input is a UsageError, and a broken
+// environment is an EnvironmentError. Any other Error is a bug in Faultline.
 
 /** Invalid input: one line with the flag, file or line, what was found and what was expected. Exit code 254. */
 export class UsageError extends Error {
@@ -27,7 +27,7 @@ export class ImpossibleFaultError extends EnvironmentError {
   override name = 'ImpossibleFaultError';
 }
 
-/** For an environment that is coming up. */
+/** Used while an environment is starting. */
 export function throwIfAborted(signal: AbortSignal): void {
   if (signal.aborted)
     throw new EnvironmentError('interrupted while setting up the environment', { cause: signal.reason });

@@ -1,4 +1,4 @@
-/** The items by key, in the order in which the keys first occur. Object.groupBy needs Node 21. */
+/** Groups items by key, in order of first occurrence. Object.groupBy would need Node.js 21. */
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {

@@ -1,4 +1,4 @@
-// How the controller's clients reach nodes by HTTP. Over sockets, unless the environment has a network of its own.
+// The HTTP transport from clients to nodes. It uses real sockets unless the environment provides its own network.
 
 import type { Address } from './environment.ts';
 
@@ -15,11 +15,11 @@ export type HttpResult =
   | { readonly kind: 'broken'; readonly wasSent: boolean; readonly error: Error };
 
 export interface HttpTransport {
-  /** Rejects when no connection can be made: nothing has been sent then. */
+  /** Rejects if it cannot connect, in which case nothing was sent. */
   open(endpoint: Address, signal: AbortSignal): Promise<HttpChannel>;
 }
 
-/** To one node: one request at a time, and one attempt each. */
+/** A connection to one node. It sends one request at a time, and never retries. */
 export interface HttpChannel {
   /**
    * Resolves when the exchange is over; on abort the connection is destroyed, so a late reply is dropped. After a

@@ -1,12 +1,12 @@
-// Whether programs of the system were using a link when a fault came: a rule for a link that carries nothing changes
-// nothing. The same rule for every environment, each of which measures the traffic in its own way. Pure.
+// Decides whether the system was using a link when a fault was injected, since a fault on an idle link tests nothing. All
+// environments share this logic, but each measures traffic in its own way. Pure.
 
 import type { Link, LinkRule, NodeName } from './environment.ts';
 
-/** Programs that send all the time pause for so long. */
+/** Even a continuous sender can pause for this long. */
 const pauseMs = 100;
 
-/** Longer than the time between two heartbeats. */
+/** Longer than a heartbeat interval. */
 const silentMs = 700;
 
 export interface LinkAge extends Link {
@@ -14,8 +14,8 @@ export interface LinkAge extends Link {
 }
 
 /**
- * The node that exchanges messages with several others, which exchange none among themselves, as a leader does. Empty where the traffic
- * shows none: between two nodes, without a leader, or during an election.
+ * Infers the leader from the traffic pattern: the center of a star. Empty if there is no such pattern, as with two nodes,
+ * without a leader, or during an election.
  */
 export function likelyLeaders(links: readonly LinkAge[]): readonly NodeName[] {
   const partners = new Map<NodeName, Set<NodeName>>();
@@ -32,13 +32,13 @@ export function likelyLeaders(links: readonly LinkAge[]): readonly NodeName[] {
   return centres.length === 1 ? centres : [];
 }
 
-/** The traffic of one link. All times are milliseconds of one clock. */
+/** Tracks the traffic on one link. All times are in milliseconds on the same clock. */
 export class LinkUse {
   #firstMs: number | undefined;
   #lastMs = 0;
   #silencedAtMs: number | undefined;
 
-  /** Traffic of the system was seen; probes of the harness do not count. */
+  /** Records traffic from the system. The harness's probes do not count. */
   carried(nowMs: number): void {
     this.#firstMs ??= nowMs;
     this.#lastMs = nowMs;
@@ -49,7 +49,7 @@ export class LinkUse {
     return this.#firstMs === undefined ? Infinity : nowMs - this.#lastMs;
   }
 
-  /** A rule that stops all traffic begins or ends. The time between does not count as a pause. */
+  /** Records the start or end of a rule that blocks all traffic. The blocked period does not count as idle time. */
   silence(isSilenced: boolean, nowMs: number): void {
     if (isSilenced) this.#silencedAtMs ??= nowMs;
     else if (this.#silencedAtMs !== undefined) {
@@ -61,14 +61,14 @@ export class LinkUse {
     }
   }
 
-  /** A program at one end starts: what the one before it sent says nothing about this one. */
+  /** Forgets earlier traffic when a process at either end restarts, because it says nothing about the new process. */
   restart(): void {
     this.#firstMs = undefined;
   }
 
   /**
-   * The pause since the last traffic is no longer than the traffic lasted before. So a store that writes seldom uses its
-   * links, and one whose nodes only greet each other when they start does not.
+   * A link is in use if it has been idle for no longer than it was previously active. A store that writes rarely thus still
+   * uses its links, but one whose nodes only exchange a handshake at startup does not.
    */
   isInUse(nowMs: number): boolean {
     if (this.#firstMs === undefined) return false;
@@ -78,9 +78,9 @@ export class LinkUse {
 }
 
 /**
- * Why a rule for these links has no effect; undefined: it has. One link in use is enough, since standbys need not talk. What
- * does not cut a link has an effect also between two nodes that use links to others: which links carry the traffic changes
- * with the leader, and of several faults at once each has only a part of the links.
+ * Why a rule on these links has no effect; undefined if it has one. One link in use is enough, since standbys need not talk
+ * to each other. Any rule other than `drop` also counts if both nodes use other links: the busy links change with
+ * the leader, and concurrent faults each get only some of the links.
  */
 export function whyUnused(
   rule: LinkRule['kind'],

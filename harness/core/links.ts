@@ -10,7 +10,7 @@ export function isSameLink(a: Link, b: Link): boolean {
   return a.from === b.from && a.to === b.to;
 }
 
-/** All links that start or end at one of the chosen nodes; default all links. */
+/** All links that start or end at one of the chosen nodes. By default, all links. */
 export function linksOf(nodes: readonly NodeName[], chosen = nodes): readonly Link[] {
   return nodes.flatMap((from) =>
     nodes

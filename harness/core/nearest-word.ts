@@ -39,7 +39,7 @@ export function nearestWord(word: string, words: readonly string[]): string | un
   return byLength.find(begins) ?? byLength.find((candidate) => candidate.split('-').some(begins));
 }
 
-/** What may be written in place of an unknown word: the nearest one first, because the list can be long. */
+/** Lists the alternatives to an unknown word. The closest match comes first, because the list can be long. */
 export function allowedInstead(word: string, words: readonly string[], list = words.join(', ')): string {
   const nearest = nearestWord(word, words);
   return nearest === undefined ? `allowed: ${list}` : `did you mean '${nearest}'? Allowed: ${list}`;
@@ -51,7 +51,7 @@ export function didYouMean(word: string, words: readonly string[]): string {
   return nearest === undefined ? '' : `; did you mean '${nearest}'?`;
 }
 
-/** Insertions, deletions, substitutions and swaps of neighbours (optimal string alignment). */
+/** Counts insertions, deletions, substitutions and adjacent transpositions (optimal string alignment distance). */
 function editDistance(a: string, b: string): number {
   let beforeLast: number[] = [];
   let last = Array.from({ length: b.length + 1 }, (_, j) => j);

@@ -1,7 +1,7 @@
-// Which versions of Node.js Faultline runs on. This file imports nothing and uses old syntax only, so that every version
-// can load it and say what is wrong.
+// The supported Node.js versions. This file has no imports and uses only old syntax, so that any version can load it and
+// report the problem.
 
-/** As in `engines` of package.json. */
+/** Must match `engines` in package.json. */
 export const supportedNodes = '^20.19.0 || >=22.2.0';
 
 export const supportedNodesText = 'Node.js 20.19 or newer (except 21, 22.0 and 22.1)';
@@ -11,7 +11,7 @@ export function isSupportedNode(version: string): boolean {
   return major >= 23 || (major === 22 && minor >= 2) || (major === 20 && minor >= 19);
 }
 
-/** One line for the user, or undefined where this version will do. */
+/** A one-line error message, or undefined if the version is supported. */
 export function nodeComplaint(version: string): string | undefined {
   if (isSupportedNode(version)) return undefined;
   return `this is Node.js ${version}; Faultline needs ${supportedNodesText}`;

@@ -1,6 +1,7 @@
-// Random choices that replay. Philox2x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC'11) is a
-// function of key and counter, so a stream is an immutable value, and a named sub-stream is another key: one more draw
-// in one place shifts no other. The algorithm is part of the meaning of a seed and must never change (test vectors).
+// Reproducible randomness. Philox2x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC'11) is a pure
+// function of a key and a counter. A stream is therefore an immutable value, and a named substream is just another key, so
+// an extra draw in one place does not affect any other. Seeds depend on this algorithm, so it must never change; test
+// vectors enforce this.
 
 const MULTIPLIER = 0xd256d193;
 const WEYL = 0x9e3779b9;
@@ -11,7 +12,7 @@ function multiplyHigh(a: number, b: number): number {
   const aHigh = a >>> 16;
   const bLow = b & 0xffff;
   const bHigh = b >>> 16;
-  // None of these sums exceeds 32 bits, so that whole-number arithmetic of 32 bits is exact.
+  // None of these sums exceeds 32 bits, so 32-bit integer arithmetic is exact.
   const middle1 = (Math.imul(aHigh, bLow) >>> 0) + (Math.imul(aLow, bLow) >>> 16);
   const middle2 = (Math.imul(aLow, bHigh) >>> 0) + (middle1 & 0xffff);
   return (Math.imul(aHigh, bHigh) + (middle1 >>> 16) + (middle2 >>> 16)) >>> 0;
@@ -32,7 +33,7 @@ export function philox2x32(counter0: number, counter1: number, key: number): rea
   return [left, right];
 }
 
-/** A stream of random numbers as a value: `draw(n)` is its n-th number, always the same. */
+/** An immutable stream of random numbers: `draw(n)` always returns the same nth number. */
 export class Stream {
   readonly #key: number;
   readonly #lane: number;
@@ -53,7 +54,7 @@ export class Stream {
     return new Stream(key, lane);
   }
 
-  /** The n-th number, in [0, 1), 53 bits. */
+  /** The nth number, in [0, 1), with 53 bits of precision. */
   draw(n: number): number {
     const [high, low] = philox2x32(n >>> 0, this.#lane, this.#key);
     return ((high >>> 5) * 0x4000000 + (low >>> 6)) / 0x20000000000000;
@@ -63,7 +64,7 @@ export class Stream {
     return Math.floor(this.draw(n) * bound);
   }
 
-  /** A random source that counts its draws, for code that acts rather than plans. */
+  /** A stateful source that reads the stream in order, for imperative code. */
   source(): Random {
     return new Random(this);
   }
@@ -93,7 +94,7 @@ export class Random {
     return item;
   }
 
-  /** A new array in random order (Fisher and Yates). */
+  /** Returns a shuffled copy (Fisher-Yates). */
   shuffle<T>(items: readonly T[]): T[] {
     const result = [...items];
     for (let i = result.length - 1; i > 0; i--) {

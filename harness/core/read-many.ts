@@ -1,4 +1,4 @@
-// Reads many files or folders with a bounded number of them open: a system allows a process 1,024 open files by default.
+// Reads many files or directories with bounded concurrency, because a process is often limited to 1,024 open files.
 
 const maxAtOnce = 32;
 

@@ -1,4 +1,4 @@
-// Imported first by the package's entry: an unsupported version of Node.js is named before anything else fails on it.
+// The entry point imports this first, so that an unsupported Node.js version is reported before anything else fails.
 
 import { nodeComplaint } from './node-version.ts';
 

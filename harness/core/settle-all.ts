@@ -1,4 +1,4 @@
-/** All at the same time. Waits for each before it throws the first error. */
+/** Runs everything concurrently, waits for all of it to settle, and then throws the first error. */
 export async function all<T, R>(items: readonly T[], act: (item: T) => Promise<R>): Promise<R[]> {
   const ends = await Promise.allSettled(items.map(act));
   return ends.map((end) => {
@@ -7,7 +7,7 @@ export async function all<T, R>(items: readonly T[], act: (item: T) => Promise<R
   });
 }
 
-/** Returns a function that begins each action after the end of the one before. */
+/** Returns a function that serializes actions: each starts after the previous one has settled. */
 export function inTurn(): <T>(act: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (act) => {

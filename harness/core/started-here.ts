@@ -1,18 +1,18 @@
-// Remembers which files and plans this user has started on this machine. The record is kept outside of the run directories, because such a
-// folder can come from elsewhere and name any code, with the right digest.
+// Records which files and plans the current user has run on this machine. The record is kept outside the run directories,
+// because a run directory may come from an untrusted source and could name any code, with a matching digest.
 
 import { createHash, createHmac, randomBytes } from 'node:crypto';
 import { existsSync, linkSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 
-/** Where nothing can be written, nothing is remembered, and the user has to name the code again. */
+/** If the record cannot be written, the user will have to name the code again. */
 export function rememberStart(what: readonly unknown[]): void {
   try {
     mkdirSync(recordFolder(), { recursive: true, mode: 0o700 });
     writeFileSync(recordOf(what), '');
   } catch {
-    // The messages for what was not started here say what to type.
+    // Safe to ignore: the error for untrusted code says which command to run.
   }
 }
 
@@ -20,7 +20,7 @@ export function wasStartedHere(what: readonly unknown[]): boolean {
   return existsSync(recordOf(what));
 }
 
-/** Proves later that this user has written `what` on this machine. Undefined where nothing can be kept. */
+/** A token that later proves that the current user wrote `what` on this machine. Undefined if the key cannot be stored. */
 export function sealOf(what: unknown): string | undefined {
   try {
     return createHmac('sha256', ownKey()).update(JSON.stringify(what)).digest('hex');
@@ -38,7 +38,7 @@ function ownKey(): Buffer {
     try {
       linkSync(complete, file);
     } catch {
-      // Another process was quicker.
+      // Another process won the race.
     }
     rmSync(complete);
   }
@@ -49,7 +49,7 @@ function recordOf(what: readonly unknown[]): string {
   return join(recordFolder(), createHash('sha256').update(JSON.stringify(what)).digest('hex'));
 }
 
-/** Relative paths in this variable are invalid by its specification. */
+/** The XDG specification says to ignore a relative path in this variable. */
 function recordFolder(): string {
   const { XDG_STATE_HOME: state = '' } = process.env;
   return join(isAbsolute(state) ? state : join(homedir(), '.local', 'state'), 'faultline', 'started');

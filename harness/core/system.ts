@@ -59,7 +59,7 @@ export interface System {
   readonly assertionOutput?: (node: Node) => Promise<string>;
   /** The executables and absolute paths in the commands that started its nodes. */
   readonly commandWords?: () => readonly string[];
-  /** Its nodes may be part of a larger cluster, whose leader is another node. */
+  /** The nodes may be part of a larger cluster, so the leader may not be among them. */
   readonly mayLeadElsewhere?: true;
   /** The wall-clock time that the node's process sees, in milliseconds since 1970. */
   wallClockMs?(node: Node, signal: AbortSignal): Promise<number>;

@@ -5,7 +5,10 @@ import { allowedInstead, didYouMean } from './nearest-word.ts';
 
 const maxListed = 40;
 
-/** One line: the name, the allowed ones, and the nearest of them. `listedBy`: the command that lists them. */
+/**
+ * A one-line error with the unknown name, the allowed names and the closest match. `listedBy` is the command that lists
+ * them.
+ */
 export function unknownName(
   what: string,
   name: string,
@@ -21,7 +24,7 @@ export function unknownName(
   return new UsageError(`${what}: unknown '${name}'; ${instead}`);
 }
 
-/** The entry with this name. Throws UsageError where there is none. */
+/** The entry with this name. Throws UsageError if there is none. */
 export function entryNamed<T extends { readonly name: string }>(
   what: string,
   name: string,

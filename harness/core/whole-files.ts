@@ -1,4 +1,4 @@
-// Data files that can be read and replaced only as a whole, because they are in memory.
+// File access for in-memory data files, which can only be read and replaced whole.
 
 import zlib from 'node:zlib';
 import type { NodeFiles } from './environment.ts';

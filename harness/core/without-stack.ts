@@ -1,4 +1,7 @@
-/** Creates an error that faults make frequent and expected. Capturing its stack would cost more than the rest of the failed call. */
+/**
+ * Creates an error without a stack trace. Faults make these errors frequent, and capturing the stack would cost more than
+ * the rest of the failed call.
+ */
 export function withoutStack<E extends Error>(create: () => E): E {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 0;

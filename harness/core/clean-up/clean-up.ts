@@ -47,13 +47,13 @@ export type Undoer = (undo: ForeignUndo) => Promise<string | undefined>;
 
 const killTimeoutMs = 5_000;
 
-/** Depth of run directories below the folder of runs: `<name>/<timestamp>/`. */
+/** The depth of a run directory under the output directory: `<name>/<timestamp>/`. */
 const maxDepth = 2;
 
 export interface CleanOptions {
-  /** Which runs are cleaned, by their open entries; default all. */
+  /** Selects the runs to clean by their open entries. Default: all runs. */
   readonly isOurs?: (entries: readonly LedgerEntry[]) => boolean;
-  /** Changes nothing: `removed` has what would be removed. */
+  /** Change nothing, and list in `removed` what would be removed. */
   readonly dryRun?: boolean;
 }
 
@@ -78,7 +78,7 @@ export async function clean(
 
 async function foldersWithLedger(directory: string, depth: number): Promise<readonly string[]> {
   const found = await stat(join(directory, ledgerFile)).catch((error: NodeJS.ErrnoException) => error.code);
-  // A folder that cannot be searched counts as a run here, so that the report lists it as skipped.
+  // Treat an unreadable directory as a run, so that the report lists it as skipped.
   if (typeof found === 'object' || (depth > 0 && found !== 'ENOENT')) return [directory];
   if (depth === maxDepth) return [];
   const entries = await readdir(directory, { withFileTypes: true }).catch((cause: NodeJS.ErrnoException) => {
@@ -139,7 +139,7 @@ async function undo(
   return undoer(undo);
 }
 
-/** Without its leader a group cannot be identified safely; its other members are found by the run's mark (`endMarked`). */
+/** A group whose leader is dead cannot be identified safely. `endMarked` finds its remaining members by the run's mark. */
 async function endGroup(what: string, leader: ProcessIdentity): Promise<string | undefined> {
   if (stateOf(leader) === 'dead') return undefined;
   killGroup(leader);

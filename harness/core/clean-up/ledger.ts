@@ -1,5 +1,5 @@
-// The ledger of a run: each change to the machine and how to undo it, written before the change is made, so that
-// `faultline clean` can undo what a crashed run left behind (clean-up.ts).
+// A run's ledger is a write-ahead log of each change to the machine and how to undo it. `faultline clean` uses it to undo
+// what a crashed run left behind (see clean-up.ts).
 
 import { randomBytes } from 'node:crypto';
 import { closeSync, fdatasync, openSync, readFileSync, writeSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { sealOf } from '../started-here.ts';
 
 export const ledgerFile = 'ledger.jsonl';
 
-/** The environment variable that all processes of a run have; its value is the run's mark. */
+/** The environment variable that holds the run's mark. It is set in all of the run's processes. */
 export const markVariable = 'FAULTLINE_RUN';
 
 /** A random value for {@link markVariable}. */
@@ -40,7 +40,7 @@ export interface LedgerEntry {
   readonly undo: Undo;
   /** The controller; while it lives, other processes must not undo the entry. */
   readonly owner: ProcessIdentity;
-  /** Where the process ids are valid; see `hostIdentity`. */
+  /** The scope in which the PIDs are valid; see `hostIdentity`. */
   readonly host: string;
   /** Wall-clock time, ISO 8601, for human readers. */
   readonly at: string;
@@ -128,7 +128,10 @@ export function unsettledEntries(directory: string): readonly LedgerEntry[] {
   return [...open.values()];
 }
 
-/** Whether this user has made the change from this machine. A run directory can come from elsewhere, and name any program and host. */
+/**
+ * Whether the current user made the change from this machine. A run directory may come from an untrusted source, and could
+ * name any command or host.
+ */
 export function isOwn({ undo, host, seal }: LedgerEntry): boolean {
   return (
     host === hostIdentity() && (!isForeign(undo) || (seal !== undefined && seal === sealOf(wordsOf(undo))))
@@ -139,7 +142,7 @@ function isForeign({ kind }: Undo): boolean {
   return kind.includes(':');
 }
 
-/** The same text after it was written and read again. */
+/** A canonical form that survives a round trip through JSON. */
 function wordsOf(undo: Undo): unknown {
   return Object.entries(undo)
     .filter(([, value]) => value !== undefined)

@@ -1,4 +1,4 @@
-// Compiles `faultline-clock` into dist/. Where that is not possible, the rest of Faultline works without it.
+// Compiles `faultline-clock` into dist/. If that fails, the rest of Faultline still works.
 
 import { readdirSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +11,7 @@ const flags = ['-std=gnu11', '-D_GNU_SOURCE', '-Wall', '-Wextra', '-O2', '-s'];
 /** A static binary also runs in containers. */
 const compilers = [['musl-gcc', '-static'], ['cc', '-static'], ['gcc', '-static'], ['cc'], ['gcc']];
 
-/** Returns the reason for a failure. */
+/** Returns an error message if the build fails. */
 async function build(): Promise<string | undefined> {
   if (process.platform !== 'linux' || process.arch !== 'x64') return undefined;
   const files = readdirSync(sources).toSorted();

@@ -18,7 +18,7 @@ export function whyNotBuilt(): string | undefined {
 
 let localCheck: { readonly problem: string | undefined } | undefined;
 
-/** Why processes on this machine cannot be skewed; undefined if they can. The first call tries it. */
+/** Why clocks cannot be skewed on this machine; undefined if they can. The first call runs a test. */
 export function whyNoLocalSkew(): string | undefined {
   localCheck ??= { problem: canRunHere ? (whyNotBuilt() ?? trySkew()) : 'clock skew needs Linux on x86-64' };
   return localCheck.problem;

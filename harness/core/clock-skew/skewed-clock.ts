@@ -9,7 +9,7 @@ export type SendCommand = (command: string) => Promise<string>;
 
 export class SkewedClock implements NodeClock {
   readonly #send: SendCommand;
-  /** The tracer's description of the current skew; undefined while the clock is right. */
+  /** The tracer's description of the current skew; undefined if the clock is not skewed. */
   #skew: string | undefined;
   #strobe = new AbortController();
 
@@ -46,7 +46,7 @@ export class SkewedClock implements NodeClock {
     await this.#send('reset').finally(() => strobe.abort());
   }
 
-  /** Throws if a process of the node does not have the skew. */
+  /** Throws if any of the node's processes is not skewed. */
   async offsetMs(): Promise<number> {
     return Number(await this.#send('read')) / nanosPerMs;
   }

@@ -1,4 +1,4 @@
-// A `faultline-clock` tracer as a child of this process. It ends when this process does, for any reason.
+// Runs a `faultline-clock` tracer as a child process, which exits whenever this process does.
 
 import { execFile, spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -7,7 +7,7 @@ import { EnvironmentError } from '../errors.ts';
 import type { SendCommand } from './skewed-clock.ts';
 
 export interface Tracer {
-  /** Put in front of a command, this runs it with the skewed clock. It reports a failed start on file descriptor 3. */
+  /** A command prefix that runs the command with the skewed clock. Startup errors are reported on file descriptor 3. */
   readonly launcher: readonly string[];
   readonly send: SendCommand;
   /** Restores and releases the processes that it has attached to. */

@@ -1,8 +1,9 @@
 import { connect } from 'node:net';
 
 /**
- * Whether a program accepts connections at this address. Rejects if the signal aborts. `openForMs`: the connection also has to stay open
- * for so long, since the proxy of a container's port accepts it for a dead program too, and closes it at once.
+ * Whether a process accepts connections at this address. Rejects if the signal aborts. With `openForMs`, the connection
+ * must also stay open that long: a container's port proxy accepts connections even if the process is dead, and then closes
+ * them.
  */
 export function acceptsConnections(
   { host, port }: { readonly host: string; readonly port: number },

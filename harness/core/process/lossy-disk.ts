@@ -1,14 +1,18 @@
-// A disk that loses what was not synced when its power goes: an ext4 file system in a file, which ends without writing its cache. Shell
-// scripts for root. The system removes the disk when nothing uses it any more, so that a killed run leaves none.
+// A disk that loses unsynced data on power loss: a file-backed ext4 file system that is shut down without flushing its
+// cache. These shell scripts need root. The kernel releases the disk once it is unused, so a killed run leaves nothing
+// behind.
 
 import { quoted } from './shell.ts';
 
 /** The file is sparse, so only what is written takes space. */
 const defaultMiB = 8192;
-/** Time for a script on a busy machine. */
+/** The timeout for one script, generous enough for a busy machine. */
 export const diskTimeoutMs = 60_000;
 
-/** Mounts a new disk at `folder`, which user 1000 may write, and prints its device. `image`: a path for the file, which is removed at once. */
+/**
+ * Mounts a new disk at `folder`, writable by user 1000, and prints its device. `image` is the path for the backing file,
+ * which is unlinked immediately.
+ */
 export function makeLossyDisk(image: string, folder: string, sizeMiB = defaultMiB): string {
   const [file, mount] = [quoted(image), quoted(folder)];
   return `set -e
@@ -27,8 +31,8 @@ my $how = pack "L", 2;
 ioctl $disk, 0x8004587d, $how or die "$!\\n"`;
 
 /**
- * Drops everything that was not synced, and mounts the disk again. Fails if a file that was written just before is still there. No program
- * may use the disk.
+ * Discards all unsynced data and remounts the disk. Fails if a file written just beforehand survives. The disk must not be
+ * in use.
  */
 export function losePower(folder: string): string {
   const mount = quoted(folder);

@@ -1,5 +1,5 @@
-// Processes as the operating system shows them: through /proc on Linux, through `ps` elsewhere. Process ids are reused, so a
-// process is identified by its id and its start time; a signal by id alone could hit an unrelated process.
+// Reads process information from /proc on Linux, and from `ps` elsewhere. PIDs are reused, so a process is identified by
+// its PID and start time. Signaling by PID alone could hit an unrelated process.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
@@ -17,7 +17,7 @@ export interface ProcessIdentity {
 export interface ProcessRow extends ProcessIdentity {
   readonly parent: number;
   readonly group: number;
-  /** State letter of the main thread as in `ps`: R and S run, T is stopped, Z and X are dead. */
+  /** The main thread's state letter, as in `ps`: R and S are alive, T is stopped, and Z and X are dead. */
   readonly state: string;
   /** Threads that have not ended; the main thread always counts. */
   readonly threads: number;
@@ -69,8 +69,8 @@ export function stateOf(process: ProcessIdentity): ProgramState {
 }
 
 /**
- * The living processes of the group that `leader` leads or led. If the leader's id now belongs to another process, the group
- * is gone: the kernel does not reuse an id while a process group has it.
+ * The live processes in the group that `leader` leads or led. If another process now has the leader's PID, the group is
+ * gone, because the kernel does not reuse a PID while it identifies a process group.
  */
 export function livingInGroup(leader: ProcessIdentity): readonly ProcessRow[] {
   if (isReused(leader)) return [];
@@ -78,8 +78,8 @@ export function livingInGroup(leader: ProcessIdentity): readonly ProcessRow[] {
 }
 
 /**
- * The living processes of the program that `leader` began as the leader of a group: the group, the processes in `others`, and all that these
- * have started, in whichever group or session they are now.
+ * The live processes that belong to `leader`: its process group, the processes in `others`, and all of their descendants,
+ * even those that have moved to another group or session.
  */
 export function livingOfProgram(
   leader: ProcessIdentity,
@@ -101,10 +101,12 @@ export function livingOfProgram(
 }
 
 /**
- * The living processes whose environment contains `NAME=value`, also after they changed their process group. `folder` finds those that have
- * lost their environment: Redis, PostgreSQL and others overwrite it with a title, and work in a folder of their node; `sudo` and `env -i`
- * clear it, and the output still goes to the log of the node. `ancestor`: no process that is older than this one is looked at, which is
- * quicker. Works on Linux only; elsewhere the result is empty.
+ * The live processes whose environment contains `NAME=value`, in any process group. Linux only; elsewhere the result is
+ * empty.
+ *
+ * `folder` also finds processes that have lost their environment. Redis, PostgreSQL and others overwrite it with a process
+ * title, but still work in their node's directory. `sudo` and `env -i` clear it, but their output still goes to the node's
+ * log. `ancestor` speeds up the search by skipping processes that are older than it.
  */
 export function livingWithVariable(
   name: string,
@@ -130,8 +132,8 @@ export function livingWithVariable(
 }
 
 /**
- * Kills those processes and waits up to `timeoutMs` until they are gone. Also waits for each id: a process that ends loses its
- * environment before its files and ports.
+ * Kills the processes with this variable, and waits up to `timeoutMs` for them to exit. It also waits for each PID, because
+ * an exiting process loses its environment before it releases its files and ports.
  */
 export async function killWithVariable(
   name: string,
@@ -166,8 +168,8 @@ export function send(target: number, signal: NodeJS.Signals): boolean {
 }
 
 /**
- * Identifies where process ids are valid: one boot of a machine and one process namespace in it. A container shares the boot
- * with its host but has other process ids.
+ * Identifies the scope in which PIDs are valid: one boot of a machine, and one PID namespace. A container shares its host's
+ * boot ID, but has different PIDs.
  */
 export function hostIdentity(): string {
   const boot = readOrUndefined('/proc/sys/kernel/random/boot_id');
@@ -199,7 +201,10 @@ export function isAlive({ state, threads }: ProcessRow): boolean {
   return (state !== 'Z' && state !== 'X') || threads > 1;
 }
 
-/** People may write other files of a run. */
+/**
+ * Only output to a node's directory counts, because users may redirect their own commands to other files in the run
+ * directory.
+ */
 function writesInto(folder: string, pid: number): boolean {
   return [1, 2].some((output) => isIn(folder, `/proc/${pid}/fd/${output}`, '/nodes/'));
 }

@@ -1,4 +1,4 @@
-// Command-line flags of the small programs beside `faultline`, such as a node and the benchmarks.
+// Parses command-line flags for the auxiliary executables, such as the node server and the benchmarks.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { UsageError } from '../errors.ts';
@@ -17,7 +17,7 @@ export function programFlags<const F extends Flags>(args: readonly string[], fla
   }
 }
 
-/** Parses an integer of at least `least`. Throws UsageError. */
+/** Parses an integer that must be at least `min`. Throws UsageError. */
 export function wholeFlag(flag: string, text: string, min = 1): number {
   const number = Number(text);
   if (/^\d+$/.test(text) && Number.isSafeInteger(number) && number >= min) return number;

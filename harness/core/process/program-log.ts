@@ -1,16 +1,16 @@
-// Reads the log of a program: its beginning, its end, and the line that gives the cause of an exit.
+// Reads a process's log: the head, the tail, and the line that explains why it exited.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 
 const startBytes = 64 * 1024;
 const tailBytes = 2_000;
 
-/** The beginning of a log file; empty where it cannot be read. */
+/** The head of a log file; empty if it cannot be read. */
 export function logStart(file: string): string {
   return read(file, () => [0, startBytes]);
 }
 
-/** The end of a log file, without its first `start` bytes; empty where it cannot be read. */
+/** The tail of a log file, ignoring its first `start` bytes; empty if it cannot be read. */
 export function logTail(file: string, start: number, maxBytes = tailBytes): string {
   return read(file, (size) => [Math.max(start, size - maxBytes), size]).trimEnd();
 }
@@ -19,11 +19,11 @@ export function logTail(file: string, start: number, maxBytes = tailBytes): stri
 export const crashReportBytes = 256 * 1024;
 const crashReportLines = 30;
 
-/** The first line of the crash reports of Go, Rust, Java, glibc, Redis and others. */
+/** Matches the first line of a crash report from Go, Rust, Java, glibc, Redis and others. */
 const crashStart =
   /^(?:panic: |fatal error: |Exception in thread "main")|panicked at |crashed by signal|Assertion .* failed|A fatal error has been detected|ERROR: \w+Sanitizer|\b(?:PANIC|ASSERTION FAILED|Guru Meditation)\b/;
 
-/** The end of the log of a program that has exited, without its first `start` bytes. */
+/** The tail of an exited process's log, ignoring its first `start` bytes. */
 export function crashLog(file: string, start: number): string {
   return crashExcerpt(logTail(file, start, crashReportBytes));
 }
@@ -55,7 +55,7 @@ function read(file: string, range: (size: number) => readonly [from: number, to:
   }
 }
 
-/** Stack frames and other lines that never name the cause, of Node, Java, Python, Go and Rust. */
+/** Matches stack frames and other lines from Node.js, Java, Python, Go and Rust that never state the cause. */
 const noise = new RegExp(
   [
     String.raw`^\s*$`,
@@ -69,12 +69,12 @@ const noise = new RegExp(
     String.raw`^exit status \d+$`,
     String.raw`^(?:fatal error, )?exiting\b`,
     String.raw`^note: run with .RUST_BACKTRACE`,
-    // Java's logging without a backend, at each start.
+    // Java prints this at every start if it has no logging backend.
     String.raw`^SLF4J: `,
   ].join('|'),
 );
 
-/** Patterns of an error, from the clearest to the vaguest. */
+/** Error patterns, from most to least specific. */
 const errorPatterns = [
   /crashed by signal|\b(?:ASSERTION FAILED|Guru Meditation)\b/,
   /\b(?:fatal|panic|panicked|critical|emerg|uncaught|segmentation fault)\b|^exception in thread/i,
@@ -94,7 +94,7 @@ export function errorLine(log: string): string {
   return cause === undefined ? line : `${line}; ${cause.trim()}`;
 }
 
-/** A panic of Rust, and a banner such as `=== PANIC ===`, have their reason on the next line. */
+/** Rust panics and banners such as `=== PANIC ===` give their reason on the next line. */
 const introducesReason = /:$|\b(?:PANIC|FATAL(?: ERROR)?|ASSERTION FAILED)\W*$/;
 
 /** The first functions of a glibc backtrace, whose lines look like `program(function+0x1f)[0x55d0]`. */
@@ -109,7 +109,7 @@ export function errorExcerpt(log: string): readonly string[] {
   return lines.slice(Math.max(0, first - 2), first + 4);
 }
 
-/** Lines with text, and the place of the first one that reports an error, or of the last one. */
+/** The nonblank lines, and the index of the first one that reports an error, or else of the last one. */
 function findError(log: string): { readonly lines: readonly string[]; readonly first: number } {
   const all = log.split('\n');
   // The line above a caret is source code.

@@ -11,7 +11,7 @@ export function programPath(relative: string): string {
   return fileURLToPath(new URL(compiled, root));
 }
 
-/** The same program in the few files into which the build joins it with its modules, so that it starts in half the time. */
+/** The path of the bundled executable, which starts in half the time. */
 export function joinedProgramPath(relative: string): string {
   return programPath(`programs/${relative}`);
 }

@@ -1,4 +1,4 @@
-// Requests to another program and its replies, as lines of JSON on its standard input and output.
+// A request-reply channel to another process, using JSON lines on its stdin and stdout.
 
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
@@ -11,7 +11,7 @@ const replySchema = v.union([
   v.object({ id: v.number(), error: v.object({ message: v.string(), node: v.exactOptional(v.string()) }) }),
 ]);
 
-/** What two programs of the same version say to each other: by kind, what is asked, and the reply. */
+/** The request and reply types for each kind of message. Both processes must be the same version. */
 export type Protocol<All> = Readonly<Record<keyof All, { readonly ask: object; readonly reply: unknown }>>;
 
 export type AskOf<All extends Protocol<All>, Kind extends keyof All> = {
@@ -24,14 +24,14 @@ export function jsonLine(message: object): string {
   return `${json}\n`;
 }
 
-/** For the other program: handles the request on this line, which is one of its protocol, and returns the line of its reply. */
+/** The server side: handles one request line, and returns the reply line. */
 export async function replyTo(line: string, answer: (ask: never) => Promise<unknown>): Promise<string> {
   const { id, ask } = JSON.parse(line) as { readonly id: number; readonly ask: never };
   try {
     return jsonLine({ id, result: (await answer(ask)) ?? null });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    // JSON leaves out an undefined node.
+    // JSON.stringify omits `node` if it is undefined.
     return jsonLine({
       id,
       error: { message, node: error instanceof EnvironmentError ? error.node : undefined },
@@ -45,7 +45,7 @@ interface RequestChannelOptions {
   /** The name of the program, for errors, and its node if it belongs to one. */
   readonly name: string;
   readonly node?: string;
-  /** Comes before the errors that the program returns. */
+  /** Prepended to errors that the other process returns. */
   readonly errorPrefix?: string;
   /** Receives messages that are not replies. Returns false if the message is unknown. */
   readonly onEvent?: (message: unknown) => boolean;

@@ -1,17 +1,17 @@
-// What all nodes have in common whose programs other tooling starts and stops.
+// Shared behavior for nodes whose processes are started and stopped by other tooling.
 
 import type { Address, NodeName, PortName, ProgramState, Signal, UnexpectedExit } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
 
 export interface RunningNodeParts {
   readonly portNumber: (port: PortName) => number;
-  /** For the programs of the other nodes. */
+  /** The address at which other nodes reach a node. */
   readonly addressOf: (node: NodeName) => string;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
   readonly note: (text: string) => void;
 }
 
-/** How long it may take until the effect of each signal is visible. */
+/** How long each signal may take to have a visible effect. */
 export type SignalLimits = Readonly<Record<Signal, number>>;
 
 export const stateAfter: Readonly<Record<Signal, ProgramState>> = {
@@ -26,7 +26,7 @@ export abstract class RunningNode {
   readonly name: NodeName;
   readonly dataDirectory = '';
   readonly logFiles = [];
-  /** The next end of the program is the effect of a fault. */
+  /** The next exit is caused by a fault. */
   protected endIsExpected = false;
   readonly #parts: RunningNodeParts;
   #exitsAreExcused = false;
@@ -57,8 +57,8 @@ export abstract class RunningNode {
   }
 
   /**
-   * Reports an end that no fault has caused. With a restart policy it is no finding. `lastWords`: the end of the log; undefined if the end
-   * does not count.
+   * Reports an exit that no fault caused. It is not a violation if the node has a restart policy. `lastWords` gives the
+   * log's tail, or undefined if the exit should be ignored.
    */
   protected async ended(
     code: number | null,

@@ -1,4 +1,5 @@
-// The commands that a shell script on a node runs for the controller. It answers each with lines `out ID TEXT`, and `done ID STATUS` at the end.
+// Tracks the commands that a shell script on a node runs for the controller. The script replies to each with `out ID TEXT`
+// lines, followed by `done ID STATUS`.
 
 import type { EnvironmentError } from '../errors.ts';
 import type { ShellResult } from './shell.ts';
@@ -19,7 +20,7 @@ export class ShellCommands {
     this.#error = error;
   }
 
-  /** `send` gives the command to the script, with this id. Throws EnvironmentError. */
+  /** `send` passes the command to the script under the given ID. Throws EnvironmentError. */
   run(send: (id: number) => void, timeoutMs: number): Promise<ShellResult> {
     const id = ++this.#lastId;
     let timer: NodeJS.Timeout | undefined;
@@ -35,7 +36,7 @@ export class ShellCommands {
     });
   }
 
-  /** False for a line that answers no command. */
+  /** Returns false if the line is not a reply to a command. */
   receive(line: string): boolean {
     const [, kind, id, text = ''] = /^(out|done) (\d+) (.*)$/.exec(line) ?? [];
     const running = this.#running.get(Number(id));
@@ -44,7 +45,7 @@ export class ShellCommands {
     return kind !== undefined;
   }
 
-  /** Fails all commands, also later ones. */
+  /** Fails all pending and future commands. */
   end(reason: string): void {
     this.#whyOver ??= reason;
     for (const running of this.#running.values()) running.fail(reason);

@@ -22,7 +22,7 @@ export interface Ended {
 
 export interface SpawnOptions {
   readonly argv: readonly string[];
-  /** A command that executes `argv` in its own place. It closes file descriptor 3 then, or writes the reason for a failure to it. */
+  /** A wrapper that execs `argv`. It closes file descriptor 3 on success, or writes an error message to it. */
   readonly launcher?: readonly string[];
   /** Added to the environment of this process. */
   readonly env: Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ export interface SpawnOptions {
   readonly talk: 'piped' | 'none';
 }
 
-/** Many servers are installed there, and the search path of ordinary users has neither. */
+/** Many servers are installed in these directories, which are not on a regular user's PATH. */
 const moreFolders = ':/usr/sbin:/sbin';
 
 /** Throws EnvironmentError if the program cannot be started. Without a launcher, returns in the same turn of the event loop as the start. */

@@ -1,4 +1,4 @@
-// The TCP sockets of the machine and the processes that hold them, read from /proc. Other systems than Linux show none.
+// Reads the machine's TCP sockets, and the processes that own them, from /proc. Finds nothing outside Linux.
 
 import { readdirSync, readlinkSync } from 'node:fs';
 import type { Address } from '../environment.ts';

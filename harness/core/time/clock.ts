@@ -1,8 +1,9 @@
-// Time from one monotonic origin for each run. The wall clock is never used to measure, since it may be set back.
+// Each run measures time from one monotonic origin. The wall clock is never used for measurements, because it can jump
+// backward.
 
 import { setTimeout } from 'node:timers/promises';
 
-/** Nanoseconds since the clock was made, as a plain number: exact for over a hundred days. */
+/** Nanoseconds since the clock was created, as a plain number. Exact for over a hundred days. */
 export interface Clock {
   now(): number;
 }
@@ -42,8 +43,8 @@ const GRACE_MS = 1_000;
 const done = 'done';
 
 /**
- * The result of `work`, or `undefined` if it is not there after `timeoutMs`, or shortly after `outer` was aborted. The signal
- * that `work` received is then aborted, and its later result is ignored. Rejects if `work` does.
+ * Resolves to the result of `work`, or to `undefined` after `timeoutMs` or shortly after `outer` aborts. In that case the
+ * signal passed to `work` is aborted, and any late result is ignored. Rejects if `work` rejects.
  */
 export async function withTimeout<T extends object>(
   timer: Timer,
@@ -55,7 +56,7 @@ export async function withTimeout<T extends object>(
   const limitAbort = new AbortController();
   let graceAbort: AbortController | undefined;
   let isDone = false;
-  // Not AbortSignal.any: the garbage collector tracks joined signals, which costs more than most work here.
+  // Avoid AbortSignal.any: its garbage collection overhead exceeds the cost of most work here.
   const onOuterAbort = (): void => {
     workAbort.abort(outer?.reason);
     limitAbort.abort(done);
@@ -71,7 +72,7 @@ export async function withTimeout<T extends object>(
   });
   try {
     const outcome = await Promise.race([running, expired]);
-    // After the race: a result that `work` gives because of this abort must not count.
+    // Abort only after the race, so that a result caused by the abort does not count.
     if (outcome === undefined) workAbort.abort();
     return outcome;
   } finally {

@@ -1,5 +1,5 @@
-// The time of a run: clock, timers and timeouts. Real, unless the environment is simulated; then every part of the run must
-// use the virtual time.
+// A run's clock, timers and timeouts. They are real unless the environment is simulated, in which case every part of the
+// run must use virtual time.
 
 import { realTimer, type Timer } from './clock.ts';
 import { type EventLoopLag, measureEventLoopLag } from './event-loop-lag.ts';
@@ -10,9 +10,9 @@ export type Cancel = () => void;
 export interface Timers {
   /** Real timers fire up to a few milliseconds late; generators make up for it (see `stagger`). */
   after(delayMs: number, callback: () => void): Cancel;
-  /** Calls back soon, but after everything that has arrived in the meantime was delivered. */
+  /** Calls back as soon as all pending I/O events have been delivered. */
   soon(callback: () => void): Cancel;
-  /** Set where `after` also delivers first what has arrived, so that `soon` is not needed after it. */
+  /** Set if `after` also delivers pending events first, so that it need not be followed by `soon`. */
   readonly afterIsSoon?: true;
 }
 
@@ -22,8 +22,8 @@ export interface RunTime extends Timer {
   wallMs(): number;
   timeout(ms: number): AbortSignal;
   /**
-   * Runs `work` and returns its result. Virtual time passes only while this runs. Rejects on a deadlock, when every part
-   * of the run waits for another; `work` is then abandoned.
+   * Runs `work` and returns its result. Virtual time advances only during this call. Rejects on deadlock, and abandons
+   * `work`.
    */
   drive<T>(work: () => Promise<T>): Promise<T>;
   /** Measures how late the controller handles its events, until stopped. */

@@ -3,7 +3,10 @@
 import { getHeapStatistics } from 'node:v8';
 import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
 
-/** A worker that has filled more of its heap is replaced, so that its garbage does not count against the next task's memory. */
+/**
+ * A worker that has used more than this fraction of its heap is replaced, so that its garbage does not count against the
+ * next task.
+ */
 const MAX_HEAP_SHARE = 0.125;
 
 /**

@@ -6,7 +6,7 @@ export interface ToWorker<Task> {
   readonly isLast: boolean;
 }
 
-/** The member `worker` tells these from messages that user code may send. */
+/** The `worker` member distinguishes these from messages that user code may send. */
 export type FromWorker<Result> = { readonly worker: 'ready' } | Reply<Result>;
 
 export type Reply<Result> =

@@ -80,7 +80,7 @@ class Worker<Task, Result> {
         else if (message?.worker !== undefined) this.#current?.onReply(message);
       });
     });
-    // A process that cannot be started is closed too.
+    // 'close' is also emitted if the process fails to start.
     this.#child.on('error', ({ message }) => this.#onOutput(`${message}\n`));
     this.exited = new Promise((resolve) => {
       this.#child.once('close', (code, signal) =>
@@ -111,7 +111,7 @@ class Worker<Task, Result> {
     const stop = () => this.stop();
     signal?.addEventListener('abort', stop);
     if (signal?.aborted) stop();
-    // Messages that are sent earlier may be lost. A failure to send is reported by the exit.
+    // Messages sent before the worker is ready may be lost. A failed send shows up as an exit.
     void this.#ready.then(() =>
       this.#child.send({ task, isLast: isIsolated } satisfies ToWorker<Task>, () => {}),
     );
