@@ -1,4 +1,4 @@
-// A cluster of containers that other tooling has started. Disposing undoes every change and leaves the containers running.
+// A cluster of containers that Faultline did not start. Disposing undoes every change and leaves the containers running.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Ledger } from '../../harness/core/clean-up/ledger.ts';
@@ -23,7 +23,7 @@ interface AttachedParts {
   readonly reaper: Reaper;
   readonly versions: Readonly<Record<string, string>>;
   readonly onLost: (reason: string) => void;
-  /** Why the clocks of its programs cannot be changed; undefined if they can. */
+  /** Why clock faults are unavailable; undefined if they are available. */
   readonly clockless: string | undefined;
 }
 
@@ -34,17 +34,17 @@ type JoinOptions = Pick<
   AttachedNodeParts,
   'network' | 'portNumber' | 'reach' | 'record' | 'onUnexpectedExit' | 'note'
 > & {
-  /** The image of the helpers. */
+  /** The helper image. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** By node; empty if the run changes no clock. */
+  /** Empty if the run has no clock faults. */
   readonly clockMethods: ReadonlyMap<NodeName, ClockMethod>;
 };
 
 export class AttachedEnvironment implements Environment {
   readonly name: string;
   readonly versions: Readonly<Record<string, string>>;
-  /** Empty until they are joined. */
+  /** Empty until the helpers have joined all containers. */
   nodes: readonly AttachedNode[] = [];
   net = new DockerNet({ nodes: [] });
   readonly #parts: AttachedParts;
@@ -106,7 +106,7 @@ export class AttachedEnvironment implements Environment {
       : (neverAttached(capability) ?? this.net.lacks(capability));
   }
 
-  /** What happens before all are joined fails that. */
+  /** A loss during setup is not reported here, because it already makes the setup fail. */
   #isLost(reason: string): void {
     if (!this.#isEnding && this.nodes.length > 0) this.#parts.onLost(reason);
   }
@@ -129,7 +129,7 @@ export class AttachedEnvironment implements Environment {
     else this.#isLost(`the container ${node.target.container} was removed`);
   }
 
-  /** Undefined for a container that was removed. */
+  /** The tail of the container's log; undefined if the container was removed. */
   async #lastWords(id: string): Promise<string | undefined> {
     const { engine } = this.#parts;
     const log = await engine
@@ -137,7 +137,7 @@ export class AttachedEnvironment implements Environment {
         docker.getContainer(id).logs({ stdout: true, stderr: true, tail: lastLines }),
       )
       .catch(() => Buffer.alloc(0));
-    // `docker rm` ends the program first.
+    // `docker rm` kills the process before it removes the container, so wait to see whether this is a removal.
     await sleep(removalMs);
     const facts = await engine.look(id).catch(() => undefined);
     const isRemoved = facts === undefined || facts.State.Status === 'removing';
@@ -156,7 +156,10 @@ export class AttachedEnvironment implements Environment {
   }
 }
 
-/** Each part of a log has a header: the stream, three zeros, and its length. The log of a container with a terminal has none. */
+/**
+ * Demultiplexes a Docker log. Each frame has a header with the stream, three zero bytes and the length. Containers with a
+ * TTY have no headers.
+ */
 function logText(log: Buffer): string {
   const parts: string[] = [];
   let at = 0;
@@ -168,7 +171,7 @@ function logText(log: Buffer): string {
   return parts.join('') + log.toString('utf8', at);
 }
 
-/** Why a capability is missing for every container that Faultline has not made. */
+/** Why a capability is never available in containers that Faultline did not create. */
 export function neverAttached(capability: Capability): string | undefined {
   if (capability === 'disk-full' || capability === 'disk-read-only')
     return 'the disk belongs to a container that Faultline did not create';

@@ -1,5 +1,5 @@
-// A node in a container that other tooling has started. Faults end, pause and slow down its processes from outside; the engine's restart
-// policy stays in force. Each change is written to the ledger before.
+// A node in a container that Faultline did not start. Faults kill, pause and throttle its processes from outside, and the
+// engine's restart policy still applies. Each change is written to the ledger first.
 
 import type {
   Address,
@@ -25,15 +25,15 @@ export interface AttachedNodeParts extends RunningNodeParts {
   readonly engine: Engine;
   readonly target: Target;
   readonly helper: JoinedHelper;
-  /** Which all nodes share. */
+  /** The network that all nodes share. */
   readonly network: string;
   /** Where the controller and its clients reach a port of this target. */
   readonly reach: (target: Target, port: number) => Address;
   /** Writes a change to the ledger before it is made. Returns the function that settles the entry. */
   readonly record: (change: TargetChange, target: Target) => Promise<() => Promise<void>>;
-  /** Absent: the run does not change it. */
+  /** Absent if the run has no clock faults. */
   readonly clock?: TargetClock;
-  /** Brings the rules of its links into force again. */
+  /** Reapplies the rules for the node's links. */
   readonly reapply: (node: NodeName) => Promise<void>;
 }
 
@@ -51,13 +51,13 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   readonly #parts: AttachedNodeParts;
   #target: Target;
   #isOff = false;
-  /** How often it has ended. */
+  /** The number of times that the container has exited. */
   #ends = 0;
   #isFrozen = false;
   #isReleased = false;
-  /** Ends when the helper has joined the network of the last start. */
+  /** Resolves when the helper has joined the container's current network namespace. */
   #joining: Promise<void> = Promise.resolve();
-  /** Settle the ledger's entries, by change. */
+  /** For each change, the function that settles its ledger entry. */
   readonly #changes = new Map<TargetChange, () => Promise<void>>();
 
   constructor(parts: AttachedNodeParts) {
@@ -70,7 +70,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     return this.#target;
   }
 
-  /** True from its end until its next network has the rules of the run. */
+  /** True from the container's exit until the run's rules are applied to its new network namespace. */
   get isOff(): boolean {
     return this.#isOff;
   }
@@ -79,7 +79,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     return this.#parts.helper;
   }
 
-  /** They change when the container starts again. */
+  /** The addresses can change when the container restarts. */
   get addresses(): NetNode['addresses'] {
     return addressesOn(this.#target, this.#parts.network);
   }
@@ -109,7 +109,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     if (signal === 'SIGTERM' && (await this.#stop())) return;
     const sent = signal === 'SIGTERM' ? 'SIGKILL' : signal;
     await this.#parts.helper.ask({ kind: 'signal', signal: sent }).catch(async (error: unknown) => {
-      // It has just exited on its own.
+      // The signal may have failed because the container had just exited.
       if (!isEnd || !(await eventually(() => this.#ends > ends, endReportMs))) throw error;
     });
     const isDone = async () =>
@@ -132,7 +132,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     return this.#isOff ? undefined : this.#target.pid;
   }
 
-  /** Unlike a killed program, the container stays off until it is switched on. */
+  /** Unlike after a kill, the container stays down until it is powered on. */
   readonly power = {
     off: async () => {
       await this.#beforeItsEnd();
@@ -171,7 +171,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
       const read = await this.#parts.helper
         .ask({ kind: 'limit-cpu', quotaUs })
         .catch(async (error: unknown) => {
-          // The limit ends with the container, whose end the engine reports a moment later.
+          // The limit disappears when the container exits, and the engine reports the exit slightly later.
           if (await eventually(hasNoLimit, endReportMs)) return undefined;
           throw error;
         });
@@ -189,7 +189,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     return this.#ends;
   }
 
-  /** The engine reports that the container has ended. */
+  /** Called when the engine reports that the container has exited. */
   hasEnded(code: number, lastWords: () => Promise<string | undefined>): void {
     this.#isOff = true;
     this.#ends++;
@@ -197,7 +197,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     void this.ended(code, this.#target.restartPolicy, lastWords);
   }
 
-  /** The engine reports that the container has started, by an order of this run or by itself. */
+  /** Called when the engine reports that the container has started, whether or not this run started it. */
   async hasStarted(): Promise<void> {
     if (this.#isReleased) return;
     const joined = this.#joining.then(() => this.#join());
@@ -205,7 +205,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     await joined;
   }
 
-  /** The run is over: ends and starts do not matter any more. */
+  /** Stops tracking exits and starts, because the run is over. */
   release(): void {
     this.#isReleased = true;
     this.#parts.helper.leave();
@@ -218,7 +218,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     const facts = await engine.attempt(`inspect the container ${container}`, (docker) =>
       docker.getContainer(id).inspect(),
     );
-    // It has ended again, and its next start is reported too.
+    // It has already exited again. The next start will be reported too.
     if (!facts.State.Running) return;
     try {
       this.#target = targetOf(this.name, facts);

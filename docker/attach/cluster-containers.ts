@@ -1,5 +1,5 @@
-// The containers of one cluster, also those that are off: the ones that "faultline heal" looks after. Their labels are enough, so it works
-// on machines that have no compose file.
+// Finds a cluster's containers for "faultline heal", including stopped ones. It uses only labels, so it works on machines
+// without the compose file.
 
 import { dirname, resolve } from 'node:path';
 import { EnvironmentError } from '../../harness/core/errors.ts';
@@ -13,7 +13,7 @@ export interface ClusterPlace {
   readonly project?: string;
 }
 
-/** Their ids. `names`: only these. Throws EnvironmentError if there is none. */
+/** Returns container IDs, restricted to `names` if given. Throws EnvironmentError if there are none. */
 export async function clusterContainers(
   engine: Engine,
   environment: string,

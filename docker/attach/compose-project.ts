@@ -1,5 +1,5 @@
-// The running containers of a Docker Compose project. The user's own program finds them, so that its files, variables and names of projects
-// mean what they always mean.
+// Finds the running containers of a Docker Compose project. It calls the user's own Compose binary, so that files,
+// variables and project names are resolved as usual.
 
 import { execa } from 'execa';
 import type { NodeName } from '../../harness/core/environment.ts';
@@ -14,7 +14,10 @@ export interface ComposeProject {
 const programs = [['docker', 'compose'], ['docker-compose']] as const;
 const timeoutMs = 60_000;
 
-/** Their ids by service; by service and number where a service has several. Throws EnvironmentError if none runs. */
+/**
+ * Container IDs by service name, with a number added if a service has several containers. Throws EnvironmentError if none
+ * is running.
+ */
 export async function composeContainers(wanted: ComposeProject): Promise<ReadonlyMap<NodeName, string>> {
   const ids = (await compose(wanted, ['ps', '-q'])).split('\n').filter((id) => id !== '');
   const engine = await Engine.open();

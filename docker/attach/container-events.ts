@@ -10,7 +10,7 @@ export interface ContainerEvent {
   readonly exitCode: number;
 }
 
-/** Returns a function that ends the watch. `onLost` is called if the engine ends it. */
+/** Returns a function that stops watching. `onLost` is called if the engine closes the stream. */
 export async function watchContainers(
   engine: Engine,
   ids: readonly string[],

@@ -1,5 +1,5 @@
-// Stops, from another process, the runs that are attached to other tooling's containers. Runs on this machine heal their own
-// faults, as after Ctrl-C.
+// Stops runs that are attached to existing containers, from another process. A run on this machine is asked to heal its own
+// faults, as on Ctrl-C.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, type ProcessIdentity, send, stateOf } from '../../harness/core/process/os-process.ts';
@@ -12,7 +12,7 @@ const endTimeoutMs = 60_000;
 const pollMs = 200;
 const goodbyeMs = 3_000;
 
-/** Returns lines that say what was healed. Throws EnvironmentError if something is left. */
+/** Returns a description of each thing healed. Throws EnvironmentError if anything could not be healed. */
 export async function endHeldRun(engine: Engine, held: HeldRun): Promise<readonly string[]> {
   const owner = ownerOnThisMachine(held.owner);
   if (owner !== undefined && (await endOwner(engine, held.run, owner)))
@@ -21,17 +21,17 @@ export async function endHeldRun(engine: Engine, held: HeldRun): Promise<readonl
   return undone.map((what) => `healed ${what} (${describeOwner(held.owner)})`);
 }
 
-/** False if it does not heal its faults in time. */
+/** Returns false if the controller does not heal its faults in time. */
 async function endOwner(engine: Engine, run: string, owner: ProcessIdentity): Promise<boolean> {
   send(owner.pid, 'SIGTERM');
-  // It may be stopped, as by Ctrl-Z.
+  // It may be suspended, for example by Ctrl-Z.
   send(owner.pid, 'SIGCONT');
   const isOver = async () => {
     await sleep(pollMs);
     return !(await heldRuns(engine)).some((one) => one.run === run);
   };
   if (!(await eventually(isOver, endTimeoutMs))) return false;
-  // A test continues by checking what it has recorded.
+  // Give the controller time to check what it has recorded and exit.
   await eventually(() => stateOf(owner) === 'dead', goodbyeMs);
   return true;
 }

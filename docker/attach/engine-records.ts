@@ -1,5 +1,5 @@
-// Copies of the ledger's entries on the engine itself, so that any machine that reaches it can undo a run whose own machine is gone. Each is
-// an empty volume with labels.
+// Mirrors ledger entries on the engine, so that any machine with access to the engine can undo a run whose controller is
+// gone. Each entry is stored as an empty volume with labels.
 
 import { randomBytes } from 'node:crypto';
 import type { ForeignUndo } from '../../harness/core/clean-up/ledger.ts';
@@ -23,13 +23,13 @@ export async function recordOnEngine(
 
 export interface HeldRun {
   readonly run: string;
-  /** The value of the label. */
+  /** The value of the owner label. */
   readonly owner: string | undefined;
-  /** What has to be undone on its containers. Those that it only holds have the kind `docker:joined`. */
+  /** The changes to undo. A container that is only held has an entry of kind `docker:joined`. */
   readonly changes: readonly ForeignUndo[];
 }
 
-/** The runs that hold containers of other tooling, as the engine shows them to every machine. */
+/** The runs that are attached to existing containers, according to the engine. */
 export async function heldRuns(engine: Engine): Promise<readonly HeldRun[]> {
   const { Volumes: volumes } = await engine.attempt('list the change records', (docker) =>
     docker.listVolumes({ filters: { label: [undoLabel] } }),

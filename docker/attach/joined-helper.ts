@@ -1,6 +1,6 @@
-// The helper of a container that other tooling has started. It joins that container's network from outside, and sees its processes in the
-// process table of the host. The target needs no software for it. When the target starts again it has a new network, which the helper
-// joins as well. The helper's name holds the target for one run.
+// The helper for a container that Faultline did not start. It joins the target's network namespace and sees its processes
+// through the host's PID namespace, so the target needs no extra software. A restart gives the target a new network
+// namespace, which the helper joins again. The helper's container name acts as a lock that reserves the target for one run.
 
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
@@ -17,10 +17,10 @@ import { addressesOn, type Target } from './target.ts';
 interface JoinOptions {
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** The network by which the nodes reach each other. */
+  /** The network that connects the nodes. */
   readonly network: string;
   readonly onLost: (reason: string) => void;
-  /** It gets `faultline-clock`, and the capabilities to trace the processes of any user and to write to their memory. */
+  /** Gives the helper `faultline-clock`, and the capabilities to trace any user's processes and write to their memory. */
   readonly patchesClock: boolean;
 }
 
@@ -46,7 +46,7 @@ export class JoinedHelper {
     this.#connection = this.#open(target);
   }
 
-  /** Throws EnvironmentError, also if another run has the container. */
+  /** Throws EnvironmentError on failure, including if another run holds the container. */
   static async join(engine: Engine, target: Target, options: JoinOptions): Promise<JoinedHelper> {
     await create(engine, target, options);
     const helper = new JoinedHelper(engine, target, options);
@@ -59,17 +59,17 @@ export class JoinedHelper {
     return this.#hello;
   }
 
-  /** Waits while the helper joins a new network. */
+  /** Waits if the helper is in the middle of joining a new network namespace. */
   ask: HelperConnection['ask'] = async (ask, extraMs) => (await this.#connection).ask(ask, extraMs);
 
-  /** Joins the new network of a target that has started again. */
+  /** Joins the new network namespace of a restarted target. */
   async rejoin(target: Target): Promise<void> {
     const before = this.#connection;
     this.#connection = this.#leave(before).then(() => this.#open(target));
     await this.#connection;
   }
 
-  /** The helper undoes its changes and ends; see `endHelper`. */
+  /** Tells the helper to undo its changes and exit; see `endHelper`. */
   leave(): void {
     void this.#connection.then(
       (connection) => connection.end(),
@@ -77,7 +77,7 @@ export class JoinedHelper {
     );
   }
 
-  /** Nothing can be undone in a network that is gone. */
+  /** Ignores errors, because there is nothing to undo in a network namespace that no longer exists. */
   async #leave(before: Promise<HelperConnection>): Promise<void> {
     (await before.catch(() => undefined))?.end();
     await endContainer(this.#engine, this.container);
@@ -130,7 +130,7 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
   if (options.patchesClock) await copyClockBinary(engine, name);
 }
 
-/** Throws EnvironmentError if a run has the container. */
+/** Throws EnvironmentError if a run already holds the container. */
 export async function refuseHeld(
   engine: Engine,
   { id, container }: Pick<Target, 'id' | 'container'>,
@@ -142,9 +142,9 @@ export async function refuseHeld(
   );
 }
 
-/** Ends a helper, which undoes its changes, and removes it. Returns false if it may not have undone all. */
+/** Stops a helper, which makes it undo its changes, and removes it. Returns false if some changes may remain. */
 export async function endHelper(engine: Engine, container: string): Promise<boolean> {
-  // Its controller may live on another machine.
+  // Its controller may be on another machine.
   const code = await endContainer(engine, container, 'SIGTERM', endTimeoutMs).catch(() => undefined);
   await engine.find('remove a helper', (docker) => docker.getContainer(container).remove({ force: true }));
   return code === 0;

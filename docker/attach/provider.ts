@@ -1,4 +1,4 @@
-// Environments of containers that other tooling has started.
+// The providers for environments that attach to existing containers.
 
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -33,11 +33,11 @@ import { chooseClockMethods } from './target-clock.ts';
 
 export interface AttachOptions {
   readonly name: string;
-  /** The ids or names of the nodes' containers, by node. */
+  /** Maps each node to its container's ID or name. */
   readonly find: (nodes: readonly NodeName[]) => Promise<ReadonlyMap<NodeName, string>>;
   /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
-  /** The base of the helper's image. */
+  /** The base image for the helper. */
   readonly baseImage?: string;
 }
 
@@ -65,7 +65,7 @@ export function attachedContainers(options: AttachOptions): EnvironmentProvider 
   };
 }
 
-/** Throws EnvironmentError if one of them is missing or cannot be tested. Changes nothing. */
+/** Throws EnvironmentError if a container is missing or cannot be tested. Read-only. */
 async function findTargets(
   engine: Engine,
   nodes: readonly NodeName[],
@@ -171,7 +171,10 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   }
 }
 
-/** By the containers' own addresses where these can be reached, else by published ports. Throws EnvironmentError if neither works. */
+/**
+ * Reaches the nodes at their container addresses if possible, and otherwise through published ports. Throws
+ * EnvironmentError if neither works.
+ */
 async function wayToClients(
   { host }: Engine,
   targets: readonly Target[],

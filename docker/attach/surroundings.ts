@@ -1,4 +1,4 @@
-// What else depends on containers of other tooling. Changes nothing.
+// Finds what else depends on the target containers. Read-only.
 
 import type Dockerode from 'dockerode';
 import type { Engine } from '../engine/engine.ts';

@@ -1,8 +1,8 @@
-// Which containers could not come back after their program has ended. Pure.
+// Decides which containers would not survive a kill or a pause. Pure.
 
 import type Dockerode from 'dockerode';
 
-/** Their managers replace a container that has ended, so the old one must not be started too. */
+/** These orchestrators replace a container that exits, so Faultline must not also restart the old one. */
 const managers: Readonly<Record<string, string>> = {
   'com.docker.swarm.service.name': 'the Swarm service',
   'io.kubernetes.pod.name': 'the Kubernetes pod',
@@ -11,11 +11,11 @@ const managers: Readonly<Record<string, string>> = {
   PODMAN_SYSTEMD_UNIT: 'the systemd unit',
 };
 
-/** What a container shares with others, and they lose when it ends. */
+/** Resources that a container shares with others, and that are lost when it exits. */
 export interface Surroundings {
-  /** Running containers in its network, process or memory namespace. */
+  /** Running containers that share its network, PID or IPC namespace. */
   readonly guests: readonly string[];
-  /** Names of volumes that are in memory, and end with the last container that mounts them. */
+  /** In-memory volumes, whose contents are lost when the last container that mounts them exits. */
   readonly memoryVolumes: readonly string[];
 }
 
@@ -49,7 +49,7 @@ function managerOf({ Config }: Dockerode.ContainerInspectInfo): string | undefin
   return name === undefined ? undefined : `${managers[name]} ${value}`;
 }
 
-/** Programs keep nothing there that has to survive, unless their command or variables say so. */
+/** These directories are assumed to hold no durable data, unless the command or the environment says otherwise. */
 const temporary = /^\/(?:tmp|run|var\/(?:tmp|run|cache|lock)|dev\/shm)(?:\/|$)/;
 const noData = /^\w*(?:PATH|TMP|TEMP|CACHE|RUNTIME|FAKETIME)\w*=|\.(?:pid|sock|socket|lock)$/;
 

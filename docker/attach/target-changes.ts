@@ -1,5 +1,5 @@
-// What a run changes on containers that other tooling has started, and how each change is undone: by the run itself, or by another process
-// from the entries of the ledger.
+// The changes that a run makes to existing containers, and how to undo each one, either in the run itself or from the
+// ledger in another process.
 
 import type { Undoer } from '../../harness/core/clean-up/clean-up.ts';
 import type { ForeignUndo } from '../../harness/core/clean-up/ledger.ts';
@@ -16,10 +16,14 @@ import { commonNetwork, type Target, targetOf } from './target.ts';
 import { patchedClock } from './target-clock.ts';
 
 /**
- * - `joined`: a helper is in its network, which adds rules, pauses processes, limits the CPU and patches the clock.
- * - `ended`: its program was killed or stopped.
- * - `frozen`: the engine has paused it.
- * - `clock`: files in its memory control libfaketime.
+ * `joined`: a helper has joined its network namespace, and may add rules, pause processes, limit the CPU or patch the
+ * clock.
+ *
+ * `ended`: its process was killed or stopped.
+ *
+ * `frozen`: the engine has paused it.
+ *
+ * `clock`: it has libfaketime control files in shared memory.
  */
 export type TargetChange = 'joined' | 'ended' | 'frozen' | 'clock';
 
@@ -32,7 +36,7 @@ export const changeWords: Readonly<Record<TargetChange, string>> = {
   clock: 'the clock',
 };
 
-/** What undoes a change, in words that follow "would". */
+/** Describes how a change is undone, as a phrase that follows "would". */
 export function repairOf(undo: ForeignUndo): string {
   const { id, container, patchesClock } = details(undo);
   const clock = patchesClock ? ', reset the clock' : '';
@@ -64,7 +68,10 @@ export function undoOfChange(
   return { kind: `docker:${change}`, id, container, run, image, engine: address, context, patchesClock };
 }
 
-/** Undoes a change on this engine, however the machine of the run has named it. Returns what it was; undefined if nothing was left. */
+/**
+ * Undoes a change on this engine, regardless of the address that the run used for it. Returns a description, or undefined
+ * if there was nothing to undo.
+ */
 export async function undoChange(engine: Engine, undo: ForeignUndo): Promise<string | undefined> {
   const target = details(undo);
   const { container } = target;
@@ -84,11 +91,11 @@ type UndoKind = `docker:${TargetChange}`;
 const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Promise<boolean>>> = {
   'docker:joined': async (engine, { id, container, image, run, patchesClock }) => {
     const held = await engine.look(helperName({ id }));
-    // Another run has the container, and this one was refused.
+    // Another run holds the container, so this run never joined it.
     if (held !== undefined && held.Config.Labels[runLabel] !== run) return false;
     if (await endHelper(engine, helperName({ id }))) return true;
     const facts = await engine.look(id);
-    // Rules end with the network of the container.
+    // The rules disappear with the container's network namespace.
     if (facts?.State.Running !== true) return false;
     if (facts.State.Paused) await thawTarget(engine, { id, container });
     const target = targetOf(container, { ...facts, State: { ...facts.State, Paused: false } });
@@ -111,7 +118,7 @@ const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Prom
   'docker:frozen': thawTarget,
   'docker:clock': async (engine, { id, container }) => {
     const facts = await engine.look(id);
-    // The files end with the container.
+    // The files disappear when the container exits.
     if (facts?.State.Running !== true) return false;
     if (facts.State.Paused) await thawTarget(engine, { id, container });
     return removeClock(execShell(engine, { id, container }), clockFolder);
@@ -123,7 +130,7 @@ export const targetUndoers = Object.fromEntries(
   Object.keys(undos).map((kind) => [kind, async (undo) => undoChange(await engineOf(undo), undo)]),
 ) as Readonly<Record<UndoKind, Undoer>>;
 
-/** False if it runs already, or is gone. */
+/** Returns false if it is already running or was removed. */
 export async function startTarget(
   engine: Engine,
   { id, container }: Pick<Target, 'id' | 'container'>,
@@ -147,7 +154,7 @@ export async function thawTarget(
     await engine.attempt(`thaw the container ${container}`, (docker) => docker.getContainer(id).unpause());
     return true;
   } catch (error) {
-    // It is not paused, or was removed. Engines before version 23 answer 500 for the first.
+    // The container is not paused, or was removed. Engines before version 23 report the former as a 500.
     const status = statusOf(error);
     if (status === 404 || status === 409 || (status === 500 && /not paused/.test(String(error))))
       return false;

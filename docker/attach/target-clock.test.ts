@@ -36,7 +36,7 @@ await describeDocker('the clock of a running container', (engine) => {
     engine.attempt('remove a container', (docker) => docker.getContainer(name).remove({ force: true })),
   );
 
-  test('changes only for its program, and leaves no file', { timeout: 300_000 }, async () => {
+  test("changes only for the container's process, and leaves no files", { timeout: 300_000 }, async () => {
     const { signal } = new AbortController();
     const { name: Image } = await ensureImage(engine, { software: 'register', note: () => {}, signal });
     const facts = await engine.attempt('start a container', async (docker) => {

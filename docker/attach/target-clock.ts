@@ -1,5 +1,5 @@
-// The clock of a container that other tooling has started. Its helper patches the running processes, unless they were started with
-// libfaketime. libfaketime's control file is in the container's memory, so that clock is right again after a restart.
+// Clock faults for a container that Faultline did not start. The helper patches the running processes, unless they were
+// started with libfaketime. libfaketime's control file is in memory, so a restart resets that clock.
 
 import { SkewedClock } from '../../harness/core/clock-skew/skewed-clock.ts';
 import type { NodeClock, NodeName } from '../../harness/core/environment.ts';
@@ -14,7 +14,7 @@ import { reasonOutOfReach } from '../machines/clock/faketime-reach.ts';
 import type { JoinedHelper } from './joined-helper.ts';
 import type { Target } from './target.ts';
 
-/** Variables of the container besides LD_PRELOAD. */
+/** The environment variables that the container needs besides LD_PRELOAD. */
 const neededVariables = {
   FAKETIME_TIMESTAMP_FILE: `${clockFolder}/control`,
   FAKETIME_NO_CACHE: '1',
@@ -43,7 +43,10 @@ export function faketimeClock(engine: Engine, target: Target): PreparedClock {
   };
 }
 
-/** Patches and restores the processes once. That finds obstacles before the first fault, and undoes what a killed helper has left. */
+/**
+ * Patches and restores the processes once. This detects problems before the first fault, and undoes anything that a killed
+ * helper left behind.
+ */
 export async function patchedClock(helper: Pick<JoinedHelper, 'ask'>): Promise<PreparedClock> {
   const clock = new SkewedClock((command) => helper.ask({ kind: 'clock', command }, attachTimeoutMs));
   await clock.bump(0);
@@ -79,7 +82,7 @@ export class TargetClock implements NodeClock {
     try {
       return await result;
     } catch (error) {
-      // The engine reports the end a moment later.
+      // The engine reports the exit slightly later.
       if (await eventually(async () => this.#isOff(), endReportMs)) return whenOff;
       throw error;
     }
@@ -118,7 +121,7 @@ export function missingVariable(variables: Target['variables']): string | undefi
     : `its process was started without ${missing}; see docs/running-clusters.md for the lines to add to a Compose file`;
 }
 
-/** Prints the number of the program and of its user. An init process such as tini has the program as its child. */
+/** Prints the main process's PID and UID. Descends past init processes such as tini. */
 const findProgram = `child() {
   for pid in $(cat /proc/$1/task/$1/children); do
     # A program that has ended has no command line.
@@ -133,7 +136,7 @@ async function whyNotLoaded(engine: Engine, target: Target): Promise<string | un
   try {
     const { stdout } = await execShell(engine, target).run(findProgram);
     const [pid = '', user = ''] = stdout.trim().split(' ');
-    // Only the user of a program may look into it.
+    // Only a process's own user may inspect it.
     const shell = execShell(engine, target, user);
     const reason = await reasonOutOfReach(shell, `/proc/${pid}/exe`);
     if (reason !== undefined) return reason;

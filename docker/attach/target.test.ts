@@ -21,7 +21,7 @@ function facts(host: object = {}, state: object = {}, more: object = {}): Docker
   } as unknown as Dockerode.ContainerInspectInfo;
 }
 
-test('what a test has to know of a container', () => {
+test('extracts what a test needs to know about a container', () => {
   const target = targetOf('db1', facts({ RestartPolicy: { Name: 'always' }, NanoCpus: 5e8 }));
   expect(target).toMatchObject({
     node: 'db1',
@@ -47,7 +47,7 @@ test.each([
   ['the network of another', facts({ NetworkMode: `container:${id}` }), [], /a fault would hit both/],
   ['paused', facts({}, { Paused: true }), [], /is paused; unpause it first/],
   ['ended', facts({}, { Running: false, Status: 'exited' }), [], /is exited; start it first/],
-])('a container is refused: %s', (_why, container, own, message) => {
+])('rejects a container: %s', (_why, container, own, message) => {
   expect(() => targetOf('db1', container, own)).toThrow(message);
 });
 

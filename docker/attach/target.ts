@@ -1,4 +1,4 @@
-// A container that other tooling has started, as far as a test has to know it. Refuses containers that cannot be tested safely. Pure.
+// Describes an existing container for a test, and rejects containers that cannot be tested safely. Pure.
 
 import type Dockerode from 'dockerode';
 import type { NodeName } from '../../harness/core/environment.ts';
@@ -13,15 +13,15 @@ export interface Target {
   /** The name on the engine. */
   readonly container: string;
   readonly image: string;
-  /** Its first process, in the process table of the engine's machine. */
+  /** Its first process, in the host's PID namespace. */
   readonly pid: number;
-  /** The path of its program. */
+  /** The path of its executable. */
   readonly program: string;
   readonly networks: ReadonlyMap<string, OwnAddresses>;
   readonly exposedPorts: readonly number[];
-  /** Ports of the engine's machine, by port of the container. */
+  /** Maps container ports to host ports. */
   readonly publishedPorts: ReadonlyMap<number, number>;
-  /** The engine starts it again when it ends. */
+  /** Set if the engine restarts the container when it exits. */
   readonly restartPolicy: string | undefined;
   /** Why a kill could not be undone. */
   readonly whyNotEnded: string | undefined;
@@ -29,19 +29,22 @@ export interface Target {
   readonly whyNotPaused: string | undefined;
   /** Running containers that share its network or processes. */
   readonly guests: readonly string[];
-  /** Ends its program gracefully: a name or a number, as the engine has it. */
+  /** The signal for a graceful stop, as a name or a number. */
   readonly stopSignal: string;
-  /** How long the engine waits after that signal before it kills the program. */
+  /** How long the engine waits after the stop signal before it kills the process. */
   readonly stopTimeoutMs: number;
   readonly labels: Readonly<Record<string, string>>;
-  /** The variables with which its first process was started. */
+  /** The environment variables of its first process. */
   readonly variables: Readonly<Record<string, string>>;
   readonly quota?: NonNullable<ContainerFacts['quota']>;
 }
 
 const defaultStopTimeoutS = 10;
 
-/** `own`: the ids of the container in which this process runs, and of the one whose network that uses. Throws EnvironmentError. */
+/**
+ * `own`: the IDs of the container that this process runs in, and of the container whose network it uses. Throws
+ * EnvironmentError.
+ */
 export function targetOf(
   node: NodeName,
   facts: Dockerode.ContainerInspectInfo,
@@ -58,7 +61,7 @@ export function targetOf(
   });
   const policy = HostConfig.RestartPolicy?.Name ?? '';
   const quota = quotaOf(HostConfig);
-  // Podman has a number.
+  // Podman reports the signal as a number.
   const stopping = Config as { readonly StopSignal?: string | number; readonly StopTimeout?: number };
   return {
     node,
@@ -121,7 +124,7 @@ export function describeTarget(target: Target): string {
   return `${node}: ${name}image ${image}, PID ${pid} (${program}), ${addresses}${policy}${shared}`;
 }
 
-/** Throws EnvironmentError if one of these containers could not come back after the end of its program. */
+/** Throws EnvironmentError if a container would not survive a kill. */
 export function refuseEnds(targets: readonly Target[]): void {
   refuseFor(targets, ({ whyNotEnded: why }) => why, ['a kill', 'partition or pause']);
 }
@@ -146,7 +149,7 @@ function refuseFor(
   );
 }
 
-/** The network by which all of them reach each other. Throws EnvironmentError. */
+/** The network that connects all targets. Throws EnvironmentError if there is none. */
 export function commonNetwork(targets: readonly Target[]): string {
   const [first, ...others] = targets;
   const found = [...(first?.networks.keys() ?? [])].find((name) =>
@@ -167,7 +170,10 @@ export function addressesOn({ node, container, networks }: Target, network: stri
   throw new EnvironmentError(`${container} is not connected to the network ${network}`, { node });
 }
 
-/** The number of a port in the containers; 0 if it is not known and not for clients. Throws EnvironmentError. */
+/**
+ * Resolves a port name to its number in the containers. An unknown port other than the client port is 0. Throws
+ * EnvironmentError.
+ */
 export function portNumber(
   port: string,
   given: Readonly<Record<string, number>>,

@@ -16,7 +16,7 @@ export function adviceFor({ result, partial, endedEarly, plan, repetition }: Che
   const lacks = all.filter(({ of }) => !isStalled || (of !== 'success' && of !== 'function'));
   const completion =
     plan === undefined ? 'check the whole file, or remove its incomplete last line' : 'let the run finish';
-  // Runs of earlier versions have no advice on their mutant.
+  // Runs from earlier versions have no saved mutant advice.
   const tryFuzzer = `run faultline fuzz --mutant ${plan?.mutant}, which tests many seeds`;
   return [
     ...new Set([

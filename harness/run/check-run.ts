@@ -1,4 +1,4 @@
-// All checks of a run, joined: the same for a run that has just ended and for one read from its folder.
+// Combines all of a run's checkers. Used both at the end of a run and when a saved run is checked again.
 
 import { type Budget, type Checker, type CheckResult, compose } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';
@@ -17,20 +17,20 @@ import type { StatusLine } from './status/status-file.ts';
 
 export interface RunChecks {
   readonly checker: Checker;
-  /** Further checkers, reported after it. */
+  /** Additional checkers, reported after the main one. */
   readonly besides?: readonly Checker[];
   /** The name of the objects' model, or of a checker that has none. */
   readonly model: string;
   readonly isPartial: boolean;
   /** Kinds of findings that are accepted in addition to those that the run accepted. */
   readonly allow?: readonly string[] | undefined;
-  /** Only the verdict matters, not what still holds after a violation. */
+  /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
   readonly isBrief?: boolean;
   readonly required: readonly string[];
   readonly isOnceEnough?: boolean | undefined;
   readonly faults: readonly FaultBand[];
   readonly exits: readonly UnexpectedExit[];
-  /** Absent if the system names no lines that must never be logged. */
+  /** Absent if the system declares no forbidden log lines. */
   readonly forbiddenLines?: readonly ForbiddenLine[];
   /** Absent if the system has no `status`. */
   readonly statusLines?: readonly StatusLine[] | undefined;
@@ -43,7 +43,7 @@ export interface RunChecks {
   readonly nodes?: number;
 }
 
-/** The checks of every run. A user's checker with one of these names must not be replaced by them. */
+/** The checks that every run gets. They must not overwrite a user's checker with the same name. */
 const standardParts = ['crashes', liveness, 'logs', invariants, assertionsPart, 'stats', 'coverage', 'costs'];
 
 function partName({ name }: Checker): string {

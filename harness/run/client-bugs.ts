@@ -2,7 +2,7 @@
 
 import type { OpError } from '../../checkers/history/operation.ts';
 
-/** The code of such an outcome. Its message has the place in the user's file. */
+/** The error code for such an outcome. The message includes the location in the user's file. */
 const clientBugCode = 'client-mistake';
 const shown = 10;
 
@@ -12,7 +12,7 @@ export class ClientBugs {
   /** Returns a note for the first occurrence of each bug. */
   add({ code, message = '' }: OpError): string | undefined {
     if (code !== clientBugCode) return undefined;
-    // Values and keys may differ each time, the place does not.
+    // Deduplicate by location, since keys and values can differ each time.
     const key = /\([^()]+:\d+\)/.exec(message)?.[0] ?? message;
     const known = this.#counts.get(key);
     if (known !== undefined) known.count++;

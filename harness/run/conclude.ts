@@ -1,4 +1,4 @@
-// The conclusion and the sentence of a run, from the check, the problems and how the run ended.
+// Derives a run's verdict and summary sentence from the check result, any harness problems, and how the run ended.
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import { liveness } from '../../checkers/faults/liveness.ts';

@@ -1,4 +1,4 @@
-// What a run cost: messages for each operation, and how long it took until a change was seen everywhere, compared with what is allowed.
+// Measures a run's messages per operation and propagation latency, and compares them with the configured thresholds.
 
 import { type CheckResult, join } from '../../checkers/checker.ts';
 import { type FaultBandLike, faultSpans } from '../../checkers/faults/fault-spans.ts';
@@ -7,11 +7,11 @@ import { quantiles } from '../../checkers/quantiles.ts';
 import type { MessageCount } from '../core/environment.ts';
 
 export interface CostLimits {
-  /** Messages between nodes for each operation. */
+  /** Messages between nodes, per operation. */
   readonly messages?: number;
   readonly medianMs?: number;
   readonly highestMs?: number;
-  /** The share of operations without success. */
+  /** The fraction of operations that did not succeed. */
   readonly failed?: number;
 }
 
@@ -30,7 +30,7 @@ interface Latency {
   readonly unpropagated: number;
 }
 
-/** Adds a part `costs` where messages were counted or a limit was set. */
+/** Adds a `costs` part if messages were counted or a threshold was set. */
 export function withCosts(result: CheckResult, history: History, costed: Costed): CheckResult {
   const { messageCounts, costLimits = {} } = costed;
   if (messageCounts === undefined && Object.keys(costLimits).length === 0) return result;
@@ -96,7 +96,7 @@ function rounded(value: number): number {
   return Math.round(value * 100) / 100;
 }
 
-/** From the acknowledgment of an element until every read had it. */
+/** The time from an element's acknowledgment until every read includes it. */
 function elementLatency({ parts = {} }: CheckResult): Latency | undefined {
   for (const { details } of Object.values(parts)) {
     const { count, p50, max } = Object(Object(details).untilVisibleMs) as Partial<Record<string, number>>;

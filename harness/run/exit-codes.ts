@@ -1,5 +1,4 @@
-// The exit codes. The default of Node for a crash is 1, which
-// means a violation here; main.ts maps both.
+// Exit codes. Node.js exits with 1 on a crash, but here 1 means a violation, so main.ts remaps crashes.
 
 import type { Conclusion } from './finished-run.ts';
 

@@ -1,5 +1,5 @@
-// --fail-fast: ends a run at the first violation that is found while operations go on. The verdict comes
-// from the check at the end, on the same history.
+// --fail-fast checks the history online and stops the run at the first violation. The verdict still comes from the final
+// check of the same history.
 
 import type { Op } from '../../checkers/history/operation.ts';
 import type { LiveChecker } from '../../checkers/online/live-checker.ts';
@@ -7,7 +7,7 @@ import type { LiveChecker } from '../../checkers/online/live-checker.ts';
 export interface FailFast {
   /** Aborts at the first violation. */
   readonly signal: AbortSignal;
-  /** The violation in a sentence; undefined where there was none. */
+  /** A description of the violation; undefined if there was none. */
   found(): string | undefined;
   /** Never throws: if the checker fails, it stops and the run continues. */
   watch(op: Op): void;

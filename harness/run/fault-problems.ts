@@ -1,4 +1,5 @@
-// Faults that could not be applied or healed. They are read from the history, so that a run and its folder have the same.
+// Finds faults that could not be applied or healed. They are read from the history, so a live run and a saved run give the
+// same result.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';

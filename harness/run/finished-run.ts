@@ -1,4 +1,4 @@
-// What is left after a run: plain data that reports render and that `faultline check` rebuilds from the run directory.
+// A finished run as plain data. Reports render it, and `faultline check` rebuilds it from the run directory.
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { History } from '../../checkers/history/history.ts';

@@ -1,4 +1,4 @@
-// Lines in the logs of nodes that a system names as never allowed, such as a panic or a failed assertion.
+// Finds log lines that a system declares as forbidden, such as panics and failed assertions.
 
 import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -8,12 +8,12 @@ import type { Checker } from '../../checkers/checker.ts';
 
 export interface ForbiddenLine {
   readonly node: string;
-  /** Below the run directory. */
+  /** Relative to the run directory. */
   readonly file: string;
-  /** Its number in the file, from 1. */
+  /** 1-based. */
   readonly line: number;
   readonly text: string;
-  /** The lines around it, with the line itself. */
+  /** The line and its surrounding lines. */
   readonly context: readonly string[];
 }
 
@@ -59,7 +59,7 @@ async function scan(
     number++;
     const text = whole.slice(0, longest);
     for (const each of found) if (each.missing-- > 0) each.context.push(text);
-    // A global pattern would continue behind its last match.
+    // Use search(), because test() on a global pattern would resume after its last match.
     if (found.length < max && patterns.some((pattern) => whole.search(pattern) !== -1))
       found.push({ line: number, text, context: [...recent, text], missing: after });
     recent.push(text);
@@ -68,7 +68,7 @@ async function scan(
   return found.map(({ line, text, context }) => ({ line, text, context }));
 }
 
-/** One such line is a violation. */
+/** Any forbidden line is a violation. */
 export function forbiddenLineChecker(lines: readonly ForbiddenLine[]): Checker {
   return {
     name: 'logs',

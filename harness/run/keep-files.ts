@@ -9,7 +9,7 @@ import type { System } from '../core/system.ts';
 /** Gets a line for each file that could not be kept. */
 type Note = (text: string) => void;
 
-/** The end of a log matters most. */
+/** Larger logs are truncated to their tail, which matters most. */
 const maxBytes = 16 * 2 ** 20;
 
 export async function keepLogs(
@@ -42,7 +42,7 @@ const pack = `cd "$1" && size=$(du -sm . | cut -f1) && [ "$size" -le ${maxMebiby
 tar -cz . | base64`;
 const packMs = 60_000;
 
-/** With their core dumps, where the environment removes them. */
+/** Includes core dumps. Needed in environments that delete node data. */
 export async function keepCrashedData(nodes: readonly Node[], folder: string, note: Note): Promise<void> {
   for (const node of nodes) {
     const { name, dataDirectory } = node;

@@ -1,4 +1,4 @@
-// A note on runs whose faults hit the leader without a failover, which a longer fault would have caused.
+// Adds a note if faults hit the leader but never caused a failover, which a longer fault might have.
 
 import { faultSpans } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
@@ -7,7 +7,7 @@ import { faultTraits } from './nemesis/registry.ts';
 import { liveClaims } from './run-folder/live-leaders.ts';
 import type { LeaderLine } from './watch-leaders.ts';
 
-/** Undefined if a leader changed, if none was seen, or if no fault hit one. */
+/** Undefined if leadership changed, no leader was observed, or no fault hit a leader. */
 export function leaderNote(
   { nodes, faults }: Pick<PlanSummary, 'nodes' | 'faults'>,
   history: History,

@@ -16,7 +16,7 @@ export class OperationCounts {
   readonly calls: string[] = [];
   readonly #bands: readonly FaultBand[];
   readonly #endedIn = new Map<number, number>();
-  /** By the name of each fault in force: what it hits. */
+  /** Maps each active fault to its targets. */
   readonly #inForce = new Map<string, string>();
 
   constructor(bands: readonly FaultBand[]) {

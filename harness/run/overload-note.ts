@@ -1,4 +1,4 @@
-// Names an overloaded machine as a possible cause, where a run has failed or shown nothing.
+// Suggests machine overload as a possible cause when a run fails or is inconclusive.
 
 import { availableParallelism, loadavg } from 'node:os';
 

@@ -1,5 +1,5 @@
-// The phases of a run: warm-up without faults, faults, repair, recovery without faults, final reads. Clients work
-// in all of them, so that damage of one phase can be seen in the next.
+// A run's phases: warm-up, faults, heal, recovery and final reads. Clients keep working throughout, so damage from one
+// phase can be observed in the next.
 
 import { finalTimeoutMark } from '../../checkers/faults/final-timeout.ts';
 import { awaitRecoveryCall } from '../../checkers/faults/liveness.ts';
@@ -21,7 +21,10 @@ export type Phase = 'warm-up' | 'main' | 'recovery' | 'final';
 export interface ScheduleOptions {
   readonly workload: Workload;
   readonly faults: readonly Fault[];
-  /** The calls of the nemesis in the main phase, which lasts until they end; absent: each fault's own, at random times. */
+  /**
+   * The nemesis's calls for the main phase, which lasts until they end. By default, each fault follows its own random
+   * schedule.
+   */
   readonly schedule?: OpGenerator;
   /** Operations per second of all clients together. */
   readonly rate: number;
@@ -32,7 +35,7 @@ export interface ScheduleOptions {
   readonly finalMs: number;
   readonly recovery?: Pick<RecoveryPlan, 'writes'> | undefined;
   readonly stream: Stream;
-  /** Holds calls of clients back; gets all events. */
+  /** Holds back client calls. It receives all events. */
   readonly restraint?: Wrapper;
 }
 

@@ -3,7 +3,7 @@
 import { cpus, release, totalmem, type } from 'node:os';
 import { version } from './version.ts';
 
-/** After the commit, if files differed from it. */
+/** Appended to the commit hash if the working tree is dirty. */
 export const withChanges = ' with uncommitted changes';
 
 /** Versions by name; commit details only if the working directory is a git checkout. */
@@ -19,7 +19,7 @@ export async function provenance(): Promise<Record<string, string>> {
 }
 
 async function gitCommit(): Promise<Record<string, string>> {
-  // Loaded late: versions of Node.js that the package's entry refuses with a message cannot load it.
+  // Loaded lazily, because unsupported Node.js versions would fail on it before the entry point could report the version.
   const { execa } = await import('execa');
   const git = (...args: string[]) => execa('git', args, { reject: false, timeout: 2000 });
   const head = await git('log', '-1', '--no-show-signature', '--abbrev=12', '--format=%h%n%cI%n%s');

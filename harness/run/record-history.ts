@@ -1,5 +1,5 @@
-// From a plan to a recorded history: the part of a run with effects. Faults are repaired and everything is
-// brought down on every path.
+// Executes a plan and records its history. This is the part of a run with side effects. Faults are healed and everything is
+// torn down on every code path.
 
 import type { Capability, Environment, Node } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
@@ -34,7 +34,7 @@ import { watchLogs } from './watch-logs.ts';
 
 /** The timeout of one call of the nemesis. */
 const NEMESIS_MS = 30_000;
-/** Longer than the limit of any part of the nemesis, whose outcome says what it has seen until then. */
+/** Longer than any fault's own timeout, so that the fault can report what it observed. */
 const INTERPRETER_MS = 120_000;
 
 interface Running {
@@ -64,7 +64,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
         const node = up?.nodes.find(({ name }) => name === exit.node);
         const error = startError(exit, plan.system.ports, node);
         if (error === undefined) state.unexpectedExit(exit);
-        // A program that ends while the cluster starts is not started again.
+        // A process that exits during cluster startup is not restarted.
         if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
         else if (error !== undefined) state.endFor(error);
       },
@@ -78,7 +78,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   const { time = realTime } = environment;
   state.timeBy(time);
   const running = { plan, environment, time, state };
-  // The lines of the built-in simulator have their times.
+  // The built-in simulator's log lines already have timestamps.
   const hasOwnTimes = plan.environment.epochMs !== undefined;
   const watch = hasOwnTimes ? undefined : watchLogs(environment.nodes.flatMap((node) => node.logFiles));
   try {
@@ -138,7 +138,7 @@ function refuseMissingCapabilities(plan: TestPlan, environment: Environment): vo
   if (plan.cutClients) refuse('cutting off clients', 'cut-clients');
 }
 
-/** The names of a node's programs are known only now. */
+/** A node's process names are not known until it has started. */
 function refuseUnknownPrograms({ faultTargets = {}, system }: TestPlan): void {
   const known = system.programs?.names() ?? [];
   for (const value of Object.values(faultTargets).flat()) {
@@ -202,7 +202,7 @@ async function startClients({
   return state.stage('clients up', () => start(targets, state.ending, plan.workload.object));
 }
 
-/** Runs the phases. Every fault is repaired before this returns or throws. */
+/** Runs the phases. Every fault is healed before this returns or throws. */
 async function operate(running: Running): Promise<InterpreterReport> {
   const { plan, environment, time, state } = running;
   const stream = Stream.of(plan.summary.seed);
@@ -296,7 +296,7 @@ async function readAssertions({ plan, environment, state }: Running): Promise<vo
   for (const message of malformed) state.problem('assertions', message);
 }
 
-/** By the traffic between the nodes, if the system cannot say who leads. */
+/** Falls back on inferring the leader from traffic if the system cannot report it. */
 function knownLeaders(system: System, environment: Environment): Pick<System, 'leaders'> {
   if (system.leaders !== undefined || environment.likelyLeaders === undefined) return system;
   return {
@@ -344,7 +344,7 @@ async function restore(nemesis: Nemesis, state: RunState): Promise<void> {
     state.problem('heal', outcome.reason ?? 'a fault could not be verified as healed');
 }
 
-/** Gracefully, so that logs are complete; the environment ends what does not stop. */
+/** Stops the nodes gracefully so that their logs are complete. The environment kills any that remain. */
 async function stopAll({ plan, environment, state }: Running): Promise<void> {
   await Promise.all(
     environment.nodes.map(async (node) => {

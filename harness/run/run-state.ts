@@ -23,7 +23,7 @@ import type { RunKeeper } from './run-folder/run-folder.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
 import type { UncaughtErrors } from './uncaught-errors.ts';
 
-/** What problems say when something did not happen in time. */
+/** Matches problem messages that describe a timeout. */
 const isLate =
   /did not answer|no answer|in time|within \d|no result after|time[d ]?out|nothing is listening/i;
 
@@ -40,7 +40,7 @@ export interface RunOptions {
   readonly onEnvironment?: (environment: Environment) => void;
 }
 
-/** Makes the place where a run is kept. `onWriteError` is called when its history cannot be written. */
+/** Creates the run's storage. `onWriteError` is called if the history cannot be written. */
 export type KeeperMaker<Keeper extends RunKeeper = RunKeeper> = (
   startedAt: Date,
   onWriteError: (error: EnvironmentError) => void,
@@ -63,7 +63,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
   readonly ending: AbortSignal;
   readonly onEnvironment: (environment: Environment) => void;
   currentStage = 'start';
-  /** The first one that threw. */
+  /** The first stage that threw. */
   failedStage: string | undefined;
   readonly #exits: UnexpectedExit[] = [];
   readonly #warnings: string[] = [];
@@ -106,7 +106,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#write({ completed: false });
   }
 
-  /** In memory for the checker, on disk against a crash, and for observers. */
+  /** Records an op in memory for the checker and on disk in case of a crash, and notifies observers. */
   record(op: Op): void {
     this.#history.append(op);
     const userError = op.error && this.#clientBugs.add(op.error);
@@ -191,7 +191,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     return this.signal.aborted || this.isAborted;
   }
 
-  /** For the user now, and for the report. */
+  /** Shows a warning now, and saves it for the report. */
   warn(text: string): void {
     this.#warnings.push(text);
     this.observer.note?.(text);
@@ -259,7 +259,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     };
   }
 
-  /** Virtual time waits for a busy machine. */
+  /** Suggests overload as the cause of a slow run, except in virtual time, which load cannot affect. */
   #causes({ conclusion, advice = [] }: Verdict): readonly string[] {
     const wasSlow =
       conclusion === 'unknown' ||

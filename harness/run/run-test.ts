@@ -1,5 +1,5 @@
-// The steps of a run, in order: environment up, system up, operations under faults, faults repaired, everything down,
-// checked. Failures on the way are kept as problems, and the recorded part is checked in any case.
+// Runs a test: starts the environment and the system, runs operations under faults, heals the faults, tears everything down
+// and checks the history. Failures along the way are recorded as problems, and whatever was recorded is always checked.
 
 import { budget } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
@@ -17,7 +17,7 @@ import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { withoutTimings } from './without-timings.ts';
 
-/** The most time for checking an interrupted run. */
+/** The time limit for checking an interrupted run. */
 const INTERRUPTED_CHECK_MS = 30_000;
 
 interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
@@ -28,7 +28,7 @@ interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
 /** Throws UsageError for a plan that cannot be run, EnvironmentError when the run directory cannot be made. */
 export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<FinishedRun> {
   const { directory, summary, environment } = plan;
-  // The data of nodes are in this folder, and the path of a Unix socket among them has at most 107 bytes.
+  // Keep the name short: node data lives in this directory, and a Unix socket path is limited to 107 bytes.
   const name = environment.simulatesController === true ? 'run' : summary.name;
   return runAndKeep(
     plan,
@@ -37,7 +37,7 @@ export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<Finis
   );
 }
 
-/** The same, kept in the place that `makeKeeper` makes. */
+/** Like {@link runTest}, but stores the run in whatever `makeKeeper` creates. */
 export async function runAndKeep<Keeper extends RunKeeper>(
   plan: TestPlan,
   options: RunOptions,
@@ -53,7 +53,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     if (usage !== undefined) throw usage;
     const stage =
       error instanceof ImpossibleFaultError ? 'faults' : (state.failedStage ?? state.currentStage);
-    // A cluster that was stopped while it started has not failed to start.
+    // Being interrupted during startup does not count as a failure to start.
     const isStarting = state.failedStage === 'environment up' || state.failedStage === 'system up';
     if (!state.isCutOff || !isStarting) state.problem(stage, error);
   } finally {
@@ -74,7 +74,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     statusLines: state.folder.path === undefined ? undefined : await readStatusLines(state.folder.path),
     checker: plan.checker,
     isPartial: measures === undefined || state.ending.aborted,
-    // Runs in memory are the trials of a fuzzer, which repeats those with a violation many times.
+    // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
     isBrief: state.folder.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
     exits: state.findings,

@@ -4,11 +4,11 @@ import type { Node, UnexpectedExit } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
 import { errorExcerpt, errorLine, logStart, saysPortIsTaken } from '../core/process/program-log.ts';
 
-/** What a shell, `env` and the dynamic loader return when they cannot run a program: found but not executable, and not found. */
+/** The exit codes that a shell, `env` and the dynamic loader use for "not executable" and "not found". */
 const notRun: readonly (number | null)[] = [126, 127];
 const cannotOpen = /no such file|cannot find|can'?t open|cannot open|unable to access|permission denied/i;
 
-/** Undefined if the program had started, so that its end is a finding. */
+/** Undefined if the process did start, in which case its exit is a crash. */
 export function startError(
   exit: UnexpectedExit,
   ports: readonly string[],

@@ -18,35 +18,35 @@ export interface TestPlan {
   readonly settings?: SettingValues;
   readonly workload: Workload;
   readonly checker: Checker;
-  /** The operations of clients and faults, in place of the usual phases. */
+  /** Client and fault operations that replace the default phases. */
   readonly script?: OpGenerator;
   /** When each fault is injected and healed; absent: at random times. */
   readonly schedule?: OpGenerator;
   /** Names of faults; see harness/run/nemesis/registry.ts. */
   readonly faults: readonly string[];
-  /** Whom they hit, where that is not left to chance. */
+  /** Explicit fault targets. By default, targets are random. */
   readonly faultTargets?: FaultTargets;
   /** Mean time between two calls of one fault. */
   readonly nemesisIntervalMs: number;
-  /** Waits between this and the interval; absent: around the interval. */
+  /** If set, waits are drawn between this and the interval. By default they vary around the interval. */
   readonly shortestWaitMs?: number;
-  /** Operations without faults before the first one; part of the time limit. */
+  /** The fault-free period before the first fault. It counts toward the time limit. */
   readonly warmUpMs: number;
-  /** Time without faults after the last repair, so that damage becomes visible; comes after the time limit. */
+  /** The fault-free period after the last heal, in which damage becomes visible. It comes after the time limit. */
   readonly calmMs: number;
-  /** The most time until the cluster has a leader after the last repair; by default a minute. */
+  /** How long to wait for a leader after the last heal. Default: one minute. */
   readonly leaderMs?: number;
   /** Absent: the run does not wait for a stalled cluster. */
   readonly recovery?: RecoveryPlan | undefined;
-  /** The most time for all final reads. */
+  /** The timeout for all final reads together. */
   readonly finalMs: number;
-  /** The most time until every node serves. */
+  /** The timeout for all nodes to become ready. */
   readonly setUpMs: number;
   /** Leave the cluster running at the end. */
   readonly keep: boolean;
   /** Partitions also cut clients off from the nodes of the smaller side. */
   readonly cutClients: boolean;
-  /** Clients of a paused node call it only just before it resumes. */
+  /** Clients hold their requests to a paused node until just before it resumes. */
   readonly waitForResume?: boolean;
   /** With --fail-fast: checks operations during the run. */
   readonly failFast?: LiveChecker;
@@ -59,7 +59,7 @@ export interface TestPlan {
 }
 
 export interface RecoveryPlan {
-  /** From the last heal until a write must have succeeded. */
+  /** How soon after the last heal a write must succeed. */
   readonly timeoutMs: number;
   /** The functions whose success counts as progress. */
   readonly writes: readonly string[];

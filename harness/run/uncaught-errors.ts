@@ -1,6 +1,6 @@
-// Uncaught errors during a run. Client code of users and their client libraries throw them from timers
-// and events, and Node would end the process. Here they become notes of the run. An error in Faultline's
-// own code ends the run gracefully.
+// Handles uncaught errors during a run. User code and client libraries throw them from timers and event handlers, which
+// would normally crash the process. Here they become notes on the run. An error in Faultline's own code ends the run
+// gracefully.
 
 import { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { clientCode } from '../core/client-code.ts';
 import { placesOf, type SourceLine } from '../core/error-place.ts';
 import { errorText } from '../core/error-text.ts';
 
-/** The most time for repairing, checking and reporting after an error in Faultline's own code. */
+/** The time limit for healing, checking and reporting after an error in Faultline's own code. */
 const cleanUpMs = 60_000;
 const shownPlaces = 10;
 /** Exit codes that are verdicts on the store. */
@@ -23,8 +23,9 @@ const events = ['uncaughtException', 'unhandledRejection'] as const;
 type Event = (typeof events)[number];
 
 /**
- * Runs `work` while uncaught errors do not end the process. After one in Faultline's own code, the work gets some time
- * to clean up (`bug` is aborted), then this rejects with that error. `abandon` ends at once what is left.
+ * Runs `work` without letting uncaught errors crash the process. After an error in Faultline's own code, `bug` is aborted
+ * and the work gets some time to clean up; then this rejects with that error. `abandon` immediately tears down whatever is
+ * left.
  */
 export async function survivingErrors<T>(
   { hasUserCode, abandon }: { readonly hasUserCode: boolean; readonly abandon: () => void },
@@ -50,7 +51,7 @@ export async function survivingErrors<T>(
   }
 }
 
-/** Replaces the process's handlers until it is disposed of. Of several at the same time, each gets every error. */
+/** Replaces the process's error handlers until it is disposed of. If several instances exist, each receives every error. */
 export class UncaughtErrors implements Disposable {
   /** Called for each new kind of error in user code. */
   onNote: (note: string) => void = () => {};
@@ -95,7 +96,7 @@ export class UncaughtErrors implements Disposable {
   add(error: unknown, event: Event = 'uncaughtException'): void {
     const places = placesOf(error);
     const origin = clientCode.getStore();
-    // In calls of clients, errors from the bundle are the reasons of signals, which the clients have not handled.
+    // Within a client call, an error from the bundle is an abort reason that the client did not handle.
     const folders = origin === undefined ? [...ownFolders, 'bundle'] : ownFolders;
     if (isOurs(places, folders, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
     const message = errorText(error);
@@ -135,7 +136,7 @@ function atExit(code: number): void {
   );
 }
 
-/** Packages are skipped: the code that called them decides. */
+/** Skips stack frames in third-party packages, and attributes the error to their caller. */
 function isOurs(places: readonly SourceLine[], folders: readonly string[], hasUserCode: boolean): boolean {
   const caller = places.find((place) => isIn(folders, place) || !isInPackage(place));
   return caller === undefined ? !hasUserCode : isIn(folders, caller);

@@ -1,5 +1,6 @@
-// --wait-for-resume: clients of a paused node call it only just before it resumes. Other clients have given up their connections
-// by then, and a program learns that it was replaced before it accepts new ones.
+// --wait-for-resume: clients hold their requests to a paused node until just before it resumes. Otherwise they would have
+// timed out and closed their connections by then, and the process would learn that it was deposed before accepting new
+// ones.
 
 import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../checkers/history/operation.ts';
@@ -8,7 +9,7 @@ import type { Timer } from '../core/time/clock.ts';
 import { pending, type Thread, type Wrapper, wrapper } from './generator/generator.ts';
 import type { Nemesis } from './nemesis/nemesis.ts';
 
-/** From the call of the nemesis until nodes resume. */
+/** The delay between the nemesis's call and the actual resume. */
 const headStartMs = 100;
 
 interface Paused {
@@ -18,7 +19,7 @@ interface Paused {
 
 const nonePaused: Paused = { nodes: [], areResuming: false };
 
-/** For the calls of clients; it has to get the events of the nemesis too. */
+/** Wraps the client generator. It must also receive the nemesis's events. */
 export function clientsWaitForResume(nodeOf: (thread: number) => NodeName): Wrapper {
   return wrapper(nonePaused, {
     next(self, context) {
@@ -27,7 +28,7 @@ export function clientsWaitForResume(nodeOf: (thread: number) => NodeName): Wrap
       const waits = (thread: Thread) => thread !== 'nemesis' && nodes.includes(nodeOf(thread));
       const others = context.free.filter((thread) => !waits(thread));
       const free = areResuming ? [...context.free.filter(waits), ...others] : others;
-      // Generators that find no free client wait for the next event of one, which may never come.
+      // With no free client, the inner generator would wait for a client event that may never come.
       if (free.every((thread) => thread === 'nemesis')) return pending(self, Infinity);
       return self.pass(self.inner.next({ ...context, free }));
     },

@@ -31,12 +31,14 @@ export interface LeaderLine {
 interface WatchOptions {
   readonly system: Pick<System, 'leaders'>;
   readonly nodes: readonly Node[];
-  /** The history's. */
+  /** The history's clock. */
   readonly clock: Clock;
   readonly timer: Timer;
   readonly wallMs: () => number;
   readonly write: (line: LeaderLine) => void;
-  /** From environments that see the claims themselves: then nodes are not asked, and one line relates the clocks. */
+  /**
+   * Provided by environments that observe claims directly. Nodes are then not polled, and a single line relates the clocks.
+   */
   readonly watchClaims?: Environment['watchClaims'];
 }
 

@@ -1,5 +1,5 @@
-// Records when the logs of nodes grew, since many programs print lines without a time. log-arrivals.jsonl beside a log has a line
-// `[MILLISECONDS SINCE 1970, BYTES OF THE LOG]` for each growth that was seen.
+// Records when each node's log grew, since many processes log without timestamps. log-arrivals.jsonl, next to the log, gets
+// a line `[EPOCH_MILLISECONDS, LOG_BYTES]` each time growth is observed.
 
 import { appendFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';

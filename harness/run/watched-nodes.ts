@@ -34,7 +34,7 @@ export interface NodeLog {
 }
 
 export interface LogLine {
-  /** Nanoseconds since the start of the history, once the node's clock is put right as far as it is known. */
+  /** Nanoseconds since the start of the history, corrected for any known clock skew. */
   readonly time: number;
   /** The assumed offset of the node's clock, in milliseconds ahead; absent: none. */
   readonly skewMs?: number;

@@ -1,4 +1,4 @@
-// Verdicts of simulated runs without timings, so that the same seed gives the same bytes on every machine.
+// Strips timings from the results of simulated runs, so that a seed produces the same bytes on every machine.
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -25,7 +25,7 @@ function lasting(json: Json): Json {
   );
 }
 
-/** Keys are listed by the time that they took. Here they are sorted by verdict, invalid first, and name. */
+/** Keys are normally listed by checking time. Sort them by verdict (invalid first) and name instead. */
 function inLastingOrder(list: readonly Json[]): readonly Json[] {
   const isTimed = (json: Json): json is TimedKey =>
     typeof json === 'object' && json !== null && 'ms' in json && 'key' in json && 'validity' in json;

@@ -1,4 +1,5 @@
-// The files to which the Antithesis SDKs write assertions. Some SDKs truncate the file when they load, so each start of a program gets its own.
+// The files to which the Antithesis SDKs write assertions. Some SDKs truncate the file on load, so each process start gets
+// its own.
 
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -6,7 +7,7 @@ import type { Node } from '../../core/environment.ts';
 
 export const assertionVariable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 
-/** The simulator's disks know this prefix, and keep such files through a power loss. */
+/** The simulator exempts files with this prefix from power loss. */
 const prefix = 'faultline-assertions-';
 const containerDirectory = '/tmp';
 
@@ -17,7 +18,7 @@ export function assertionFile(node: Place, start: number): string {
   return join(localDirectory(node) ?? containerDirectory, `${prefix}${start}.jsonl`);
 }
 
-/** The lines of all starts. */
+/** Concatenates the output from all of the node's starts. */
 export async function readAssertionOutput(node: Place): Promise<string> {
   const directory = localDirectory(node);
   if (directory === undefined) {
@@ -29,7 +30,7 @@ export async function readAssertionOutput(node: Place): Promise<string> {
   return (await Promise.all(names.map((name) => readFile(join(directory, name), 'utf8')))).join('\n');
 }
 
-/** The node's directory in the run directory; undefined if its programs run in a container. */
+/** The node's subdirectory of the run directory; undefined if the node runs in a container. */
 function localDirectory({ dataDirectory, logFiles }: Place): string | undefined {
   const directory = dirname(dataDirectory);
   return logFiles.some((file) => dirname(file) === directory) ? directory : undefined;

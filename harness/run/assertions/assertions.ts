@@ -8,13 +8,13 @@ export const assertionsPart = 'assertions';
 
 export type AssertionKind = 'always' | 'unreachable' | 'sometimes' | 'reachable';
 
-/** One assertion over all nodes and restarts of a run. */
+/** One assertion, aggregated over all nodes and restarts in a run. */
 export type Assertion = {
   readonly kind: AssertionKind;
   readonly message: string;
   /** `file:line`, if the SDK reported it. */
   readonly location?: string;
-  /** Lines with a true and with a false condition. Both are 0 for an assertion that was only declared. */
+  /** How often the condition was true and false. Both are 0 if the assertion was only declared. */
   readonly passes: number;
   readonly failures: number;
   /** The first failure of an `always` or an `unreachable`. */
@@ -89,7 +89,7 @@ function withLine(before: Assertion | undefined, line: AssertionLine, node: stri
   return { ...failed, ...place, example: { node, details: text === '{}' ? '' : text } };
 }
 
-/** These say what a test should reach, and are never violations. */
+/** Coverage assertions describe states that a test should reach. They are never violations. */
 export function isCoverage({ kind }: Pick<Assertion, 'kind'>): boolean {
   return kind === 'sometimes' || kind === 'reachable';
 }

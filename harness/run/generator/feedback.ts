@@ -53,8 +53,8 @@ export function concurrencyLimit(count: number): Wrapper {
 }
 
 /**
- * Ends before a call would need more than `count` processes. Each `info` retires a process, so this limits the calls with an
- * unknown outcome, on which the cost of checking a key depends.
+ * Ends before a call would need more than `count` processes. Each `info` retires a process, so this bounds the number of
+ * indeterminate calls, which drives the cost of checking a key.
  */
 export function processLimit(count: number): Wrapper {
   return wrapper<ReadonlySet<Process>>(new Set(), {

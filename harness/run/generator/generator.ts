@@ -1,6 +1,6 @@
-// The schedule of a test as an immutable value, after jepsen.generator. `next` gives the next operation; `update` returns the
-// generator after an event. Neither has side effects, so a generator can be simulated, forked and replayed. Random
-// generators carry their own stream (harness/core/random.ts).
+// A test's schedule as an immutable value, modeled on jepsen.generator. `next` returns the next operation, and `update`
+// returns the generator's state after an event. Neither has side effects, so a generator can be simulated, forked and
+// replayed. Random generators carry their own stream (see harness/core/random.ts).
 
 import type { Call, Op, Process } from '../../../checkers/history/operation.ts';
 
@@ -10,12 +10,15 @@ export type Thread = number | 'nemesis';
 export interface Context {
   /** Nanoseconds since the start of the run. */
   readonly time: number;
-  /** All threads that this generator may use: clients in rising order, then the nemesis. The same array for a whole run. */
+  /**
+   * All threads that this generator may use: clients in ascending order, then the nemesis. The array is the same object for
+   * the whole run.
+   */
   readonly threads: readonly Thread[];
-  /** The free ones, in a fair random order: a generator without a preference takes the first. */
+  /** The free threads, in uniformly random order. A generator with no preference takes the first. */
   readonly free: readonly Thread[];
   readonly processOf: (thread: Thread) => Process;
-  /** Also for retired processes. */
+  /** Also works for retired processes. */
   readonly threadOf: (process: Process) => Thread;
 }
 
@@ -76,7 +79,7 @@ export function rewrap(next: Next, onKept: Wrapper, onRest: Wrapper = onKept): N
     : { kind: 'op', op, rest: onRest(rest), kept: onKept(kept) };
 }
 
-/** What a wrapper does. `State` is what it remembers, such as the number of calls that are left. */
+/** A wrapper's behavior. `State` is its private state, such as the number of remaining calls. */
 interface Behaviour<State> {
   readonly next: (self: Wrapped<State>, context: Context) => Next;
   /** By default the inner generator is updated. */
@@ -105,7 +108,7 @@ export class Wrapped<State> implements OpGenerator {
       : update(this, context, event);
   }
 
-  /** While nothing changes it stays the same object, which lets outer generators skip work. */
+  /** Returns the same object if nothing changed, which lets outer generators skip work. */
   around(inner: OpGenerator, state: State = this.state): Wrapped<State> {
     return inner === this.inner && state === this.state ? this : new Wrapped(inner, state, this.behaviour);
   }

@@ -1,5 +1,5 @@
-// Runs many keys at the same time, each on a few threads for a while, after jepsen.independent. Histories are checked key by
-// key, and many short ones are far cheaper to check than a long one.
+// Tests many keys concurrently, each on a few threads for a limited time, like jepsen.independent. Histories are checked
+// per key, and many short histories are far cheaper to check than one long one.
 
 import { UsageError } from '../../core/errors.ts';
 import type { Stream } from '../../core/random.ts';
@@ -33,7 +33,7 @@ interface State {
   readonly generators: Parallel;
 }
 
-/** Keys in a row without any call after which the test counts as stuck. */
+/** The test is considered stuck after this many consecutive keys without a call. */
 const MAX_EMPTY_KEYS = 1000;
 
 function grouped(options: ConcurrentKeys, groupsIn: (context: Context) => Groups, state: State): OpGenerator {
@@ -84,7 +84,7 @@ class KeyAssignment {
     while (this.generators.length < groups.pools.length) this.#assignNextKey(this.generators.length);
   }
 
-  /** The answer of the group's key, or of the first of the following keys that is not exhausted. */
+  /** Asks the generator for the group's key, moving on to new keys as long as it is exhausted. */
   ask(group: number, context: Context): Next {
     const ours = this.#groups.pools[group]?.within(context) ?? context;
     for (let i = 0; i < MAX_EMPTY_KEYS; i++) {

@@ -13,7 +13,7 @@ export function map(change: (call: Call) => Call): Wrapper {
   });
 }
 
-/** Calls in a row that a filter may leave out before the test counts as stuck. */
+/** The test is considered stuck once a filter drops this many consecutive calls. */
 const MAX_SKIPPED = 100_000;
 
 /** Drops calls for which `wanted` is false. Throws if an endless generator has no other calls. */

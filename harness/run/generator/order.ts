@@ -1,4 +1,4 @@
-// Generators that run one after the other, or a limited number of times.
+// Combinators for sequencing and limiting generators.
 
 import { exhausted, type OpGenerator, pending, rewrap, Wrapped, type Wrapper, wrapper } from './generator.ts';
 import { none } from './sources.ts';
@@ -67,8 +67,8 @@ export function cycle(times = Infinity): Wrapper {
 }
 
 /**
- * One call of each generator in turn, strictly, so that pairs such as start and stop stay together. Exhausted as soon as the
- * generator whose turn it is has no more calls.
+ * Alternates strictly between the generators, so that pairs such as start and stop stay together. Exhausted as soon as the
+ * current one is.
  */
 export function flipFlop(...generators: readonly OpGenerator[]): OpGenerator {
   return generators.length === 0 ? none : alternating(generators, 0);

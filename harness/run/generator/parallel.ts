@@ -1,15 +1,15 @@
-// Several generators at the same time, on the same threads.
+// Combinators that run several generators concurrently on the same threads.
 
 import type { Stream } from '../../core/random.ts';
 import { exhausted, type Next, type OpGenerator, rewrap } from './generator.ts';
 import { type Parallel, soonest, updateAll } from './soonest.ts';
 
-/** A generator and how often it is chosen compared with the others; without a weight it has weight 1. */
+/** A generator with a relative weight, which defaults to 1. */
 export type Choice = OpGenerator | { readonly weight: number; readonly plan: OpGenerator };
 
 /**
- * Each call comes from a random one of the generators, by weight, until all are exhausted. If the chosen one has to wait, all
- * wait: the proportions hold at any speed.
+ * Picks a generator at random for each call, by weight, until all are exhausted. If the chosen one is pending, the mix
+ * waits for it, so the proportions hold at any rate.
  */
 export function mix(stream: Stream, ...choices: readonly Choice[]): OpGenerator {
   return mixed(stream, 0, {
@@ -86,7 +86,7 @@ export function during(main: OpGenerator, background: OpGenerator): OpGenerator 
 function inParallel(generators: Parallel, turn: number, endsWithFirst: boolean): OpGenerator {
   const self: OpGenerator = {
     next(context) {
-      // Asked in any turn: the others must not continue once it is exhausted.
+      // Always ask the main generator, because the others must stop as soon as it is exhausted.
       const first = endsWithFirst ? (generators[0]?.next(context) ?? exhausted) : undefined;
       if (first?.kind === 'exhausted') return exhausted;
       return soonest({

@@ -1,4 +1,4 @@
-// All parts from which users build generators.
+// The building blocks for user-defined generators.
 
 export { concurrencyLimit, onUpdate, processLimit, untilOk } from './feedback.ts';
 export { type OpGenerator, pipe } from './generator.ts';

@@ -1,5 +1,4 @@
-// A generator from a list of calls with their times and threads. Replays what a run did, or a part of it: removing a call does
-// not move the others.
+// A generator that replays a list of calls at fixed times on fixed threads. Removing a call does not shift the others.
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
@@ -13,8 +12,8 @@ export interface ScriptedCall {
 }
 
 /**
- * Makes each call at its time on its thread, or as soon after it as the thread is free. The calls of a thread are ordered by
- * time, then by their place in the list. Calls of threads that the run does not have are skipped.
+ * Makes each call on its thread at its scheduled time, or as soon as the thread is free. A thread's calls are ordered by
+ * time, then by list position. Calls for threads that do not exist are skipped.
  */
 export function script(calls: Iterable<ScriptedCall>): OpGenerator {
   const byThread = new Map<Thread, ScriptedCall[]>();

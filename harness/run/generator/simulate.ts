@@ -45,7 +45,7 @@ export function perfectInfo(generator: OpGenerator, options: SimulationOptions =
   return simulate(generator, { ...options, reply: () => ({ afterNanos: 10, outcome: { type: 'info' } }) });
 }
 
-/** On each thread the calls end as fail, info and ok in turn, after 10 ns. */
+/** Each thread cycles through fail, info and ok, with each call taking 10 ns. */
 export function imperfect(generator: OpGenerator, options: SimulationOptions = {}): Op[] {
   const outcomes: readonly Outcome[] = [
     { type: 'fail', error: { code: 'simulated' } },

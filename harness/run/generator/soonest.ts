@@ -12,7 +12,7 @@ interface ParallelOptions {
   readonly ask: (generator: OpGenerator, index: number) => Next;
   /** The generator that contains all of them. Returned while none of them changed, which lets outer generators skip work. */
   readonly self: OpGenerator;
-  /** Makes that generator around changed ones; `chosen` is the index whose op was carried out. */
+  /** Rebuilds the parent from changed children. `chosen` is the index of the child whose op was executed. */
   readonly rebuild: (generators: Parallel, chosen?: number) => OpGenerator;
 }
 

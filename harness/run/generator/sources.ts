@@ -28,7 +28,10 @@ function fromNth(make: (n: number, context: Context) => Call | undefined, n: num
 }
 
 interface Steps<State> {
-  /** Undefined: there are no more calls. `time`: the earliest, by default now. `after`: the next state, by default the same. */
+  /**
+   * Returns undefined if there are no more calls. `time` is the earliest start (default: now), and `after` is the next
+   * state (default: unchanged).
+   */
   readonly next: (
     state: State,
     process: Process,
@@ -36,7 +39,7 @@ interface Steps<State> {
   readonly update?: (state: State, event: Op, context: Context) => State;
 }
 
-/** Calls that depend on a state, which calls and events change. */
+/** A stateful generator, whose state is updated by its calls and by events. */
 export function fromState<State>(state: State, steps: Steps<State>): OpGenerator {
   const having = (changed: State) => (changed === state ? self : fromState(changed, steps));
   const self: OpGenerator = {

@@ -18,7 +18,7 @@ export class ThreadPool {
   }
 }
 
-/** Most generators ignore which threads are free when they are updated, so that this is computed only when it is asked for. */
+/** Computes the free threads lazily, because most generators do not need them in `update`. */
 class PoolContext implements Context {
   readonly time: number;
   readonly threads: readonly Thread[];
@@ -43,7 +43,7 @@ class PoolContext implements Context {
   }
 }
 
-/** Computes a value from `context.threads` once, since that is the same array for a whole run. */
+/** Memoizes a value derived from `context.threads`, which is constant for the whole run. */
 export function byThreads<T>(compute: (threads: readonly Thread[]) => T): (context: Context) => T {
   let seen: readonly Thread[] | undefined;
   let value: T;

@@ -2,7 +2,7 @@ import type { Process } from '../../../checkers/history/operation.ts';
 import type { Stream } from '../../core/random.ts';
 import type { Context, Thread } from './generator.ts';
 
-/** Keeps which threads are free and which process each of them runs, and makes contexts from that. */
+/** Tracks which threads are free and which process each one runs, and builds contexts from that. */
 export class Roster {
   readonly #clients: number;
   readonly #threads: readonly Thread[];
@@ -44,7 +44,7 @@ export class Roster {
     this.#free = this.#free.filter((free) => free !== thread);
   }
 
-  /** Inserts the thread at a random place. The order stays uniformly random, also among any subset of the threads. */
+  /** Inserts the thread at a random position, so the order stays uniformly random within any subset of threads. */
   release(thread: Thread): void {
     const place = this.#stream.integer(this.#drawn++, this.#free.length + 1);
     this.#free = this.#free.toSpliced(place, 0, thread);

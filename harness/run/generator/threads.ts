@@ -8,7 +8,7 @@ import { byThreads, ThreadPool } from './thread-pool.ts';
 /** Runs on the wanted threads only, and receives only their events. */
 export function onThreads(wanted: (thread: Thread) => boolean): Wrapper {
   const poolIn = byThreads((threads) => new ThreadPool(threads.filter(wanted)));
-  // The state is the time before which only an event on these threads can lead to a call, so that it need not be asked.
+  // The state caches the inner generator's wake-up time. Until then, only an event on these threads can produce a call.
   return wrapper(-Infinity, {
     next(self, context) {
       if (context.time < self.state) return pending(self, self.state);

@@ -1,4 +1,4 @@
-// When calls are made. Rates apply to the whole generator, not to each thread.
+// Combinators that control when calls are made. Rates apply to the whole generator, not to each thread.
 
 import type { Stream } from '../../core/random.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
@@ -6,8 +6,9 @@ import { earlier, exhausted, type OpGenerator, pending, type Wrapper, wrapper } 
 import { none } from './sources.ts';
 
 /**
- * How far a generator may catch up with its schedule, in nanoseconds. This makes up for late timers and pauses of the harness, so
- * that the mean rate holds. Longer delays, which a slow system causes, are not made up for: a burst would follow each outage.
+ * The maximum backlog that a generator catches up on, in nanoseconds. Catching up compensates for late timers and harness
+ * pauses, so that the mean rate holds. Longer delays, caused by a slow system, are dropped, or else a burst would follow
+ * every outage.
  */
 const CATCH_UP = 100 * nanosPerMs;
 

@@ -1,10 +1,10 @@
-// Checks that the answers of a generator are well-formed, and names the rule that one breaks.
+// Validates what a generator returns, and reports which rule it broke.
 
 import type { Op } from '../../../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../../../checkers/json.ts';
 import type { Context, Next, OpGenerator, Planned } from './generator.ts';
 
-/** A generator threw, or its answer is malformed. */
+/** A generator threw or returned a malformed result. */
 export class GeneratorError extends Error {
   override name = 'GeneratorError';
 }

@@ -39,7 +39,7 @@ export function attempt<T>(options: AttemptOptions<T>): TimedCall {
   };
   const giveUp = () => {
     if (over) return;
-    // Recorded before the abort, so that what the client does on the abort comes after it in the history.
+    // Record the timeout before aborting, so that the client's reaction to the abort comes later in the history.
     end({ kind: 'timeout' });
     abort.abort(new DOMException(`no answer within ${timeoutMs} ms`, 'TimeoutError'));
   };

@@ -25,12 +25,12 @@ export interface RecordedCall {
   readonly problem?: Error;
 }
 
-/** It has no effect, so that an unknown outcome is recorded as a failure. */
+/** A pure call has no effect, so an unknown outcome can be recorded as a failure. */
 const isPure = ({ f }: Call): boolean => f === 'read';
 
 /** How a workload treats the replies to its calls. */
 export interface ReplyRules {
-  /** The functions whose calls complete with what the client returned, although the call has a value itself. */
+  /** Functions whose completions record the client's result, even though the call has its own value. */
   readonly answers?: readonly string[];
   readonly findReplyMismatch?: Workload['findReplyMismatch'] | undefined;
 }
@@ -85,9 +85,9 @@ function completed(call: Call, hasAnswer: boolean, outcome: Outcome): Completion
 }
 
 /**
- * A read completes with the value that the client saw. A call that has a value (write, cas, add) completes with the same
- * value, and what the store returned goes to `ext`, unless the workload checks it. Other calls, such as a dequeue, complete with
- * what they returned, and so does a txn: its operations with the values that were read.
+ * Chooses the completion's value. A read records the value that the client saw. A call with its own value (write, cas, add)
+ * keeps it, and the store's result goes in `ext` unless the workload checks it. Other calls, such as dequeue, record their
+ * result. A txn records its micro-operations with the values read.
  */
 function succeeded(
   { f, value }: Call,
@@ -140,7 +140,7 @@ export function faultCompletion(end: AttemptEnd<FaultOutcome>): Completion {
   return { type: 'info', value: asJson(faultOutcome(end)) };
 }
 
-/** The run was ended while the fault was being injected. All faults are healed next, so this is no failure of the harness. */
+/** The run ended while the fault was being injected. All faults are healed next, so this is not a harness failure. */
 export const faultCutShort: Completion = {
   type: 'info',
   value: { status: 'skipped', reason: 'the run ended while the fault was being injected', evidence: {} },

@@ -73,7 +73,7 @@ export function interpret(options: InterpreterOptions): Promise<InterpreterRepor
   return new Interpretation(options).run();
 }
 
-/** How often a generator is asked that is pending without a known time. */
+/** The polling interval for a generator that is pending with no wake-up time. */
 const POLL_NANOS = nanosPerMs;
 
 /** An op under construction. Members are set one by one, which is faster than spreading for this hot path. */
@@ -155,8 +155,8 @@ class Interpretation {
   }
 
   /**
-   * Asks the generator once for each turn of the event loop. Between two turns all answers that have arrived are recorded, so
-   * that a new call does not look concurrent with one that has already completed.
+   * Asks the generator once per event loop turn. All replies that have arrived are recorded between turns, so a new call
+   * never looks concurrent with one that has already completed.
    */
   #turn(): void {
     this.#turnIsScheduled = false;
@@ -272,7 +272,7 @@ class Interpretation {
       this.#firstTime ??= op.time;
       this.#lastTime = op.time;
     }
-    // First, because the run can be aborted while an op is recorded, which ends other calls at once.
+    // Increment first: recording an op can abort the run, which completes other calls synchronously.
     this.#index++;
     this.#options.record(op);
     return op;

@@ -16,7 +16,7 @@ export class VirtualTime implements Clock, Timers {
   #pendingTimers: PendingTimer[] = [];
   readonly #lateMs: () => number;
 
-  /** `lateMs` gives the lateness of each timer, as real timers have it. */
+  /** `lateMs` returns how late each timer fires, to mimic real timers. */
   constructor(lateMs: () => number = () => 0) {
     this.#lateMs = lateMs;
   }

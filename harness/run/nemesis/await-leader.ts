@@ -1,4 +1,4 @@
-// Waits after the last repair until the cluster agrees on a leader, so that the final reads can be answered.
+// Waits after the last heal until the cluster agrees on a leader, so that the final reads can succeed.
 
 import type { LeaderClaim } from '../../core/system.ts';
 import { elapsedMs, withTimeout } from '../../core/time/clock.ts';

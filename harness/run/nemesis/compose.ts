@@ -1,4 +1,5 @@
-// Combines several faults into one nemesis: routes calls, limits the time of each, and restores in the right order.
+// Combines several faults into one nemesis, which routes calls, applies timeouts and restores the faults in the right
+// order.
 
 import { type Timer, withTimeout } from '../../core/time/clock.ts';
 import { failed, reasonOf, skipped } from './fault-context.ts';
@@ -12,7 +13,7 @@ export interface NamedNemesis {
 
 export interface ComposeOptions {
   readonly timer: Timer;
-  /** Time limit of one call or restore of a part that has no limit of its own. */
+  /** The timeout for one call or restore, for parts that do not set their own. */
   readonly timeoutMs: number;
 }
 
@@ -22,7 +23,7 @@ export function composeNemesis(named: readonly NamedNemesis[], options: ComposeO
     .sort((a, b) => (a.nemesis.restoreOrder ?? Infinity) - (b.nemesis.restoreOrder ?? Infinity));
   let restoring: Promise<FaultOutcome> | undefined;
 
-  /** One after the other, since each depends on those before it. A failure does not stop the next ones. */
+  /** Restores the parts sequentially, since each depends on the earlier ones. A failure does not stop the rest. */
   async function restoreAll(): Promise<FaultOutcome> {
     const outcomes: [string, FaultOutcome][] = [];
     for (const { name, nemesis, run } of parts)
@@ -57,7 +58,10 @@ export function composeNemesis(named: readonly NamedNemesis[], options: ComposeO
 
 type Work = (signal: AbortSignal) => Promise<FaultOutcome>;
 
-/** Runs one call at a time: a call that timed out is waited for before the next, so that it cannot act after a restore. */
+/**
+ * Runs one call at a time. A call that timed out is still awaited before the next one, so that it cannot take effect after
+ * a restore.
+ */
 function oneByOne(nemesis: Nemesis, { timer, timeoutMs }: ComposeOptions) {
   const limitMs = nemesis.timeoutMs ?? timeoutMs;
   let running: { readonly what: string; readonly end: Promise<unknown> } | undefined;

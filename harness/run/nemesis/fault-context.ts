@@ -1,4 +1,4 @@
-// What the faults of a run share.
+// The context shared by all faults in a run.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { Environment, Node, NodeName } from '../../core/environment.ts';
@@ -22,10 +22,16 @@ export interface FaultContext {
   readonly stream: Stream;
   /** Mean time between two calls of one fault. */
   readonly intervalMs: number;
-  /** The only targets of this fault, as values of its calls; absent: those that find the most, by weight. */
+  /**
+   * Restricts the fault to these targets, given as call values. By default, targets are weighted by how often they find
+   * bugs.
+   */
   readonly targets?: readonly Json[];
   readonly timer: Timer;
-  /** Waits between this and `intervalMs`, so that some faults follow each other at once; absent: waits around the mean. */
+  /**
+   * If set, waits are drawn between this and `intervalMs`, so that some faults come in quick succession. By default they
+   * vary around the mean.
+   */
   readonly shortestWaitMs?: number;
   /** Each fault lasts at least this long, so that it outlasts elections and client timeouts; default two seconds. */
   readonly minimumFaultMs?: number;
@@ -52,7 +58,7 @@ export interface FaultType {
   readonly make: (context: FaultContext) => Fault;
 }
 
-/** What was seen, by name; goes into the evidence of a fault. */
+/** Named observations for a fault's evidence. */
 export type Details = { readonly [what: string]: Json };
 
 export function nodeNames(environment: Environment): string[] {
@@ -73,14 +79,14 @@ export function runningNodes({ environment, nodeStates }: FaultContext): readonl
   return environment.nodes.filter(({ name }) => nodeStates.state(name) === 'running');
 }
 
-/** The running nodes that the fault `membership` has not removed. */
+/** The running nodes that the `membership` fault has not removed. */
 export function runningMembers(context: FaultContext): readonly Node[] {
   return runningNodes(context).filter(({ name }) => !context.nodeStates.has(name, 'removed'));
 }
 
 /**
- * The nodes that claim to lead, highest term first. Paused nodes are not asked, since they would use up the time limit. Where the
- * system cannot say who leads, its messages may.
+ * The nodes that claim leadership, highest term first. Paused nodes are not queried, since they would time out. If the
+ * system cannot report its leader, it is inferred from traffic.
  */
 export async function runningLeaders(context: FaultContext, signal: AbortSignal): Promise<NodeName[]> {
   if (context.system.leaders === undefined) return [...((await context.environment.likelyLeaders?.()) ?? [])];
@@ -103,14 +109,14 @@ export async function chooseNodes(
   isEligible: (node: NodeName) => boolean = (node) => context.nodeStates.state(node) === 'running',
 ): Promise<Targets> {
   const nodes = nodeNames(context.environment);
-  // Users who name this target want a majority to stay up, whatever else is down.
+  // A user who asks for `minority` expects a majority to stay up, whatever else is down.
   if (spec === 'minority' && context.targets !== undefined) return runningMinority(context, random);
   if (spec === 'last-writer') return chooseTargets(spec, nodes, lastWriters(context), random, isEligible);
   const leaders = spec === 'primaries' || spec === 'follower' ? await runningLeaders(context, signal) : [];
   return chooseTargets(spec, nodes, leaders, random, isEligible);
 }
 
-/** With the nodes that other faults have stopped, a minority. */
+/** Chooses targets that are still a minority when added to the nodes that other faults have stopped. */
 function runningMinority(context: FaultContext, random: Random): Targets {
   const all = nodeNames(context.environment);
   const running = runningNodes(context).map(({ name }) => name);

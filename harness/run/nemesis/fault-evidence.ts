@@ -1,4 +1,5 @@
-// What a fault records in the history about its choice and its effect. Checkers and reports read these members by name.
+// The evidence that a fault records in the history: what it chose, and what effect it had. Checkers and reports read these
+// members by name.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { NodeName } from '../../core/environment.ts';

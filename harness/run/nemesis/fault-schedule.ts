@@ -1,5 +1,4 @@
-// The schedule of a fault: injection and repair in turn, with healthy gaps between them. Each fault has its own, independent of
-// the others.
+// A fault's schedule, which alternates between injecting and healing it. Each fault has its own independent schedule.
 
 import type { Call, Op } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
@@ -11,19 +10,19 @@ import { sequence } from '../generator/sources.ts';
 import type { FaultContext } from './fault-context.ts';
 import type { Fault } from './nemesis.ts';
 
-/** One way to inject a fault, and how often it is chosen compared with the others. */
+/** One way to inject a fault, with a relative weight. */
 export interface Injection {
   readonly call: Call;
   readonly weight: number;
-  /** Halves its duration: without a quorum the clients see only timeouts. */
+  /** Halves the fault's duration, because clients see only timeouts without a quorum. */
   readonly breaksQuorum?: boolean;
-  /** Its effect may outlast the repair, so that the next injection is skipped until there was another one. */
+  /** Its effect may outlast the heal, in which case the next injection is skipped until it is healed again. */
   readonly isLasting?: boolean;
-  /** Most often, another injection follows in place of its repair. */
+  /** It is usually followed by another injection instead of a heal. */
   readonly isFollowed?: boolean;
 }
 
-/** An injection for each way to choose its targets. The first one starts every run. */
+/** One injection per way of choosing targets. Every run starts with the first. */
 export function injectionsOn(
   f: string,
   weights: { readonly [targets: string]: number },
@@ -32,18 +31,21 @@ export function injectionsOn(
 }
 
 export interface ScheduleOptions {
-  /** The first one starts every run, so that a short run has the most productive one. The next ones are chosen by weight. */
+  /**
+   * Every run starts with the first, so that even a short run gets the most productive one. Later ones are chosen by
+   * weight.
+   */
   readonly injections: readonly Injection[];
   readonly repair: Call;
   readonly stream: Stream;
-  /** Mean time from injection to repair, and from repair to the next injection. Each wait is 0.5 to 1.5 times as long. */
+  /** The mean time from injection to heal, and from heal to the next injection. Each wait is 0.5 to 1.5 times this. */
   readonly intervalMs: number;
   readonly minimumFaultMs: number;
-  /** Waits are between this and `intervalMs`, in place of those around the mean. */
+  /** If set, waits are drawn between this and `intervalMs` instead. */
   readonly shortestWaitMs?: number;
 }
 
-/** The generators of a fault, with the repair as its recovery. */
+/** Builds a fault's generators, using the heal as its final recovery. */
 export function scheduled(
   { intervalMs, shortestWaitMs, minimumFaultMs = Math.min(2_000, intervalMs), targets }: FaultContext,
   stream: Stream,
@@ -62,14 +64,14 @@ export function scheduled(
   return { generator: faultSchedule(options), recovery: sequence([repair]) };
 }
 
-/** A skipped injection is soon followed by another one: the run is worth nothing without the fault. */
+/** Retry soon after a skipped injection, because the run proves nothing without the fault. */
 export function retryDelayNanos(intervalMs: number): number {
   return Math.round(intervalMs / 4) * nanosPerMs;
 }
 
 /**
- * Waits start at the end of the call before, so that a slow injection is not undone at once. The first wait is between zero and
- * one interval, so that several faults do not start together.
+ * Each wait starts when the previous call completes, so that a slow injection is not healed immediately. The first wait is
+ * between zero and one interval, so that faults do not all start together.
  */
 export function faultSchedule(options: ScheduleOptions): OpGenerator {
   if (options.injections.length === 0) throw new Error('a fault needs at least one injection');
@@ -79,7 +81,7 @@ export function faultSchedule(options: ScheduleOptions): OpGenerator {
 interface State {
   /** Injections before the current one. */
   readonly count: number;
-  /** Whether the next call is the repair. */
+  /** Whether the next call is the heal. */
   readonly isInjected: boolean;
   /** Nanoseconds since the start of the run; undefined until the generator is first asked. */
   readonly due: number | undefined;
@@ -131,7 +133,7 @@ function wait(options: ScheduleOptions, { count, isInjected }: Pick<State, 'coun
   const { stream, intervalMs, minimumFaultMs, shortestWaitMs } = options;
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
   if (shortestWaitMs !== undefined) {
-    // Most faults have to outlast an election, and the next one need not wait.
+    // Most faults need to outlast an election, but the gaps between them can be short.
     const share = isInjected ? draw : draw ** 2;
     return Math.round(shortestWaitMs + (intervalMs - shortestWaitMs) * share) * nanosPerMs;
   }

@@ -11,13 +11,13 @@ import { namedOnly, targetWords } from './targets.ts';
 /** The targets of the faults that have some, as values of their calls. */
 export type FaultTargets = { readonly [fault: string]: readonly Json[] };
 
-/** The word of users for each value. */
+/** Maps call values to the names that users type. */
 const ofNodes: Readonly<Record<string, string>> = Object.fromEntries(
   ['primaries', ...namedOnly, ...targetWords].map((word) => [word === 'primaries' ? 'leader' : word, word]),
 );
 const shapes: Readonly<Record<string, string>> = Object.fromEntries(shapeNames.map((name) => [name, name]));
 
-/** In place of two versions: a gate tries all. */
+/** Stands in for a version pair, and makes a gate try all pairs. */
 export const everyPair = 'pairs';
 
 /** Divides `kill:leader,pause` into the names `kill,pause` and the targets. Throws UsageError for a target that the fault cannot have. */

@@ -16,8 +16,9 @@ export interface FaultTraits {
   /** What it does to the nodes that it hits. `isolates`: they keep running, but their peers stop hearing from them in time. */
   readonly effect: 'kills' | 'pauses' | 'isolates' | 'other';
   /**
-   * What a correct store owes. `recovery`: it stays safe, and serves again after the heal. `safety`: it stays safe, but may need an
-   * operator. `nothing`: the fault is outside the model of most stores, so `fuzz` draws it only on request.
+   * What a correct store must guarantee. `recovery`: it stays safe, and is available again after the heal. `safety`: it
+   * stays safe, but may need an operator. `nothing`: the fault is outside most stores' fault model, so `fuzz` uses it only
+   * on request.
    */
   readonly storeOwes: 'recovery' | 'safety' | 'nothing';
   /** What it changes in a cluster that other tooling has started, as `--dry-run` prints it, or why it is refused there. */

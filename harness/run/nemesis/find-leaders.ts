@@ -5,8 +5,8 @@ import { type Timer, withTimeout } from '../../core/time/clock.ts';
 const TIMEOUT_MS = 2_000;
 
 /**
- * The nodes that claim to lead, highest term first: none, one, or several if a deposed leader does not know it yet. Empty if the
- * system has no such query or does not answer in time. Never rejects.
+ * The nodes that claim leadership, highest term first. There may be several if a deposed leader has not noticed yet. Empty
+ * if the system cannot report leaders or does not respond in time. Never rejects.
  */
 export async function findLeaders(
   system: System,

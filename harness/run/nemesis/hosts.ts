@@ -1,11 +1,12 @@
-// Faults of whole hosts, where several nodes share each of them.
+// Host-level faults, for clusters in which several nodes share a host.
 
 import type { FaultContext } from './fault-context.ts';
 import type { Injection } from './fault-schedule.ts';
 
 /**
- * Injections that hit all nodes of one host, in random order, those that leave a quorum first; none if the nodes are on one host.
- * They belong before the others, since the first injection starts every run. `links`: the host is cut off from the others.
+ * Injections that each hit all nodes on one host. They are shuffled, with those that preserve a quorum first, and there are
+ * none if all nodes share one host. Put them before other injections, since every run starts with the first. With `links`,
+ * the host is partitioned from the others.
  */
 export function hostInjections(
   { environment, stream }: Pick<FaultContext, 'environment' | 'stream'>,

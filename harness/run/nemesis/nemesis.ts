@@ -1,4 +1,5 @@
-// Injects faults. A nemesis carries out calls such as {f: "start-partition"}; a fault combines it with a schedule and repairs.
+// The fault injection interfaces. A nemesis executes calls such as {f: "start-partition"}, and a fault adds a schedule for
+// injecting and healing.
 
 import type { FaultBandLike } from '../../../checkers/faults/fault-spans.ts';
 import type { Call } from '../../../checkers/history/operation.ts';
@@ -31,8 +32,8 @@ export interface Nemesis {
 }
 
 /**
- * Each step needs the ones before it: a node that starts has to reach the others and to write, and clocks are read through
- * running programs.
+ * Each step depends on the earlier ones: a starting node needs the network and a writable disk, and clocks are read through
+ * running processes.
  */
 export const restoreOrder = { net: 0, paused: 1, machine: 2, dead: 3, clocks: 4 } as const;
 
@@ -46,11 +47,11 @@ export interface FaultDescription extends FaultTraits {
 
 export interface Fault extends FaultDescription {
   readonly nemesis: Nemesis;
-  /** Injects and repairs in turn during the main phase. */
+  /** Alternates between injecting and healing during the main phase. */
   readonly generator: OpGenerator;
-  /** The last repair, after the main phase. */
+  /** The final heal, after the main phase. */
   readonly recovery: OpGenerator;
 }
 
-/** The shaded span in reports: from an applied call of `from` to the next call of `to`. Its colour is `#rrggbb`. */
+/** The shaded span in reports, from an applied `from` call to the next `to` call. Its color is `#rrggbb`. */
 export type FaultBand = FaultBandLike;

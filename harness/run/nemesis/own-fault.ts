@@ -1,4 +1,4 @@
-// A fault that the system under test brings along: its functions do and undo on each node what only they know.
+// A fault defined by the adapter, whose functions inject and heal it on each node.
 
 import type { Node, NodeName } from '../../core/environment.ts';
 import type { SystemFault } from '../../core/system.ts';
@@ -21,10 +21,10 @@ import { parseTargets, type TargetSpec } from './targets.ts';
 const weights = { primaries: 4, one: 2, minority: 1 };
 const colours = ['#C7B8D9', '#B8D9D2', '#D9CBB8', '#D9B8C4'] as const;
 const pollMs = 100;
-/** For the effect to show, once the function has returned. */
+/** How long the effect may take to appear after the function returns. */
 const effectMs = 10_000;
 
-/** From the name alone, so that a recorded run is read without its system. */
+/** Derived from the name alone, so that a saved run can be read without its adapter. */
 export function ownBand(name: string): FaultBand {
   const colour = colours[name.length % colours.length] ?? colours[0];
   return { name, from: [`start-${name}`], to: [`stop-${name}`], colour };
@@ -56,7 +56,7 @@ function partsOf(
   const inForce = new Set<NodeName>();
   let invocations = 0;
 
-  /** Without `tookEffect`, a function that returned has done its work. */
+  /** Without `tookEffect`, the fault is assumed to have taken effect once its function returns. */
   async function awaitEffect(node: Node, wanted: boolean, signal: AbortSignal): Promise<boolean> {
     const begun = timer.now();
     while ((await fault.tookEffect?.(node, signal)) === !wanted) {
@@ -81,7 +81,7 @@ function partsOf(
     }
   }
 
-  /** A node that another fault holds keeps this one until a later repair. */
+  /** If another fault holds the node, this heal is postponed. */
   async function stopIfPossible(node: Node, signal: AbortSignal): Promise<NodeOutcome> {
     const state = context.nodeStates.state(node.name);
     const obstacle = state === 'paused' ? 'it is paused' : context.nodeStates.outOfReach(node.name);
@@ -92,7 +92,7 @@ function partsOf(
       : outcome;
   }
 
-  /** A postponed repair comes first, so that `start` and `stop` always alternate. */
+  /** Runs any postponed heal first, so that `start` and `stop` always alternate. */
   async function start(node: Node, signal: AbortSignal): Promise<NodeOutcome> {
     const stopped = inForce.has(node.name) ? await act(node, false, signal) : undefined;
     return stopped?.status === 'failed' ? stopped : act(node, true, signal);

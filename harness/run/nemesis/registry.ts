@@ -51,7 +51,7 @@ export const faultNames: readonly string[] = faultDescriptions.map(({ name }) =>
 /** The most productive faults, which work in every environment. */
 export const usualFaults: readonly string[] = ['partition', 'pause', 'kill'];
 
-/** Programs hang if a clock jumps where the monotonic clock can be changed, see `monotonicClock`. */
+/** These faults cannot be combined, because processes could hang; see `monotonicClock`. */
 const exclusive = [wallClock, monotonicClock].map(({ description }) => description.name);
 
 /** Names for sets of faults. What they include may depend on the environment, see `parseFaultNames`. */
@@ -63,15 +63,15 @@ export const faultSets: readonly { readonly name: string; readonly about: string
 export interface FaultNameOptions {
   /** The flag or setting that contains the text, for error messages. */
   readonly flag?: string;
-  /** The faults that `all` stands for; default the usual ones. */
+  /** The faults that `all` expands to. Default: `usualFaults`. */
   readonly all?: readonly string[];
   /** The faults that the system's adapter defines. */
   readonly own?: readonly string[];
 }
 
 /**
- * Parses a list such as `partition,kill` into unique names, in the order of their repair. Throws UsageError for an unknown or missing
- * name, for `none` together with others, and for faults that exclude each other.
+ * Parses a list such as `partition,kill` into unique names, in healing order. Throws UsageError for an unknown or missing
+ * name, for `none` combined with other names, and for mutually exclusive faults.
  */
 export function parseFaultNames(
   text: string,
@@ -98,7 +98,7 @@ export function faultBands(names: readonly string[]): readonly FaultBand[] {
   return names.map((name) => registered(name)?.description.band ?? ownBand(name));
 }
 
-/** A name that is not registered is a fault of the system's adapter. */
+/** An unregistered name refers to a fault defined by the adapter. */
 export function faultTraits(name: string): FaultTraits {
   return registered(name)?.description ?? ownTraits;
 }
@@ -141,7 +141,7 @@ export function makeFault(name: string, context: FaultContext): Fault {
   return type.make(context);
 }
 
-/** Undefined for a fault that the system brings along. */
+/** Undefined for a fault defined by the adapter. */
 function registered(name: string): FaultType | undefined {
   return faults.find(({ description }) => description.name === name);
 }

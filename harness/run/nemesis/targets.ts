@@ -7,7 +7,7 @@ import type { Random } from '../../core/random.ts';
 
 export const targetWords = ['one', 'minority', 'majority', 'minority-third', 'primaries', 'all'] as const;
 
-/** No fault draws these by itself. */
+/** These targets are used only on request. */
 export const namedOnly = ['follower', 'last-writer'] as const;
 
 /** A word, or node names. */
@@ -22,7 +22,7 @@ export interface Targets {
 
 export const targetSchema = v.union([v.picklist([...targetWords, ...namedOnly]), v.array(v.string())]);
 
-/** Undefined if the value is neither a word nor a list of names. An absent value means `fallback`. */
+/** Undefined if the value is neither a keyword nor a list of names. An absent value means `fallback`. */
 export function parseTargets(value: Json | undefined, fallback?: TargetSpec): TargetSpec | undefined {
   if (value === undefined) return fallback;
   const parsed = v.safeParse(targetSchema, value);

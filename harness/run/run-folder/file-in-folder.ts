@@ -1,5 +1,5 @@
-// Files that a folder of results contains. The folder can come from elsewhere: its links, and names such as `../..` in its data, may lead
-// out of it.
+// Resolves paths inside a results directory. The directory is untrusted: symlinks, or names such as `../..` in its data,
+// could point outside it.
 
 import { realpath } from 'node:fs/promises';
 import { join, sep } from 'node:path';
@@ -13,7 +13,7 @@ export async function realPathIn(folder: string, path: string): Promise<string |
   return real.startsWith(root + sep) ? real : undefined;
 }
 
-/** The path, also if nothing is there. Throws UsageError if it leads out of the folder. */
+/** Returns the path, even if the file does not exist. Throws UsageError if it points outside the directory. */
 export async function fileInFolder(folder: string, path: string): Promise<string> {
   const file = join(folder, path);
   const isThere = (await realpath(file).catch(() => undefined)) !== undefined;

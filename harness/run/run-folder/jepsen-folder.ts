@@ -1,4 +1,4 @@
-// Finds the history in a test folder of Jepsen: store/NAME/TIME, or a folder above with a link to the latest test.
+// Finds the history in a Jepsen test directory: store/NAME/TIME, or a parent with a link to the latest test.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ const names = ['history.edn', 'history.txt', 'jepsen.log', 'test.jepsen'].flatMa
   `${name}.gz`,
 ]);
 
-/** The path of the history file; undefined if this is not a folder of Jepsen. */
+/** The path of the history file; undefined if this is not a Jepsen directory. */
 export function historyOfJepsen(folder: string): string | undefined {
   if (existsSync(join(folder, 'run.json'))) return undefined;
   const files = [folder, join(folder, 'latest')].flatMap((place) => names.map((name) => join(place, name)));

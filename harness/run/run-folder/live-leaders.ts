@@ -1,4 +1,4 @@
-// Who leads while a run is in progress.
+// Tracks the current leaders during a run.
 
 import type { LeaderLine } from '../watch-leaders.ts';
 

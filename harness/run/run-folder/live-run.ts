@@ -1,5 +1,5 @@
-// Follows a run in progress: reads its history as it grows, counts the operations, and checks it on the way. A violation is final; until the
-// end of the run its absence is not.
+// Follows a run in progress: tails its history, counts operations and checks them online. A violation is final, but a clean
+// result is provisional until the run ends.
 
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,7 @@ export class LiveRun {
   #index = 0;
   #broken: string | undefined;
 
-  /** Without a checker the history is not checked on the way. */
+  /** Without a checker, the history is not checked online. */
   constructor(folder: string, checker: LiveChecker | undefined, bands: readonly FaultBand[]) {
     this.#folder = folder;
     this.#checker = checker;

@@ -77,7 +77,7 @@ const runSchema = v.object({
   /** The workload's checker. Earlier versions have it only in the results. */
   checker: v.exactOptional(v.string()),
   unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
-  /** Absent if the system names no lines that must never be logged. */
+  /** Absent if the system declares no forbidden log lines. */
   forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
   assertions: v.exactOptional(listOf<Assertion>()),
   messageCounts: v.exactOptional(listOf<MessageCount>()),

@@ -11,7 +11,7 @@ import { link, replaceJson, stampOf } from './series-folder.ts';
 
 const FLUSH_MS = 250;
 
-/** A flush happens earlier if this many bytes are waiting: lines that wait long make the garbage collector slow. */
+/** Flush early once this many bytes are buffered, because long-lived lines slow down garbage collection. */
 const FLUSH_BYTES = 1 << 16;
 
 /** Stores a run while it is in progress. */
@@ -143,7 +143,7 @@ export function openRunFolder(path: string): ReportFolder {
       await mkdir(dirname(target), { recursive: true });
       // Renamed when complete, so that an incomplete page does not replace another.
       try {
-        // A link of this name would lead to another file.
+        // Remove any symlink with this name, which would redirect the write.
         await rm(`${target}.new`, { force: true });
         await writeFile(`${target}.new`, content, { flag: 'wx' });
         await rename(`${target}.new`, target);

@@ -1,4 +1,4 @@
-// The folder of runs that belong together: `<out>/<kind>/<timestamp>/`, with a file that describes them.
+// The directory for a series of related runs: `<out>/<kind>/<timestamp>/`, with a file that describes them.
 
 import { renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
@@ -26,12 +26,15 @@ export async function latestSeries(out: string, kind: string): Promise<string> {
   return join(out, kind, basename(path));
 }
 
-/** By renaming, so that a program that is killed leaves a complete file. Synchronous, because runs can end at the same time. */
+/**
+ * Writes atomically by renaming, so that a killed process leaves a complete file. Synchronous, because runs can finish
+ * concurrently.
+ */
 export function replaceJson(path: string, data: object): void {
   replaceFile(path, `${JSON.stringify(data, null, 2)}\n`);
 }
 
-/** Also replaces a link, and not the file that it leads to. */
+/** If `path` is a symlink, replaces the link rather than its target. */
 export function replaceFile(path: string, content: string): void {
   rmSync(`${path}.new`, { force: true });
   writeFileSync(`${path}.new`, content, { flag: 'wx' });

@@ -96,7 +96,7 @@ function* divergences(samples: readonly StatusSample[]): Generator<BrokenInvaria
   }
 }
 
-/** Of one node. Commit and applied indexes are volatile in Raft, so they may fall at a restart. */
+/** Checks one node's samples. Raft's commit and applied indexes are volatile, so they may decrease after a restart. */
 function* regressions(samples: readonly StatusSample[]): Generator<BrokenInvariant> {
   for (const counter of counters) {
     let before: StatusSample | undefined;
@@ -113,8 +113,8 @@ function* regressions(samples: readonly StatusSample[]): Generator<BrokenInvaria
 }
 
 /**
- * Of one node. A node may report a new term just before it syncs it, and lose it in a crash. So a term must survive a restart only after
- * the node was seen to advance twice in it.
+ * Checks one node's samples. A node may report a new term just before syncing it, and lose it in a crash. A term therefore
+ * has to survive a restart only once the node has been seen to advance twice in it.
  */
 function* lostTerms(samples: readonly StatusSample[]): Generator<BrokenInvariant> {
   const progressOf = ({ appliedIndex, commitIndex }: StatusSample): number =>

@@ -1,5 +1,5 @@
-// Ends the program when its main thread has not turned its event loop for too long, and names the line where it is. The clean-up process of the
-// run then ends the cluster.
+// The watchdog thread. If the main thread's event loop is blocked for too long, it reports the line that is running and
+// exits the process. The run's cleanup process then stops the cluster.
 
 import { closeSync, writeSync } from 'node:fs';
 import { Session } from 'node:inspector';
@@ -13,7 +13,7 @@ const advice = 'run `faultline check` on the run directory to check what was rec
 let seen = -1;
 let stuckSeconds = 0;
 
-// Seconds are counted, not measured: while a machine is suspended, both threads are.
+// Count ticks instead of measuring time, so that a suspended machine does not trigger the watchdog.
 setInterval(() => {
   const [turns = 0, limit = 0] = shared;
   stuckSeconds = turns === seen ? stuckSeconds + 1 : 0;
@@ -37,7 +37,7 @@ function endProgram(): void {
       2,
       `faultline: ${where} has blocked the event loop for ${stuckSeconds} s, so the run was aborted; ${advice}\n`,
     );
-    // Node would write about the debugger.
+    // Keep Node.js from printing a message about the debugger.
     closeSync(2);
     const expression = `process.exit(${exitCodes.harnessFailure})`;
     session.post('Debugger.evaluateOnCallFrame', {

@@ -1,8 +1,9 @@
-// Code of the user that never yields, such as an endless loop, also blocks Ctrl-C and every timeout. A second thread ends the program then.
+// User code that never yields, such as an infinite loop, also blocks Ctrl-C and every timeout. A watchdog thread exits the
+// process in that case.
 
 import { Worker } from 'node:worker_threads';
 
-/** The longest time in which the event loop does not turn, by stage of the run. Functions that prepare a node may run slow programs. */
+/** How many seconds the event loop may be blocked in each stage. Setup functions may run slow commands synchronously. */
 const limits: Readonly<Record<string, number>> = { 'system up': 60, 'clients up': 60, operations: 20 };
 
 /** Call the result with the name of each stage as it begins. */

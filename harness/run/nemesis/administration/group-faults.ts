@@ -1,5 +1,5 @@
-// Faults of a system whose keys are divided among several Raft groups: shards move between them, a group leaves and joins, and a
-// group is down. They show whether operations are lost or executed twice on the way, and whether the other groups serve meanwhile.
+// Faults for systems that shard keys across Raft groups: moving shards, a group leaving and rejoining, and stopping a
+// group. They test whether operations are lost or duplicated during a move, and whether the other groups stay available.
 
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
@@ -52,7 +52,7 @@ const leaveGroup: FaultType = orderFault(
     if (shards === undefined) return undefined;
     const { count, groups } = shards;
     let last: number | undefined;
-    /** Orders every shard to its place, because another fault may have moved some. */
+    /** Moves every shard to its assigned group, because another fault may have moved some. */
     function arrange(f: string, group: number, placeOf: (shard: number) => number, signal: AbortSignal) {
       const moves = Array.from({ length: count }, (_, shard) => [shard, placeOf(shard)] as const);
       return giveMoves(context, f, { group }, signal, moves);
@@ -86,7 +86,7 @@ const stopGroup: FaultType = orderFault(
   (context) => {
     const { shards } = context.system;
     if (shards === undefined) return undefined;
-    /** Also those that may be stopped on one node only, which was paused when the others started it. */
+    /** Every group that was ever stopped, since a replica may have missed the restart while its node was paused. */
     const once = new Set<number>();
     const start = async (signal: AbortSignal) => {
       if (once.size === 0) return skipped('no group was stopped');
@@ -100,7 +100,7 @@ const stopGroup: FaultType = orderFault(
     return {
       async inject(_, random, signal) {
         const running = runningNodes(context);
-        // With a majority of its replicas the group would go on.
+        // The group would stay available if a majority of its replicas could not be stopped.
         if (2 * running.length <= context.environment.nodes.length)
           return skipped(`only ${running.length} nodes are running`);
         const group = random.integer(shards.groups);
@@ -116,7 +116,7 @@ const stopGroup: FaultType = orderFault(
   },
 );
 
-/** In the order of their repair: shards move only between groups that run. */
+/** In healing order, since shards can only move between running groups. */
 export const groupFaults: readonly FaultType[] = [stopGroup, moveShard, leaveGroup];
 
 async function giveMoves(

@@ -1,9 +1,11 @@
-// Removes a node from the cluster and lets it join again. Safeguards:
-// - One change at a time.
-// - A node is removed only if the remaining voters that run are a majority.
-// - A removed node joins empty, as a new one: the cluster no longer counts on what it had promised before.
-// - If it is unknown whether a removal took effect, the node is removed again and then joins. The list of voters cannot decide
-//   that, since a pending removal may still take effect.
+// Removes a node from the cluster and adds it back, with these safeguards:
+//
+// Only one change runs at a time, and a node is removed only if a majority of the remaining voters is running.
+//
+// A removed node rejoins empty, as a new member, because the cluster no longer relies on its earlier votes or log.
+//
+// If a removal's outcome is unknown, the node is removed again before it rejoins. The voter list cannot settle the
+// question, since a pending removal may still take effect.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../checkers/json.ts';
@@ -29,7 +31,7 @@ const TIMEOUT_MS = 60_000;
 const SHRINK_MS = 15_000;
 /** Includes the time that a joining node needs to catch up. */
 const GROW_MS = 45_000;
-/** After the last repairs of other faults the cluster may first have to elect a leader. */
+/** After other faults are healed, the cluster may need this long to elect a leader. */
 const ELECTION_MS = 10_000;
 const RETRY_MS = 100;
 const LAST_ERROR_MS = 500;
@@ -106,7 +108,7 @@ class MembershipOrders implements Orders {
     return this.#limited(GROW_MS, (late) => this.#grow(ELECTION_MS, late));
   }
 
-  /** Damage may show late, and end the program then. */
+  /** Excludes nodes with corrupted data, which may still crash later. */
   #runningVoters(voters: readonly string[]): number {
     return runningNodes(this.#context).filter(
       ({ name }) => voters.includes(name) && !this.#context.nodeStates.has(name, 'damaged'),
@@ -171,7 +173,7 @@ class MembershipOrders implements Orders {
       if (!now.includes(node.name)) return { status: 'applied', evidence };
       return failed(`${node.name} was removed, but is still a voter`, evidence);
     } catch (error) {
-      // While other faults act the cluster may be unable to decide. The next grow completes what is half-done.
+      // The cluster may be unable to commit while other faults are active. The next grow finishes the job.
       return skipped(reasonOf(error));
     }
   }
@@ -227,14 +229,14 @@ class MembershipOrders implements Orders {
     this.#context.nodeStates.observe(node.name, state);
     // Another fault will resume it, and the next grow continues here.
     if (state === 'paused') throw new Error(`${node.name} is paused`);
-    // The node is removed once more when it is dead: another change of the members might have made it a voter again, and the
-    // others would count on promises that are about to be wiped.
+    // Remove the node again once it is dead. Another membership change may have made it a voter again, and the others would
+    // then rely on state that is about to be wiped.
     if (state === 'running') await node.signal('SIGKILL');
     this.#context.nodeStates.observe(node.name, await node.state());
     try {
       await this.#remove(node, signal);
     } catch (error) {
-      // The others may need it to decide.
+      // The others may need it for a quorum.
       if (state === 'running') await this.#context.system.start(node, this.#context.environment.nodes);
       this.#context.nodeStates.observe(node.name, await node.state());
       throw error;
@@ -244,7 +246,7 @@ class MembershipOrders implements Orders {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
     } catch (error) {
       if (this.#administration.joinTimeoutMs === undefined) throw error;
-      // It may be a voter whose program never started, so the next grow starts over.
+      // It may be a voter whose process never started, so the next grow starts over.
       this.#unconfirmed.add(node.name);
       this.#context.nodeStates.observe(node.name, await node.state());
       throw error;
@@ -252,7 +254,7 @@ class MembershipOrders implements Orders {
     this.#context.nodeStates.observe(node.name, await node.state());
   }
 
-  /** The next grow completes what is half-done at the time limit. */
+  /** Runs `act` with a timeout. The next grow finishes anything left half-done. */
   async #limited(
     limitMs: number,
     act: (late: AbortSignal) => Promise<FaultOutcome>,
@@ -262,7 +264,7 @@ class MembershipOrders implements Orders {
     let acting: Promise<FaultOutcome> | undefined;
     const outcome = await withTimeout(timer, limitMs, (late) => (acting = act(late)), signal);
     if (outcome !== undefined) return outcome;
-    // The abort makes it end with the last error.
+    // The abort makes `act` finish with its last error, which explains the timeout.
     const last = await withTimeout(timer, LAST_ERROR_MS, async () => ({ outcome: await acting }));
     const reason = last?.outcome?.reason;
     return failed(`timed out after ${limitMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);

@@ -1,5 +1,5 @@
-// Orders of an administrator to the system, as faults. While other faults act, the system may refuse an order or need too
-// long for it. This is not a failure of the harness.
+// Administrative commands as faults. While other faults are active, the system may reject a command or time out, which is
+// not a harness failure.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Random } from '../../../core/random.ts';
@@ -19,22 +19,22 @@ import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemes
 const ORDER_MS = 10_000;
 
 export interface Orders {
-  /** A call with which the band of the fault begins. */
+  /** The call that starts the fault. */
   inject(call: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome>;
-  /** The call that ends the band. */
+  /** The call that ends the fault. */
   settle(signal: AbortSignal, call: Call): Promise<FaultOutcome>;
-  /** Absent: any state of the system that an order leads to is healthy. */
+  /** Absent if these commands always leave the system in a healthy state. */
   restore?(): Promise<FaultOutcome>;
 }
 
 interface OrderSettings {
   readonly timeoutMs?: number;
   readonly injections?: readonly Injection[];
-  /** The last repair, if it differs from the others. */
+  /** The final heal, if it differs from the others. */
   readonly recovery?: Call;
 }
 
-/** `ordersOf` returns undefined if the system does not take such orders. */
+/** `ordersOf` returns undefined if the system does not support these commands. */
 export function orderFault(
   description: FaultDescription,
   ordersOf: (context: FaultContext) => Orders | undefined,

@@ -1,6 +1,6 @@
-// Takes snapshots at random times, and has a node install one. This finds snapshots whose state and index do not match. Healthy
-// nodes never need a snapshot from another, so one node is made to need it: it is killed, the others take a snapshot and discard
-// their logs, and it is started again.
+// Takes snapshots at random times and forces nodes to install them, to find snapshots whose state does not match their
+// index. A healthy node never needs a snapshot from a peer, so the fault kills one node, has the others snapshot and
+// discard their logs, and then restarts it.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../checkers/json.ts';
@@ -28,7 +28,7 @@ import { startProgram } from '../process/start-program.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
 import { type Orders, orderFault } from './order-fault.ts';
 
-/** The clients write during this time. */
+/** How long the node stays down while clients keep writing. */
 const DOWN_MS = 1_000;
 const INSTALL_MS = 5_000;
 const POLL_MS = 50;
@@ -144,7 +144,10 @@ class SnapshotOrders implements Orders {
     return skipped('no node took a newer snapshot', evidence);
   }
 
-  /** On one of these nodes, a follower that the others can do without. Applied if it was seen to install a snapshot. */
+  /**
+   * Picks one of these nodes, a follower that the quorum does not need. The fault is applied if it is seen to install a
+   * snapshot.
+   */
   async #install(names: readonly NodeName[], signal: AbortSignal): Promise<FaultOutcome> {
     const begun = this.#context.timer.now();
     const [leader] = await runningLeaders(this.#context, signal);
@@ -207,7 +210,7 @@ class SnapshotOrders implements Orders {
   }
 }
 
-/** The nodes that took one, or one that goes further than the one before. */
+/** The nodes that have a new or more recent snapshot. */
 function nodesWithSnapshot(taken: Details): readonly NodeName[] {
   return Object.keys(taken).filter((name) => {
     const seen = Object(taken[name]) as { taken?: true; before?: number; after?: number };

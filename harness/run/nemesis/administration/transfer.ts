@@ -1,5 +1,5 @@
-// Transfers the leadership from node to node. This interrupts the operations at the old leader, and shows whether the new one
-// answers too early.
+// Transfers leadership between nodes. This interrupts operations on the old leader, and tests whether the new one serves
+// requests too early.
 
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';

@@ -1,5 +1,5 @@
-// Draws by how much a clock is changed. The ranges match Jepsen's: exponential, so that small and large amounts are equally
-// frequent. Pure.
+// Draws the amounts for clock faults. As in Jepsen, the distribution is exponential, so small and large amounts are equally
+// common. Pure.
 
 import * as v from 'valibot';
 import type { Json } from '../../../../checkers/json.ts';
@@ -29,7 +29,7 @@ export function drawStrobe(random: Random, intervalMs: number): Strobe {
   };
 }
 
-/** From half to twice the right rate. Rates closer to 1 than these cannot be measured within a few seconds. */
+/** From half to twice the normal rate, excluding rates too close to 1 to measure within a few seconds. */
 export function drawRate(random: Random): number {
   const faster = random.next() < 0.5;
   const factor = exponential(1.15, 2, random.next());

@@ -1,5 +1,5 @@
-// Changes the clocks of nodes and resets them. Each change is read back from the program under test, and the controller's own clock
-// is checked at the same time.
+// Skews and resets node clocks. Each change is verified by reading the clock from the process under test, and the
+// controller's own clock is checked at the same time.
 
 import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random, Stream } from '../../../core/random.ts';
@@ -44,8 +44,8 @@ interface Expected {
 }
 
 /**
- * The band of the description names the calls. An injection takes targets, or `{targets, byMs?, strobe?, rate?}` with a fixed
- * amount; without one a random amount is drawn for each node. The repair takes targets; default all nodes.
+ * The description's band defines the call names. An injection takes targets, or `{targets, byMs?, strobe?, rate?}` for a
+ * fixed amount; otherwise each node gets a random amount. The heal takes targets, and defaults to all nodes.
  */
 export function clockFault(description: FaultDescription, injections: readonly Injection[]): FaultType {
   const { from, to } = description.band;
@@ -246,7 +246,7 @@ class NodeClocks {
     return this.#changed.get(name) ?? 1;
   }
 
-  /** A repair that could not reach all changed clocks is skipped, since the fault continues. */
+  /** A heal that could not reach every skewed clock counts as skipped, since the fault is still active. */
   #combine(f: string, outcomes: readonly (readonly [NodeName, NodeOutcome])[]) {
     const joined = joinOutcomes(outcomes);
     const left = outcomes.filter(([name, { status }]) => status === 'skipped' && this.#changed.has(name));

@@ -38,8 +38,9 @@ export const wallClock: FaultType = clockFault(
 );
 
 /**
- * The monotonic clock, which programs use for timeouts and leases, runs at a wrong rate, and the wall clock with it. Neither jumps:
- * programs hang if a monotonic clock goes back. Therefore this fault and `wallClock` exclude each other.
+ * Changes the rate of the monotonic clock, which processes use for timeouts and leases, along with the wall clock. Neither
+ * clock jumps, because processes hang if the monotonic clock goes backward. This fault therefore cannot be combined with
+ * `wallClock`.
  */
 export const monotonicClock: FaultType = clockFault(
   {

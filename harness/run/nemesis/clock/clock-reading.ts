@@ -1,4 +1,4 @@
-// Reads how far the clock of a node is ahead of the controller's, preferably from the program under test.
+// Measures the offset of a node's clock from the controller's, preferably by asking the process under test.
 
 import type { Node } from '../../../core/environment.ts';
 import { nanosPerMs, withTimeout } from '../../../core/time/clock.ts';
@@ -9,17 +9,17 @@ export interface ClockReading {
   readonly offsetMs: number;
   /** Duration of the reading, which is its uncertainty. */
   readonly roundTripMs: number;
-  /** Whether the program under test answered, or another program on the node. */
+  /** Whether the reading came from the process under test or from another process on the node. */
   readonly by: 'program' | 'node';
-  /** Time of the reading by the clock of the run, in nanoseconds. */
+  /** When the reading was taken, in nanoseconds on the run's clock. */
   readonly at: number;
 }
 
 const TIMEOUT_MS = 2_000;
 
 /**
- * Asks the program under test if it is running and can tell the time, otherwise a new program on the node. Throws if neither
- * answers: a frozen machine, or one that is off, cannot be read.
+ * Asks the process under test if it is running and can report the time, and otherwise starts a new process on the node.
+ * Throws if neither responds, as on a frozen or powered-off machine.
  */
 export async function readClock(
   context: FaultContext,

@@ -1,4 +1,4 @@
-// Runs a strobe and reads the clock of the program meanwhile. It must be seen on both sides of the jump.
+// Samples the process's clock during a strobe. The strobe counts only if both offsets are observed.
 
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
@@ -7,10 +7,10 @@ import { requireCapability } from '../require-capability.ts';
 import type { Strobe } from './clock-amounts.ts';
 import { type ClockReading, readClock } from './clock-reading.ts';
 
-/** Random pauses between readings, so that they do not synchronise with the strobe. */
+/** Random pauses between readings keep them from synchronizing with the strobe. */
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 80;
-/** This many readings on the unchanged side of a working strobe have a probability of 1 in 65,000. */
+/** If the strobe works, the chance that this many readings all see the unchanged offset is 1 in 65,000. */
 const ENOUGH_READINGS = 16;
 
 interface Expectations {

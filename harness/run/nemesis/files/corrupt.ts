@@ -1,4 +1,4 @@
-// Damages data files while their program is down: a flipped bit, a missing end, or an older state.
+// Corrupts data files while their process is down: flips a bit, truncates a file, or reverts it to an older version.
 
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
@@ -13,14 +13,14 @@ import { cutEnd, type Damage, flipBit, putBack, undoDamage } from './damage.ts';
 import { matchesPattern } from './matches-pattern.ts';
 import { shellFiles } from './shell-files.ts';
 
-/** The clients write during this time; then a file goes back to its state before it. */
+/** Clients write for this long, and then a file is reverted to its earlier contents. */
 const agingMs = 1_000;
 
 const rejoinMs = 20_000;
 
 const damages = new WeakMap<Node, Damage>();
 
-/** A program that does not run on damaged data behaves well: its exit is expected from then on. */
+/** Refusing to run on corrupt data is correct behavior, so exits are expected from then on. */
 export const corrupt = nodeFault({
   name: 'corrupt',
   about: 'kills some nodes and damages a data file: flips a bit, truncates it, or restores an older copy',
@@ -58,7 +58,7 @@ export const corrupt = nodeFault({
   repair: { action: 'mend', act: mend },
 });
 
-/** Without them no store can notice that its data are old. */
+/** Without replicas, no store can detect that its data is outdated. */
 function hasCopies({ environment }: FaultContext): boolean {
   return environment.nodes.length > 1;
 }
@@ -101,8 +101,8 @@ async function damageFile(
 }
 
 /**
- * Takes the damage back if nothing has changed the file since. Otherwise the node joins again without data, where the system can
- * replace a node.
+ * Undoes the corruption if the file has not changed since. Otherwise the node rejoins without data, if the system can
+ * replace nodes.
  */
 async function mend(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const { environment, system, timer } = context;
@@ -110,7 +110,8 @@ async function mend(node: Node, context: FaultContext, signal: AbortSignal): Pro
   const damage = damages.get(node);
   const undone = damage !== undefined && (await undoDamage(node.files ?? shellFiles(node), damage));
   damages.delete(node);
-  // What the program did on the damaged data is lost now. `isRefused` is absent if it has not run on them.
+  // Anything that the process wrote on top of the corrupt data is now lost. `isRefused` is absent if it never ran on that
+  // data.
   if (undone)
     context.nodeStates.set(node.name, 'behind', hasCopies(context) && damage.isRefused !== undefined);
   if (undone || !changesMembers(administration)) {

@@ -1,4 +1,4 @@
-// Damages one data file of a dead program, and takes that back.
+// Corrupts one data file of a stopped process, and undoes the corruption.
 
 import type { DataFile, NodeFiles } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
@@ -10,10 +10,10 @@ const blockBytes = 4096;
 const maxCutOff = 4096;
 
 export interface Damage {
-  /** The file after it. */
+  /** The file after the corruption. */
   readonly file: DataFile;
   readonly evidence: Details;
-  /** The program did not run on the damaged file. */
+  /** The process refused to run with the corrupt file. */
   readonly isRefused?: boolean;
 }
 
@@ -32,12 +32,12 @@ export async function cutEnd(files: NodeFiles, { path, bytes }: DataFile, random
   return damaged(files, path, 'truncated', offset, () => files.truncate(path, offset));
 }
 
-/** Puts the file back to the state of its copy. */
+/** Reverts the file to its saved copy. */
 export async function putBack(files: NodeFiles, path: string): Promise<Damage> {
   return damaged(files, path, 'older state', await files.difference(path), () => files.swap(path));
 }
 
-/** Takes the damage back unless the program has gone on writing after it. Returns whether it was taken back. */
+/** Undoes the corruption, unless the process has written to the file since. Returns whether it was undone. */
 export async function undoDamage(files: NodeFiles, { file, isRefused }: Damage): Promise<boolean> {
   const now = (await files.list()).find(({ path }) => path === file.path);
   if (isRefused !== true && now?.checksum !== file.checksum) return false;
@@ -64,7 +64,7 @@ async function damaged(
   return { file, evidence: { damage, file: path, offset, before, after } };
 }
 
-/** Without the zeros with which many logs are filled in advance. */
+/** The file's size, excluding the trailing zeros that many logs preallocate. */
 async function usedBytes(files: NodeFiles, path: string, bytes: number): Promise<number> {
   let [used, end] = [0, Math.ceil(bytes / blockBytes)];
   // The block `used` has data, the block `end` has none.

@@ -1,7 +1,7 @@
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../../checkers/history/history.ts';
 
-/** The nodes whose data the fault `corrupt` has damaged: a panic is a proper answer to that. */
+/** The nodes whose data the `corrupt` fault has damaged. They are allowed to panic. */
 export function damagedNodes(history: History): ReadonlySet<string> {
   const calls = faultCalls(history).filter(({ f }) => f === 'corrupt');
   const nodes = calls.flatMap(({ outcome }) =>

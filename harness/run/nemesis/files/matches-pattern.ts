@@ -5,7 +5,7 @@ const wildcards: Readonly<Record<string, string>> = {
   '?': '[^/]',
 };
 
-/** `*` and `?` stand for characters of a name, `**` for any folders. */
+/** `*` and `?` match characters within a name, and `**` matches any directories. */
 export function matchesPattern(path: string, pattern: string): boolean {
   const source = pattern
     .split(/(\*\*\/|\*\*|\*|\?)/)

@@ -1,4 +1,4 @@
-// Faults of the nodes' machines.
+// Machine-level faults.
 
 import type { Node } from '../../../core/environment.ts';
 import { type FaultContext, reasonOf } from '../fault-context.ts';
@@ -10,7 +10,7 @@ import { restartIfDead, startProgram } from '../process/start-program.ts';
 import { requireCapability } from '../require-capability.ts';
 import { verifyDisk, verifyShare } from './verify-machine.ts';
 
-/** The whole machine stops, so that no program on it notices that time has passed. */
+/** Stops the whole machine, so that no process on it notices time passing. */
 export const freeze = nodeFault({
   name: 'freeze',
   about: 'freezes every process on some nodes, then thaws them',
@@ -53,7 +53,7 @@ export const power = nodeFault({
   repair: {
     action: 'power-on',
     async act(node, context, signal) {
-      // The machine is on if another fault killed the program.
+      // The machine is still on if it was another fault that killed the process.
       if (context.nodeStates.has(node.name, 'off')) await requireCapability(node, 'power').on();
       return startProgram(node, context, signal);
     },
@@ -94,7 +94,10 @@ export const slowCpu = nodeFault({
   },
 });
 
-/** A program may exit because of its full disk. This is expected from the injection until the program runs after the repair. */
+/**
+ * A process may exit because its disk is full. Exits are expected from the injection until the process is running again
+ * after the heal.
+ */
 export const diskFull = nodeFault({
   name: 'disk-full',
   about: 'fills the disks of some nodes, then frees them and restarts the processes that exited',
@@ -143,7 +146,7 @@ export const diskReadOnly = nodeFault({
       node.excuseExits(true);
       await node.signal('SIGKILL');
       const seen = verifyDisk('not writable', await disk.setReadOnly(true));
-      // A program that refuses to start on such a disk behaves well, so this is not a failure of the fault.
+      // Refusing to start on a read-only disk is correct behavior, so the fault has not failed.
       const refused = await system.start(node, environment.nodes).then(() => undefined, reasonOf);
       return refused === undefined ? seen : { ...seen, start: refused };
     },

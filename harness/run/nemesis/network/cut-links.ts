@@ -1,4 +1,4 @@
-// The links that a partition cuts, among those that other faults hold.
+// Manages the links that a partition cuts, while preserving other faults' rules on them.
 
 import type { Evidence, Grudge, Link, NodeName } from '../../../core/environment.ts';
 import { isSameLink, linksOf, refusedLinks } from '../../../core/links.ts';
@@ -44,7 +44,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
       const old = before.filter((link) => !isAmong(links, link));
       // Set before the change, so that a half-done one is healed as well.
       rules.set({ fault, rule: { kind: 'drop' }, links: [...links, ...old] });
-      // In this order, a leader that is cut off now cannot send what only it has.
+      // Cut before freeing the old links, so that a newly isolated leader cannot replicate entries that only it has.
       const parts = [await net.cut(grudge, clients), ...(await free(old))];
       rules.set({ fault, rule: { kind: 'drop' }, links });
       return joined(parts);

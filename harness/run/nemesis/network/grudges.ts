@@ -1,10 +1,10 @@
-// Shapes of partitions as grudges: for each node, the nodes that it refuses to hear. Pure.
+// Partition shapes as grudges, which map each node to the nodes whose messages it drops. Pure.
 
 import type { Grudge, NodeName } from '../../../core/environment.ts';
 
 type Nodes = readonly NodeName[];
 
-/** Nodes of different groups refuse each other. Nodes that are in no group are not affected. */
+/** Cuts all links between different groups. Nodes in no group are unaffected. */
 export function components(groups: readonly Nodes[]): Grudge {
   return grudgeOf(groups.flat(), (receiver, sender) => {
     return !groups.some((group) => group.includes(receiver) && group.includes(sender));
@@ -29,9 +29,9 @@ export function bridge(nodes: Nodes): Grudge {
 }
 
 /**
- * Each node hears a majority, itself included, and no two nodes hear the same one: the nodes form a ring in the given order and
- * hear only their nearest neighbours, plus the opposite node if that is needed for a majority. Links are symmetric. On 4k + 3
- * nodes an exact majority for every node is impossible, so all hear one node more. On three nodes or fewer all are neighbours,
+ * Each node hears a majority, including itself, and no two nodes hear the same majority. The nodes form a ring in the given
+ * order, and each hears only its nearest neighbors, plus the opposite node if it needs one more. Links are symmetric. With
+ * 4k + 3 nodes an exact majority is impossible, so every node hears one extra. With three nodes or fewer, all are neighbors
  * and the grudge is empty.
  */
 export function majoritiesRing(nodes: Nodes): Grudge {
@@ -72,7 +72,7 @@ export function grudgeJson(grudge: Grudge): { readonly [receiver: NodeName]: rea
   return Object.fromEntries(sorted.map(([receiver, refused]) => [receiver, [...refused].sort()]));
 }
 
-/** Omits nodes that refuse none, so that an empty grudge is an empty map. */
+/** Omits nodes that drop nothing, so that an empty grudge is an empty map. */
 function grudgeOf(nodes: Nodes, refused: (receiver: NodeName, sender: NodeName) => boolean): Grudge {
   const grudge = new Map<NodeName, ReadonlySet<NodeName>>();
   for (const receiver of nodes) {

@@ -1,5 +1,5 @@
-// A fault that degrades links without cutting them: all links of chosen nodes, in both directions, except those that have the
-// rule of another fault.
+// A fault that degrades links without cutting them. It affects all links of the chosen nodes in both directions, except
+// those that another fault holds.
 
 import * as v from 'valibot';
 import type { Link, LinkRule } from '../../../core/environment.ts';
@@ -18,12 +18,12 @@ import { type Fault, type FaultDescription, type FaultOutcome, restoreOrder } fr
 import { parseTargets, type TargetSpec, targetSchema } from '../targets.ts';
 import { changeNet } from './change-net.ts';
 
-/** Most often the links of the leader. Seldom all links, since other link faults have none left then. */
+/** Favor the leader's links. Rarely take all links, since that leaves none for other link faults. */
 const weights = { primaries: 4, one: 2, minority: 2, all: 1 };
 
 const ELSEWHERE = "other faults are using these nodes' links, so all free links were used instead";
 
-/** A limit can be given its rate, which is drawn otherwise. */
+/** A call may specify the bandwidth limit; otherwise it is random. */
 const limitedCall = v.strictObject({
   targets: targetSchema,
   bytesPerSecond: v.pipe(v.number(), v.minValue(1)),
@@ -54,7 +54,7 @@ export function linkFault(
     const links = linksOf(nodeNames(environment), targets.nodes);
     const isFree = (link: Link) => rules.holder(link) === undefined;
     const ofTargets = links.filter(isFree);
-    // Otherwise this fault would never occur beside faults that hold many links.
+    // Fall back on other links, or this fault could never run alongside faults that hold many links.
     const isElsewhere = ofTargets.length === 0;
     const free = isElsewhere ? linksOf(nodeNames(environment)).filter(isFree) : ofTargets;
     const notes = [targets.note ?? [], isElsewhere && free.length > 0 ? ELSEWHERE : []].flat();

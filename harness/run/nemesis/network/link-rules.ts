@@ -1,5 +1,5 @@
-// The rules that the faults of a run have set on links. A link has one rule at a time, so a fault that removes its rule must know
-// which rule is in force there and which one comes back.
+// Tracks the rules that faults have set on links. A link has one rule at a time, so a fault that removes its rule must know
+// which rule is active and which one to restore.
 
 import type { Link, LinkRule } from '../../../core/environment.ts';
 import { isSameLink } from '../../../core/links.ts';
@@ -21,7 +21,7 @@ export function linkRules() {
     of: (fault: string) => rules.get(fault),
     all: () => [...rules.values()],
     except: (fault: string) => [...rules.values()].filter((rule) => rule.fault !== fault),
-    /** The fault whose rule is in force on a link: one that drops everything, otherwise the first. */
+    /** The fault whose rule is active on a link. A drop rule wins; otherwise the first one does. */
     holder(link: Link): string | undefined {
       const isOn = ({ links }: FaultRule) => links.some((other) => isSameLink(other, link));
       const onLink = [...rules.values()].filter(isOn);

@@ -39,7 +39,7 @@ const shapes = {
     return { grudge: oneAlone(nodes, alone), note: `${alone} is isolated` };
   },
   leader: leaderAlone,
-  /** Then the next leader in its place, and so on. */
+  /** Isolates the leader, then its successor, and so on. */
   'each-leader': leaderAlone,
   'last-writer'(nodes, _random, writer, pickOne) {
     const alone = writer ?? pickOne(nodes);
@@ -61,7 +61,7 @@ const shapes = {
     };
   },
   bridge: (nodes, random) => ({ grudge: bridge(random.shuffle(nodes)) }),
-  /** In half of the cases the leader alone, if there is one; otherwise a random minority. */
+  /** Half of the time, picks the leader if there is one; otherwise a random minority. */
   'one-way'(nodes, random, leader) {
     const direction = random.next() < 0.5 ? 'deaf' : 'mute';
     const wantsLeader = random.next() < 0.5;

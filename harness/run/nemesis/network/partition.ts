@@ -34,7 +34,7 @@ const description: FaultDescription = {
   band: { name: 'partition', from: ['start-partition'], to: ['stop-partition'], colour: '#E9DCA0' },
 };
 
-/** Isolating the leader finds the most violations. The others are only cut off on request. */
+/** Isolating the leader finds the most violations. The excluded shapes are used only on request. */
 const weights: Readonly<Record<Exclude<ShapeName, 'follower' | 'last-writer' | 'each-leader'>, number>> = {
   leader: 6,
   'random-halves': 2,
@@ -53,7 +53,7 @@ const injections: readonly Injection[] = [
 /** These shapes cut nothing in a smaller cluster. */
 const needThreeNodes: readonly unknown[] = ['bridge', 'majorities-ring'];
 
-/** For the election of the next leader. */
+/** How long to wait for the next leader to be elected. */
 const electionMs = 10_000;
 const pollMs = 50;
 
@@ -105,7 +105,7 @@ function make(context: FaultContext): Fault {
     );
   }
 
-  /** A leader that is cut off may go on to claim that it leads: waits for another one. Undefined if there is none in time. */
+  /** Waits for a new leader, since an isolated one may still claim leadership. Returns undefined on timeout. */
   async function leadersOfMajority(signal: AbortSignal): Promise<readonly NodeName[] | undefined> {
     const begun = timer.now();
     for (;;) {
@@ -117,7 +117,7 @@ function make(context: FaultContext): Fault {
     }
   }
 
-  /** Heals also if no partition is known, since an earlier heal may have failed. */
+  /** Heals even if no partition is known, since an earlier heal may have failed. */
   async function stop(): Promise<FaultOutcome> {
     const wasCut = links.areCut();
     const outcome = await changeNet(timer, () => links.heal(), 'not every link could be verified as healed');
@@ -146,7 +146,10 @@ function make(context: FaultContext): Fault {
   };
 }
 
-/** A call with named nodes is part of a recorded run, which may have had several in a row. */
+/**
+ * Whether the shape replaces an active partition. Explicit grudges do, because a recorded run may have had several in a
+ * row.
+ */
 function replacesOthers(shape: Shape): boolean {
   return shape === 'each-leader' || (typeof shape === 'object' && !Array.isArray(shape));
 }

@@ -17,7 +17,7 @@ import { type NodeAction, permission } from './node-states.ts';
 
 export interface Action {
   readonly action: NodeAction;
-  /** Nothing follows that could do what is postponed. */
+  /** This is the last call, so nothing can be postponed. */
   readonly isLast?: boolean;
   /** Throws Postponed before anything is changed. */
   readonly require?: (node: Node) => void;
@@ -27,7 +27,7 @@ export interface Action {
 
 export interface NodesOutcome extends Omit<FaultOutcome, 'evidence'> {
   readonly seen: { readonly [node: string]: Json };
-  /** A repair was skipped because all nodes were healthy: the repair of another fault had done its work. */
+  /** The heal was skipped because another fault's heal had already restored all nodes. */
   readonly nothingLeft?: true;
 }
 
@@ -104,8 +104,8 @@ async function actOnNode(
   }
 }
 
-/** Actions that fail if the program exits between the check of its state and the action. */
+/** Actions that fail if the process exits between the state check and the action. */
 const needsRunning: ReadonlySet<NodeAction> = new Set(['kill', 'terminate', 'pause', 'freeze']);
 
-/** They end programs. */
+/** Conditions that can make a process exit. */
 const troubles = ['disk-full', 'disk-read-only', 'damaged'] as const;

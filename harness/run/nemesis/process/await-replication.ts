@@ -1,6 +1,7 @@
-// A node whose disk is in an older state has lost writes that it had acknowledged. If it started while another node lacks them
-// too, these two could be a majority that elects a leader without them, and a correct store would lose them. So it starts only
-// when all others have everything that it may have acknowledged. From then on, any other fault is harmless again.
+// A node whose disk was rolled back has lost writes that it acknowledged. If it started while another node also lacked
+// them, the two could form a majority and elect a leader without those writes, so even a correct store would lose them. The
+// node therefore starts only once all others have everything that it may have acknowledged. After that, other faults are
+// safe again.
 
 import type { Node } from '../../../core/environment.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
@@ -8,10 +9,10 @@ import { type Details, type FaultContext, reasonOf } from '../fault-context.ts';
 
 const timeoutMs = 10_000;
 const pollMs = 50;
-/** For systems that do not report how far the log of a node goes. */
+/** The quiet period for systems that do not report their log positions. */
 const quietMs = 5_000;
 
-/** The action is not possible now, and may be later. */
+/** The action is not possible now, but may be later. */
 export class Postponed extends Error {}
 
 /** All nodes that keep their data. Throws Postponed if they are too few, or if another fault keeps them from exchanging data. */

@@ -1,5 +1,5 @@
-// All nodes restart, and two halves that cannot reach each other stand for election. The node between them crashes again and again: if
-// it does not save its vote, it votes for both, and both lead in the same term.
+// Restarts all nodes so that two partitioned halves start elections, while repeatedly crashing the node that bridges them.
+// If that node does not persist its vote, it votes for both candidates, and two leaders are elected in the same term.
 
 import type { Node } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
@@ -71,7 +71,7 @@ function make(context: FaultContext): Fault {
       'the partition could not be verified on every link',
     );
     if (status !== 'applied') return { status, ...(reason !== undefined && { reason }), evidence };
-    // Both candidates begin at the same time, so that they stand in the same term.
+    // Restart both candidates together, so that they campaign in the same term.
     const kill = { action: 'kill', act: (node: Node) => node.signal('SIGKILL') } as const;
     const killed = await actOnNodes(context, environment.nodes, kill, signal);
     const act = async (node: Node, late: AbortSignal): Promise<Details> => {
@@ -85,11 +85,12 @@ function make(context: FaultContext): Fault {
     const dead = environment.nodes.filter(({ name }) => Object(killed.seen[name]).status === 'applied');
     const started = await actOnNodes(context, dead, { action: 'start', act }, signal);
     const { seen, nothingLeft: _, ...outcome } = killed.status === 'applied' ? started : killed;
-    // The next call would find it in force.
+    // Otherwise the next call would find the partition still active.
     if (outcome.status === 'skipped') await heal();
     return {
       ...outcome,
-      // Reports would show what is in `nodes` and `links` as down or cut off: all nodes run, and reach a majority.
+      // Avoid the names `nodes` and `links`, which reports would show as down or cut off. All nodes are running and can
+      // reach a majority.
       evidence: { ...chosen, cut: evidence['links'] ?? {}, programs: seen, ms: elapsedMs(timer, begun) },
     };
   }

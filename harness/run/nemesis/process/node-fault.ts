@@ -22,11 +22,14 @@ import { joinRepairs, type ProgramActions, parseProgramTarget, programFault } fr
 export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly colour: string;
   readonly restoreOrder: number;
-  /** Whether nodes lose data that others have. Each call chooses from the same minority then, unless it names other targets. */
+  /**
+   * Whether the fault makes nodes lose replicated data. If so, every call picks from the same minority, unless it names
+   * other targets.
+   */
   readonly losesData?: (context: FaultContext) => boolean;
   /** Its call takes targets. */
   readonly inject: NodeCall;
-  /** Its call takes targets too; default all nodes. */
+  /** Its call also takes targets, and defaults to all nodes. */
   readonly repair: NodeCall;
   /** The actions on one of several processes of a node. If it is absent, the fault hits all of them. */
   readonly ofPrograms?: ProgramActions;
@@ -47,7 +50,7 @@ export interface NodeCall {
   ) => Promise<Details | void>;
 }
 
-/** Leaders and small groups are frequent: the rest of the cluster continues, and that is where violations occur. */
+/** Favor leaders and small groups: violations occur while the rest of the cluster keeps running. */
 const weights = { primaries: 4, one: 2, minority: 2, 'minority-third': 1, majority: 1, all: 1 };
 const breakingQuorum: readonly unknown[] = ['majority', 'all'];
 /** The majority keeps its data. */

@@ -5,7 +5,7 @@ import type { NodeName, ProgramState } from '../../../core/environment.ts';
 
 export type NodeAction = keyof typeof rules;
 
-/** A fault of a node that the state of its program does not show. */
+/** A fault condition that the state of the node's process does not reveal. */
 export type Condition =
   | 'frozen'
   | 'off'
@@ -15,20 +15,23 @@ export type Condition =
   | 'damaged'
   /** Its disk may lack writes that it has acknowledged, see await-replication.ts. */
   | 'behind'
-  /** It is no member of the cluster, or may be none. Some stores end its program, and do not start it again. */
+  /** It is not, or may not be, a cluster member. Some stores stop a removed node's process and do not let it restart. */
   | 'removed';
 
 export type Permission =
   | {
       readonly allowed: true;
       readonly to: ProgramState;
-      /** An alternative result: a program may exit or continue if its disk is full, its data are damaged, or its node was removed. */
+      /**
+       * An alternative result: a process may exit or keep running if its disk is full, its data is corrupt, or its node was
+       * removed.
+       */
       readonly or?: ProgramState;
     }
   | {
       readonly allowed: false;
       readonly reason: string;
-      /** There is nothing to repair. */
+      /** There is nothing to heal. */
       readonly isHealthy?: true;
     };
 
@@ -43,11 +46,11 @@ interface Rule {
   >;
   /** Refused while one of these holds. */
   readonly unless?: readonly Condition[];
-  /** Skipped unless this holds: there is nothing to repair. */
+  /** Skipped unless this condition holds, because there is nothing to heal. */
   readonly onlyIf?: Condition;
-  /** Holds from before the action, so that a half-done one is repaired as well. */
+  /** Set before the action runs, so that a half-done action is also healed. */
   readonly begins?: Condition;
-  /** Ends when the action was confirmed. */
+  /** Cleared once the action is verified. */
   readonly ends?: Condition;
 }
 
@@ -55,7 +58,7 @@ const running: Refusal = { reason: 'it is running' };
 const paused: Refusal = { reason: 'it is paused' };
 const dead: Refusal = { reason: 'it is dead' };
 
-/** A paused program is not killed: its resume would find no program. */
+/** A paused process is not killed, because the later resume would find nothing to resume. */
 const fromRunning = (to: ProgramState | readonly [ProgramState, ProgramState]): Rule['from'] => ({
   running: to,
   paused,
@@ -102,7 +105,7 @@ const rules = {
     onlyIf: 'disk-read-only',
     ends: 'disk-read-only',
   },
-  // Damage may show much later, so that it never ends.
+  // Corruption may surface much later, so this condition is never cleared.
   corrupt: { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'damaged' },
   mend: { from: fromDead, unless: [...outOfReach, ...brokenDisk], onlyIf: 'damaged' },
 } as const satisfies Readonly<Record<string, Rule>>;
@@ -134,7 +137,7 @@ export function permission(
     return { allowed: true, to: next, ...(mayRefuse && { or: 'dead' }) };
   }
   if (!('reason' in next)) return { allowed: true, to: next[0], or: next[1] };
-  // Only repairs are refused for a running program.
+  // Only heals are refused for a running process.
   return { allowed: false, reason: next.reason, ...(next === running ? { isHealthy: true } : {}) };
 }
 
@@ -154,15 +157,15 @@ export function nodeStates(nodes: readonly NodeName[]) {
   return {
     state: (name: NodeName) => of(name).state,
     /**
-     * Stores the state that the operating system shows. Returns the expected state if it differs: the program was stopped or
-     * started, or exited, without a fault.
+     * Records the state that the operating system reports. If it is unexpected, because the process stopped, started or
+     * exited without a fault, returns the expected state.
      */
     observe(name: NodeName, seen: ProgramState): ProgramState | undefined {
       const node = of(name);
       const expected = node.state;
       node.state = seen;
       if (seen === 'dead') node.pausedPrograms.clear();
-      // A running program proves that its machine is neither frozen nor off, and that it was allowed to start.
+      // A running process proves that its machine is neither frozen nor off, and that it was allowed to start.
       if (seen === 'running')
         for (const over of [...outOfReach, 'behind'] as const) node.conditions.delete(over);
       return expected === seen ? undefined : expected;
@@ -171,9 +174,9 @@ export function nodeStates(nodes: readonly NodeName[]) {
     /** Whether the action is possible in the last known state. */
     allows: (name: NodeName, action: NodeAction): boolean =>
       permission(of(name).state, action, (condition) => of(name).conditions.has(condition)).allowed,
-    /** For nodes with several programs: those that are paused while the others run. */
+    /** For nodes with several processes: the ones that are paused while the others run. */
     pausedPrograms: (name: NodeName): Set<string> => of(name).pausedPrograms,
-    /** `behind` is set while the program is dead. */
+    /** `behind` is set while the process is down. */
     set: (name: NodeName, condition: 'behind' | 'removed', holds: boolean) =>
       void (holds ? of(name).conditions.add(condition) : of(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */

@@ -1,4 +1,4 @@
-// Faults of the nodes' programs.
+// Process faults.
 
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
@@ -28,7 +28,7 @@ export const kill = nodeFault({
   ofPrograms: { inject: 'kill', repair: 'start' },
 });
 
-/** SIGTERM tests the code that a program runs when it shuts down. */
+/** SIGTERM exercises a process's shutdown code. */
 export const terminate = nodeFault({
   name: 'terminate',
   about: 'stops some nodes with SIGTERM, then restarts them with their data',
@@ -63,10 +63,10 @@ export const pause = nodeFault({
   ofPrograms: { inject: 'pause', repair: 'resume' },
 });
 
-/** Reaches any point between the first read of the data and the first vote. */
+/** Long enough to hit any point between reading the data and casting the first vote. */
 const MAX_LIFE_MS = 400;
 
-/** Interrupts the recovery from a crash, again and again. */
+/** Repeatedly interrupts crash recovery. */
 export const crashLoop = nodeFault({
   name: 'crash-loop',
   about: 'kills some nodes, then kills them 3 to 5 more times during startup',

@@ -1,4 +1,4 @@
-// Hits one of several programs on a node. The others of the node go on.
+// Targets one of several processes on a node, and leaves the others running.
 
 import type { Json } from '../../../../checkers/json.ts';
 import type { Node } from '../../../core/environment.ts';
@@ -83,12 +83,12 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
       );
       return { ...outcome, evidence: { program, ...outcome.evidence } };
     },
-    /** Undefined if there is nothing to repair. */
+    /** Resolves to undefined if there is nothing to heal. */
     repair: async () => (hit.size === 0 ? undefined : actOn([...hit.values()], repair)),
   };
 }
 
-/** The repair of a fault that has hit whole nodes, and programs on others. */
+/** Combines the heal outcomes of a fault that hit both whole nodes and individual processes. */
 export function joinRepairs(ofNodes: FaultOutcome, ofPrograms: FaultOutcome | undefined): FaultOutcome {
   if (ofPrograms === undefined) return ofNodes;
   const { nothingLeft: _left, ...evidence } = ofNodes.evidence;

@@ -28,7 +28,7 @@ async function awaitReady(
   return (await withTimeout(timer, readyTimeoutMs, ready, signal).catch(() => undefined)) ?? { ready: false };
 }
 
-/** After the repair of a disk: starts a program that exited because of it, also one that is just exiting. */
+/** After a disk is healed, restarts a process that has exited, or is exiting, because of the fault. */
 export async function restartIfDead(
   node: Node,
   context: FaultContext,

@@ -1,4 +1,4 @@
-// Moves the cluster to another version, node by node, and back. Other faults hit it while its versions are mixed.
+// Performs a rolling upgrade to another version, and back. Other faults hit the cluster while its versions are mixed.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Node } from '../../../core/environment.ts';
@@ -22,7 +22,7 @@ import { startProgram } from './start-program.ts';
 import { terminateNode } from './terminate-node.ts';
 import { parseVersionPair, type VersionPair } from './version-pair.ts';
 
-/** From the first upgraded node to the last one, in intervals of faults, so that a usual run has all of them. */
+/** The duration of a rolling upgrade, in fault intervals, so that a run of default length upgrades every node. */
 const wayInIntervals = 3;
 
 /** Calls: `upgrade` and `downgrade` move one node, `settle-upgrade` all that are left. A value such as `['n1']` names the node. */
@@ -100,7 +100,7 @@ function mover(context: FaultContext, releases: Releases) {
     const refused = await recordIntent(context, { f: 'upgrade', targets });
     if (refused !== undefined) return refused;
     const seen: [string, NodeOutcome][] = [];
-    // One after the other, since a majority has to go on.
+    // One node at a time, to keep a majority available.
     for (const node of nodes) seen.push([node.name, await move(node, version, signal)]);
     return {
       ...joinOutcomes(seen),
@@ -111,7 +111,7 @@ function mover(context: FaultContext, releases: Releases) {
   /** A process that crashes on the other version's data is a finding, like any other crash. */
   async function move(node: Node, version: string, signal: AbortSignal): Promise<NodeOutcome> {
     const before = releases.of(node);
-    // Some programs wait for others before they end.
+    // Some processes wait for their peers before exiting, so fall back on SIGKILL.
     await terminateNode(node, context).catch(async () => {
       if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
     });

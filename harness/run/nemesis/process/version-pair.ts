@@ -1,4 +1,4 @@
-// The two versions of an upgrade, in plans and in texts. Verdicts of recorded histories need them too, without any fault.
+// An upgrade's pair of versions. It is separate from the fault because verdicts for recorded histories need it too.
 
 import type { Json } from '../../../../checkers/json.ts';
 
@@ -12,7 +12,7 @@ export function parseVersionPair(value: Json | undefined): VersionPair | undefin
   return typeof from === 'string' && typeof to === 'string' ? { from, to } : undefined;
 }
 
-/** The names of faults for people, such as `upgrade from 1.4 to 1.5, kill`. */
+/** Formats fault names for display, such as `upgrade from 1.4 to 1.5, kill`. */
 export function faultsText(names: readonly string[], pair: VersionPair | undefined): string {
   const versions = pair === undefined ? '' : ` from ${pair.from} to ${pair.to}`;
   const text = names.map((name) => (name === 'upgrade' ? `${name}${versions}` : name)).join(', ');
