@@ -1,4 +1,4 @@
-// The interface of the algorithms that check a subhistory, and their decisions.
+// The interface for algorithms that check a subhistory, and the decisions that they return.
 
 import type { Budget, GaveUp } from '../checker.ts';
 import type { Subhistory } from './subhistory.ts';
@@ -44,7 +44,7 @@ export interface Invalid {
   readonly reached?: number;
   /** The history has no legal order once the completion at this position is included. Absent: the last completion. */
   readonly by?: number;
-  /** Where an operation begins or ends that probably completes the earliest prefix without a legal order. */
+  /** A hint: the invocation or completion of an operation that probably ends the shortest prefix with no legal order. */
   readonly near?: number;
   readonly configurations: number;
 }

@@ -1,4 +1,4 @@
-// Objects with an unknown initial state: for histories that start in the middle, and for counterexamples that do.
+// Support for an unknown initial state, needed when a history or a counterexample starts in the middle of a run.
 
 import type { Call, Operation, Result } from '../history/operation.ts';
 import { legal, type Model } from '../model.ts';
@@ -61,7 +61,10 @@ export function fromAnyState<State>(model: Model<State>): Model<unknown> | undef
   return any;
 }
 
-/** Models with known initial states, one of which allows an order if the operations have one from any state. */
+/**
+ * Copies of the model with concrete initial states. If the operations are linearizable from any state, they are
+ * linearizable in one of these.
+ */
 export function fromEachState<State>(
   model: Model<State>,
   operations: readonly Operation[],
@@ -71,10 +74,10 @@ export function fromEachState<State>(
 }
 
 /**
- * The initial states that have to be tried. A state that an operation needs and none leaves must be the initial one; two
- * of these have no order. Otherwise, consider the first operation to take effect that needs or leaves a state. Either any
- * initial state works that no operation forbids, or it needs the initial state, and was invoked before any such operation
- * completed.
+ * The initial states that must be tried. If an operation needs a state that no operation leaves, that must be the initial
+ * state, and two such states mean that there is no legal order. Otherwise, consider the first operation to take effect that
+ * needs or leaves a state. Either any initial state that no operation forbids will do, or that operation needs the initial
+ * state, and it was invoked before any other such operation completed.
  */
 function initialStates<State>(model: Model<State>, operations: readonly Operation[]): readonly State[] {
   const moves = operations.map((operation) => ({

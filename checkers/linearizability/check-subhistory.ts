@@ -20,7 +20,7 @@ export interface SubhistoryResult extends KeyDecision {
   readonly why?: string | undefined;
 }
 
-/** The configurations are those for each algorithm in this round. */
+/** `configurations` is the limit for each algorithm in this round. */
 export interface Effort extends Required<Limits> {
   /** The only algorithm to use. Absent: all of them. */
   readonly algorithm?: string | undefined;
@@ -49,7 +49,9 @@ export function algorithmNames(model: Pick<Model<unknown>, 'type'>): string[] {
   return [...new Set(algorithmsFor(model).map(({ name }) => name))];
 }
 
-/** Throws if the model throws, or if an algorithm returns an illegal order. Running out of memory is a decision. */
+/**
+ * Throws if the model throws, or if an algorithm returns an illegal order. Running out of memory is reported in the result.
+ */
 export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Effort): SubhistoryResult {
   const { configurations, algorithm } = effort;
   const started = performance.now();

@@ -20,7 +20,7 @@ export interface CheckOptions {
    * Meaning of a read that returned nothing: the key was absent (default), or the outcome is unknown, as in Knossos.
    */
   readonly nilReads?: 'absent' | 'unknown' | undefined;
-  /** Whether to look for an assumption under which an invalid key is valid, for recordings made by other programs. */
+  /** Whether to look for an assumption that would make an invalid key valid. Intended for histories from other tools. */
   readonly assumptions?: boolean | undefined;
   /** Receives the linearization of each valid key as operation ids, in the order in which the keys were checked. */
   readonly orders?: ((key: string | undefined, order: Int32Array) => void) | undefined;

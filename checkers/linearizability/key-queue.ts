@@ -1,4 +1,4 @@
-// The keys without a verdict, and the verdicts so far. A key that needs more effort is put off until all others were
+// The queue of undecided keys, and the verdicts so far. A key that needs more effort is deferred until all others have been
 // tried.
 
 import { setImmediate } from 'node:timers/promises';
@@ -51,7 +51,7 @@ export class KeyQueue<State> {
     return this.left === 0 ? undefined : this.#open[this.#next++];
   }
 
-  /** Keeps the verdict, or puts the key off. */
+  /** Records the verdict, or defers the key. */
   checked({ subhistory, effort, ...before }: Open<State>, keyResult: SubhistoryResult): void {
     const { decision, algorithm, bytes } = keyResult;
     const ms = before.ms + keyResult.ms;
@@ -71,7 +71,9 @@ export class KeyQueue<State> {
   }
 }
 
-/** Configurations that are searched before other threads help. Less does not justify sending them the keys. */
+/**
+ * How many configurations to search in this thread before using workers. Less work does not justify sending them the keys.
+ */
 const HERE = 1_000_000;
 
 /** Maximum time between two yields to the event loop, unless a single key takes longer. */

@@ -5,7 +5,7 @@ import type { Operation } from '../history/operation.ts';
 import type { Model } from '../model.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
 
-/** Further names of parts are only counted. */
+/** The maximum number of part names to list. The rest are only counted. */
 const NAMED = 3;
 
 /**
@@ -36,7 +36,7 @@ interface Group {
 function independent<State>(model: Model<State>, operations: readonly Operation[]): Group[] {
   const whole = [{ operations, names: new Set<string>() }];
   if (model.parts === undefined) return whole;
-  /** Another name of the same group, by name. */
+  /** Union-find parent pointers, by name. */
   const above = new Map<string, string>();
   const rootOf = (name: string): string => {
     let root = name;

@@ -47,8 +47,9 @@ export function partitionOperations<State>(
 }
 
 /**
- * Completions can contain the value of their own call. Removes such values if no completed call on the object returned anything else, because a real answer differs sooner
- * or later. If the values were treated as answers, a linearizable history could be reported as invalid.
+ * Some clients echo a call's value in its completion. Removes such values if no completed call on the object returned
+ * anything else, because a real result would eventually differ. Treating echoes as results could make a linearizable
+ * history invalid.
  */
 export function withoutRepetitions<State>(
   { mayRepeat }: Pick<Model<State>, 'mayRepeat'>,

@@ -7,7 +7,7 @@ import { type Subhistory, subhistoryOf } from './subhistory.ts';
 import { uniqueWrites } from './unique-writes.ts';
 import { findOrderError } from './verify.ts';
 
-/** Checks the alternative models of a model in its place; see `Model.instead`. */
+/** Checks a model's alternative models instead of the model itself; see `Model.instead`. */
 const alternatives: Algorithm = {
   name: 'each-start',
   applies: ({ model }) => model.instead !== undefined,

@@ -63,7 +63,7 @@ function makeColumns(states: number, rows: number) {
   };
 }
 
-/** Larger columns are not kept for the next key, or for a shorter part of the same one when a counterexample is searched. */
+/** Columns up to this size are reused for the next key, or for a prefix of the same key during shrinking. */
 const MAX_KEPT = 1 << 20;
 let kept = makeColumns(0, 0);
 

@@ -1,4 +1,4 @@
-// Assertions that stay on in production: a node whose state is inconsistent must stop before it answers.
+// Assertions that stay enabled in production: a node with inconsistent state must stop before it responds.
 
 /** A violated invariant of the core. The cause is a bug (or a mutant), never the network or a client. */
 export class AssertionError extends Error {

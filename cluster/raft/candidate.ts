@@ -1,4 +1,4 @@
-// A candidate, and how nodes answer requests for votes (§5.2, §5.4.1, thesis §9.6).
+// The candidate role, and how nodes respond to vote requests (§5.2, §5.4.1, thesis §9.6).
 
 import type { Message, NodeId } from './messages.ts';
 import type { NodeState } from './node-state.ts';

@@ -1,7 +1,7 @@
-// The effects of a step, collected while it runs, and the merging of several steps' effects.
-// The order persist → send → apply → answer is part of the algorithm: a vote, an answer to a leader, an applied result or
-// an answer to a client may only leave the node when everything decided before is on disk. A leader's own requests need
-// not wait, because it counts its own log only as far as it is persisted (thesis §10.2.1).
+// Collects the effects of a step, and merges the effects of several steps. The order persist → send → apply → answer is
+// part of the algorithm: a vote, a reply to the leader, an applied result or a reply to a client may leave the node only
+// after all earlier decisions are on disk. A leader's own requests need not wait, because it counts only the persisted part
+// of its own log (thesis §10.2.1).
 
 import { appendLimits } from './limits.ts';
 import type {
@@ -51,7 +51,8 @@ export class EffectsBuilder {
     return {
       persist: isNothing ? undefined : { hardState, snapshot, truncateFrom, append, compactTo },
       whenPersisted: this.whenPersisted,
-      // No message may mention a term that a crash would make this node forget: it could lead that term twice.
+      // No message may carry a term that this node could forget in a crash, or it could become the leader of that term
+      // twice.
       send: hardState === undefined ? send : send.map((envelope) => ({ ...envelope, barrier: 'persisted' })),
       forgotten: forgotten.length === 0 ? undefined : forgotten,
       restore: this.restore,

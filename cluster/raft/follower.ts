@@ -1,5 +1,5 @@
-// A follower's handling of entries (§5.3) and snapshots (§7). The caller has checked that the sender leads the current
-// term.
+// How a follower handles entries (§5.3) and snapshots (§7). The caller has verified that the sender is the current term's
+// leader.
 
 import { assert } from './assert.ts';
 import type { Entry, Message, NodeId, Snapshot } from './messages.ts';
@@ -9,7 +9,7 @@ import { noRound } from './replication/replication.ts';
 
 type Received<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>;
 
-/** §5.1: answers a leader of an older term with the later term. This confirms no round. */
+/** §5.1: replies to a stale leader with the current term. The reply does not confirm any round. */
 export function refuseStale(node: NodeState, from: NodeId, message: Received<'append' | 'install'>): void {
   if (message.kind === 'append') {
     const { prevIndex } = message;
@@ -55,8 +55,8 @@ export class Follower {
   }
 
   /**
-   * The first conflicting entry removes all after it. Matching entries stay, and so do those after them: a late, shorter
-   * append must not undo a longer one. Returns whether the log has changed.
+   * Truncates the log at the first conflicting entry. If there is no conflict, later entries are kept, because a delayed,
+   * shorter append must not undo a longer one. Returns whether the log changed.
    */
   #append(entries: readonly Entry[]): boolean {
     const { log, rules, commit } = this.#node;
@@ -77,7 +77,7 @@ export class Follower {
     return false;
   }
 
-  /** A duplicate or late piece is answered with the offset that is needed, and changes nothing. */
+  /** A duplicate or delayed chunk changes nothing, and is answered with the offset that is needed. */
   takeInstall(from: NodeId, install: Received<'install'>): void {
     const node = this.#node;
     const { round, mark } = install;

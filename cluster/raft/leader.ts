@@ -1,5 +1,5 @@
-// A leader, from its election until it steps down: proposals, replication, commits and reads (§5.3, §5.4, §8). Changes of
-// membership are in membership-change.ts.
+// The leader role, from election to step-down: proposals, replication, commits and reads (§5.3, §5.4, §8). Membership
+// changes are in membership-change.ts.
 
 import { assert } from './assert.ts';
 import { added } from './effects.ts';
@@ -16,8 +16,8 @@ type InputOf<Kind extends Input['kind']> = Extract<Input, { kind: Kind }>;
 
 /**
  * Thesis §3.10: the leader stops accepting proposals, brings the target up to date and asks it to start an election. If the
- * target does not lead within an election timeout, this node continues to lead. The request is answered when the new leader
- * is known, which may be after this node has stepped down.
+ * target has not taken over within an election timeout, this node remains the leader. The request is answered once the new
+ * leader is known, which may be after this node has stepped down.
  */
 export interface Transfer {
   readonly to: NodeId;

@@ -1,5 +1,5 @@
-// Limits of messages and queues, so that a slow or lost message holds up little and no queue grows without bound. Lengths
-// are those of `data`, in UTF-16 units.
+// Limits on messages and queues, so that a slow or lost message delays little and no queue grows without bound. Lengths
+// refer to `data`, in UTF-16 code units.
 
 /** The size of one append. It always carries at least one entry, however long that is. */
 export const appendLimits = { entries: 256, dataLength: 256 * 1024 };
@@ -10,12 +10,12 @@ export const defaultLimits = {
   /** Their total length. At least one entry is always sent. */
   lengthInFlight: 4 * 1024 * 1024,
   /**
-   * Appends with entries, and read rounds, that a follower has not answered yet. On a slow link they would queue; what
-   * waits here instead is sent in one append, and one round serves all waiting reads.
+   * Unacknowledged appends with entries, and unacknowledged read rounds, per follower. More would just queue up on a slow
+   * link. Entries held back here are later batched into one append, and one round serves all waiting reads.
    */
   appendsInFlight: 128,
   roundsInFlight: 32,
-  /** One piece of a snapshot. */
+  /** The size of a snapshot chunk. */
   chunkLength: 256 * 1024,
   /** The leader refuses proposals while this much data is uncommitted. One proposal is always accepted. */
   uncommittedLength: 16 * 1024 * 1024,

@@ -7,7 +7,7 @@ export function membersOf({ voters, outgoing = [], learners }: Membership): read
   return [...new Set([...voters, ...outgoing, ...learners])];
 }
 
-/** The checks of a requested membership that need no knowledge of the cluster. */
+/** Validates a requested membership, as far as is possible without knowing the cluster. */
 export function isWellFormed(voters: readonly NodeId[], learners: readonly NodeId[]): boolean {
   return voters.length > 0 && new Set([...voters, ...learners]).size === voters.length + learners.length;
 }

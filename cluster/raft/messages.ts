@@ -1,5 +1,5 @@
-// The messages between nodes, and the input and effects of one step of the core. Plain data. Sections (§) are those of
-// Ongaro and Ousterhout, "In search of an understandable consensus algorithm (extended version)".
+// The messages between nodes, and the input and effects of one step, all as plain data. Section numbers (§) refer to Ongaro
+// and Ousterhout, "In search of an understandable consensus algorithm (extended version)".
 
 export type NodeId = string;
 export type Term = number;
@@ -13,7 +13,7 @@ export interface Membership {
   readonly voters: readonly NodeId[];
   /** The old voters during a joint membership. */
   readonly outgoing?: readonly NodeId[];
-  /** They receive the log and do not vote. */
+  /** Learners receive the log but do not vote. */
   readonly learners: readonly NodeId[];
   /** The address of each node for its peers, HOST:PORT. The core does not use it. */
   readonly addresses: Readonly<Record<NodeId, string>>;
@@ -51,7 +51,7 @@ export type Message =
       readonly term: Term;
       readonly lastIndex: Index;
       readonly lastTerm: Term;
-      /** The leader itself asked for this election (thesis §3.10), so voters need not protect it. */
+      /** The leader requested this election (thesis §3.10), so voters may skip the check for a live leader. */
       readonly transfer?: true;
     }
   | { readonly kind: 'vote'; readonly term: Term; readonly granted: boolean }
@@ -92,28 +92,28 @@ export type Message =
       readonly conflictTerm?: Term;
       readonly firstIndex: Index;
     }
-  /** §7: one piece of a snapshot. Term and index identify the snapshot. */
+  /** §7: one chunk of a snapshot. The term and index identify the snapshot. */
   | {
       readonly kind: 'install';
       readonly term: Term;
       readonly round: number;
       readonly mark: SnapshotMark;
-      /** The position of this piece in the snapshot's data, in UTF-16 units. */
+      /** This chunk's offset in the snapshot's data, in UTF-16 code units. */
       readonly offset: number;
       readonly chunk: string;
-      /** Whether this is the last piece. */
+      /** Whether this is the last chunk. */
       readonly done: boolean;
     }
   | {
       readonly kind: 'installed';
       readonly term: Term;
-      /** 0 if the piece was from an older term, as in `refused`. */
+      /** 0 if the chunk was from an older term, as in `refused`. */
       readonly round: number;
       /** The index of the snapshot. */
       readonly index: Index;
-      /** The offset of the next piece that the follower needs. */
+      /** The offset of the next chunk that the follower needs. */
       readonly offset: number;
-      /** The sender needs no more pieces: it has everything that the snapshot covers. */
+      /** The sender needs no more chunks: it has everything that the snapshot covers. */
       readonly done: boolean;
     }
   /** Thesis §3.10: start an election now, without waiting for a timeout. */
@@ -139,7 +139,7 @@ export interface HardState {
   readonly votedFor: NodeId | null;
 }
 
-/** The caller's number for a request. Exactly one answer has it. */
+/** The caller's ID for a request. Exactly one answer carries it. */
 export type Ticket = number;
 
 export type Input =
@@ -178,7 +178,7 @@ export type Input =
 
 /** Why a request was refused. It had no effect. */
 export type Refusal =
-  /** Another node leads, or no leader is known. */
+  /** Another node is the leader, or no leader is known. */
   | 'not-leader'
   | 'no-leader'
   /** A leadership transfer is in progress. */
@@ -208,11 +208,14 @@ export type Answer =
       readonly leader: NodeId | null;
       readonly why?: Refusal;
     }
-  /** The entry is in a log, but this node no longer leads. A later leader may commit it: indefinite. */
+  /**
+   * The entry is in a log, but this node is no longer the leader. A later leader may commit it, so the outcome is
+   * indefinite.
+   */
   | { readonly kind: 'abandoned'; readonly ticket: Ticket }
-  /** The target of the transfer leads. */
+  /** The transfer's target is now the leader. */
   | { readonly kind: 'transferred'; readonly ticket: Ticket }
-  /** The target did not take over in time. The status shows whether this node still leads. */
+  /** The target did not take over in time. The status shows whether this node is still the leader. */
   | { readonly kind: 'transfer-failed'; readonly ticket: Ticket };
 
 /**

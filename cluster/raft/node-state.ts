@@ -32,11 +32,11 @@ export interface Settings {
   readonly heartbeatMs: number;
   /** The election timeout is random, from electionMs to below twice that. */
   readonly electionMs: number;
-  /** From 0 (included) to 1 (excluded), like Math.random. */
+  /** Returns a number in [0, 1), like Math.random. */
   readonly random: () => number;
   /**
-   * For reads by lease: the largest factor, at least 1, by which one node's clock may run faster than another's. `null`
-   * disables them.
+   * For lease reads: the maximum factor, at least 1, by which one node's clock may run faster than another's. `null`
+   * disables lease reads.
    */
   readonly leaseDriftBound: number | null;
 }
@@ -65,13 +65,16 @@ export class NodeState {
   leader: NodeId | null = null;
   commit: Index;
   applied: Index;
-  /** Proposals in this leader's log that are not answered yet. They end with the leadership, so each index is its own entry. */
+  /**
+   * This leader's unanswered proposals. The list is cleared when leadership ends, so each index still refers to the
+   * proposed entry.
+   */
   readonly proposals: { readonly ticket: Ticket; readonly index: Index }[] = [];
   /** When the next tick is due. */
   deadline: number;
   /**
-   * When the leader was last heard. Initially the start of this node, which has forgotten its promises to a leader from
-   * before a crash.
+   * When this node last heard from the leader. Initially its start time, because it may have supported a leader's lease
+   * just before a crash.
    */
   leaderHeardAt: number;
 

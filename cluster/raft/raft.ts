@@ -33,7 +33,7 @@ interface RaftOptions extends Omit<Settings, 'limits' | 'leaseDriftBound'>, OnDi
   /** Milliseconds on the same clock as for `step`. */
   readonly now: number;
   readonly limits?: Partial<Limits>;
-  /** Enables reads by lease. */
+  /** Enables lease reads. */
   readonly leaseDriftBound?: number | null;
 }
 
@@ -240,7 +240,7 @@ export class Raft {
     this.#leader = new Leader(this.#node, this.#lastRound);
   }
 
-  /** The vote is only forgotten together with its term. */
+  /** The vote is cleared only when the term changes. */
   #becomeFollower(term: Term, leader: NodeId | null): void {
     const node = this.#node;
     const isChange = term !== node.term || leader !== node.leader;

@@ -1,6 +1,6 @@
-// Every decision of Raft that matters for safety, as small pure functions in the order of the paper's figure 2. All other
-// code of this folder calls these rules, so that a mutant replaces one of them.
-// § refers to the paper, "thesis §" to Ongaro's dissertation, "Consensus: bridging theory and practice".
+// Every safety-critical decision in Raft, as small pure functions in the order of Figure 2 in the paper. The rest of this
+// directory calls these rules, so a mutant can inject a bug by replacing one. § refers to the paper, and "thesis §" to
+// Ongaro's dissertation, "Consensus: bridging theory and practice".
 
 import type { HardState, Index, Membership, NodeId, Role, Term } from './messages.ts';
 import type { ProgressMode } from './replication/follower-progress.ts';
@@ -11,7 +11,7 @@ export interface LogEnd {
   readonly lastTerm: Term;
 }
 
-/** The log as far as votes depend on it. */
+/** The parts of the log that votes depend on. */
 interface VotersLog extends LogEnd {
   /** The last compacted entry. */
   readonly base: { readonly index: Index };
@@ -27,8 +27,7 @@ export interface Lease {
   /** The shortest election timeout. */
   readonly electionMs: number;
   /**
-   * The largest factor, at least 1, by which one node's clock may run faster than another's. `null` disables reads by
-   * lease.
+   * The maximum factor, at least 1, by which one node's clock may run faster than another's. `null` disables lease reads.
    */
   readonly driftBound: number | null;
   /** Another node has been asked to start an election in this term. */
@@ -97,7 +96,7 @@ export const paperRules = {
   termToStandIn: (term: Term, _stoodBefore: boolean): Term => term + 1,
   /** §5.2: a candidate votes for itself, and thus for no other node. */
   voteOfCandidate: (id: NodeId): NodeId | null => id,
-  /** §5.2: a vote is only forgotten together with its term. */
+  /** §5.2: a vote is cleared only when the term changes. */
   keepsVote: (term: Term, ownTerm: Term): boolean => term === ownTerm,
   /** §5.2: only votes of the current term count. */
   mayCountVote: (voteTerm: Term, ownTerm: Term): boolean => voteTerm === ownTerm,
@@ -111,16 +110,16 @@ export const paperRules = {
   mayConsiderCandidate: (sinceLeaderMs: number, electionMs: number, isTransfer: boolean): boolean =>
     isTransfer || sinceLeaderMs >= electionMs,
   /**
-   * Thesis §4.2.3, §6.4.1: a restarted node has forgotten what it promised to a leader, so it ignores candidates for as
-   * long as the promise may hold.
+   * Thesis §4.2.3, §6.4.1: a restarted node has forgotten whether it supported a leader's lease, so it ignores candidates
+   * for as long as such a lease could last.
    */
   boundSince: (startedAt: number): number => startedAt,
   /** Thesis §4.2.2: every node that is asked votes. It may be a voter without knowing it yet. */
   mayVote: (_id: NodeId, _latest: Membership): boolean => true,
-  /** §5.2: one vote for each term, first come, first served; §5.4.1: and only for an up-to-date log. */
+  /** §5.2: one vote per term, first come, first served. §5.4.1: only for a candidate whose log is up to date. */
   mayGrantVote: (votedFor: NodeId | null, candidate: NodeId, isUpToDate: boolean): boolean =>
     (votedFor === null || votedFor === candidate) && isUpToDate,
-  /** §5.2, election safety as seen by one node: at most one leader for each term. A violation is fatal. */
+  /** §5.2, election safety as seen by one node: at most one leader per term. A violation is fatal. */
   mayFollow: (knownLeader: NodeId | null, sender: NodeId): boolean =>
     knownLeader === null || knownLeader === sender,
 
@@ -133,7 +132,7 @@ export const paperRules = {
    * way.
    */
   mustAnswerPreVote: (_requestedTerm: Term, _ownTerm: Term): boolean => true,
-  /** Thesis §9.6: whether this node would grant its vote. The answer is not a promise. */
+  /** Thesis §9.6: whether this node would grant its vote. The answer is not binding. */
   mayGrantPreVote: (requestedTerm: Term, ownTerm: Term, isUpToDate: boolean): boolean =>
     requestedTerm > ownTerm && isUpToDate,
   /** Thesis §9.6: only answers to the current pre-vote count. */
@@ -176,15 +175,16 @@ export const paperRules = {
   isNewRefusal: ({ prevIndex, mode, match, next }: RefusedAppend): boolean =>
     prevIndex > match && (mode === 'probing' ? prevIndex === next - 1 : prevIndex < next),
   /**
-   * Figure 2, persistent state: a follower keeps what it has acknowledged for the rest of the term, since only the leader
-   * of a later term can remove it. A follower without these entries has lost them, because its disk was restored to an
-   * older state or does not sync, and may have lost votes and terms as well. It counts as failed for good, as if it had
-   * lost everything.
-   * Messages may be reordered, so a refusal proves a loss only if its append was sent after the acknowledgement had
-   * arrived: its round must be later than any that had started by then.
-   * Undetectable are lost votes and terms, entries that were only acknowledged to an earlier leader, and entries that no
-   * append referred to while this leader led. This is harmless if all other nodes have these entries when such a node starts:
-   * any majority then includes one that has them.
+   * Figure 2, persistent state: a follower must keep acknowledged entries for the rest of the term, since only a later
+   * term's leader can remove them. If they are missing, its disk was rolled back or does not sync, and it may have lost
+   * votes and terms too. It is treated as permanently failed, as if it had lost everything.
+   *
+   * Messages may be reordered, so a refusal proves a loss only if its append was sent after the acknowledgment arrived: its
+   * round must be later than any that had started by then.
+   *
+   * This cannot detect lost votes and terms, entries that were acknowledged only to an earlier leader, or entries that no
+   * append from this leader referred to. That is harmless if all other nodes have those entries when the node starts,
+   * because any majority then includes one that has them.
    */
   hasForgotten: ({ round, prevIndex, lastIndex, match, matchRound }: RefusalEvidence): boolean =>
     round > matchRound && (prevIndex <= match || (lastIndex !== undefined && lastIndex < match)),
@@ -222,8 +222,8 @@ export const paperRules = {
   /** §6: a candidate uses the latest membership in its log, committed or not. */
   electingMembership: (latest: Membership, _committed: Membership): Membership => latest,
   /**
-   * §6: only voters start elections. Thesis §4.2.2: a node that the latest membership removes still does until that is
-   * committed, since it may be the only one with that entry, and no other node could be elected.
+   * §6: only voters start elections. Thesis §4.2.2: a node that is being removed may still do so until its removal is
+   * committed, since it may be the only node with that entry, and then no other could be elected.
    */
   mayStand: (id: NodeId, current: Membership, committed: Membership): boolean =>
     votes(id, current) || votes(id, committed),
@@ -257,10 +257,10 @@ export const paperRules = {
   isSnapshotNews: (index: Index, commit: Index): boolean => index > commit,
   /** §7: a node can use any snapshot, even one from before it was added. */
   mayInstall: (_id: NodeId, _asOfSnapshot: Membership): boolean => true,
-  /** §7: whether a piece belongs to the snapshot that is being received. */
+  /** §7: whether a chunk belongs to the snapshot that is being received. */
   isSameSnapshot: (begun: SnapshotName, piece: SnapshotName): boolean =>
     begun.term === piece.term && begun.index === piece.index,
-  /** §7: pieces are accepted in order, without gaps. */
+  /** §7: chunks are accepted in order, without gaps. */
   isNextPiece: (offset: number, received: number): boolean => offset === received,
   /** §7: a log that contains the snapshot's last entry is kept, with all entries after it. Any other log is discarded. */
   keepsLog: (termFound: Term | undefined, snapshotTerm: Term): boolean => termFound === snapshotTerm,
@@ -286,7 +286,7 @@ export const paperRules = {
   /** §8: a majority must have answered a round that started after the read arrived. */
   isReadConfirmed: (roundAtArrival: number, confirmedRound: number, _lease: Lease): boolean =>
     confirmedRound > roundAtArrival,
-  /** Thesis §6.4.1: during this time no other node can have been elected. */
+  /** Thesis §6.4.1: no other node can be elected while the lease holds. */
   mayReadByLease: ({ ageMs, electionMs, driftBound, isHandedOver }: Lease): boolean =>
     driftBound !== null && !isHandedOver && ageMs < electionMs / driftBound,
   /** Thesis §6.4.1: a clock that went back, or a pause longer than a heartbeat, ends every lease. */
@@ -307,7 +307,7 @@ export const paperRules = {
   /** §5.3, §8: a client gets its answer once its entry is committed. */
   mayAcknowledge: (entryIndex: Index, commit: Index): boolean => entryIndex <= commit,
   /**
-   * §5.4.2, §8: an index identifies a proposal only while its leader leads, so pending proposals end with the leadership.
+   * §5.4.2, §8: an index identifies a proposal only within one leadership, so pending proposals are abandoned when it ends.
    */
   mustAbandon: (): boolean => true,
   /** §5.4.2, §8: a later leader may still commit the entries of a deposed one. */

@@ -1,4 +1,4 @@
-// The status of a node, for people, reports and clients that look for the leader.
+// A node's status, for operators, reports and clients that are looking for the leader.
 
 import type { Index, Membership, NodeId, Role, Term } from './messages.ts';
 import type { NodeState } from './node-state.ts';

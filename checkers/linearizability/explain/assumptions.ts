@@ -1,6 +1,5 @@
-// Recordings made by other programs may omit the initial content of the object, and may record nil for a read whose
-// result is unknown. An invalid key is checked again under such an assumption, so that the report can name the
-// matching option.
+// Histories from other tools may omit the object's initial value, and may record nil for a read with an unknown result. An
+// invalid key is checked again under each assumption, so that the report can suggest the matching option.
 
 import { type Budget, withDeadline } from '../../checker.ts';
 import type { Assumption } from '../../counterexample.ts';

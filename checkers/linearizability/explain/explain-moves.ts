@@ -146,9 +146,9 @@ function eitherOrder<State>(input: ExplanationInput<State>, first: Operation): E
 }
 
 interface Fate {
-  /** Whether the value is gone, and not only late at a replica; undefined if one read alone cannot tell. */
+  /** True if the value was lost, rather than just not yet replicated; undefined if a single read cannot tell. */
   readonly isLost?: boolean;
-  /** What found the old value after the newer one had been written. */
+  /** The operations that observed the old value after the newer one was written. */
   readonly foundBy: readonly Operation[];
   /** Operations that together show that only some replicas had the old value. */
   readonly context?: readonly Operation[];
@@ -182,17 +182,17 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
   if (foundBy.length === 0) return late;
   const again = seen.find((one) => isBefore(shrunk.culprit, one) && needsOf(input, one) === lost);
   if (again !== undefined) return { ...late, context: [again] };
-  // A cas runs where the value is stored.
+  // A cas executes on the authoritative copy, so it cannot be a stale read.
   if (foundBy.some(({ call }) => model.move?.(call, undefined).leaves !== undefined))
     return { isLost: true, foundBy };
   const observers = seen.filter((one) => needsOf(input, one) === lost);
   const holders = new Set(observers.map(({ node }) => node));
   const lastSeen = observers.reduce((latest, { completedAt }) => Math.max(latest, completedAt), 0);
-  // The node that had it has it no more.
+  // A node that had the newer value no longer has it.
   const gone = foundBy.filter(
     ({ node, invokedAt }) => node !== undefined && holders.has(node) && invokedAt > lastSeen,
   );
-  // Only what is found after the old value shows that the newer one was kept.
+  // Only an observation after the stale one can show that the newer value survived.
   const [first, latest = first] = [foundBy[0], foundBy.at(-1)] as [Operation, Operation?];
   const later = seen.filter((one) => isBefore(first, one));
   const lastReaders = new Map(later.map((one) => [needsOf(input, one), one]));
@@ -210,18 +210,18 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
   if (gone.length > 0) return { isLost: true, foundBy: gone };
   const other = later.find((one) => one.invokedAt < last && needsOf(input, one) !== old);
   if (other !== undefined) return { ...late, context: [first, other, foundAfter(other.invokedAt)] };
-  // A node that was not asked since may still have it.
+  // A node that has not been read since may still have it.
   const asked = new Set(foundBy.map(({ node }) => node));
   const isGone = foundBy.length > 1 && all.every(({ node }) => asked.has(node));
   return isGone ? { isLost: true, foundBy } : { foundBy };
 }
 
-/** The operations that can have left the value that the culprit observed. */
+/** The operations that could have written the value that the culprit observed. */
 function possibleSources<State>({ model, all, shrunk: { culprit } }: ExplanationInput<State>): Operation[] {
   return sourcesOf(model, all, culprit).filter(({ invokedAt }) => invokedAt < culprit.completedAt);
 }
 
-/** Why the culprit's value could not be current any more after `newer` had taken effect. */
+/** Why the culprit's value could no longer be current once `newer` had taken effect. */
 function whyOver<State>(input: ExplanationInput<State>, newer: Operation): string {
   const sources = possibleSources(input);
   if (sources.length === 0) return wasThere(seenText(input));

@@ -22,18 +22,18 @@ const EXPLAINED = 5;
 /** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
 const SHRINK_MS = 3000;
 const SHRINK_TIMES = 4;
-/** A violation is explained for this long even if the time is up. */
+/** The minimum time for explaining a violation, even if the budget has run out. */
 const MORE_MS = 500;
 
-/** Reads that are older than this come first, whatever else is wrong. */
+/** Reads that are staler than this are reported first. */
 const OLD_NS = 100e6;
-/** Searching the oldest read of a longer history takes more time than it is worth. */
+/** In longer histories, finding the stalest read takes more time than it is worth. */
 const MAX_SEARCHED = 200_000;
 
 /**
- * Explains the keys with the oldest reads, then those with the shortest histories, which are the easiest to understand. The most telling
- * violation is the first of the result: lost writes, then other wrong values, then stale reads. Among these, reads
- * inside the fault during which the missed write was made come first, then the oldest.
+ * Explains the keys with the stalest reads, then those with the shortest histories, which are the easiest to understand.
+ * The result is sorted by severity: lost writes, other wrong values, then stale reads. Stale reads that happened during the
+ * same fault as the write they missed come first, followed by the stalest.
  */
 export async function explainWorst<State>(
   history: History,
@@ -67,7 +67,10 @@ export async function explainWorst<State>(
   return result.sort((a, b) => compareViolations(history, a, b));
 }
 
-/** The oldest read inside a fault, the oldest of all, and the oldest whose missed write was never seen, if they are old enough. */
+/**
+ * The stalest read during a fault, the stalest overall, and the stalest whose missed write was never observed, if they are
+ * stale enough.
+ */
 function oldReads<State>(
   history: History,
   model: Model<State>,
@@ -98,7 +101,7 @@ function compareReads(a: Staleness | undefined, b: Staleness | undefined): numbe
 const lostData: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
 const onlyOld: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'reads-disagree', 'other'];
 
-/** Lost data is worse than wrong data, and that than old data. Violations that may be caused by the recording come last. */
+/** Lost data ranks above wrong data, which ranks above stale data. Violations that may be recording artifacts come last. */
 function rank({ shape, validIf }: Counterexample): number {
   if (validIf !== undefined) return 3;
   if (lostData.includes(shape)) return 0;
@@ -126,7 +129,7 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
           remaining: [{ id: culprit.id, why }],
           remainingNotListed: 0,
         }));
-  // Without a known reason only the culprit is shown, of up to a million operations.
+  // Without a known reason, show only the culprit, since there may be a million operations.
   const plain = refusals?.length === 0 ? input : withoutRepeatedValues(input);
   const { type } = model;
   const explanation =
@@ -216,7 +219,7 @@ function explainRefusals<State>(
   refusals: readonly Refusal[],
 ): Explanation {
   const others = all.filter(({ invokedAt }) => invokedAt < culprit.completedAt).length - 1;
-  // The time may have ended before the first wrong answer was found.
+  // Time may have run out before the first wrong result was found.
   if (refusals.length === 0) {
     const known = counted(others + 1, 'operation');
     return {

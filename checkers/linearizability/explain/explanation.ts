@@ -151,7 +151,7 @@ export function neverPut<State>(
   };
 }
 
-/** Explains a result by an operation that had failed; undefined if none is the one. */
+/** Explains a result as the effect of a failed operation; undefined if no failed operation fits. */
 export function failedTookEffect<State>(
   { history, model, key }: ExplanationInput<State>,
   seen: Operation,

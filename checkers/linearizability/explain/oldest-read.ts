@@ -1,5 +1,5 @@
-// The read of a key that missed an acknowledged write for the longest time. It shows users more than the first one, which may be late
-// by milliseconds.
+// Finds a key's stalest read: the one that missed an acknowledged write by the longest time. It is more convincing than the
+// first stale read, which may be only milliseconds behind.
 
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import { firstIndex } from '../../first-index.ts';

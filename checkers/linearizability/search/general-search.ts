@@ -13,8 +13,8 @@ import { timelineOf } from './timeline.ts';
 /** Initial beam width: the number of configurations kept in each layer. */
 const WIDTH = 6;
 /**
- * Where the search is stuck, the operations just before that position are checked separately: their numbers, and the
- * configuration limit for each.
+ * When the search is stuck, the operations just before that position are checked separately. These are the window sizes,
+ * and the configuration limit for each.
  */
 const STRETCHES = [8, 32, 128, 512];
 const PER_STRETCH = 100_000;
@@ -38,7 +38,7 @@ function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision 
   return { ...decision, reached, by: model.move === undefined ? Infinity : reached };
 }
 
-/** Whether some last part of the history up to this position has no order from any state. */
+/** Whether some suffix of the history up to this position has no legal order from any state. */
 function hasNoOrderFromAnyState<State>(
   model: Model<State>,
   operations: readonly Operation[],

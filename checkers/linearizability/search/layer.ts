@@ -18,7 +18,7 @@ export const USES = 3;
 
 export const DOMINATED = -1;
 
-/** From this value on, the numbers of configurations start again, because they have 32 bits. */
+/** Configuration numbers restart at this value, so that they fit in 32 bits. */
 const LAST_BASE = 2 ** 30;
 
 /** The last operation placed, and the steps before it. */

@@ -18,21 +18,24 @@ import { Transitions } from './transitions.ts';
 
 interface SearchOptions extends Limits {
   /**
-   * Whether crashed operations can be used any number of times. If there is no order, there is none without that either, but
-   * an order may be illegal.
+   * Allows each crashed operation to be used any number of times. This relaxation can prove that no order exists, but an
+   * order that it finds may be illegal.
    */
   readonly isUnlimited?: boolean;
   /** Initial beam width; Infinity: keep all configurations. */
   readonly width: number;
-  /** Called if a wide beam fails at an event: whether it is known by other means that no order gets past this event. */
+  /**
+   * Called when a wide beam fails at an event. Returns true if it can prove by other means that no order gets past that
+   * event.
+   */
   readonly isHopeless?: (event: number) => boolean;
 }
 
-/** Each return to an earlier layer multiplies the beam width and the distance by this factor. */
+/** Each backtrack multiplies the beam width and the backtracking distance by this factor. */
 const FACTOR = 3;
 /**
- * Levels (numbers of returns) from which `isHopeless` is called, crashed operations are no longer used sparingly, and the
- * beam width is unlimited.
+ * The numbers of backtracks after which `isHopeless` is called, crashed operations are no longer used sparingly, and the
+ * beam width becomes unlimited.
  */
 const DOUBT = 2;
 const EXACT_USES = 6;

@@ -14,7 +14,7 @@ export interface Refusal {
   readonly since?: Operation;
 }
 
-/** More reasons than this would not explain anything. */
+/** The maximum number of reasons that still makes a useful explanation. */
 const MOST = 4;
 
 /** Replaces the culprit's call and accepts any answer. */

@@ -48,7 +48,7 @@ type IsBad = (operations: readonly Operation[], start: Start) => boolean;
  */
 export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, budget: Budget): Shrunk {
   const { model } = subhistory;
-  // Most subsets of a history that took long to decide take as long again.
+  // If the history was slow to decide, most of its subsets are just as slow.
   const limits = { budget, configurations: CONFIGURATIONS + 2 * decision.configurations };
   const operations = subhistory.operations();
   const direct = algorithmsFor(model).find((one) => one.isInvalidAt !== undefined && one.applies(subhistory));

@@ -71,7 +71,7 @@ function startThread(): Thread {
   const worker = new Worker(new URL('./check-thread.js', import.meta.url), {
     // Worker threads do not accept all flags of the process.
     execArgv: [],
-    // With the larger young generation of Node.js 24, a full heap can end the process in place of the thread.
+    // With Node.js 24's larger young generation, a full heap can crash the whole process instead of just the thread.
     resourceLimits: { maxOldGenerationSizeMb: Math.max(16, heap), maxYoungGenerationSizeMb: 48 },
   });
   const death = new Promise<Answer>((resolve) => {

@@ -1,4 +1,4 @@
-// The program of a worker thread, which checks one subhistory at a time.
+// The worker thread's entry point. It checks one subhistory at a time.
 
 import { parentPort } from 'node:worker_threads';
 import { budget } from '../../checker.ts';
@@ -35,7 +35,7 @@ async function answer({ model: { module, name, initial }, ...task }: Task): Prom
       configurations,
       algorithm,
     });
-    // The heap limit applies to this thread, and the caller's budget does not know it.
+    // The caller's budget does not know this thread's heap limit.
     const heap = limits.allowance?.('memory');
     const isFull = keyResult.decision.validity === 'unknown' && keyResult.decision.cause === 'memory';
     if (!isFull || heap?.includes('heap') !== true) return { keyResult };

@@ -1,6 +1,6 @@
-// Linearizable reads at the leader without log entries (§8, thesis §6.4), from clients and followers: a read gets the
-// commit index when it arrives, and is answered once a round of messages has confirmed that this node led after that.
-// Clocks matter only for reads by lease.
+// Linearizable reads on the leader that bypass the log (§8, thesis §6.4), for both clients and followers. A read records
+// the commit index on arrival, and is answered once a later round of messages confirms that this node is still the leader.
+// Only lease reads depend on clocks.
 
 import type { Index, NodeId, Refusal, Ticket } from '../messages.ts';
 import type { NodeState } from '../node-state.ts';

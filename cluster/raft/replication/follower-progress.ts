@@ -1,6 +1,6 @@
-// A leader's view of one follower (§5.3): how far its log matches, and what to send next. It uses no clock: a message
-// counts as lost when the follower has answered a later one, at the latest a heartbeat. Silence alone may mean a slow
-// link, on which repetitions would only queue.
+// The leader's view of one follower (§5.3): how far its log matches, and what to send next. It uses no clock. A message
+// counts as lost once the follower answers a later one, such as the next heartbeat. Silence alone may just mean a slow
+// link, where retransmissions would only queue up.
 
 import { assert } from '../assert.ts';
 import { appendLimits, type Limits } from '../limits.ts';
@@ -25,9 +25,9 @@ export interface LeaderView {
 }
 
 /**
- * `probing`: the logs' common part is unknown, and each append waits for the answer to the one before. `streaming`:
- * appends are sent without waiting. `installing`: the follower needs compacted entries and gets a snapshot piece by
- * piece; appends are only heartbeats.
+ * `probing`: the match point is unknown, so each append waits for the previous reply. `streaming`: appends are pipelined.
+ * `installing`: the follower needs compacted entries, so it gets a snapshot in chunks, and appends serve only as
+ * heartbeats.
  */
 export type ProgressMode = 'probing' | 'streaming' | 'installing';
 

@@ -1,4 +1,4 @@
-// Receives a snapshot in pieces (§7). Late and duplicate pieces, and those of other snapshots, change nothing.
+// Receives a snapshot in chunks (§7). Delayed or duplicate chunks, and chunks of other snapshots, are ignored.
 
 import type { Message, Snapshot, SnapshotMark, Term } from '../messages.ts';
 import type { Rules } from '../rules.ts';
@@ -13,9 +13,9 @@ interface PartialSnapshot {
 }
 
 export interface Received {
-  /** The offset of the next piece that is needed, in UTF-16 units. */
+  /** The offset of the next chunk that is needed, in UTF-16 code units. */
   readonly offset: number;
-  /** Present once the last piece has arrived. */
+  /** Present once the last chunk has arrived. */
   readonly whole?: Snapshot;
 }
 
@@ -38,7 +38,7 @@ export class IncomingSnapshot {
     return { offset: partial.length, whole: { ...mark, data: partial.chunks.join('') } };
   }
 
-  /** Only one snapshot is received at a time. The first piece of a newer one replaces it. */
+  /** Only one snapshot is received at a time. The first chunk of a newer one replaces it. */
   #partialFor(term: Term, mark: SnapshotMark, offset: number): PartialSnapshot | undefined {
     const partial = this.#partial;
     if (partial !== undefined) {

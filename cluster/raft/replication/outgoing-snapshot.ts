@@ -1,23 +1,23 @@
-// Sends a snapshot to one follower (§7), one piece at a time, each after the answer to the one before.
+// Sends a snapshot to one follower (§7), one chunk at a time, waiting for each reply.
 
 import type { Snapshot } from '../messages.ts';
 
 export class OutgoingSnapshot {
   readonly snapshot: Snapshot;
   #offset = 0;
-  /** The round of the unanswered piece. */
+  /** The round of the unacknowledged chunk. */
   #sentIn: number | undefined;
 
   constructor(snapshot: Snapshot) {
     this.snapshot = snapshot;
   }
 
-  /** Whether a piece is unanswered. */
+  /** Whether a chunk is unacknowledged. */
   get awaits(): boolean {
     return this.#sentIn !== undefined;
   }
 
-  /** Returns the next piece and records it as sent. */
+  /** Returns the next chunk and records it as sent. */
   next(
     length: number,
     round: number,
@@ -30,8 +30,8 @@ export class OutgoingSnapshot {
   }
 
   /**
-   * Continues from the offset that the follower needs, which is lower if a crash made it forget pieces. The current
-   * offset means that the answer is a duplicate or that the piece was unusable; the next heartbeats resolve that.
+   * Continues from the offset that the follower needs, which is lower if it lost chunks in a crash. An unchanged offset
+   * means that the reply is a duplicate or the chunk was unusable; later heartbeats resolve that.
    */
   continueFrom(offset: number): void {
     if (offset === this.#offset || offset > this.snapshot.data.length) return;
@@ -39,7 +39,7 @@ export class OutgoingSnapshot {
     this.#sentIn = undefined;
   }
 
-  /** The follower has answered a message of this round, so an unanswered piece of an earlier round is lost. */
+  /** The follower has answered a message from this round, so an unacknowledged chunk from an earlier round was lost. */
   onAnswer(round: number): void {
     if (this.#sentIn !== undefined && this.#sentIn < round) this.#sentIn = undefined;
   }

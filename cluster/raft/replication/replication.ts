@@ -95,8 +95,8 @@ export class Replication {
   }
 
   /**
-   * The followers that get a round that only serves reads. Such rounds follow each other as fast as a majority answers,
-   * so a follower that lags was not needed for them. Heartbeats go to all followers.
+   * The followers to include in a read-only round. These rounds run as fast as a majority replies, so a lagging follower is
+   * not needed and is skipped. Heartbeats still go to all followers.
    */
   followersWithin({ roundsInFlight }: Limits): readonly NodeId[] {
     return this.followers.filter((id) => this.round - this.#follower(id).answeredRound < roundsInFlight);
