@@ -9,7 +9,7 @@ describe('the type of a model', () => {
     expect(model.type?.source?.make().name).toBe(model.name);
   });
 
-  it('is not that of a changed copy', () => {
+  it('is not inherited by a modified copy', () => {
     const original = queue();
     expect(queue().type).toBeDefined();
     expect({ ...original }.type).toBeUndefined();
@@ -19,7 +19,7 @@ describe('the type of a model', () => {
     ).toBeUndefined();
   });
 
-  it('can be declared by a model of your own', () => {
+  it('can be declared by a custom model', () => {
     expect({ ...queue(), type: queueType() }.type?.monitors?.map(({ name }) => name)).toEqual([
       'unique-queue',
       'sequential',

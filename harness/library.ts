@@ -1,4 +1,4 @@
-// The package's entry: run a test or check a history from a program of your own.
+// The library's entry point, for running tests and checking histories from code.
 
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';

@@ -12,7 +12,7 @@ import { delay, timeLimit } from '../harness/run/generator/timing.ts';
 const pauseMs = 100;
 /** Five seconds of refusals. A slow node does not reach this number. */
 const maxTries = 50;
-/** How long the other clients go on when one has its answer: some nodes refuse all reads, as followers of some stores do. */
+/** How long the other clients keep trying once one has a result, since followers in some stores reject all reads. */
 const othersMs = 1_000;
 
 /** Each client makes the call until it succeeds. */

@@ -8,7 +8,7 @@ import { limit } from '../harness/run/generator/order.ts';
 import { eachThread } from '../harness/run/generator/threads.ts';
 import type { WorkloadSize } from './registry.ts';
 
-/** Usual leases are shorter. */
+/** Longer than a typical lease. */
 const maxPauseNs = 6e9;
 const share = 0.3;
 

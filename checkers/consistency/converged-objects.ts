@@ -1,5 +1,5 @@
-// Eventual consistency: once no client adds anything and no fault is in force, all nodes have the same, with everything that was
-// acknowledged and nothing that was not added. Earlier reads may be old.
+// Eventual consistency: once clients stop writing and no fault is active, all nodes agree on a value that contains
+// everything acknowledged and nothing that was never added. Earlier reads may be stale.
 
 import type { ViolationShape } from '../counterexample.ts';
 import { isFinalTimeout } from '../faults/final-timeout.ts';

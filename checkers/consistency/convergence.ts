@@ -15,7 +15,7 @@ export interface Convergence {
 /** The time that nodes get to catch up. */
 const settlingNanos = 1e9;
 
-/** `healed`: the event after which no fault was in force. Without nodes, clients are compared. */
+/** `healed`: the event after which no fault was active. If nodes are unknown, clients are compared instead. */
 export function convergence(
   history: History,
   { size, firstOp, isWrite, invoked, completed, process }: TransactionTable,

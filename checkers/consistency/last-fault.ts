@@ -1,4 +1,5 @@
-// Whether a fault was still in force when a history ended, by the names that tools give to faults and repairs.
+// Infers whether a fault was still active at the end of a history, from the names that other tools use for faults and
+// heals.
 
 import type { History } from '../history/history.ts';
 

@@ -1,4 +1,4 @@
-// Determines which nodes a partition separates, from the grudge that was in force.
+// Determines which nodes a partition separates, from the active grudge.
 
 import type { Json } from '../json.ts';
 import { isJsonObject } from './fault-spans.ts';

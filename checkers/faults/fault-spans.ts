@@ -4,7 +4,7 @@
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 
-/** The calls of a fault, and its colour in reports. */
+/** A fault's calls, and its color in reports. */
 export interface FaultBandLike {
   readonly name: string;
   readonly from: readonly string[];
@@ -29,7 +29,10 @@ export interface FaultSpan {
   /** The invocation and the completion of the call that injected the fault. At its completion a probe had seen the effect. */
   readonly startIndex: number;
   readonly appliedIndex: number;
-  /** The invocation of the heal, until which the fault was in force, and its completion. Absent if never healed. */
+  /**
+   * The invocation and completion of the heal. The fault was active at least until the invocation. Absent if it was never
+   * healed.
+   */
   readonly healIndex?: number;
   readonly endIndex?: number;
   /** The argument of the call. */
@@ -81,9 +84,10 @@ export function faultCalls(history: History): FaultCall[] {
 }
 
 /**
- * The spans of faults, by start. A span is as wide as the fault can have been: from the invocation of an applied `from` call to the
- * completion of the next applied `to` call of its band, or of a `from` call that replaces it. One heal ends all open spans of its band.
- * Skipped and failed calls start and end nothing, except for a heal that was skipped because another repair had left nothing to heal.
+ * The time spans of faults, sorted by start. Each covers the longest time that the fault could have been active: from the
+ * invocation of an applied `from` call to the completion of its band's next applied `to` call, or of a `from` call that
+ * replaces it. One heal ends all open spans in its band. Skipped and failed calls are ignored, except for a heal that was
+ * skipped because another heal had already done its work.
  */
 export function faultSpans(history: History, bands: readonly FaultBandLike[]): FaultSpan[] {
   const calls = faultCalls(history).filter(

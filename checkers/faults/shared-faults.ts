@@ -14,7 +14,7 @@ const bands: readonly FaultBandLike[] = [
 
 const cache = new WeakMap<History, readonly FaultSpan[]>();
 
-/** The number of faults that began before `write` completed and were in force throughout `read`. */
+/** The number of faults that began before `write` completed and were active throughout `read`. */
 export function countSharedFaults(history: History, write: Operation, read: Operation): number {
   const spans = cache.get(history) ?? faultSpans(history, bands);
   cache.set(history, spans);

@@ -250,7 +250,7 @@ describe('the rules of a history', () => {
     ]);
   });
 
-  it('the call is that of the invocation, and echoed data in ext are never checked', () => {
+  it('the call comes from the invocation, and echoed data in ext is never checked', () => {
     const history = scripted(invoke(0, 'write', 1), { ...ok(0, 'write', 1), ext: { revision: 42 } });
     expect(history.operation(0)).toMatchObject({ call: { value: 1 }, result: { value: 1 } });
     expect(JSON.stringify(history.operations())).not.toContain('42');

@@ -97,7 +97,7 @@ export interface ObjectAnalysis<Operations extends ObjectOperations = ObjectOper
   readonly describe?: (operation: Operation) => string;
   /** Whether operations on different keys belong to one object. */
   readonly isWhole?: boolean;
-  /** Splits a history whose calls may use several objects. Absent: each call uses that of its key. */
+  /** Splits a history whose calls may use several objects. By default, each call uses the object named by its key. */
   readonly split?: (history: History) => ReadonlyMap<string | undefined, Operations>;
 }
 
@@ -110,7 +110,7 @@ interface Analysed {
 
 const maxExplained = 5;
 
-/** `allow`: kinds of findings that the system may show, such as `stale`. They are counted, but are no violation. */
+/** `allow`: kinds of anomalies that the system may exhibit, such as `stale`. They are counted, but are not violations. */
 export function objectChecker(
   analysis: ObjectAnalysis,
   options: { readonly allow?: readonly string[] } = {},

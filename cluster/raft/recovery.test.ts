@@ -38,7 +38,7 @@ describe('recovery from disk', () => {
     );
   });
 
-  it('the membership is the latest in the log, or that of the snapshot, or the initial one', () => {
+  it('takes the membership from the log, else from the snapshot, else the initial one', () => {
     const newest: Membership = { voters: ['c'], learners: [], addresses: {} };
     const change = { index: 5, term: 2, data: '', membership: newest };
     const stale = { index: 4, term: 2, data: '', membership: begun };

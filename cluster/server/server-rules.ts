@@ -1,5 +1,5 @@
-// The server's own safety rules, besides those of Raft (raft/rules.ts): small functions, so that a mutant replaces one of
-// them.
+// The server's safety rules, in addition to Raft's (raft/rules.ts). Each is a small function, so that a mutant can replace
+// it.
 
 import { mergeEffects } from '../raft/effects.ts';
 import type { Index, Role, SnapshotMark } from '../raft/messages.ts';
@@ -69,7 +69,7 @@ export const correctServerRules = {
   found: (key: string, register: RegisterMap): Found => register.read(key),
   /** §7: the leader's snapshot replaces the whole state. */
   replaced: (_former: StateMachine, snapshot: StateMachine): StateMachine => snapshot,
-  /** §7, §8: after a restart the state is that of the snapshot. */
+  /** §7, §8: after a restart, the state is restored from the snapshot. */
   restarted: (machine: StateMachine): StateMachine => machine,
   /** §5.2, figure 2: a node that had data must not start without them. */
   mayBeginAnew: (hasHadData: boolean): boolean => !hasHadData,

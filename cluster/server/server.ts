@@ -55,7 +55,7 @@ export interface ServerOptions {
   readonly onFatal: (error: unknown) => void;
 }
 
-/** The ticket of the server's own requests. Those of clients start at 1. */
+/** The ticket for the server's own requests. Client tickets start at 1. */
 const ownTicket = 0;
 
 interface Running {

@@ -29,7 +29,7 @@ export interface SimOptions {
   readonly maxEventsPerSecond?: number;
   /** Called with the world before anything runs in it. */
   readonly onWorld?: (world: World) => void;
-  /** Programs that the nodes can start, by the path of their source. Default: the node program of the register cluster. */
+  /** The executables that nodes can start, by source path. Default: the register server. */
   readonly programs?: Readonly<Record<string, ProgramMaker>>;
 }
 

@@ -1,4 +1,4 @@
-// A fake engine: a server on a Unix socket with the answers of a test, for errors that a real engine seldom has.
+// A fake engine: a Unix socket server with scripted replies, for errors that are hard to provoke in a real engine.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';

@@ -70,7 +70,7 @@ describe('the login of a registry', () => {
     expect(await loginOf('unknown.example.org/image')).toBeUndefined();
   });
 
-  it('comes from a credential helper, preferably that of the registry', async () => {
+  it('comes from a credential helper, preferring a registry-specific one', async () => {
     addHelper('one', `read server; echo '{"ServerURL":"'$server'","Username":"one","Secret":"s1"}'`);
     addHelper('all', `read server; echo '{"ServerURL":"'$server'","Username":"<token>","Secret":"s2"}'`);
     const config = configure({

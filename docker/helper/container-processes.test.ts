@@ -30,7 +30,7 @@ const of = (pid: number, quota?: { quotaUs: number; periodUs: number }) =>
     join(folder, 'cgroup'),
   );
 
-test('the living processes of the container are found by its cgroup, without those of its fake clock', () => {
+test("finds the container's live processes by cgroup, excluding the fake clock's", () => {
   processWith(10, 'S', `0::/system.slice/docker-${id}.scope\n`);
   processWith(11, 'T', `0::/system.slice/docker-${id}.scope/child\n`);
   processWith(12, 'Z', `0::/system.slice/docker-${id}.scope\n`);

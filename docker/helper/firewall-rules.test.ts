@@ -16,7 +16,7 @@ test('without rules our chain is emptied, and no other is changed', () => {
   }
 });
 
-test('each address is dropped in its family, and neighbour discovery still works', () => {
+test('each address is dropped in its family, and neighbor discovery still works', () => {
   const rules = { ...noRules, inbound: [{ ...n2, rule: { kind: 'drop' } as const }] };
   expect(firewallPlan(rules, 'v4').restore).toBe(restore('-A FAULTLINE -s 10.0.0.2 -j DROP'));
   expect(firewallPlan(rules, 'v6')).toEqual({

@@ -76,7 +76,7 @@ await describeDocker('the net of containers', (engine) => {
     expect(machine('n1').happened.filter((event) => 'broken' in event)).toEqual([]);
   });
 
-  it('cuts one direction in both families, also without cached neighbours', async () => {
+  it('cuts one direction in both families, even without cached neighbors', async () => {
     const connections = [await open('n1', 'n2', 'v4'), await open('n1', 'n2', 'v6')];
     expect(await test.net.cut(grudge(['n1', 'n2']))).toMatchObject({
       verified: true,

@@ -1,4 +1,4 @@
-// Runs a network program of the system.
+// Runs a system networking tool.
 
 import { execFile } from 'node:child_process';
 

@@ -13,7 +13,7 @@ export class Shaper {
     this.#device = device;
   }
 
-  /** Throws with the error message of the kernel; no rule is in force then. */
+  /** Throws with the kernel's error message, in which case no rule is active. */
   async set(outbound: Rules['outbound']): Promise<void> {
     const batch = shapingBatch(outbound, this.#device);
     if (batch.join('\n') === this.#inForce.join('\n')) return;

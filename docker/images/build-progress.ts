@@ -45,7 +45,7 @@ export class BuildProgress {
   add(event: BuildEvent): void {
     this.#id = event.aux?.ID ?? this.#id;
     this.#error = errorOf(event) ?? this.#error;
-    // The standard error of a step is coloured.
+    // A build step's stderr contains color codes.
     const text = stripVTControlCharacters(event.stream ?? '');
     for (const line of text.split('\n')) this.#addLine(line.trim());
   }

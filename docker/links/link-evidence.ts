@@ -5,7 +5,7 @@ import type { Family } from '../helper/address-family.ts';
 import type { Arrival, Connecting } from '../helper/protocol.ts';
 import { burstBytes } from '../helper/shaping-rules.ts';
 
-/** The expected behaviour of a link: a rule, or free traffic. `both ways` also requires that a connection is answered. */
+/** A link's expected behavior: a rule, or unrestricted traffic. `both ways` also requires that a connection is answered. */
 export type Expectation = LinkRule | { readonly kind: 'pass' } | { readonly kind: 'pass both ways' };
 
 export interface ProbePlan {

@@ -1,4 +1,4 @@
-// `--allow`: kinds of findings that are counted, but are no violation, for systems with weaker promises.
+// `--allow`: kinds of anomalies that are counted but not treated as violations, for systems with weaker guarantees.
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import { type CheckerSpec, findingKinds } from '../../checkers/registry.ts';

@@ -123,7 +123,7 @@ export function recordedScript({ calls, operations }: FaultRecording): OpGenerat
   return pipe(scripted, timeLimit(lastMs + lateMs));
 }
 
-/** Each injection with its repair, in order of time. */
+/** Each injection with its heals, in chronological order. */
 export function recordedInjections({ faults, calls }: FaultRecording): readonly (readonly RecordedCall[])[] {
   const injections: RecordedCall[][] = [];
   const latest = new Map<string, RecordedCall[]>();

@@ -14,10 +14,10 @@ export function aimedAtRoles(
   const aimed = ({ value, ...call }: RecordedCall): RecordedCall => {
     const wasCut = isCut;
     if (/^(start|stop)-partition$/.test(call.f)) isCut = call.f === 'start-partition';
-    // A repair without targets is one of all nodes.
+    // A heal without targets applies to all nodes.
     if (repairs.has(call.f)) return call;
     const leaders = leadersAt(call.atMs);
-    // A leader that is cut off may go on to claim that it leads: a partition hits the new one, other faults hit both.
+    // An isolated leader may still claim leadership. A partition targets the new leader, and other faults target both.
     const leader =
       isCut && isJsonObject(value) ? leaders.at(-1) : leaders.length === 1 ? leaders[0] : undefined;
     const role = leader === undefined ? undefined : roleOf(value, leader, recording.nodes);

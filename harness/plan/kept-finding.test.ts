@@ -34,6 +34,6 @@ it.each([
   ['"faultline test', '"rm', /^x\.json: test: /],
   ['{', '', /^x\.json: is not JSON: /],
   ['"tries"', '"trys"', /^x\.json: /],
-])('a mistake is named with its file and member: %s as %s', (before, after, message) => {
+])('an error names the file and the member: %s as %s', (before, after, message) => {
   expect(() => parseFinding(format1.replace(before, after), 'x.json')).toThrow(message);
 });

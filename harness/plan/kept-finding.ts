@@ -38,7 +38,7 @@ const shape = v.strictObject({
   test: v.pipe(v.string(), v.startsWith('faultline test ')),
   /** The seed of the first try. Later tries count up from it. */
   seed: nonNegativeInteger,
-  /** Enough for the violation to come back for certain while its cause is there. */
+  /** Enough tries to reproduce the violation reliably for as long as the bug exists. */
   tries: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(1000)),
   nodes: v.array(text),
   faults: v.array(text),

@@ -1,4 +1,4 @@
-// What `--bin` makes of a run, and which mistakes it refuses.
+// How `--bin` configures a run, and which inputs it rejects.
 
 import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ it.each<[Partial<TestConfig>, string]>([
   expect(() => plan(config)).toThrow(message);
 });
 
-it('a file that cannot be executed is refused with the command that mends it', async () => {
+it('rejects a file that is not executable, and suggests the command to fix it', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'faultline-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = join(folder, 'node.py');

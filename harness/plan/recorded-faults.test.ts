@@ -45,7 +45,7 @@ const start = { atMs: 100, tookMs: 50, f: 'start-partition', value: grudge };
 const kill = { atMs: 220, tookMs: 10, f: 'kill', value: ['n2'] };
 const stop = { atMs: 250, tookMs: 10, f: 'stop-partition' };
 
-test('the calls that had an effect, on the nodes that were chosen, until the repair', () => {
+test('the calls that had an effect, on the nodes that were chosen, until the heal', () => {
   expect(faultRecording(plan, History.of([...events, ...recovery]))).toEqual({
     nodes: ['n1', 'n2'],
     faults: ['partition', 'pause', 'kill'],
@@ -82,7 +82,7 @@ test('a run that ended early lasts until its last operation', () => {
   expect(faultRecording(plan, History.of([...events, read])).lengthMs).toBe(900);
 });
 
-test('an injection is left out with its repair, and the times of the others stay', () => {
+test('removes an injection together with its heal, and keeps the timing of the others', () => {
   const recording = faultRecording(plan, History.of([...events, ...recovery]));
   const injections = recordedInjections(recording);
   expect(injections).toEqual([[start, stop], [kill]]);
@@ -93,7 +93,7 @@ test('an injection is left out with its repair, and the times of the others stay
   });
 });
 
-test('a file of faults is read as it was written, and a mistake in it is named', async () => {
+test('a fault schedule survives a round trip, and errors in it are reported', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'faultline-'));
   try {
     const path = join(folder, 'faults.json');

@@ -21,7 +21,7 @@ describe('a plan from elsewhere', () => {
   it.each([
     'test register --env docker --system etcd --nemesis partition,kill --time-limit 5s --keep',
     'test set --env sim --mutant stale-read --seed 3 --check-timeout 10s',
-  ])('goes on with what Faultline contains: %s', async (command) => {
+  ])('allows what is built into Faultline: %s', async (command) => {
     await expect(check(command)).resolves.toBeUndefined();
   });
 
@@ -58,7 +58,7 @@ describe('a plan from elsewhere', () => {
   });
 });
 
-it('a plan of this machine goes on with everything', async () => {
+it('allows everything in a plan made on this machine', async () => {
   const commands = [['test', 'register', '--env', 'ssh', '--system', './store.mjs']];
   rememberStart(['plan', commands]);
   await refuseForeignPlan({ folder, plan: commands, commands, system: undefined });

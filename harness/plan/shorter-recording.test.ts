@@ -28,7 +28,7 @@ it('leaves out what comes after the violation', () => {
   expect(times(recordedUntil(recording, 12_000))).toEqual([4000, 6000, 11_000, 13_000, 13_000]);
 });
 
-it('shortens the time without faults, and keeps that of the faults', () => {
+it('shortens the gaps between faults, but not the faults', () => {
   expect(times(withoutIdleTime(recording))).toEqual([1000, 3000, 4010, 6010, 8020]);
   const endless = { ...recording, calls: recording.calls.slice(0, 1), lengthMs: 9000 };
   expect(times(withoutIdleTime(endless))).toEqual([1000, 6000]);

@@ -1,4 +1,4 @@
-// Recorded faults in less time: without the time in which none is in force, and with each fault held for a part of its time. Pure.
+// Compresses a fault recording, by removing idle time or by shortening each fault. Pure.
 
 import type { FaultRecording, RecordedCall } from './fault-recording.ts';
 import { recordedInjections, withInjections } from './fault-recording.ts';

@@ -1,5 +1,5 @@
-// The checker that checked a run, built again from what the run saved. A checker that only the program of the run can make is
-// not built again: then the recorded result is kept, and the run is not called valid without it.
+// Rebuilds a run's checker from its saved data. A custom checker that only the original code can create is not rebuilt. In
+// that case the recorded result is kept, and the run is never reported as valid without it.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

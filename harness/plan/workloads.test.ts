@@ -1,4 +1,4 @@
-// Every workload accepts the sound cluster under faults, and finds a planted bug in it.
+// Every workload accepts the correct cluster under faults, and finds an injected bug.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -26,7 +26,7 @@ describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) =
     expect(conclusion, sentence).toBe('valid');
   });
 
-  it('finds a planted bug', async () => {
+  it('finds an injected bug', async () => {
     const mutant =
       { bank: 'half-transaction', fencing: 'no-fence', append: 'write-skew', wr: 'lost-update' }[workload] ??
       'early-ack';
@@ -49,7 +49,7 @@ it.each<[string, Level, string]>([
   ['long-fork', 'snapshot-isolation', 'long fork (G-nonadjacent)'],
   ['stale-snapshot', 'strong-snapshot-isolation', 'stale read'],
   ['aborted-read', 'read-committed', 'aborted read (G1a)'],
-])('transactions on lists find the planted bug %s', async (mutant, consistency, anomaly) => {
+])('transactions on lists find the injected bug %s', async (mutant, consistency, anomaly) => {
   const found = await verdict({
     workload: 'append',
     mutant,
@@ -62,7 +62,7 @@ it.each<[string, Level, string]>([
   expect(found.sentence).toContain(anomaly);
 });
 
-it('findings that are allowed are no violation', async () => {
+it('allowed anomalies are not violations', async () => {
   const config = { workload: 'set', system: 'register-stale', timeLimitMs: 8000 };
   expect(await verdict(config)).toMatchObject({ conclusion: 'violation' });
   const { conclusion, sentence } = await verdict({ ...config, allow: ['stale', 'lost'] });

@@ -12,7 +12,7 @@ import { runPhases } from './phases.ts';
 
 const noHarm = { status: 'applied', evidence: {} } as const;
 
-/** A fault that alternates between harm and repair every 30 ms. */
+/** A fault that alternates between injecting and healing every 30 ms. */
 const fault: Fault = {
   ...ownTraits,
   name: 'noise',
@@ -46,7 +46,7 @@ function run(faults: readonly Fault[]): Op[] {
 }
 
 describe('the phases of a run', () => {
-  it('are warm-up, faults, repair, leader election, calm and final reads, at exact times', () => {
+  it('are warm-up, faults, heal, leader election, recovery and final reads, at exact times', () => {
     const script = lines(run([fault]).filter((op) => op.process === 'nemesis' && op.type === 'invoke'));
     expect(script).toEqual([
       '0 nemesis invoke phase ="warm-up"',
@@ -61,7 +61,7 @@ describe('the phases of a run', () => {
     ]);
   });
 
-  it('have client operations during faults, repair and calm, and only final reads after that', () => {
+  it('have client operations during the faults, heal and recovery, and only final reads after that', () => {
     const ops = run([fault]).filter((op) => op.type === 'invoke');
     const final = ops.findIndex((op) => op.f === 'phase' && op.value === 'final');
     expect(ops.slice(final + 1).map((op) => op.f)).toEqual(['last', 'last', 'last']);

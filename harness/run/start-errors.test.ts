@@ -18,7 +18,7 @@ test.each([
   [2, "python3: can't open file '/opt/store/server.py': [Errno 2] No such file or directory", /server\.py/],
   [1, 'open /etc/store.conf: permission denied', /store\.conf/],
   [1, 'Error: listen EADDRINUSE: address already in use 127.0.0.1:7001', /was using port 7001/],
-])('exit code %i after "%s" is no finding', (code, words, message) => {
+])('exit code %i after "%s" is not a crash', (code, words, message) => {
   expect(errorOf(code, words)).toMatch(message);
 });
 

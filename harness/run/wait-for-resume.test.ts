@@ -47,7 +47,7 @@ describe('clients that wait for a paused node', () => {
     expect(between(301, 400)).toEqual(['n0', 'n1', 'n2']);
   });
 
-  it('go on after a pause of all nodes', () => {
+  it('continue after all nodes were paused', () => {
     const between = callsWith(['n0', 'n1', 'n2']);
     expect(between(101, 200)).toEqual([]);
     expect(between(301, 400)).toEqual(['n0', 'n1', 'n2']);

@@ -205,7 +205,7 @@ async function follow(root: string, folder: string, response: ServerResponse): P
   response.end();
 }
 
-/** The verdict of the check at the end replaces that of the live checks. */
+/** The final check's verdict replaces the online checker's. */
 async function lastWord(root: string, folder: string): Promise<{ verdict?: string }> {
   const sentence = (await runListing(root, folder))?.sentence ?? '';
   // The page shows the circumstances beside it.

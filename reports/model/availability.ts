@@ -1,5 +1,5 @@
-// The availability of the system around each fault: before it, while it was in force, and after its heal. An answer is an ok
-// operation, or a failed cas that returned the value it found. A definite error such as "no leader" is not an answer.
+// The system's availability before, during and after each fault. An answer is an ok operation, or a failed cas that
+// returned the value it found. A definite error such as "no leader" is not an answer.
 
 import { firstIndex } from '../../checkers/first-index.ts';
 import type { History } from '../../checkers/history/history.ts';

@@ -55,7 +55,7 @@ it('names faults, operations and the violation in order of time', () => {
   expect(sentence(steps)).toBe('cut n1 from n2 and n3, write at n2, read at n1: a stale read');
 });
 
-it('names a repair only if operations follow it, and the same step once', () => {
+it('mentions a heal only if operations follow it, and a repeated step only once', () => {
   const killed = { targets: ['n1'] };
   const steps = [
     ['write', 'n1'],
@@ -69,7 +69,7 @@ it('names a repair only if operations follow it, and the same step once', () => 
   );
 });
 
-it('names no repair between partitions that follow each other', () => {
+it('mentions no heal between consecutive partitions', () => {
   const next = { grudge: { n1: ['n3'], n2: ['n3'], n3: ['n1', 'n2'] }, replaces: true };
   const steps = [
     ['write', 'n1'],
@@ -106,7 +106,7 @@ it.each([
   );
 });
 
-it('counts a fault and its repair that follow each other again', () => {
+it('counts repetitions of a fault and its heal', () => {
   const killed = { targets: ['n1'] };
   const steps = [
     ['kill', killed],

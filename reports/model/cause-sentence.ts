@@ -26,8 +26,8 @@ interface Step {
 const maxOperations = 6;
 
 /**
- * The faults and operations up to the violation, in order of time, and what it is. `since`: faults that had ended by then are left out;
- * by default those of which no operation of the violation has seen anything.
+ * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
+ * Faults that ended before `since` are omitted; by default, those that ended before the violation's first operation.
  */
 export function causeSentence(run: TestRun, found: Counterexample, since = found.from): string {
   const steps = [...faultSteps(run, found, since), ...operationSteps(run, found)].sort((a, b) => a.at - b.at);

@@ -140,7 +140,7 @@ export function faultTotals(
   return [...totals.values()];
 }
 
-/** The time during which a fault was in force, as shaded in pictures. */
+/** The period during which a fault was active, as shaded in charts. */
 export interface ShadedSpan {
   readonly name: string;
   readonly colour: string;

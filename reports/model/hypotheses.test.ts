@@ -74,7 +74,7 @@ describe('hypotheses', () => {
     ['reads-backwards', 'A lagging node'],
     ['double-cas', 'were not atomic'],
     ['impossible-count', 'applied twice'],
-  ] as const)('for a %s include its usual causes', (shape, words) => {
+  ] as const)('for a %s include its common causes', (shape, words) => {
     expect(guesses([], { shape })).toContain(words);
   });
 

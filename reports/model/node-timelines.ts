@@ -1,6 +1,6 @@
-// The state of each node over the run: when its program ran, which nodes it could reach, whether its clock was right, and whether
-// it reported to be leader. It is based on the evidence of the nemesis, with time spans as wide as they can have been (like
-// those of faults), and on the leaders that were polled during the run.
+// Each node's state over the run: when its process was running, which nodes it could reach, whether its clock was skewed,
+// and whether it claimed leadership. Derived from the nemesis's evidence, using the widest possible spans, and from the
+// leaders polled during the run.
 
 import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';

@@ -15,7 +15,7 @@ describe('the end of a run on a terminal', () => {
     expect(lines.slice(-2)).toEqual(['Report:  faultline-runs/register/1/report.html', `Next:    ${next}`]);
   });
 
-  it('colours only the verdict', () => {
+  it('colors only the verdict', () => {
     const text = terminalSummary(validRun(), { ...terminal, colours: true });
     expect(text.split('\n').filter((line) => line.includes('\u001b'))).toEqual([
       expect.stringContaining('Valid:'),

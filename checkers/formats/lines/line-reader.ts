@@ -1,5 +1,5 @@
-// Appends the usual ops in JSON, EDN and logs of Jepsen to a history, without an object or a string for each. This is many times as
-// fast as parsing them. Lines in another form are left to a slower reader, which reports errors.
+// The fast path for typical ops in JSON, EDN and Jepsen logs. It appends them to a history without allocating an object or
+// a string per op, which is many times faster than parsing. Other lines fall back on a slower reader, which reports errors.
 
 import { Buffer } from 'node:buffer';
 import { checkHeapForJson } from '../../budget/heap-limit.ts';
@@ -55,7 +55,7 @@ for (const byte of Buffer.from('abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUV
 /** Integers of this many digits are always safe. */
 const maxDigits = 15;
 const integers = /^\[(?:0|[1-9]\d{0,14})(?:,(?:0|[1-9]\d{0,14}))*\]$/;
-/** Longer texts seldom repeat. */
+/** Longer strings rarely repeat. */
 const maxKeptLength = 256;
 const maxKept = 10_000;
 

@@ -1,4 +1,4 @@
-// Reads files with an op on each line while they arrive, whatever their size. The usual lines are read without an object for each.
+// Streams files of any size that have one op per line. Typical lines are read without allocating an object.
 
 import { Buffer, isUtf8 } from 'node:buffer';
 import { textOfBytes } from '../readers/text-of-bytes.ts';
@@ -9,7 +9,7 @@ const newline = 10;
 
 /** How the lines of a format are read. */
 export interface LineFormat {
-  /** Adds the usual op on the line that begins at `start`; see {@link LineReader.read}. */
+  /** The fast path: adds the op on the line that begins at `start`; see {@link LineReader.read}. */
   readFast(bytes: Buffer, view: DataView, start: number): number;
   /** Adds what the line holds; false if it does not stand alone. Throws a FormatError, or a HistoryFileError. */
   readLine(text: string, line: number): boolean;

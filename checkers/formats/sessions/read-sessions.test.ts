@@ -90,7 +90,7 @@ it.each(Object.entries(writeSkew))('%s: write skew', (_, text) => {
   expect(strongest(text)).toEqual(['strong-session-snapshot-isolation']);
 });
 
-it('the order of each session counts, and that of lines in different sessions does not', () => {
+it('order matters within a session, but not between sessions', () => {
   expect(strongest('w(1,5,0,0)\nr(1,0,1,1)\n')).toEqual(['strong-session-serializable']);
   expect(strongest('w(1,5,0,0)\nr(1,0,0,1)\n')).toEqual(['serializable']);
 });

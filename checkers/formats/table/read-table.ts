@@ -25,7 +25,7 @@ import { isNothing } from './table-values.ts';
 
 const wanted = 'f, start_ms and end_ms (or _s, _us, _ns), and optionally process, key, value and type';
 
-/** The header of a usual table is within this many bytes. */
+/** A typical table's header fits in this many bytes. */
 const maxBeginning = 2 ** 16;
 
 /** Heap for each row (measured: 400 to 500). */

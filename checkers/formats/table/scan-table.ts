@@ -1,5 +1,5 @@
-// Reads the calls of a usual table from its bytes, without an object or a string for each. Tables with anything else are left to
-// read-table.ts, which also explains what is wrong with a file.
+// The fast path for typical tables: reads calls directly from the bytes, without allocating an object or a string per call.
+// Other tables fall back on read-table.ts, which also reports errors.
 
 import { Buffer } from 'node:buffer';
 import { typeCode } from '../../history/columns.ts';

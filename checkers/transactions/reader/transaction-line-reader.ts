@@ -1,5 +1,5 @@
-// Reads large histories of transactions in the usual form: an event a line, in EDN or JSON. Anything else is left to the general
-// readers, which also explain what is wrong with a file. This reader makes no object for an operation.
+// The fast path for large transaction histories with one event per line, in EDN or JSON. It allocates no object per
+// operation. Anything else falls back on the general readers, which also report errors.
 
 import { Buffer } from 'node:buffer';
 import { roleOf } from '../../formats/fields/field-roles.ts';
@@ -64,7 +64,7 @@ export class TransactionLineReader {
     this.#totalBytes = totalBytes;
   }
 
-  /** Returns whether the text has the usual form so far. */
+  /** Returns whether the text is still in the supported form. */
   push(chunk: Uint8Array): boolean {
     if (this.#length + chunk.length + 1 > this.#bytes.length) {
       const larger = Buffer.allocUnsafe(2 * (this.#length + chunk.length + 1));
@@ -389,7 +389,7 @@ export class TransactionLineReader {
     let byte = bytes[this.#at]!;
     while ((byte >= 97 && byte <= 122) || byte === 45 || byte === 95) byte = bytes[++this.#at]!;
     const name = fieldOf(bytes, start, this.#at);
-    // Keywords such as `:committed?` go on, and the general readers decide what such fields mean.
+    // Leave longer keywords, such as `:committed?`, to the general readers.
     if (!isJson && !isSeparator(byte)) throw new UnsupportedText();
     if (name === FIELD_OTHER && roleOf(bytes.toString('latin1', start, this.#at)) !== undefined)
       throw new UnsupportedText();

@@ -5,7 +5,7 @@ import type { IsOver } from './decide-level.ts';
 import type { RegisterReads } from './register-reads.ts';
 import { type Rows, type SearchRules, searchVersionOrders } from './search-version-orders.ts';
 
-/** Small: the search takes exponential time in the worst case, and most contradictions are between neighbours. */
+/** Kept small: the search is exponential in the worst case, and most contradictions are between nearby transactions. */
 const width = 100;
 const ordersPerWindow = 500;
 
@@ -24,7 +24,7 @@ export function findBrokenWindow(
   );
 }
 
-/** Neighbouring windows overlap by half. */
+/** Adjacent windows overlap by half. */
 export function findWindow(
   size: number,
   width: number,

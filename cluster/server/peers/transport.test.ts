@@ -1,4 +1,4 @@
-// What a node does with connections that are not those of its peers. The scenarios run all others.
+// How a node handles connections that do not come from its peers. The scenario tests cover the rest.
 
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket, connect as tcpConnect } from 'node:net';

@@ -40,7 +40,7 @@ describe('a data directory', () => {
     }
   });
 
-  test('keeps its incarnation, which differs from that of others', async () => {
+  test('keeps its incarnation, which is unique', async () => {
     const disk = new MemoryDisk();
     const { storage, incarnation } = await openStorage(disk);
     await storage.close();

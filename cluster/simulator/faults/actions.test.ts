@@ -3,7 +3,7 @@ import { Stream } from '../../../harness/core/random.ts';
 import { World } from '../world/world.ts';
 import { failSyncs } from './actions.ts';
 
-test('a program that is paused while its disk fails exits when it resumes, which is no finding', async () => {
+test('a process that is paused while its disk fails exits when it resumes, which is not a crash', async () => {
   const world = new World({ seed: 1, nodes: ['a'], ports: [] });
   const machine = world.machine('a');
   const unexpected: string[] = [];

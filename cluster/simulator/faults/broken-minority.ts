@@ -1,5 +1,5 @@
-// After all faults are repaired, a minority of the nodes may stay broken for the rest of the run, because liveness must not
-// depend on it.
+// After all faults are healed, a minority of the nodes may stay broken for the rest of the run, because liveness must not
+// depend on them.
 
 import type { Stream } from '../../../harness/core/random.ts';
 import type { World } from '../world/world.ts';
@@ -45,7 +45,7 @@ export function breakMinority(
   return broken;
 }
 
-/** A leader has to go on when the node that it hands over to does not answer (thesis §3.10). */
+/** A leader must carry on if the target of a leadership transfer does not respond (thesis §3.10). */
 export function handOverTo(
   broken: ReadonlySet<string>,
   world: World,

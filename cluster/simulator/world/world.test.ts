@@ -79,7 +79,7 @@ describe('a simulated cluster of the real server', () => {
     expect(made.exits).toEqual([]);
   });
 
-  test('survives a crash of its leader, which comes back with its data', async () => {
+  test('survives a leader crash, and the leader restarts with its data', async () => {
     const made = cluster();
     const { time } = made.world;
     const first = await made.elected();

@@ -100,7 +100,7 @@ export async function valueOfReply(answer: unknown, f: string): Promise<{ readon
 
 /** Whether a client library's reply has a flag such as `success: false`. */
 function hasNegativeFlag(answer: unknown, f: string): boolean {
-  // Opening accounts that exist has no effect, and is no failure.
+  // Opening accounts that already exist has no effect, and does not count as a failure.
   if (f === 'open' || typeof answer !== 'object' || answer === null || ArrayBuffer.isView(answer))
     return false;
   return Object.entries(answer).some(([name, value]) => value === false && reportsNoEffect(name, value, f));

@@ -153,7 +153,7 @@ describe("the nodes of a user's store", () => {
     expect(done).toEqual([`n1 starts 0.0.0.0:${port} 127.0.0.1:${port}`]);
   });
 
-  it('come back empty after they have left, and the others go on without them', async () => {
+  it('rejoin empty after leaving, and the others continue without them', async () => {
     const { done, nodes } = cluster(['n1', 'n2', 'n3']);
     const about = ({ name, peers, isNew, rejoins }: StoreNode) =>
       `${name} with ${peers.map((peer) => peer.name).join(' ')}${isNew ? ', new' : ''}${rejoins ? ', again' : ''}`;

@@ -7,7 +7,7 @@ const small: Store = { name: 'small', start: () => ['store'], read: () => 0, wri
 const nodes = ['n1', 'n2', 'n3'].map((name) => ({ name }) as StoreNode);
 const { signal } = new AbortController();
 
-/** The patience ends after some polls. */
+/** Times out after the given number of polls. */
 function impatient(polls: number): RunTime {
   const end = new AbortController();
   let left = polls;

@@ -99,7 +99,7 @@ describe('the administration of a store', () => {
     });
   });
 
-  it('hands the lead over, which counts once another node leads', async () => {
+  it('transfers leadership, which counts once another node is the leader', async () => {
     const { cluster, invoke } = administered({
       leads: () => true,
       transferLeadership(leader, to) {

@@ -81,7 +81,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     joinTimeoutMs,
     async remove(node, nodes, signal) {
       if (absences.get(node) === 'left') return undefined;
-      // Some stores end the program of a member that was removed.
+      // Some stores exit when their node is removed from the cluster.
       node.excuseExits(true);
       const others = nodes.filter((other) => other !== node);
       let isDeclined = false;

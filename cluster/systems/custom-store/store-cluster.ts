@@ -61,7 +61,7 @@ export class StoreCluster<Connection> {
     return this.#epochs.get(node) ?? { generation: 0, incarnation: 0 };
   }
 
-  /** To be called before a program of the node starts. */
+  /** Call this before one of the node's processes starts. */
   countStart(node: Node, isWiped = false): void {
     const { generation, incarnation } = this.epochOf(node);
     const mayHaveLostData = isWiped || this.#store.syncsLater === true;

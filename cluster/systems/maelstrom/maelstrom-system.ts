@@ -23,7 +23,7 @@ export interface MaelstromProgram {
   readonly network: MessageNetwork;
   /** The source of the services' random choices. */
   readonly stream: Stream;
-  /** Its sets are broadcasts: each node gets its neighbours, and elements are messages. */
+  /** Runs the set workload as a broadcast: each node is sent its neighbors, and elements are messages. */
   readonly broadcasts?: TopologyName;
 }
 

@@ -1,9 +1,9 @@
-// Which nodes a node may take as its neighbours: a suggestion that programs for broadcasts get at the start. Pure.
+// The suggested neighbors that each broadcast node receives at startup. Pure.
 
 type Neighbours = (node: number, count: number) => readonly number[];
 
 const shapes = {
-  /** Rows of nearly equal length; a node has at most four neighbours. */
+  /** Rows of nearly equal length; a node has at most four neighbors. */
   grid(node, count) {
     const width = Math.ceil(Math.sqrt(count));
     const column = node % width;

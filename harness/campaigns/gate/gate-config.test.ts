@@ -56,7 +56,7 @@ describe('matrixOf', () => {
     });
   });
 
-  it('takes a flat list of faults as those of one run', () => {
+  it('treats a flat list of faults as a single run', () => {
     expect(of({ nemesis: ['partition', 'kill'] }).axes['nemesis']).toEqual(['partition,kill']);
   });
 });

@@ -75,7 +75,7 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
   const kindsAt = ({ spans }: NodeStrip) =>
     spans.filter(({ from, fault }) => from === span.from && fault === span.fault).map(({ kind }) => kind);
   const lost = strips.filter((strip) => kindsAt(strip).some((kind) => losses.includes(kind)));
-  // A partition cuts links of almost every node, and those that reach a majority have to go on.
+  // A partition cuts links on almost every node, but nodes that can reach a majority must stay available.
   const hit = 'grudge' in span.outcome.evidence ? lost : strips.filter((strip) => kindsAt(strip).length > 0);
   const hitNames = hit.map(({ node }) => node);
   const lostNames = lost.map(({ node }) => node);
@@ -83,7 +83,7 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
   const elsewhere = successes.filter(({ node }) => !hitNames.includes(node));
   const others = elsewhere.length === 0 || hit.length === strips.length ? successes : elsewhere;
   const after = (time: number) => successes.filter(({ from }) => from >= time);
-  // A success after the next fault, or after its repair, is no recovery from this one.
+  // A success after the next fault, or after its heal, does not count as recovery from this one.
   const afterRepair = after(repair).filter(({ to }) => to <= latest);
   const firstAt = (successes: readonly Success[]) => successes[0]?.to ?? Infinity;
   const served = hitNames.map((name) => firstAt(afterRepair.filter(({ node }) => node === name)));
@@ -133,7 +133,7 @@ interface Moments {
   readonly earliest: number;
   /** The fault, before which the healthy rate is measured. */
   readonly from: number;
-  /** The fault or its repair, after which the recovery is measured. */
+  /** The time of the fault or heal from which recovery is measured. */
   readonly since: number;
   readonly latest: number;
 }

@@ -21,7 +21,7 @@ import { runSchedules } from './random-schedules.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 
 const WARM_UP_MS = 3_000;
-/** A cluster without a leader so long after the last repair has not recovered. Some systems wait 30 s after a long pause. */
+/** A cluster with no leader this long after the last heal has not recovered. Some systems wait 30 s after a long pause. */
 const LEADER_MS = 40_000;
 const FINAL_MS = 10_000;
 /** The last round has its own healthy time. */
@@ -105,8 +105,8 @@ export function withoutFlags(message: string): string {
 }
 
 /**
- * A mutant breaks some promises only: a run in which its bug does not show counts as valid here. Rounds may stop all nodes, and then
- * nothing can succeed before the repair.
+ * A mutant breaks only some guarantees, so a run that does not expose its bug counts as valid here. A round may stop all
+ * nodes, in which case nothing can succeed before the heal.
  */
 function conclusionOf(
   { verdict, result, plan }: TestRun,

@@ -93,7 +93,7 @@ describe('a promise', { timeout: 300_000 }, () => {
     expect(loads.map(({ perSecond }) => perSecond > 0)).toEqual([true, true, true]);
   });
 
-  it('is broken: with slow processors, heartbeats wait behind the requests of many clients', async () => {
+  it('is broken: with slow CPUs, heartbeats queue behind requests from many clients', async () => {
     const environment = simEnvironment({ seed: 1, profile: { ...calmProfile, eventUs: 1_000 } });
     const assessment = await checked('scaling-clients', [0, 4, 6, 8], {}, { environment });
     expect(assessment).toMatchObject({ standing: 'broken' });

@@ -41,7 +41,7 @@ export interface ExperimentResult {
   readonly sentence: string;
   /** What a history that is not linearizable still keeps. */
   readonly consistency?: string;
-  /** The run's folder below that of the scorecard. */
+  /** The run's directory, relative to the scorecard's. */
   readonly folder?: string;
   readonly rounds: readonly Round[];
   readonly loads?: readonly LoadResult[];
@@ -64,12 +64,15 @@ export interface Round {
   readonly hitLeader: boolean;
   /** Whether it hit most of the nodes; absent in scorecards of earlier versions. */
   readonly hitMajority?: boolean;
-  /** Successful operations at the other nodes, before the fault and while it was in force. */
+  /** Successful operations on the other nodes, before and during the fault. */
   readonly healthy: Speed;
   readonly faulty: Speed;
-  /** The longest time without a success while it was in force. */
+  /** The longest time without a success during the fault. */
   readonly interruptionMs: number;
-  /** From the fault until the rate was 90 % of the healthy one again; absent if it was not before the repair. */
+  /**
+   * The time from the fault until the rate was back to 90% of the healthy rate; absent if that did not happen before the
+   * heal.
+   */
   readonly recoveredMs?: number;
   readonly repair: Repair;
   /** Operations that began without a majority, a second or more after it was lost, and succeeded. */
@@ -82,7 +85,7 @@ export interface Speed {
   readonly p99Ms?: number;
 }
 
-/** From the start of the repair; a time is absent if it did not come to that before the next fault. */
+/** Times from the start of the heal. Each is absent if it was not reached before the next fault. */
 export interface Repair {
   /** Until the first success. */
   readonly firstMs?: number;

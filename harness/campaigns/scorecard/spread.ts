@@ -11,7 +11,7 @@ export interface Range {
 const student = [12.71, 4.3, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23];
 /** A median scatters by a fifth more than a mean. */
 const OF_MEDIAN = 1.2;
-/** A few values can agree by chance. The usual scatter therefore counts as much as this many further values. */
+/** A few values can agree by chance, so the default spread is weighted like this many extra values. */
 const DEFAULT_COUNTS = 4;
 
 export interface UsualSpread {

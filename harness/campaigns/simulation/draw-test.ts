@@ -33,7 +33,7 @@ export interface StoreSearch {
   readonly syncsLater?: boolean;
   /** The values to draw from, by setting. */
   readonly settings?: Readonly<Record<string, readonly string[]>>;
-  /** Its clients can go on to other nodes, and no promise depends on where they are. */
+  /** Its clients can switch to other nodes, and no guarantee depends on which node they use. */
   readonly canFollowLeader?: boolean;
 }
 

@@ -25,7 +25,7 @@ async function corpusWith(command: string): Promise<string> {
 }
 
 describe('the tests of a campaign', () => {
-  it('begin with those of earlier findings, and none comes twice', () => {
+  it('start with the seeds of earlier findings, without duplicates', () => {
     const plan = { firstSeed: 1, lastSeed: 4, shard: 0, shards: 1 };
     expect([...testsToTry([9, 2].map(testOf), search, plan)]).toEqual([9, 2, 1, 3, 4].map(testOf));
   });

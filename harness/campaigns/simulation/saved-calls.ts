@@ -1,4 +1,4 @@
-// Every call of every program of a simulated run, a line each. A repetition that differs is compared by them.
+// Every system call in a simulated run, one per line. Used to find where a replay diverges.
 
 import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { join } from 'node:path';

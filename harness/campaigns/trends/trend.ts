@@ -13,7 +13,7 @@ import type { TestedRun } from './tested-runs.ts';
 export interface Trend {
   /** The test in words. */
   readonly test: string;
-  /** By the date of the commit, or that of the first run. */
+  /** Sorted by commit date, or else by the date of the first run. */
   readonly versions: readonly TestedVersion[];
 }
 
@@ -35,7 +35,7 @@ export interface Change {
   readonly since: TestedRun;
 }
 
-/** A trend for each test, that of the latest run first; `runs` are too. */
+/** One trend per test, most recently run first. `runs` must be sorted newest first. */
 export function trendsOf(runs: readonly TestedRun[]): readonly Trend[] {
   return [...groupBy(runs, testText)].map(([test, own]) => ({
     test,

@@ -321,7 +321,7 @@ describe('check', () => {
     expect(exitCode).toBe(exitCodes.usage);
   });
 
-  it('finds the model of a history if its calls are those of a register, or of one object only', async () => {
+  it('infers the model if the calls belong to a register or to only one object', async () => {
     const call = (f: string) =>
       ['invoke', 'ok'].map((type) => JSON.stringify({ type, process: 0, f, value: 1 }));
     await file('queue.jsonl', `${call('enqueue').join('\n')}\n`);

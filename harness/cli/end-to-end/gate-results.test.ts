@@ -1,4 +1,4 @@
-// After a gate, the commands that work on runs take its results and not those of an older run.
+// After a gate, commands that take a run use the gate's results instead of an older run's.
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

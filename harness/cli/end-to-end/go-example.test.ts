@@ -1,5 +1,5 @@
-// `faultline init hashicorp-raft`: the server in Go is linearizable, and a mistake planted in it is found. The modules that it imports
-// are those of Debian's package golang-github-hashicorp-raft-boltdb-dev.
+// `faultline init hashicorp-raft`: the Go server is linearizable, and a bug injected into it is found. Its modules come
+// from the Debian package golang-github-hashicorp-raft-boltdb-dev.
 
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// From a violation to its cause, to a kept finding, to a gate that fails until the mistake is gone.
+// From a violation to its cause, to a saved finding, to a gate that fails until the bug is fixed.
 
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -70,7 +70,7 @@ const programs = {
   mumbling: `require('./library.js').serve({ echo: () => ({ text: 'hello' }) });`,
 };
 
-describe('a program of Maelstrom', { timeout: 300_000 }, () => {
+describe('a Maelstrom node', { timeout: 300_000 }, () => {
   let place: Workplace;
   beforeAll(async () => {
     place = await workplace();

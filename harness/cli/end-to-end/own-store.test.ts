@@ -78,7 +78,7 @@ describe("a user's store", { timeout: 400_000 }, () => {
     expect(exitCode).toBe(exitCodes.usage);
   });
 
-  it('can be in TypeScript, whose mistakes are named with their line', async () => {
+  it('can be in TypeScript, and errors name their line', async () => {
     // Older versions of Node use the compiler of the project.
     await symlink(
       fileURLToPath(new URL('../../../node_modules', import.meta.url)),

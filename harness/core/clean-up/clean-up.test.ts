@@ -46,7 +46,7 @@ function sleeper(env: Record<string, string> = {}): ProcessIdentity {
   return identity;
 }
 
-test('processes of a dead run are killed, those of a live run are not', async () => {
+test("kills a dead run's processes, but not a live run's", async () => {
   const [dead, living] = [runFolder('1'), runFolder('2')];
   const [left, inUse] = [sleeper(), sleeper()];
   using ofTheDead = Ledger.open(dead, deadOwner);

@@ -1,4 +1,4 @@
-// One fault by hand: injected, held, and repaired, each seen by probes.
+// Injects one fault manually, holds it and heals it, verifying each step with probes.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { Environment, NodeName } from '../../core/environment.ts';
@@ -33,7 +33,9 @@ const anySystem: System = {
   stop: async () => {},
 };
 
-/** Whether the fault and its repair were seen. Throws EnvironmentError if the fault is not possible there. */
+/**
+ * Returns whether both the fault and its heal were verified. Throws EnvironmentError if the fault is not supported there.
+ */
 export async function injectFault({
   environment,
   fault: name,
@@ -66,6 +68,6 @@ export async function injectFault({
   if (injected.status === 'applied') await hold();
   const healed = await nemesis.restore();
   onOutcome('healed', healed);
-  // What came back by itself leaves nothing to repair.
+  // A skipped heal is fine: a node that recovered automatically leaves nothing to heal.
   return injected.status === 'applied' && healed.status !== 'failed';
 }

@@ -2,7 +2,7 @@
 
 import type { ProbeResult, ProxyRule } from './agent-protocol.ts';
 
-/** The expected behaviour of a link: a rule, or free traffic. `both ways` also requires that an answer arrives. */
+/** A link's expected behavior: a rule, or unrestricted traffic. `both ways` also requires that a reply arrives. */
 export type Expectation = ProxyRule | { readonly kind: 'pass' } | { readonly kind: 'pass both ways' };
 
 export interface ProbePlan {

@@ -18,7 +18,7 @@ export interface Simulation {
   readonly seed: number;
   /** An existing folder that gets the content of the run directory. */
   readonly folder: string;
-  /** Variables that programs need besides the usual ones. */
+  /** Environment variables to set in addition to the defaults. */
   readonly variables: Readonly<Record<string, string>>;
   /** Files of the user that programs need. */
   readonly files: readonly string[];

@@ -46,7 +46,7 @@ const killMoments: readonly Moment[] = [
 const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
 /** Idle programs have no such moments. */
 const momentTimeoutMs = 300;
-/** Small records seldom cross a sector boundary. */
+/** Small records rarely cross a sector boundary. */
 const multiSectorWriteTimeoutMs = 1000;
 /** Programs that started less than this ago often end as their first message leaves, which may be a vote. */
 const youthMs = 300;

@@ -28,7 +28,7 @@ test('stagger leaves random gaps of 0 to twice the mean, the same for the same s
   ]);
 });
 
-test('the rate is that of all threads together, and its mean is exact within 5 %', () => {
+test('the rate applies to all threads together, and its mean is accurate to 5%', () => {
   for (const threads of [1, 10]) {
     const plan = pipe(repeat(read), stagger(5, Stream.of(threads)), onClients);
     const ops = invocations(perfect(plan, { threads, maxTimeMs: 60_000, maxOps: Infinity }));

@@ -68,7 +68,7 @@ describe('the schedule of a fault', () => {
     expect(Math.max(...waits)).toBeLessThanOrEqual(3_000);
   });
 
-  it('alternates injection and repair, for any duration of the calls', () => {
+  it('alternates between injecting and healing, however long the calls take', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat({ max: 40_000 }), (seed, slowMs) => {
         const fs = invocations(simulate(plan(seed), { maxOps: 20, reply: taking(slowMs) })).map((op) => op.f);
@@ -77,7 +77,7 @@ describe('the schedule of a fault', () => {
     );
   });
 
-  it('repeats a skipped injection soon, and repairs only what was injected', () => {
+  it('retries a skipped injection soon, and heals only what was injected', () => {
     const skipped = { type: 'info', value: { status: 'skipped', evidence: {} } } as const;
     let injections = 0;
     const ops = simulate(plan(1), {
@@ -131,7 +131,7 @@ describe('the schedule of a fault', () => {
     expect(Math.min(...held)).toBe(minMs);
   });
 
-  it('leaves a gap of at least half an interval between a repair and the next injection', () => {
+  it('leaves a gap of at least half an interval between a heal and the next injection', () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const ops = simulate(plan(seed), { maxOps: 20, reply: taking(50) });

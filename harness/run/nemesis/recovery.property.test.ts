@@ -84,7 +84,7 @@ describe('recovery', () => {
     );
   }, 120_000);
 
-  it('after every call each link has the rule of the fault in force', async () => {
+  it("after every call, each link has the active fault's rule", async () => {
     const ofNet = call.filter(({ f }) => /^(start|stop)-(partition|delay|reset|slow|loss)$/.test(f));
     await fc.assert(
       fc.asyncProperty(fc.array(ofNet, { maxLength: 25 }), fc.nat({ max: 1_000 }), async (calls, seed) => {

@@ -34,7 +34,7 @@ describe('the registry of faults', () => {
     for (const { about } of [...faultDescriptions, ...faultSets]) expect(about).toMatch(/^[^\n]{8,110}$/);
   });
 
-  it('gives each fault a distinct colour, those of Jepsen where it has one', () => {
+  it("gives each fault a distinct color, matching Jepsen's where it has one", () => {
     const bands = faultBands(faultNames);
     expect(bands.map(({ name, colour }) => [name, colour])).toEqual(
       expect.arrayContaining([
@@ -49,7 +49,7 @@ describe('the registry of faults', () => {
     expect(new Set(bands.map(({ colour }) => colour)).size).toBe(faultNames.length);
   });
 
-  it('lists faults in the order of their repair, without duplicate calls', () => {
+  it('lists faults in healing order, without duplicate calls', () => {
     const cluster = new FakeCluster(3);
     const made = faultNames.map((name) => makeFault(name, cluster.context()));
     const order = made.map(({ nemesis }) => nemesis.restoreOrder ?? Infinity);
@@ -67,7 +67,7 @@ describe('the registry of faults', () => {
     expect(() => makeFault('flood', context)).toThrow('no such fault: flood');
   });
 
-  it('parses a list into unique names, in the order of their repair', () => {
+  it('parses a list into unique names, in healing order', () => {
     expect(parseFaultNames('kill, partition,kill')).toEqual(['partition', 'kill']);
     expect(parseFaultNames('clock,slow,kill,delay')).toEqual(['slow', 'delay', 'kill', 'clock']);
     expect(parseFaultNames('none')).toEqual([]);

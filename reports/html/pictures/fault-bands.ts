@@ -7,7 +7,7 @@ import { place } from './time-axis.ts';
 
 const laneHeight = 18;
 
-/** The time during which a fault was in force, in nanoseconds. */
+/** The period during which a fault was active, in nanoseconds. */
 export interface Band {
   readonly name: string;
   readonly colour: string;

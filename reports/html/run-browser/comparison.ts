@@ -62,7 +62,7 @@ interface Measurement {
   readonly isLessBetter: boolean;
 }
 
-/** Runs of one version seldom differ so much. */
+/** Runs of the same version rarely differ by this much. */
 const clearRatio = 1.5;
 
 /** The place of the run that is clearly better; undefined if neither is. */

@@ -11,7 +11,7 @@ import { folded, numbers, table } from '../table.ts';
 /** More faults than this are folded. */
 const openedImpacts = 16;
 
-/** Undefined if no fault was in force. */
+/** Undefined if no fault was ever active. */
 export function availability({ run, facts, spans }: RunView): Html | undefined {
   const impacts = faultImpacts(answerTimes(run.history, facts), spans, facts.end);
   if (impacts.length === 0) return undefined;

@@ -1,4 +1,4 @@
-// The verdicts of the checks, and those of the keys, worst first.
+// Tables of the verdicts for each check and each key, worst first.
 
 import { type CheckResult, gravity } from '../../../checkers/checker.ts';
 import { keyVerdicts } from '../../model/key-verdicts.ts';

@@ -1,5 +1,5 @@
-// The path from one machine to another: the delay of each message, and the rule in force. Random choices are named by
-// the number of the message on this link.
+// A link from one machine to another, with its per-message delay and active rule. Random choices are keyed by the message's
+// sequence number on this link.
 
 import type { Link, LinkRule } from '../../../../harness/core/environment.ts';
 import { LinkUse } from '../../../../harness/core/link-use.ts';

@@ -228,7 +228,7 @@ describe('streams between machines', () => {
     expect(lines.line?.backlog).toBe(0);
   });
 
-  test('a killed program closes its connections after its last message, and a machine without power sends nothing', async () => {
+  test('a killed process closes its connections after its last message, and a powered-off machine sends nothing', async () => {
     const lines = linesOf();
     await lines.pass(20);
     write(lines, 'last words');

@@ -71,11 +71,11 @@ function assessRounds(results: readonly ExperimentResult[]): Assessment {
     rounds.filter((round) => !round.hasMajority),
   ];
   const plot = recoveryPlot(kept);
-  // Only these look for a lack of progress. The violations of runs count as those of safety.
+  // Only these runs check liveness. Violations in other runs count against safety.
   const schedules = troubleIn(results.filter(({ name }) => name === schedulesName));
   if (schedules?.standing === 'broken') return { ...schedules, plot };
   const trouble = unmeasuredIn(results);
-  // Without a success before the fault there is no healthy rate to come back to.
+  // Without a success before the fault, there is no healthy rate to recover to.
   const stuck = kept.filter(
     ({ recoveredMs, healthy, faulty }) =>
       recoveredMs === undefined && (healthy.perSecond > 0 || faulty.perSecond === 0),

@@ -1,5 +1,5 @@
-// Safe under every fault: one run for each fault, with the verdict of the usual check. The built-in register also gets transactions and
-// locks under faults.
+// Safe under every fault: one run per fault, checked with the default checker. The built-in register also runs transactions
+// and locks under faults.
 
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { faultNames } from '../../../run/nemesis/registry.ts';

@@ -11,7 +11,7 @@ import { fitScalability } from '../scalability-law.ts';
 import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType, Setting } from '../scorecard.ts';
 import { refusals, unmeasuredIn } from './conclusions.ts';
 
-/** The cost model of simulated nodes: each message, timer and finished write occupies the processor for this long. */
+/** The cost model for simulated nodes: each message, timer and completed write takes this much CPU time. */
 const EVENT_US = 250;
 /** Several clusters at different times: they differ from each other, and a machine changes its speed over minutes. */
 const SHORT_RUNS = 3;
@@ -27,9 +27,9 @@ const shardedLabel = `${maxClients} clients, 4 Raft groups`;
 const clusterSizes = [1, 3, 5, 7];
 /** The rate with the most clients, as a share of the best rate. */
 const MIN_KEPT = 0.8;
-/** The best rate, compared with that of one client. */
+/** The best rate, relative to a single client's. */
 const MIN_GROWTH = 2;
-/** The rate when all nodes serve, compared with that of one. */
+/** The rate when all nodes serve requests, relative to a single node's. */
 const MIN_GAIN = 1.2;
 /** The share of CPU time from which on the machine is the limit. */
 const BUSY = 0.9;

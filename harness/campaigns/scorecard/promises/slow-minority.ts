@@ -52,7 +52,7 @@ function assessSpeed(results: readonly ExperimentResult[]): Assessment {
   if (trouble !== undefined) return trouble;
   // A leader is no part of the rest.
   const followers = results.map(({ rounds }) => rounds.filter(({ hitLeader }) => !hitLeader));
-  // Each fault is checked alone: one without an effect must not hide that of another.
+  // Check each fault separately, so that a harmless one does not mask another's effect.
   const checked = followers.filter((rounds) => rounds.length >= MIN_ROUNDS).map(compareRounds);
   const worst = (['broken', 'not-shown', 'held'] as const)
     .map((standing) => checked.find((each) => each.standing === standing))

@@ -1,5 +1,6 @@
-// Keeps one skew in force for a set of processes. It traces them to patch each new child process and each new executable before its
-// first instruction. Functions that return a string return NULL on success, and otherwise the reason for the failure.
+// Keeps one skew applied to a set of processes. It traces them in order to patch each new child process and each new
+// executable before its first instruction. Functions that return a string return NULL on success, or else an error
+// message.
 
 #pragma once
 

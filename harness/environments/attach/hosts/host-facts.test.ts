@@ -41,7 +41,7 @@ test('facts are read from what the shell prints', () => {
   });
 });
 
-test('addresses that several hosts have, such as those of bridges, say nothing about a sender', () => {
+test('addresses shared by several hosts, such as bridge addresses, do not identify a sender', () => {
   expect([...distinctAddresses(hosts({}))]).toEqual([
     ['a', ['10.0.0.1']],
     ['b', ['10.0.0.2']],

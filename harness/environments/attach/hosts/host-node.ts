@@ -9,7 +9,7 @@ import { listenersAt, tcpSockets } from '../../../core/process/tcp-sockets.ts';
 import type { GuardedShell } from './guarded-shell.ts';
 import type { HostFirewall } from './host-firewall.ts';
 
-/** What changes when a node comes back elsewhere. */
+/** What changes when a node is rescheduled to another host. */
 export interface HostPlace {
   readonly shell: GuardedShell;
   readonly firewall: HostFirewall;
@@ -123,7 +123,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
   readonly power = {
     off: async () => {
       await this.signal('SIGKILL');
-      // It may have come back already.
+      // It may have restarted already.
       this.endIsExpected = this.restartsItself;
       await this.#parts.stop();
     },

@@ -203,7 +203,7 @@ test('a server that does not belong to the program is named before a signal', {
   expect(processes()).toEqual([expect.objectContaining({ isStopped: false })]);
 });
 
-test('signals do not reach another program of the same name', { timeout: 60_000 }, async () => {
+test('signals do not reach another process with the same name', { timeout: 60_000 }, async () => {
   const { run, line } = host('a3');
   await line(/^ready$/);
   await run('start_and_wait 1000');

@@ -1,5 +1,6 @@
-// The shell functions that run on a host. They need a POSIX shell, the usual small programs (sleep, cat, rm) and iptables. What a run changes
-// is written below /run/faultline-ssh first, and the guard undoes it when its input ends or no heartbeat comes, whatever happened to the run.
+// The shell functions that run on a host. They need a POSIX shell, standard utilities (sleep, cat, rm) and iptables. Each
+// change is first recorded under /run/faultline-ssh, and the guard undoes it when its stdin closes or heartbeats stop,
+// whatever has happened to the run.
 
 import { quoted } from '../../../core/process/shell.ts';
 

@@ -29,7 +29,7 @@ test('a connection between two nodes is found, with the node that opened it', ()
   expect(connectionsBetween(sockets, owners)).toEqual([{ from: 'n1', to: 'n2', address: '127.0.0.1:7001' }]);
 });
 
-test('connections within a node and those of other programs are ignored', () => {
+test('ignores connections within a node and from unrelated processes', () => {
   expect(connectionsBetween(sockets, new Map([['11', 'n1']]))).toEqual([]);
   const alone = new Map(['11', '20', '21'].map((inode) => [inode, 'n1']));
   expect(connectionsBetween(sockets, alone)).toEqual([]);

@@ -43,7 +43,7 @@ const nodeVariable = 'FAULTLINE_NODE';
 const killTimeoutMs = 5_000;
 
 export class Programs {
-  /** The latest program of each node, also after it has exited, since its children may still be alive. */
+  /** Each node's latest process, kept after it exits because its children may still be alive. */
   readonly #programs = new Map<NodeName, Program>();
   readonly #ledger: Ledger;
   readonly #onExit: (exit: ExitEvent) => void;

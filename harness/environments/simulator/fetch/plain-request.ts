@@ -20,7 +20,10 @@ const defaultHeaders = {
   'accept-encoding': 'gzip, deflate',
 };
 
-/** Undefined for anything but an `http:` address with a usual method, headers in an object, and a text or bytes as its body. */
+/**
+ * Returns undefined unless the request has an `http:` URL, a common method, headers as a plain object, and a string or byte
+ * body.
+ */
 export function plainRequest(input: unknown, init: RequestInit): PlainRequest | undefined {
   const { method = 'GET', headers = {}, body = null } = init;
   const url = httpAddress(input);

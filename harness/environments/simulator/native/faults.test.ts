@@ -58,7 +58,7 @@ describe.skipIf(!canSimulate()).each(builds)('faults in the simulator%s', (build
     ['sends', ['Connection reset by peer after 10 s']],
     ['floods', ['Connection reset by peer after 10 s']],
     ['keep-alive', ['Connection reset by peer after 10 s', 'Connection timed out after 11 s']],
-  ])('a machine without power is silent until its reboot: a client (%s)', async (client, outcomes) => {
+  ])('a powered-off machine is silent until it reboots: a client (%s)', async (client, outcomes) => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= 10; seed++)
       seen.add((await program.simulate(['connection', `power n1 off:${client}`], seed)).lines.join());

@@ -85,7 +85,7 @@ describe('the membership fault', () => {
     expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'skipped' });
   });
 
-  it('lets the program of a removed node end, and other faults start it in vain', async () => {
+  it("allows a removed node's process to exit, and to fail when other faults restart it", async () => {
     const cluster = new Administered(5);
     const context = cluster.administered();
     await makeFault('membership', context).nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);

@@ -27,7 +27,7 @@ const faults = [
 describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }) => {
   const hit = { f: inject, value: ['n2'] };
 
-  it('is applied and repaired, both confirmed', async () => {
+  it('is applied and healed, and both are verified', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault(name, cluster.context());
     expect(await nemesis.invoke(hit, never)).toMatchObject({
@@ -42,7 +42,7 @@ describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('fails if the injection or the repair has no effect', async () => {
+  it('fails if the injection or the heal has no effect', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault(name, cluster.context());
     cluster.node('n2').stubborn = true;
@@ -58,7 +58,7 @@ describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('a second injection and a second repair are skipped', async () => {
+  it('a second injection and a second heal are skipped', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault(name, cluster.context());
     await nemesis.invoke(hit, never);
@@ -73,7 +73,7 @@ describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }
     expect(cluster.journal).toHaveLength(after);
   });
 
-  it('alternates injection and repair, starting with the leader', () => {
+  it('alternates between injecting and healing, starting with the leader', () => {
     const { generator, recovery } = makeFault(name, new FakeCluster(5).context());
     const ops = invocations(simulate(generator, { maxOps: 6 }));
     expect(ops.map(({ f }) => f)).toEqual([inject, repair, inject, repair, inject, repair]);
@@ -138,7 +138,7 @@ describe('single faults', () => {
     ['disk-full', 'fill-disk', 'free-disk'],
     ['disk-read-only', 'make-read-only', 'make-writable'],
   ])(
-    '%s: a program that exits because of it is expected, and started by the repair only',
+    '%s: an exit that it causes is expected, and only the heal restarts the process',
     async (name, inject, repair) => {
       const cluster = new FakeCluster(3);
       const context = cluster.context();
@@ -193,7 +193,7 @@ describe('faults of nodes together', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('a frozen machine is not killed or turned off, and its disk is repaired after the thaw', async () => {
+  it('a frozen machine is not killed or powered off, and its disk is healed after the thaw', async () => {
     const cluster = new FakeCluster(3);
     const context = cluster.context();
     const fault = (name: string) => makeFault(name, context).nemesis;
@@ -218,7 +218,7 @@ describe('faults of nodes together', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('nothingLeft is set if another repair has done the work, not if the repair is impossible', async () => {
+  it('nothingLeft is set if another heal has done the work, but not if healing is impossible', async () => {
     const cluster = new FakeCluster(3);
     const context = cluster.context();
     const [kill, power] = [makeFault('kill', context).nemesis, makeFault('power', context).nemesis];

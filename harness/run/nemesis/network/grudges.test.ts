@@ -18,7 +18,7 @@ function isSymmetric(nodes: readonly string[], grudge: Grudge): boolean {
 }
 
 describe('grudges, as literal examples', () => {
-  it('majoritiesRing: on four and five nodes each refuses those that are not its neighbours', () => {
+  it('majoritiesRing: with four or five nodes, each hears only its neighbors', () => {
     expect(grudgeJson(majoritiesRing(names(4)))).toEqual({ n1: ['n3'], n2: ['n4'], n3: ['n1'], n4: ['n2'] });
     expect(grudgeJson(majoritiesRing(names(5)))).toEqual({
       n1: ['n3', 'n4'],

@@ -88,7 +88,7 @@ describe.each(linkFaults.map(({ description }) => description.name))('the link f
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('starts with the links of the leader, and ends with its repair', () => {
+  it("starts with the leader's links, and ends with its heal", () => {
     const { generator, recovery } = makeFault(name, new FakeCluster(5).context());
     const values = invocations(simulate(generator, { maxOps: 200 })).map(({ value }) => value);
     expect(values[0]).toBe('primaries');
@@ -98,7 +98,7 @@ describe.each(linkFaults.map(({ description }) => description.name))('the link f
 });
 
 describe('a link fault', () => {
-  it('does nothing if it is in force, for unknown targets, on one node, and when aborted', async () => {
+  it('does nothing if it is already active, for unknown targets, on one node, or when aborted', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault('delay', cluster.context());
     await nemesis.invoke({ f: 'start-delay', value: 'one' }, never);
@@ -142,7 +142,7 @@ describe('a link fault', () => {
 });
 
 describe('several faults of the network', () => {
-  it('a heal fails if the rule of another fault does not come back', async () => {
+  it("a heal fails if another fault's rule is not restored", async () => {
     const cluster = new FakeCluster(3);
     const context = cluster.context();
     const cutting = partition.make(context).nemesis;

@@ -172,7 +172,7 @@ describe('the fault partition', () => {
     expect([...cluster.net.rules]).toEqual([['n1→n2', 'delay']]);
   });
 
-  it('repairs the partition of each leader after a few of them', () => {
+  it('heals an each-leader partition after a few leaders', () => {
     const { generator } = partition.make({ ...new FakeCluster(3).context(), targets: ['each-leader'] });
     const ops = invocations(simulate(generator, { maxOps: 200 })).map(({ f }) => f);
     const rounds = ops.join().split('stop-partition').slice(0, -1);

@@ -34,7 +34,7 @@ describe('the fault crash-voter', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('is skipped while it is in force, and without two candidates', async () => {
+  it('is skipped while it is active, or without two candidates', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault('crash-voter', cluster.context());
     expect(await nemesis.invoke({ ...hit, value: 'majority' }, never)).toMatchObject({ status: 'skipped' });
@@ -56,7 +56,7 @@ describe('the fault crash-voter', () => {
     expect([cluster.net.fares('n1', 'n3'), cluster.net.fares('n3', 'n1')]).toEqual(['passes', 'passes']);
   });
 
-  it('fails if a node does not come back', async () => {
+  it('fails if a node does not restart', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = makeFault('crash-voter', cluster.context());
     cluster.node('n2').stubborn = true;

@@ -44,7 +44,7 @@ describe('the fault kill', () => {
     });
   });
 
-  it('a node that died without a fault is recorded and started by the next repair', async () => {
+  it('a node that died without a fault is recorded, and restarted by the next heal', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = kill.make(cluster.context());
     cluster.node('n2').program = 'dead';

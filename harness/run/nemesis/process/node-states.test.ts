@@ -19,7 +19,7 @@ describe('node states', () => {
     ]);
   });
 
-  it('conditions of a machine forbid actions that could not be undone, and repairs need their condition', () => {
+  it('machine conditions forbid actions that could not be undone, and heals require their condition', () => {
     const having = (...conditions: Condition[]) => {
       return (condition: Condition) => conditions.includes(condition);
     };

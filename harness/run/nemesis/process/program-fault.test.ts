@@ -22,7 +22,7 @@ describe('one of several programs', () => {
   it.each([
     ['kill', 'start'],
     ['pause', 'resume'],
-  ])('is hit by %s, and the node goes on', async (harm, repair) => {
+  ])('is hit by %s, and the node keeps running', async (harm, repair) => {
     const { cluster, done, context } = withPrograms();
     const { nemesis } = makeFault(harm, context);
     const value: Json = { targets: 'primaries', program: 'agent' };
@@ -39,7 +39,7 @@ describe('one of several programs', () => {
     expect(await nemesis.restore()).toMatchObject({ status: 'skipped' });
   });
 
-  it('is repaired by the restore, once its node runs', async () => {
+  it('is healed by the restore once its node is running', async () => {
     const { done, context } = withPrograms();
     const kill = makeFault('kill', context).nemesis;
     const pause = makeFault('pause', context).nemesis;

@@ -294,7 +294,7 @@ function nowhere(): never {
   throw new Error('no programs and no ports here');
 }
 
-/** The evidence comes from the rules that are really in force. */
+/** The evidence comes from the rules that are actually active. */
 export class FakeNet implements Net {
   /** By link, such as `n1→n2`: `silent` if it is cut, otherwise the kind of its rule. */
   readonly rules = new Map<string, string>();
