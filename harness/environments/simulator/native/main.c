@@ -1,7 +1,7 @@
-// Runs unmodified Linux programs as the machines of a simulated cluster, in virtual time, from one seed.
+// Runs unmodified Linux binaries as a simulated cluster, in virtual time, from one seed.
 //
-// All threads of all programs are traced, and exactly one runs at a time, until its next system call that could wait,
-// tell the time, or draw a random number. Those are answered here. Files and memory are the kernel's.
+// Every thread is traced, and exactly one runs at a time, until it makes a system call that could block, read the clock
+// or return random data. The simulator handles those calls. Files and memory are left to the kernel.
 
 #include <errno.h>
 #include <getopt.h>
@@ -86,7 +86,7 @@ static void readArguments(int count, char **arguments) {
   if (options.seed == NULL || options.out == NULL || options.program[0] == NULL) fail("%s", usage);
 }
 
-/** Each connection and each changed file has descriptors here. */
+/** The simulator holds descriptors for every connection and every modified file. */
 static void raiseFileLimit(void) {
   struct rlimit files;
   getrlimit(RLIMIT_NOFILE, &files);
@@ -123,7 +123,7 @@ static int simulate(void) {
 int main(int count, char **arguments) {
   readArguments(count, arguments);
   if (options.isCheck) return checkMachine(options.root, options.hasNamespaces);
-  useFreeCore(); // before other processes are out of sight
+  useFreeCore(); // before the new PID namespace hides other processes
   return options.hasNamespaces ? runInSandbox(options.root, options.out, simulate)
                                : runInPlace(options.root, options.out, simulate);
 }

@@ -1,4 +1,4 @@
-// Virtual time, and what the clocks of the machines show of it.
+// Virtual time, and each machine's clocks.
 #ifndef CLUSTER_CLOCK_H
 #define CLUSTER_CLOCK_H
 
@@ -14,17 +14,17 @@
 
 /** The start of every run, in nanoseconds since 1970. */
 #define WALL_START (1700000000ull * SECONDS)
-/** The machines have run for so long before. */
+/** The uptime of every machine at the start of a run. */
 #define UPTIME_AT_START (1000ull * SECONDS)
 /** The time that a reboot takes before processes start. */
 #define UPTIME_AFTER_BOOT (10ull * SECONDS)
 
-/** A clock that showed `base` at the moment `since`, and goes at `rate`: 1 << 32 is right. */
+/** A clock that read `base` at virtual time `since` and runs at `rate`, in fixed point: 1 << 32 is normal. */
 typedef struct {
   u64 base, since, rate;
 } Dial;
 
-/** What the clocks of a machine show. It lies in a page that the machine's programs can read. */
+/** A machine's clocks. They are stored in a page that the machine's processes can read. */
 typedef struct {
   Dial wall, monotonic;
 } MachineClock;
@@ -32,8 +32,10 @@ typedef struct {
 #define NORMAL_RATE (1ull << 32)
 #define DIAL_AT(dial, moment) ((dial).base + (u64)(((unsigned __int128)((moment) - (dial).since) * (dial).rate) >> 32))
 
-/** The time, the next moment at which something is due, and that at which the running thread has to rest. Programs that
- * go on without calls give up their turn at these. */
+/**
+ * Three words: the current time, the time of the next due event, and the time at which the running thread must rest. A
+ * thread that only reads the clock yields when it reaches either deadline.
+ */
 extern volatile u64 *virtualTime;
 
 /** Virtual nanoseconds since the start of the run. */
@@ -57,15 +59,15 @@ static inline struct timespec timespecOf(u64 nanoseconds) {
   return (struct timespec){(time_t)(nanoseconds / SECONDS), (long)(nanoseconds % SECONDS)};
 }
 
-/** Makes the file below `folder` that all programs map. */
+/** Creates the clock file in `folder`, which all processes map. */
 void openClocks(const char *folder);
 const char *clockFile(void);
-/** Where a machine's clock lies in that file. */
+/** The offset of a machine's clock in that file. */
 u64 clockOffset(int machine);
 MachineClock *clockOfMachine(int machine);
 
 u64 readClock(const MachineClock *clock, int clockId);
-/** The moment at which a clock shows `reading`; now, if that is past. */
+/** The virtual time at which a clock reaches `reading`, or now if it already has. */
 u64 momentOf(const MachineClock *clock, int clockId, u64 reading);
 /** The moment at which `duration` has passed on the machine's monotonic clock, which drives its timers. */
 u64 momentAfter(const MachineClock *clock, u64 duration);

@@ -23,7 +23,7 @@ typedef struct {
   int size;
 } Command;
 
-/** A number that is the whole word. */
+/** Parses the whole word as a number. */
 static bool readNumber(const char *word, double *number) {
   char *end;
   if (word == NULL || *word == 0) return false;
@@ -46,7 +46,7 @@ static int addMachines(Command *command) {
   return length;
 }
 
-/** `A>B C>D`, from the word `first` on. */
+/** Applies the rule to the links listed as `A>B C>D`, starting at word `first`. */
 static int setRules(const Command *command, int first, Rule rule) {
   if (command->count <= first) return INVALID;
   for (int i = first; i < command->count; i++) {
@@ -116,7 +116,7 @@ static int freezeOrThaw(const Command *command, bool isFrozen) {
   for (int i = 0; i < command->count; i++) {
     if (!readMachine(command->words[i], &machine) || isLab(machine)) return INVALID;
     setFrozen(machine, isFrozen);
-    expectMoment(now()); // of its timers
+    expectMoment(now()); // its timers may be due
   }
   return command->count > 0 ? DONE : INVALID;
 }
@@ -135,7 +135,7 @@ static int killPrograms(Command *command) {
   return DONE;
 }
 
-/** The numbers of its living processes, a line each. */
+/** Lists the PIDs of a machine's live processes, one per line. */
 static int listProcesses(Command *command) {
   Machine *machine;
   int length = 0;
@@ -153,7 +153,7 @@ static void followClocks(const Machine *machine, const MachineClock *before) {
   rescheduleTimers(machine);
 }
 
-/** `clock N` tells by how many milliseconds its wall clock is ahead, `clock N MS` lets it jump. */
+/** `clock N` returns the offset of N's wall clock in milliseconds. `clock N MS` makes it jump. */
 static int clockCommand(Command *command) {
   Machine *machine;
   double jump = 0;
@@ -220,7 +220,7 @@ static int power(Command *command) {
   return DONE;
 }
 
-/** What the machine's last power loss took. */
+/** Reports what the machine lost in its last power loss. */
 static int losses(Command *command) {
   Machine *machine;
   if (command->count != 1 || !readMachine(command->words[0], &machine) || machine->disk == NULL) return INVALID;
@@ -258,7 +258,7 @@ static const struct {
     {"seed", seed},
 };
 
-/** `at N EVENT COUNT: ORDER`. */
+/** Parses `at N EVENT COUNT: COMMAND`. */
 static int addTriggerCommand(const char *text) {
   char name[64], event[32];
   unsigned count;

@@ -1,8 +1,8 @@
-// Commands from programs on `lab`: opening the file `/sim/COMMAND` carries it out, and reading it gives the answer.
+// Commands from processes on `lab`. Opening `/sim/COMMAND` executes the command, and reading it returns the reply.
 #ifndef CLUSTER_COMMANDS_H
 #define CLUSTER_COMMANDS_H
 
-/** Returns the length of the answer; -1: there is no such command. */
+/** Returns the length of the reply, or -1 if the command is invalid. */
 int executeCommand(const char *command, char *answer, int size);
 
 #endif

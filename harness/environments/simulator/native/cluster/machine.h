@@ -1,4 +1,4 @@
-// The machines of the simulated cluster. The first is `lab`, where the program from the command line runs.
+// The machines in the simulated cluster. The first is `lab`, which runs the command given on the command line.
 #ifndef CLUSTER_MACHINE_H
 #define CLUSTER_MACHINE_H
 
@@ -14,9 +14,9 @@ typedef struct Machine {
   char name[48];
   uint32_t address; // in network byte order
   bool isFrozen;
-  u64 random; // separate, so that a new reader of random numbers changes no other machine
+  u64 random; // per machine, so that extra draws on one do not affect the others
   int nextPort;
-  int mounts; // a descriptor of its mount namespace; -1: it shares that of the simulator
+  int mounts; // its mount namespace's descriptor; -1 if it shares the simulator's
   MachineClock *clock;
   struct Disk *disk; // NULL: it never loses power
   bool isOff;
@@ -26,18 +26,18 @@ typedef struct Machine {
 extern Machine machines[MAX_MACHINES];
 extern int machineCount;
 
-/** The machine of that name, made if there is none yet. */
+/** Returns the machine with this name, creating it if necessary. */
 Machine *machineNamed(const char *name);
-/** NULL: there is none. */
+/** Returns NULL if there is none. */
 Machine *existingMachine(const char *name);
-/** As seen by a program on `from`; NULL: no machine has that address. */
+/** Resolves an address as seen from `from`. Returns NULL if no machine has it. */
 Machine *machineAt(Machine *from, uint32_t address);
 bool isLab(const Machine *machine);
 /** `10.0.0.2`, valid until the next call. */
 const char *addressText(const Machine *machine);
 /** Starts a machine that was off: it gets a new boot ID, and its monotonic clock starts again. */
 void bootMachine(Machine *machine);
-/** A port for a socket that asked for none. */
+/** Allocates an ephemeral port. */
 int takePort(Machine *machine);
 
 #endif

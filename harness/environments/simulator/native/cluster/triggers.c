@@ -58,7 +58,7 @@ static void execute(void *command, u64 detail) {
   free(command);
 }
 
-// The command runs before any program goes on, but not within the call that caused it: it may end that program.
+// The command runs before any thread continues, but not inside the triggering call, since it may kill the caller.
 void noticeEvent(Machine *machine, EventKind kind) {
   for (Trigger **place = &triggers; *place != NULL;) {
     Trigger *trigger = *place;

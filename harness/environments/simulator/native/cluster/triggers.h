@@ -1,25 +1,25 @@
-// Commands that are carried out at an exact moment: at the N-th message, write or sync of a machine.
+// Commands that execute at an exact moment: on a machine's Nth message, write or sync.
 #ifndef CLUSTER_TRIGGERS_H
 #define CLUSTER_TRIGGERS_H
 
 #include "cluster/machine.h"
 
 typedef enum {
-  SENDS,               // to another machine than `lab`; the message has left
-  REPLIES,             // to `lab`, where the clients are; the answer has left
-  WRITES,              // to a file; it is written, and not synced
-  SYNCS,               // of a file; it has not begun
+  SENDS,               // a message has been sent to a machine other than `lab`
+  REPLIES,             // a reply has been sent to `lab`, where the clients run
+  WRITES,              // a file has been written, but not synced
+  SYNCS,               // a sync is about to begin
   MULTI_SECTOR_WRITES, // a write that a power loss can tear
   UNSYNCED_REPLIES,    // a reply while the disk has unsynced changes and no sync is running
   EVENT_KINDS
 } EventKind;
 
-/** False: there is no such event. */
+/** Returns false for an unknown event. */
 bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command);
-/** Its programs have ended: what was to hit them must not hit the next ones. */
+/** Call this when the machine's processes have exited, so that pending triggers do not hit their successors. */
 void forgetTriggers(const Machine *machine);
 void noticeEvent(Machine *machine, EventKind kind);
-/** Whether something waits for such events. */
+/** Whether a trigger is waiting for this kind of event. */
 bool isAwaited(const Machine *machine, EventKind kind);
 
 #endif

@@ -15,10 +15,10 @@ enum { MAX_REPORTED_RANGES = 16 };
 typedef struct {
   int survivors; // the first changes, which determine the size
   off_t tornAt;  // the next change is an append that survives up to this sector boundary; 0: it does not
-  /** Sectors were written in any order, and `salt` says which. */
+  /** Sectors reached the disk in arbitrary order, and `salt` determines which ones did. */
   bool isReordered;
   u64 salt;
-  off_t stableSize; // sectors below it were within the file all the time
+  off_t stableSize; // sectors below this offset were always inside the file
   bool shrinks;
   Range *lost;
   int lostCount;

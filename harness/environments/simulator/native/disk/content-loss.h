@@ -1,7 +1,7 @@
-// What a power loss does to the unsynced content of a file.
+// Models what a power loss does to a file's unsynced content.
 //
-// A sector is written as a whole, so each one ends up as it was at some moment since it was last durable. The size of
-// the file goes through its values in order, and appended data reaches the disk before the size that covers it.
+// Sector writes are atomic, so each sector ends up in a state that it had at some point since it was last durable. Size
+// changes reach the disk in order, and appended data reaches it before the size that covers it.
 #ifndef DISK_CONTENT_LOSS_H
 #define DISK_CONTENT_LOSS_H
 

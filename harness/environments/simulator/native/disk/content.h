@@ -1,4 +1,4 @@
-// The unsynced changes to the content of a file, as an undo log.
+// A file's unsynced changes, as an undo log.
 #ifndef DISK_CONTENT_H
 #define DISK_CONTENT_H
 
@@ -26,7 +26,7 @@ typedef struct File {
   Disk *disk;
   Inode *inode;
   int descriptor; // the simulator's; -1 while the file is not in the disk's list
-  /** Stores through a mapping make no system call. They are found by comparison with this copy; -1: there is none. */
+  /** A shadow copy, for detecting writes through a mapping, which make no system call; -1 if there is none. */
   int shadow;
   bool isUntracked; // too large to compare, so it loses nothing until the next reboot
   Change *changes;  // the oldest first
@@ -36,9 +36,12 @@ typedef struct File {
 /** A process of the machine has opened this file for writing. Files that it only inherited (its log) lose nothing. */
 void adoptFile(Disk *disk, const struct stat *status);
 
-/** Right before a call that may change this range or the size. `descriptor` is any descriptor of the file. */
+/**
+ * Call this just before a system call that may change this range or the size. `descriptor` is any descriptor of the
+ * file.
+ */
 void beginChange(File *file, int descriptor, Range range);
-/** Right after it. `length`: how much of the range was changed; negative: the call failed. */
+/** Call this just afterward. `length` is how much of the range changed, or negative if the call failed. */
 void endChange(off_t length, bool overlapsSync);
 
 void trackMapping(File *file, int descriptor);

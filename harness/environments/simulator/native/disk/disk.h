@@ -1,5 +1,5 @@
-// The disk of a machine. The real files always show what processes would see; the disk keeps what is needed to undo
-// the changes that are not durable yet. docs/simulator-model.md has the rules.
+// A machine's disk. The real files always hold what processes should see, and the disk keeps what is needed to undo
+// changes that are not yet durable. See docs/simulator-model.md for the rules.
 #ifndef DISK_DISK_H
 #define DISK_DISK_H
 
@@ -15,7 +15,7 @@ typedef struct Disk {
   int nameCount;
   u64 lastSequence; // numbers the changes of content and of names
   bool isWritebackScheduled;
-  char *losses; // what the last power loss took, one JSON object per line
+  char *losses; // what the last power loss discarded, one JSON object per line
 } Disk;
 
 /** Only files below this directory belong to disks. */

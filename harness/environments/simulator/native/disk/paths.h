@@ -15,7 +15,9 @@ typedef struct {
   bool isOnDisk; // of the thread's machine
 } Path;
 
-/** `directory` is the descriptor of an `…at` call, or AT_FDCWD. False: the parent directory does not exist. */
+/**
+ * `directory` is the descriptor of an `…at` call, or AT_FDCWD. Returns false if the parent directory does not exist.
+ */
 bool resolvePath(const Thread *thread, int directory, u64 address, Path *path);
 
 #endif

@@ -11,7 +11,7 @@ void callSyncFile(Thread *thread);
 void callSyncDisk(Thread *thread);
 void callMsync(Thread *thread);
 
-/** Lets the thread wait for a sync of this file, as after a write with O_DSYNC. */
+/** Blocks the thread on a sync of this file, as after a write with O_DSYNC. */
 void syncAfterWrite(Thread *thread, Inode *inode);
 /** Syncs a file without taking time. */
 void syncAtOnce(Inode *inode);

@@ -1,4 +1,4 @@
-// Internet sockets of the programs are Unix sockets here. Their names carry the Internet address that programs see.
+// Internet sockets are simulated with Unix sockets, whose names encode the Internet address that processes see.
 #ifndef NETWORK_ADDRESSES_H
 #define NETWORK_ADDRESSES_H
 
@@ -12,7 +12,7 @@ typedef struct {
   int port;
 } SocketAddress;
 
-/** For netlink sockets, with which programs ask the kernel. The port is their number. */
+/** The address of netlink sockets. The port identifies the socket. */
 #define KERNEL_ADDRESS 0xffffffffu
 
 typedef struct {
@@ -20,9 +20,9 @@ typedef struct {
   socklen_t size;
 } UnixName;
 
-/** `kind` and the place make it unique. */
+/** `kind` and the address together make the name unique. */
 UnixName unixNameOf(const char *kind, SocketAddress place);
-/** False: not a name of ours. */
+/** Returns false if the simulator did not create this name. */
 bool addressOfName(const UnixName *name, SocketAddress *place);
 /** The number in the kind of a name, such as 12 in `s12`; -1: it has none. */
 int numberOfName(const UnixName *name);

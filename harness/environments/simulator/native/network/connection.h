@@ -1,5 +1,5 @@
-// A TCP connection, shared by the files that simulate it. Each process has a Unix socket whose other end, the proxy,
-// belongs to the simulator. Bytes travel from one proxy to the other as messages.
+// A TCP connection's state. Each process has a Unix socket whose other end, the proxy, belongs to the simulator. Bytes
+// travel between the two proxies as messages.
 #ifndef NETWORK_CONNECTION_H
 #define NETWORK_CONNECTION_H
 
@@ -17,7 +17,7 @@ typedef struct Message {
   size_t size, delivered;
   bool hasArrived, wasHeld;
   struct Message *later;    // the next one for this receiver
-  struct Message *nextHeld; // at a link that is cut
+  struct Message *nextHeld; // the next message held at a cut link
   char bytes[];
 } Message;
 
@@ -27,7 +27,7 @@ typedef struct End {
   Machine *machine;
   SocketAddress address;
   Socket *socket; // NULL until it is accepted
-  int descriptor; // the process's number for it
+  int descriptor; // its descriptor in the process
   int proxy;      // -1: closed
   uint32_t watchedEvents;
 
@@ -54,7 +54,7 @@ typedef struct Connection {
   int number;
   End ends[SIDES];
   u64 startedAt;
-  bool isOpen;            // the client has the server's answer
+  bool isOpen;            // the client has received the SYN-ACK
   bool isConnectReported; // a call of `connect` has returned the outcome
   ssize_t filling;        // bytes that keep the client's socket from looking connected
 } Connection;
@@ -70,7 +70,9 @@ void startSending(End *end);
 /** Ends the connection for this end, whose process gets the error. Nothing is sent. */
 void abortEnd(End *end, int error);
 void closeProxy(End *end);
-/** A copy of the process's socket, to be closed; -1: no process has it under its first number any more. */
+/**
+ * Duplicates the process's socket; the caller closes it. Returns -1 if no process has it at its original descriptor.
+ */
 int borrowSocket(const End *end);
 /** Sizes the buffers of an end. `borrowed`: the process's socket, or -1. */
 void sizeBuffers(const End *end, int borrowed);
@@ -82,7 +84,7 @@ void receiveSynAck(Connection *connection);
 // tcp-timeouts.c
 /** Aborts the end if a timeout has passed, sends a keep-alive probe if one is due, and plans the next check. */
 void checkTimeouts(End *end);
-/** The same as `checkTimeouts` for something that waits for an acknowledgment from now on, but cheaper. */
+/** A cheaper form of `checkTimeouts`, for data that has just started waiting for an acknowledgment. */
 void expectAck(End *end, bool isLost);
 
 #endif

@@ -1,4 +1,4 @@
-// The network interfaces that programs find on their machine: the loopback, and one to the other machines.
+// Each machine's network interfaces: loopback, and one that connects to the other machines.
 #ifndef NETWORK_INTERFACES_H
 #define NETWORK_INTERFACES_H
 

@@ -1,4 +1,4 @@
-// The links of the simulated network: one for each ordered pair of machines, with the rule that is in force.
+// The simulated network's links: one for each ordered pair of machines, with its active rule.
 #ifndef NETWORK_LINKS_H
 #define NETWORK_LINKS_H
 
@@ -19,9 +19,9 @@ typedef struct {
 
 Link *linkBetween(const Machine *from, const Machine *to);
 bool isCut(const Machine *from, const Machine *to);
-/** The moment at which something sent now arrives. */
+/** The arrival time of a packet sent now. */
 u64 arrivalOver(const Machine *from, const Machine *to, size_t bytes);
-/** The same for a part of a stream, which is sent again when it was lost. */
+/** Like `arrivalOver`, but for stream data, which is retransmitted if lost. */
 u64 arrivalInStream(const Machine *from, const Machine *to, size_t bytes);
 bool isLost(const Machine *from, const Machine *to);
 void noteTraffic(const Machine *from, const Machine *to, size_t bytes);

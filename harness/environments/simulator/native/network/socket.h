@@ -1,4 +1,4 @@
-// The state of an Internet socket that its stand-in, a Unix socket, cannot hold: options, errors and the bound port.
+// The state of an Internet socket that the underlying Unix socket cannot hold: options, errors and the bound port.
 #ifndef NETWORK_SOCKET_H
 #define NETWORK_SOCKET_H
 

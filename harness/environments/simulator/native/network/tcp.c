@@ -20,10 +20,10 @@
 
 enum {
   MAX_READ = 1 << 18,
-  // Of the Unix sockets. The larger one is what every user may ask for; the kernel doubles both.
+  // Unix socket buffer sizes. The maximum is what an unprivileged user may request. The kernel doubles both.
   MIN_BUFFER = 32768,
   MAX_BUFFER = 212992,
-  // On the way, in addition to those buffers. The sum is close to what Linux grows its buffers to by default.
+  // Bytes in flight, in addition to those buffers. The total is close to Linux's default auto-tuning limit.
   SEND_WINDOW = 2304 << 10,
   RECEIVE_WINDOW = 256 << 10,
 };
@@ -156,7 +156,7 @@ int borrowSocket(const End *end) {
 void abortEnd(End *end, int error) {
   static char unsent[MAX_READ];
   if (end->proxy < 0) return;
-  if (error == ECONNRESET && end->hasReceivedFin) { // reads go on returning 0, and writes fail with EPIPE
+  if (error == ECONNRESET && end->hasReceivedFin) { // reads keep returning 0, and writes fail with EPIPE
     while (read(end->proxy, unsent, sizeof unsent) > 0) continue;
   } else {
     CLOSED_AT_END borrowed = borrowSocket(end);
@@ -181,7 +181,7 @@ static void receiveReset(End *end) {
   closeProxy(end->peer);
 }
 
-/** False: the process's buffer is full. */
+/** Returns false if the process's buffer is full. */
 static bool deliverBytes(End *end, Message *message) {
   if (end->proxy < 0) return true;
   const ssize_t size =
@@ -278,7 +278,7 @@ static void arrive(void *subject, u64 detail) {
   const End *sender = receiver->peer;
   const Machine *from = sender->machine, *to = receiver->machine;
   (void)detail;
-  if (sender->isGone && message->kind != RESET) { // what is on the wire arrives, but nothing is sent again
+  if (sender->isGone && message->kind != RESET) { // data on the wire arrives, but nothing is retransmitted
     if (message->wasHeld || to->isOff || linkBetween(from, to)->rule.drops)
       receiver->hasGap = true;
     else
@@ -329,8 +329,8 @@ void silenceConnections(const Machine *machine) {
   }
 }
 
-// A peer finds out when it next sends something. An idle one would wait forever, unless a firewall on the way resets
-// the connection: the seed decides that for each reboot. The clients' connections are always reset.
+// A peer notices the reboot when it next sends. An idle one would wait forever, unless a firewall in between resets the
+// connection; the seed decides this for each reboot. Client connections are always reset.
 void resetAfterReboot(const Machine *machine) {
   u64 state = runSeed << 24 ^ (u64)machine->number << 16 ^ machine->reboots;
   const bool resetsIdlePeers = draw(&state) % 2 != 0;

@@ -6,16 +6,16 @@
 #include "network/socket.h"
 
 void openNetwork(void);
-/** Takes what the processes have sent, and delivers what they have made room for. */
+/** Collects what processes have sent, and delivers pending data to those that have room for it. */
 void collectMessages(void);
-/** Sends again what was held at links that were cut. */
+/** Retransmits messages that were held at cut links. */
 void releaseMessages(void);
 void resetConnections(const Machine *a, const Machine *b);
 /** The machine loses power: it forgets its connections without telling the other ends. */
 void silenceConnections(const Machine *machine);
 void resetAfterReboot(const Machine *machine);
 
-/** Answers `connect`, or lets the thread wait. */
+/** Completes `connect`, or blocks the thread. */
 void connectStream(Thread *thread, Socket *socket, int borrowed, Machine *to, SocketAddress address);
 /** A process has accepted a connection as `descriptor`. Returns the client's address. */
 SocketAddress acceptStream(Socket *socket, int borrowed, int descriptor);

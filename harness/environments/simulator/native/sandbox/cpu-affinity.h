@@ -1,8 +1,8 @@
-// All programs share one processor core: the kernel never runs two at once, not even for a moment.
+// Pins all processes to one CPU, so that the kernel never runs two at once, even briefly.
 #ifndef SANDBOX_CPU_AFFINITY_H
 #define SANDBOX_CPU_AFFINITY_H
 
-/** Stays on the core that the fewest other simulations use. Those in other containers are not seen. */
+/** Picks the CPU that the fewest other simulations use. Simulations in other containers are not visible. */
 void useFreeCore(void);
 
 #endif

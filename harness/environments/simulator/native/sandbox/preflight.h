@@ -1,12 +1,12 @@
-// What this machine refuses, in words that say what to add.
+// Checks that this host allows what the simulator needs, and explains how to fix it if not.
 #ifndef SANDBOX_PREFLIGHT_H
 #define SANDBOX_PREFLIGHT_H
 
 #include <stdbool.h>
 
-/** Fails with what has to be added, if programs cannot be traced here. Containers refuse it silently otherwise. */
+/** Fails with instructions if processes cannot be traced here. Containers would otherwise deny it silently. */
 void requireTracing(void);
-/** Prints a line for each thing that is missing. Returns the exit code. */
+/** Prints one line per missing requirement. Returns the exit code. */
 int checkMachine(const char *root, bool hasNamespaces);
 
 #endif

@@ -1,21 +1,21 @@
-// Namespaces and a fresh folder in memory for the whole simulation, so that nothing outside changes a run.
+// Runs the simulation in its own namespaces and a fresh tmpfs, so that nothing outside can affect a run.
 #ifndef SANDBOX_SANDBOX_H
 #define SANDBOX_SANDBOX_H
 
 #include <stdbool.h>
 
-/** Ends the process with what has to be added, if this machine refuses namespaces. */
+/** Exits with instructions if this host does not allow namespaces. */
 void tryNamespaces(const char *root);
-/** For the first program: an ordinary user's programs need rights to move to another machine. */
+/** Called for the first process. A non-root user's processes need capabilities to move to another machine. */
 void keepRights(void);
 /**
- * Runs `simulate` as the first process of new namespaces. `root` is an empty folder there. What lies in `root/lab` at
- * the end is copied to `out`. Returns the exit code of `simulate`.
+ * Runs `simulate` as the first process in new namespaces, where `root` is an empty directory. Afterward, copies
+ * `root/lab` to `out`. Returns the exit code of `simulate`.
  */
 int runInSandbox(const char *root, const char *out, int (*simulate)(void));
-/** In `simulate`: whether processes get the same numbers in each run, as in their own namespace. */
+/** Whether PIDs are the same in every run, as they are in a private PID namespace. Call it inside `simulate`. */
 bool hasFixedProcessNumbers(void);
-/** As `runInSandbox`, without namespaces: `root` is used as it is. */
+/** Like `runInSandbox`, but without namespaces: `root` is used as it is. */
 int runInPlace(const char *root, const char *out, int (*simulate)(void));
 
 #endif

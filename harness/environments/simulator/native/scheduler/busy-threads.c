@@ -7,11 +7,11 @@
 #define FIRST_SLICE (50 * MICROSECONDS)
 #define MIN_SLICE (4 * MICROSECONDS)
 #define REST MILLISECONDS
-// To notice a loop without calls takes about 40 ms of real time.
+// Detecting a loop without system calls takes about 40 ms of real time.
 #define MIN_LOOP_REST (3 * MILLISECONDS)
 #define MAX_LOOP_REST (24 * MILLISECONDS)
 #define REAL_COST_OF_CALL (30 * MICROSECONDS)
-enum { WAIT_PER_BUSY_TIME = 16 }; // so much waiting makes up for it
+enum { WAIT_PER_BUSY_TIME = 16 }; // waiting this many times as long cancels busy time
 
 /** The virtual time between two rests. */
 static u64 sliceOf(const Pace *pace) {
@@ -46,12 +46,12 @@ void paceThread(Thread *thread) {
   pace->busyTime += now() - pace->countedUntil;
   pace->sinceRest += now() - pace->countedUntil;
   pace->countedUntil = now();
-  if (isController(thread)) { // its rests would lower the rate of a test
+  if (isController(thread)) { // throttling it would lower the test's rate
     pace->busyTime += REAL_COST_OF_CALL;
     refuseEndlessLoop(pace->busyTime);
     return;
   }
-  // Otherwise it would take back a lock, such as that of Python's interpreter, before those that it has woken.
+  // Otherwise it would retake a lock, such as Python's GIL, before the threads that it has woken.
   if (pace->busyTime >= FREE_TIME) thread->yields = true;
   if (pace->sinceRest >= sliceOf(pace)) rest(pace, REST);
 }

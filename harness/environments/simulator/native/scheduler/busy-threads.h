@@ -1,16 +1,16 @@
-// Threads that never wait, as one that reads a closed connection or the clock in a loop. Calls and readings take next
-// to no virtual time, so that such a thread would make a simulated second last a minute. It rests, and more often the
-// longer it goes on.
+// Throttles threads that never block, such as one that reads a closed connection or the clock in a loop. System calls
+// and clock reads take almost no virtual time, so such a thread would make one simulated second take a minute. It is
+// forced to rest, more often the longer it spins.
 #ifndef SCHEDULER_BUSY_THREADS_H
 #define SCHEDULER_BUSY_THREADS_H
 
 #include "scheduler/thread.h"
 
-/** Before the thread runs. Returns the moment at which it has to rest, if it goes on. */
+/** Called before the thread runs. Returns the time at which it must rest if it is still running. */
 u64 beginTurn(Thread *thread);
-/** At each of its calls, before that is handled. */
+/** Called before each of its system calls is handled. */
 void paceThread(Thread *thread);
-/** It was interrupted in a loop without calls. */
+/** Called when it was interrupted in a loop without system calls. */
 void restAfterLoop(Thread *thread);
 bool isResting(const Thread *thread);
 

@@ -10,7 +10,7 @@ typedef struct {
   u64 detail;
 } Event;
 
-static Event *heap; // the next one first: a binary heap
+static Event *heap; // a binary min-heap by time
 static int count;
 static u64 orders;
 

@@ -1,13 +1,14 @@
-// What will happen at moments of virtual time: messages that arrive, alarms, timers.
+// The queue of future events in virtual time: message arrivals, alarms and timers.
 #ifndef SCHEDULER_EVENTS_H
 #define SCHEDULER_EVENTS_H
 
 #include "support/random.h"
 
-/** `subject` and `detail` are passed on to `happen`. Events of one moment happen in the order in which they were
- * planned. */
+/**
+ * `subject` and `detail` are passed to `happen`. Simultaneous events fire in the order in which they were scheduled.
+ */
 void scheduleEvent(u64 at, void (*happen)(void *subject, u64 detail), void *subject, u64 detail);
-/** The moment of the next event; FOREVER: there is none. */
+/** The time of the next event, or FOREVER if there is none. */
 u64 nextEvent(void);
 /** Runs everything that is due. */
 void runEvents(void);

@@ -8,10 +8,10 @@
 #include "tracing/tracee.h"
 
 #define PAUSE (20 * MICROSECONDS)
-#define REST (50 * MILLISECONDS) // it also interrupts goroutines that compute
+#define REST (50 * MILLISECONDS) // it also preempts CPU-bound goroutines
 #define REACTION MILLISECONDS
 
-/** Go gives up the processor before it waits for the network, or for a futex in its own way. */
+/** Whether a blocked thread still holds its P. Go releases it before waiting in netpoll or on its own futexes. */
 static bool waitsWithProcessor(const Thread *thread) {
   ARGUMENTS(thread, futex, operation);
   const long call = callNumber(thread);
@@ -19,7 +19,7 @@ static bool waitsWithProcessor(const Thread *thread) {
   return call != SYS_futex || args.operation != FUTEX_WAIT_PRIVATE;
 }
 
-/** Go handles this signal for goroutines that compute. */
+/** Go handles SIGURG, which it uses to preempt goroutines. */
 static bool isGo(const Thread *thread) {
   return (thread->process->handled >> (SIGURG - 1) & 1) != 0;
 }

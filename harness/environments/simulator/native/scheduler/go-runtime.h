@@ -1,18 +1,18 @@
-// Go's runtime makes many calls that do nothing. These functions spare them; the program behaves as before.
+// Go's runtime makes many system calls that do nothing. These functions skip them without changing its behavior.
 #ifndef SCHEDULER_GO_RUNTIME_H
 #define SCHEDULER_GO_RUNTIME_H
 
 #include "scheduler/thread.h"
 
 /**
- * The monitor thread hands on the processor of a thread that waits in a system call. It wakes after each message and
- * looks every 20 us, which makes a third of all calls of a store. Here it sleeps until it has work.
- * For a call of nanosleep. False: it is not the pause of an idle monitor.
+ * Go's monitor thread (sysmon) takes the P from a thread that is blocked in a system call. It wakes after each message
+ * and polls every 20 us, which accounts for a third of a store's calls. Here it sleeps until it has work. Called for
+ * nanosleep; returns false if the call is not an idle monitor's pause.
  */
 bool restMonitor(Thread *thread);
-/** The thread has begun to wait, which may be work for the monitor of its process. */
+/** Called when a thread blocks, which may give its process's monitor work to do. */
 void alertMonitor(const Thread *thread);
-/** Go rounds the time limit of epoll down, and then waits one more millisecond. Here the two waits are one. */
+/** Go rounds an epoll timeout down, and then waits one more millisecond. This merges the two waits. */
 int joinedTimeout(const Thread *thread, int milliseconds);
 
 #endif

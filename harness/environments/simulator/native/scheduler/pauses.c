@@ -1,6 +1,6 @@
-// A leader that was replaced during its pause gives stale answers only until a timer or a message tells it so. On a
-// real machine these nearly always come before the requests of clients. Here they are often late, which no store can
-// rule out.
+// A leader that was deposed while paused serves stale reads only until a timer or a message tells it so. On a real
+// machine, those almost always come before client requests. The simulator often delays them, which no store can rule
+// out.
 
 #include "scheduler/pauses.h"
 
@@ -12,7 +12,7 @@
 /** For each paused machine, a bit for each machine whose messages are late. Its own bit is for its threads. */
 static u64 lateOnes[MAX_MACHINES];
 
-/** All are late, or only some: an answer from before the pause can then renew a lease before the news arrives. */
+/** Delays all senders or just some. A reply from before the pause can then renew a lease before the news arrives. */
 static void beginPause(const Machine *machine) {
   lateOnes[machine->number] = draw(&randomState) % 2 == 0 ? ~0ull : draw(&randomState);
 }
@@ -44,7 +44,7 @@ void setFrozen(Machine *machine, bool isFrozen) {
     if (processes[i]->machine == machine) resume(processes[i]);
 }
 
-/** Not while one of its programs runs, which the bytes may be for. */
+/** False if any of its processes is running, since the data may be for that process. */
 static bool isPaused(const Machine *machine) {
   bool hasProgram = false;
   for (int i = 0; i < processCount; i++) {

@@ -1,4 +1,4 @@
-// Paused processes and frozen machines, and the order in which they go on.
+// Paused processes and frozen machines, and the order in which they resume.
 #ifndef SCHEDULER_PAUSES_H
 #define SCHEDULER_PAUSES_H
 
@@ -7,7 +7,7 @@
 /** SIGSTOP and SIGCONT. */
 void setStopped(Process *process, bool isStopped);
 void setFrozen(Machine *machine, bool isFrozen);
-/** How much later to try again to deliver bytes; 0: now. */
+/** How long to postpone a delivery; 0 means deliver now. */
 u64 delayForPause(const Machine *from, const Machine *to);
 
 #endif

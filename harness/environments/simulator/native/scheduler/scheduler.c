@@ -28,12 +28,12 @@
 enum {
   SYSCALL_STOP = SIGTRAP | 0x80,
   CALLS_BETWEEN_MESSAGES = 64,
-  TICKS_PER_SECOND = 100, // of CPU time in /proc
-  PAUSE = 250,            // milliseconds between looks at the running thread
+  TICKS_PER_SECOND = 100, // the unit of CPU time in /proc
+  PAUSE = 250,            // milliseconds between checks on the running thread
   SHORT_PAUSE = 20,
   MAX_KERNEL_WAIT = 10000,
 };
-#define MAX_TURN (3 * MILLISECONDS) // of a thread that only reads the clock
+#define MAX_TURN (3 * MILLISECONDS) // for a thread that only reads the clock
 
 u64 runSeed, randomState;
 Thread *running, *pinned;
@@ -45,14 +45,14 @@ int maxLoopSeconds = 10;
 static volatile sig_atomic_t outsideSignal;
 static bool isInterrupting;
 static int pauseOfLooks;
-/** Another thread goes on after one of so many stops. Seeds differ: some mistakes need few switches, others many. */
+/** Threads switch at one in this many stops. It varies by seed: some bugs need few switches, and others many. */
 static u64 switchOdds;
 
 static void keepSignal(int signal) {
   if (signal != SIGALRM) outsideSignal = signal;
 }
 
-/** Programs that wait in loops do it again and again, so that more frequent looks save time. They change no run. */
+/** Processes that spin tend to do so repeatedly, so checking more often saves time. It never changes a run. */
 static void lookEvery(int milliseconds) {
   const struct timeval interval = {0, milliseconds * 1000};
   pauseOfLooks = milliseconds;
@@ -63,7 +63,7 @@ static void awaitSignals(void) {
   const struct sigaction action = {.sa_handler = keepSignal}; // interrupts `waitpid`
   const int signals[] = {SIGALRM, SIGINT, SIGTERM, SIGHUP};
   for (int i = 0; i < 4; i++) sigaction(signals[i], &action, NULL);
-  // The kernel sends no signal for each stop of a program.
+  // Keeps the kernel from sending a signal each time a tracee stops.
   sigaction(SIGCHLD, &(struct sigaction){.sa_handler = SIG_DFL, .sa_flags = SA_NOCLDSTOP}, NULL);
   lookEvery(PAUSE);
 }
@@ -73,19 +73,19 @@ static void interrupt(const Thread *thread) {
   syscall(SYS_tgkill, thread->process->pid, thread->tid, SIGSTOP);
 }
 
-/** How long a thread has gone on without any call that is handled here. */
+/** How long a thread has run without making a trapped system call. */
 typedef struct {
   int milliseconds;
   unsigned long cpuTime, spent;
-  bool isNoWait; // it computes
+  bool isNoWait; // it is computing, not spinning
 } Watch;
 
-/** Once a loop has been interrupted, the run does not repeat in any case, and no more time is spent on others. */
+/** Once one loop has been preempted, the run is no longer reproducible, so no more time is spent on others. */
 static bool isPatient(const Thread *thread) {
   return interruptions == 0 || isController(thread);
 }
 
-/** CPU time counts, not the clock: a busy machine must not change the run. */
+/** Uses CPU time rather than wall-clock time, so that load on the host cannot change the run. */
 static bool isTooLong(const Thread *thread, const Watch *watch) {
   return watch->spent > (isPatient(thread) ? (unsigned long)maxLoopSeconds * TICKS_PER_SECOND : 0);
 }
@@ -123,7 +123,7 @@ static void checkLoop(const Thread *thread, Watch *watch) {
   }
 }
 
-/** After an interruption. False: the thread goes on at once, as if nothing had happened. */
+/** Called after an interruption. Returns false if the thread resumes immediately, as if nothing had happened. */
 static bool endsTurn(Thread *thread, Watch *watch, int *status) {
   const int interruption = *status;
   if (outsideSignal != 0) return true;
@@ -146,7 +146,7 @@ static bool endsTurn(Thread *thread, Watch *watch, int *status) {
   return false;
 }
 
-/** Another thread than the first has called exec: it goes on under the number of the process. */
+/** A thread other than the main one has called exec, so it takes over the process's PID. */
 static void renameThread(Thread *thread) {
   for (int i = 0; i < threadCount; i++) {
     Thread *other = threads[i];
@@ -161,7 +161,7 @@ static void renameThread(Thread *thread) {
 static int awaitThread(Thread *thread) {
   Watch watch = {0};
   int status;
-  // The kernel finds one thread faster than any. The end of a thread may have to wait for that of others.
+  // Waiting for a specific thread is faster. But an exiting thread may not be reported until others are reaped.
   pid_t awaited = thread->mayEnd ? -1 : thread->tid;
   for (;; awaited = -1) {
     const pid_t tid = waitpid(awaited, &status, __WALL);
@@ -252,7 +252,7 @@ static void letRun(Thread *thread) {
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
   thread->signal = 0;
-  if (thread->state == LEAVING) return; // its end is reported after that of all other threads
+  if (thread->state == LEAVING) return; // its exit is reported after all other threads have exited
   const int status = awaitThread(thread);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);
@@ -306,7 +306,7 @@ static Thread *choose(Thread *last) {
     if (canRun(threads[i]) && chosen-- == 0) return threads[i];
 }
 
-/** Nothing can go on: the next thing that will happen does. */
+/** No thread can run, so advance to the next event. */
 static void skipTime(void) {
   collectMessages();
   checkDescriptors();
@@ -351,7 +351,7 @@ int runUntilEnd(Process *first) {
       letRun(next);
     } while (pinned == next);
     running = NULL;
-    // Taking a message makes its socket report that it can be written to. Later, that would wake the program again.
+    // Collecting a message makes its socket writable. Doing that later would wake the process a second time.
     if (writes && callNumber(next) == SYS_read) collectMessages();
   }
   return first->status;

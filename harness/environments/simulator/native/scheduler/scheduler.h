@@ -1,4 +1,4 @@
-// Which thread runs: one at a time, until its next call that is trapped.
+// The scheduler runs one thread at a time, until its next trapped system call.
 #ifndef SCHEDULER_SCHEDULER_H
 #define SCHEDULER_SCHEDULER_H
 
@@ -6,26 +6,25 @@
 
 /** As given on the command line. */
 extern u64 runSeed;
-/** All choices of the simulator come from it. */
+/** The source of all of the simulator's random choices. */
 extern u64 randomState;
 /** The thread whose call is being handled. */
 extern Thread *running;
-/**
- * Set for a call that the kernel can do now without waiting: nothing else may run before, or it could take the bytes
- * away.
- */
+/** Set for a call that can complete without blocking. No other thread may run first, or it could consume the data. */
 extern Thread *pinned;
-/** Loops without system calls that were interrupted. The run may not repeat then. */
+/** The number of loops without system calls that were preempted. If nonzero, the run may not be reproducible. */
 extern int interruptions;
 extern const Machine *firstInterrupted;
 extern bool wasSignalledFromOutside;
 /** Seconds of CPU time after which such a loop is interrupted. */
 extern int maxLoopSeconds;
 
-/** Ends the run if the controller has not waited for so long. Other programs may hang, which a test is to find. */
+/**
+ * Fails if the controller has been spinning for too long. Other processes may hang; detecting that is the test's job.
+ */
 void refuseEndlessLoop(u64 duration);
 bool canAnyRun(void);
-/** Runs everything until the first process of `lab` has ended; returns its state as `waitpid` gives it. */
+/** Runs until the first process on `lab` exits, and returns its `waitpid` status. */
 int runUntilEnd(Process *first);
 
 #endif

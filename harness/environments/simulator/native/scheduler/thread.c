@@ -65,7 +65,7 @@ Process *processOf(pid_t pid) {
   return NULL;
 }
 
-// Their memory stays: a child in vfork may still point to its parent, and a run has few threads.
+// Does not free them: a vfork child may still point to its parent, and a run has few threads.
 void forgetDeadThreads(void) {
   int kept = 0;
   for (int i = 0; i < threadCount; i++)

@@ -1,4 +1,4 @@
-// Processes and threads of the simulated machines, and the waits of threads.
+// The simulated machines' processes and threads, and how threads block and wake.
 #ifndef SCHEDULER_THREAD_H
 #define SCHEDULER_THREAD_H
 
@@ -26,7 +26,7 @@ typedef struct Process {
   int parentDeathSignal;
   Thread *vforkParent; // waits until this process calls exec or ends
   int threadCount, livingThreads;
-  int status;                       // as `waitpid` gives it, when it has ended
+  int status;                       // its `waitpid` status, once it has exited
   u64 ignored, handled, restarting; // signals, one bit each
   u64 startedAt;                    // by the monotonic clock of its machine
   bool knownStreams[KNOWN_STREAMS];
@@ -36,23 +36,23 @@ typedef enum {
   RUNNABLE,
   ON_FUTEX,
   ON_DESCRIPTORS,
-  ON_DISK, // which no signal interrupts
+  ON_DISK, // not interruptible by signals
   ASLEEP,
   ON_SIGNAL,
   ON_CHILD, // in wait4 or waitid
   ON_VFORK, // until its child calls exec or ends
-  LEAVING,  // the first thread of a process, which has ended before the others
+  LEAVING,  // a main thread that has exited before the other threads
   DEAD
 } State;
 
-/** Shared memory is known by its file, private memory by its process. */
+/** Shared memory is identified by its file, and private memory by its process. */
 typedef struct {
   u64 space, address;
 } FutexKey;
 
-/** The virtual time that a thread has spent in calls and readings of the clock. */
+/** The virtual time that a thread has spent in system calls and clock reads. */
 typedef struct {
-  u64 busyTime; // less what its waits have made up for
+  u64 busyTime; // reduced by time spent blocked
   u64 sinceRest;
   u64 countedUntil, restsUntil;
   bool hasParked; // since its last turn
@@ -66,7 +66,7 @@ struct Thread {
   u64 deadline;
   u64 wallDeadline; // the wall clock reading at which an absolute wait ends; 0: the wait is of another kind
   void (*atDeadline)(Thread *);
-  u64 waitOrder; // the longest wait ends first
+  u64 waitOrder; // the longest waiter is woken first
 
   Registers call;          // as the program made it
   void (*begin)(Thread *); // see `beginCall`
@@ -74,7 +74,7 @@ struct Thread {
   void (*finish)(Thread *, long result);
   bool stopsAtExit, isChanged, isRepeat;
 
-  /** A call that is made again keeps the deadline of the first time, unless a signal handler waits in between. */
+  /** A restarted call keeps its original deadline, unless a signal handler blocks in between. */
   struct {
     Registers call;
     u64 deadline;
@@ -86,14 +86,14 @@ struct Thread {
   struct pollfd *watched; // borrowed descriptors
   int watchedCount;
   void (*whenReady)(Thread *, int readyCount); // 0: the time is up
-  bool looksAgain;                             // at its turn: another thread may have taken the bytes
+  bool looksAgain;                             // poll again at its turn: the data may be gone
 
   FutexKey futex;
   uint32_t futexBits;
   /** Signals that it waits for; in calls with a mask for their duration, the signals that this mask blocks. */
   u64 awaitedSignals;
   bool hasOwnMask;
-  int signal; // is delivered when it goes on
+  int signal; // delivered when it resumes
   bool yields, mayEnd;
   Pace pace;
   unsigned long loopTime; // CPU time of its interrupted turns since its last call
@@ -108,34 +108,34 @@ extern int processCount;
 
 Process *addProcess(pid_t pid, Machine *machine, Process *parent);
 Thread *addThread(pid_t tid, Process *process);
-/** NULL: not one of ours, or dead. */
+/** Returns NULL if the thread is unknown or dead. */
 Thread *threadOf(pid_t tid);
 Process *processOf(pid_t pid);
 void forgetDeadThreads(void);
-/** It belongs to the first process, with which the run ends. */
+/** Whether it belongs to the first process, whose exit ends the run. */
 bool isController(const Thread *thread);
-/** Its machine is frozen, or SIGSTOP holds it. */
+/** Whether its machine is frozen or its process is stopped by SIGSTOP. */
 bool isHeld(const Thread *thread);
 
-/** `atDeadline` runs if nothing wakes it earlier. */
+/** Blocks the thread. `atDeadline` runs if nothing wakes it earlier. */
 void park(Thread *thread, State state, u64 deadline, void (*atDeadline)(Thread *));
-/** Ends a wait: the call returns `result`. */
+/** Wakes the thread, and makes its call return `result`. */
 void wake(Thread *thread, long result);
-/** Ends a wait: the program makes the call once more. */
+/** Wakes the thread, and restarts its call. */
 void wakeToRepeat(Thread *thread);
 
-/** A thread has ended; the process as well, if it was the last one. */
+/** Records a thread's exit, and its process's if it was the last thread. */
 void markThreadExited(Thread *thread);
 void killProcess(Process *process);
 void killMachine(Machine *machine);
-/** Waits until all threads of a process that ends are gone. */
+/** Waits until all threads of an exiting process are gone. */
 void reapProcess(Process *process);
-/** The wait of a parent in vfork is over. */
+/** Wakes the parent that is blocked in vfork. */
 void releaseVforkParent(Process *process);
 
-/** A state of a thread that is not the one which was let run. */
+/** Handles a `waitpid` status for a thread other than the running one. */
 void noticeOther(pid_t tid, int status);
-/** The first stop of a new thread. */
+/** Waits for a new thread's first stop. */
 void awaitFirstStop(pid_t tid);
 
 #endif

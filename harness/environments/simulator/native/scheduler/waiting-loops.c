@@ -9,7 +9,7 @@
 
 enum { MAX_ROUND = 5000 }; // instructions
 
-/** False: something else than this one instruction has stopped the thread. */
+/** Single-steps the thread. Returns false if something else stopped it. */
 static bool stepOver(const Thread *thread, Registers *registers, int *status) {
   siginfo_t cause;
   int stop;
@@ -32,7 +32,7 @@ static bool isBefore(const Registers *a, const Registers *b) {
   return a->rip != b->rip ? a->rip < b->rip : memcmp(a, b, sizeof *a) < 0;
 }
 
-// Each round of such a loop is like the one before, registers and all. The first of its instructions in memory is the
+// Every iteration of a spin loop is identical, including the registers. Its lowest instruction address is therefore the
 // same in every run, wherever the thread was stopped.
 bool reachEndOfTurn(const Thread *thread, int *status) {
   Registers start, current;

@@ -1,11 +1,11 @@
-// What the programs of `lab` print. They write to files, so that a slow reader outside changes nothing inside.
+// Output from the processes on `lab`. It goes through files, so that a slow reader cannot affect the simulation.
 #ifndef SUPPORT_OUTPUT_H
 #define SUPPORT_OUTPUT_H
 
 void openOutputs(const char *folder);
-/** For the process that becomes the first program. */
+/** Called in the first process just before exec. */
 void useOutputs(void);
-/** Prints what has been written since the last time. */
+/** Prints any new output. */
 void passOutput(void);
 
 #endif

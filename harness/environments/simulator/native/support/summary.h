@@ -1,4 +1,4 @@
-// A file about the run, for `replay` and for people.
+// Writes a summary of the run, for `replay` and for human readers.
 #ifndef SUPPORT_SUMMARY_H
 #define SUPPORT_SUMMARY_H
 

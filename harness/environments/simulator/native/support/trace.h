@@ -1,4 +1,4 @@
-// What happened, as a hash that two runs can be compared by, and as lines of text if a file was asked for.
+// The event trace: always a hash for comparing two runs, and also lines of text if a trace file was requested.
 #ifndef SUPPORT_TRACE_H
 #define SUPPORT_TRACE_H
 
@@ -11,11 +11,11 @@ struct Thread;
 
 void openTrace(const char *path);
 void closeTrace(void);
-/** Nothing that differs from run to run: no process numbers, no addresses, no real time. */
+/** Never include anything that varies between runs, such as PIDs, addresses or real time. */
 void trace(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/** The beginning of a message, in the lines only, if it is text. The hash has all of its bytes already. */
+/** Writes the start of a textual message to the trace file only. The hash already covers all of its bytes. */
 void traceText(const char *bytes, size_t size);
-/** A system call, faster than `trace`. */
+/** Traces a system call, faster than `trace`. */
 void traceCall(const struct Thread *thread, int number, const char *name);
 u64 hashOf(const void *bytes, size_t size);
 u64 traceHash(void);

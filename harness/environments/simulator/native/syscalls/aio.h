@@ -1,5 +1,5 @@
-// Reads and writes of files that a program submits, and whose ends it collects later (`io_submit`). The files are in
-// memory, so that the kernel carries them out before it returns.
+// Asynchronous file I/O (`io_submit`). The files are in memory, so the kernel completes each request before the call
+// returns.
 #ifndef SYSCALLS_AIO_H
 #define SYSCALLS_AIO_H
 

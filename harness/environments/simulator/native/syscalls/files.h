@@ -1,10 +1,10 @@
-// Files that would differ from run to run, or tell of the real machine.
+// Intercepts files that would vary between runs or reveal the real host.
 #ifndef SYSCALLS_FILES_H
 #define SYSCALLS_FILES_H
 
 #include "scheduler/thread.h"
 
-/** `folder` is hidden from users, and holds the files that programs get in place of others. */
+/** `folder` is hidden from users, and holds the substitute files. */
 void prepareFiles(const char *folder);
 
 void callOpen(Thread *thread);

@@ -1,14 +1,14 @@
-// Waits of threads for each other.
+// Futex waits and wake-ups.
 #ifndef SYSCALLS_FUTEX_H
 #define SYSCALLS_FUTEX_H
 
 #include "scheduler/thread.h"
 
 FutexKey privateFutex(const Thread *thread, u64 address);
-/** Returns how many it has woken. */
+/** Returns the number of threads woken. */
 int wakeFutex(FutexKey key, int count, uint32_t bits);
 void callFutex(Thread *thread);
-/** Shared memory is mapped: what is known of pages may be wrong. */
+/** Invalidates the cached page information when shared memory is mapped. */
 void forgetSharedPages(void);
 
 #endif

@@ -1,5 +1,5 @@
-// Descriptors whose reads and writes never wait, and need nothing from the simulator. Most calls of a server are of
-// this kind, and a look at the descriptor costs several calls of the simulator's own.
+// Caches descriptors whose reads and writes never block and need no simulation. Most of a server's calls use them, and
+// inspecting a descriptor costs the simulator several system calls.
 #ifndef SYSCALLS_KNOWN_STREAMS_H
 #define SYSCALLS_KNOWN_STREAMS_H
 
@@ -10,7 +10,7 @@ bool isKnownStream(const Thread *thread);
 void rememberStream(const Thread *thread);
 void forgetStreams(Process *process);
 
-/** close, dup2, dup3 and close_range: the number may get another meaning. */
+/** Handles close, dup2, dup3 and close_range, after which a descriptor number may be reused. */
 void callClose(Thread *thread);
 /** A descriptor may become blocking, and with it its copies in all processes. */
 void callSetBlocking(Thread *thread);

@@ -1,4 +1,4 @@
-// Calls that ask for the time or about the machine, and are answered without the kernel.
+// Calls that query the time or the machine. They are emulated without the kernel.
 #ifndef SYSCALLS_MACHINE_INFO_H
 #define SYSCALLS_MACHINE_INFO_H
 

@@ -1,10 +1,10 @@
-// Opening a named pipe waits in the kernel until another program has opened its other end.
+// Opening a named pipe would block in the kernel until another process opens the other end.
 #ifndef SYSCALLS_NAMED_PIPES_H
 #define SYSCALLS_NAMED_PIPES_H
 
 #include "scheduler/thread.h"
 
-/** For `open`. False: the path leads to something else, or the program does not wait. */
+/** Called for `open`. Returns false if the path is not a named pipe, or if the call would not block. */
 bool openNamedPipe(Thread *thread, const char *path);
 
 #endif

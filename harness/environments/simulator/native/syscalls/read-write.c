@@ -18,7 +18,7 @@
 #include "syscalls/waits.h"
 #include "tracing/tracee.h"
 
-/** So many bytes fit without blocking once a pipe or socket is writable. */
+/** This many bytes can be written without blocking once a pipe or socket is writable. */
 enum { PIPE_PART = 4096, SOCKET_PART = 16384 };
 #define PEEK_RETRY MILLISECONDS
 
@@ -78,7 +78,7 @@ static void waitFor(Thread *thread, Target *target, short events, void (*whenRea
   waitForDescriptors(thread, deadline, whenReady);
 }
 
-/** False: the socket has no error to report. Bytes that were transferred before it are reported first. */
+/** Returns false if the socket has no pending error. Bytes transferred before the error are reported first. */
 static bool reportSocketError(Thread *thread, const Target *target) {
   if (target->socket == NULL || target->socket->pendingError == 0) return false;
   answerCall(thread, thread->written > 0 ? (long)thread->written : -takeSocketError(target->socket, target->borrowed));
@@ -92,7 +92,7 @@ static size_t sizeOfCall(const Thread *thread) {
   return args.size;
 }
 
-/** A blocking call is done in parts that do not block, and is repeated until all bytes are transferred. */
+/** A blocking call is split into nonblocking parts, and is restarted until all bytes are transferred. */
 static void finishPart(Thread *thread, long result) {
   if (result > 0) thread->written += (size_t)result;
   if (result == -EAGAIN || (result > 0 && thread->written < sizeOfCall(thread)))
@@ -101,7 +101,7 @@ static void finishPart(Thread *thread, long result) {
     setResult(thread, (long)thread->written);
 }
 
-/** Changes the call into one that transfers what it can of the rest. */
+/** Rewrites the call to transfer as much of the remainder as possible without blocking. */
 static void transferSocketPart(Thread *thread, const Buffers *buffers, bool isSend) {
   ARGUMENTS(thread, descriptor);
   const u64 flags = (u64)((messageFlags(thread) & ~MSG_WAITALL) | MSG_DONTWAIT);
@@ -144,7 +144,7 @@ static void peekAll(Thread *thread, const Target *target) {
 
 static void readBlocking(Thread *thread, Target *target) {
   Buffers buffers;
-  if (callNumber(thread) == SYS_recvmmsg) { // of a Unix socket: returns the messages that are there
+  if (callNumber(thread) == SYS_recvmmsg) { // on a Unix socket, return the available messages
     ARGUMENTS(thread, descriptor, messages, count, flags);
     args.flags |= MSG_DONTWAIT;
     changeCall(thread, SYS_recvmmsg, args.all, NULL);

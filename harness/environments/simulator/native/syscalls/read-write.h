@@ -1,4 +1,4 @@
-// Reads and writes of files, pipes and sockets that could wait in the kernel.
+// Reads and writes on files, pipes and sockets that could block in the kernel.
 #ifndef SYSCALLS_READ_WRITE_H
 #define SYSCALLS_READ_WRITE_H
 

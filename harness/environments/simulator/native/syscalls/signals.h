@@ -1,10 +1,10 @@
-// Which thread is woken by a signal, and the calls that are about signals.
+// Signal-related system calls, and choosing which thread a signal wakes.
 #ifndef SYSCALLS_SIGNALS_H
 #define SYSCALLS_SIGNALS_H
 
 #include "scheduler/thread.h"
 
-/** The signal is pending already. `only`: it was sent to this thread. */
+/** Called once the signal is pending. `only` is the target thread, if it was sent to a specific one. */
 void noticeSignal(Process *process, Thread *only, int signal);
 /** Signals that are pending for a thread or its process, one bit each. */
 u64 pendingSignals(const Thread *thread);

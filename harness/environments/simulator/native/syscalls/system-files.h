@@ -1,4 +1,4 @@
-// What programs read about their machine and about processes: /proc, /sys and some files of /etc.
+// Synthesizes the files that describe the machine and its processes: /proc, /sys and parts of /etc.
 #ifndef SYSCALLS_SYSTEM_FILES_H
 #define SYSCALLS_SYSTEM_FILES_H
 
@@ -6,7 +6,7 @@
 
 enum { REAL_FILE = -1, NO_SUCH_FILE = -2 };
 
-/** How many processors programs believe in. */
+/** The number of CPUs that processes see. */
 extern int cpuCount;
 
 /** Returns the length of the text, or one of the above. */

@@ -39,17 +39,16 @@
 #include "tracing/tracee.h"
 
 enum { CALL_NUMBERS = 512, FIRST_NEW_CALL = 424 };
-#define COST_OF_CALL 500ull // virtual nanoseconds, so that loops which look at a clock end
+#define COST_OF_CALL 500ull // virtual nanoseconds, so that loops that poll a clock terminate
 
 typedef enum { ALWAYS, IS, IS_NOT, IS_BELOW, HAS_BIT } Test;
 
 typedef struct {
   int number;
   const char *name;
-  void (*handle)(Thread *); // NULL: the filter answers, and the program does not stop
-  int error;                // of that answer; 0: success
-  /** The entry is for calls with such a value in an argument. Others are for later entries of the same call, or
-   * harmless. */
+  void (*handle)(Thread *); // NULL: the filter returns a result without trapping
+  int error;                // the filter's result; 0: success
+  /** Restricts the entry to calls with a matching argument. Others fall through to later entries, or to `harmless`. */
   struct {
     Test test;
     int argument; // from 0
@@ -57,7 +56,7 @@ typedef struct {
   } when;
 } Call;
 
-/** Of memory that is executable or shared. */
+/** Handles executable and shared mappings. */
 static void callMmap(Thread *thread) {
   ARGUMENTS(thread, address, size, protection, flags);
   if ((args.flags & MAP_SHARED) != 0) {
@@ -77,17 +76,20 @@ static void callIoctl(Thread *thread) {
   ((uint32_t)args.request == FIONBIO ? callSetBlocking : callInterfaceIoctl)(thread);
 }
 
-/** As a kernel that is older, or built without the feature. */
+/** Behaves like an older kernel, or one built without the feature. */
 static void callMissing(Thread *thread) {
   refuseUnsupported(thread, callName(callNumber(thread)), ENOSYS);
 }
 
-/** As for descriptors that do not support it. */
+/** Behaves as if the descriptors did not support splicing. */
 static void callSplice(Thread *thread) {
   refuseUnsupported(thread, callName(callNumber(thread)), EINVAL);
 }
 
-/** The filter would also refuse it to the simulator, which moves programs to their machine. */
+/**
+ * Denied here, because the filter would also deny it to the simulator, which uses it to move processes to their
+ * machine.
+ */
 static void callSetns(Thread *thread) {
   answerCall(thread, -EPERM);
 }
@@ -164,7 +166,7 @@ static const Call calls[] = {
     ERROR(sched_setparam, 0),
     ERROR(sched_setattr, 0), HANDLED(uname, callUname), HANDLED(sysinfo, callSysinfo),
     ONLY(mmap, callMmap, 2, HAS_BIT, PROT_EXEC), ONLY(mmap, callMmap, 3, HAS_BIT, MAP_SHARED),
-    // Programs have another way where these are missing. glibc tries `rseq` in every thread, so it is not reported.
+    // Applications have fallbacks for these. glibc tries `rseq` in every thread, so it is not reported.
     ERROR(rseq, ENOSYS), HANDLED(splice, callSplice), HANDLED(tee, callSplice), HANDLED(io_uring_setup, callMissing),
     HANDLED(io_uring_enter, callMissing), HANDLED(io_uring_register, callMissing), HANDLED(io_pgetevents, callMissing),
     HANDLED(add_key, callMissing), HANDLED(request_key, callMissing), HANDLED(keyctl, callMissing),
@@ -172,14 +174,14 @@ static const Call calls[] = {
     NUMBERED(447, memfd_secret), NUMBERED(449, futex_waitv), NUMBERED(451, cachestat), NUMBERED(452, fchmodat2),
     NUMBERED(453, map_shadow_stack), NUMBERED(462, mseal),
     ERROR(userfaultfd, EPERM), ERROR(perf_event_open, EPERM), ERROR(bpf, EPERM), ERROR(fanotify_init, EPERM),
-    // As for a user without these rights.
+    // Denied, as for an unprivileged user.
     ERROR(settimeofday, EPERM), ERROR(clock_settime, EPERM), ERROR(adjtimex, EPERM), ERROR(clock_adjtime, EPERM),
     ERROR(syslog, EPERM), ERROR(mount, EPERM), ERROR(umount2, EPERM), ERROR(pivot_root, EPERM), ERROR(unshare, EPERM),
     HANDLED(setns, callSetns), ERROR(sethostname, EPERM), ERROR(setdomainname, EPERM), ERROR(reboot, EPERM),
     ERROR(swapon, EPERM), ERROR(swapoff, EPERM), ERROR(acct, EPERM), ERROR(iopl, EPERM), ERROR(ioperm, EPERM),
     ERROR(init_module, EPERM), ERROR(finit_module, EPERM), ERROR(delete_module, EPERM), ERROR(kexec_load, EPERM),
     ERROR(quotactl, EPERM), ERROR(vhangup, EPERM), ERROR(open_by_handle_at, EPERM),
-    // They may wait in the kernel, or need other work.
+    // Unsupported: these may block in the kernel, or would need more simulation.
     HANDLED(semop, refuseCall), HANDLED(semtimedop, refuseCall), HANDLED(msgrcv, refuseCall),
     HANDLED(msgsnd, refuseCall), HANDLED(mq_timedreceive, refuseCall), HANDLED(mq_timedsend, refuseCall),
     HANDLED(mq_notify, refuseCall), ERROR(io_cancel, EINVAL),
@@ -250,7 +252,7 @@ static struct sock_filter *addStatement(struct sock_filter *next, uint16_t code,
   return next + 1;
 }
 
-/** Skips so many of the next statements if the test fails, or if it succeeds. */
+/** Emits a jump that skips `ifFalse` statements if the test fails, and `ifTrue` if it succeeds. */
 static struct sock_filter *addSkip(struct sock_filter *next, uint16_t test, uint32_t value, uint8_t ifFalse,
                                    uint8_t ifTrue) {
   *next = (struct sock_filter)BPF_JUMP(BPF_JMP | test | BPF_K, value, ifTrue, ifFalse);
@@ -276,7 +278,7 @@ static struct sock_filter *addCall(struct sock_filter *next, const Call *call) {
   return addStatement(next, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
 }
 
-/** What is not known to be harmless stops. */
+/** Traps every call that is not known to be harmless. */
 void installFilter(void) {
   struct sock_filter filter[HARMLESS_CALLS * 2 + HANDLED_CALLS * 5 + 4], *next = filter;
   next = addStatement(next, BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));

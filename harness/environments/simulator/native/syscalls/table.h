@@ -1,4 +1,4 @@
-// All system calls: whether the kernel or the simulator carries it out, or the run ends.
+// The system call table, which says whether the kernel executes a call, the simulator handles it, or it is fatal.
 #ifndef SYSCALLS_TABLE_H
 #define SYSCALLS_TABLE_H
 
@@ -8,9 +8,9 @@
 extern u64 callCount;
 
 void prepareCalls(void);
-/** For the process that becomes a program: its calls stop from now on, unless they are known to be harmless. */
+/** Called in the first process just before exec. From then on, all calls are trapped unless known to be harmless. */
 void installFilter(void);
-/** At the stop of a call, which has not happened yet. */
+/** Handles a trapped call before the kernel executes it. */
 void handleCall(Thread *thread);
 const char *callName(long number);
 

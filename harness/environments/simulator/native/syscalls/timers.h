@@ -16,7 +16,7 @@ void callTimerGettime(Thread *thread);
 void callTimerGetoverrun(Thread *thread);
 void callTimerDelete(Thread *thread);
 
-/** For `exec`, which they do not survive. */
+/** Called on `exec`, which POSIX timers do not survive. */
 void deletePosixTimers(const Process *process);
 /** After the machine's clocks have changed. */
 void rescheduleTimers(const Machine *machine);

@@ -1,4 +1,4 @@
-// Waits for time, for children, and for file locks.
+// Blocking calls that wait for time, child processes or file locks.
 #ifndef SYSCALLS_WAITS_H
 #define SYSCALLS_WAITS_H
 
@@ -8,7 +8,7 @@
 u64 readTimespec(const Thread *thread, u64 address);
 /** The deadline of a wait whose timeout is a relative `timespec`; FOREVER: it has none. */
 u64 deadlineAfter(const Thread *thread, u64 timespecAddress);
-/** The same for an absolute time. A wait on the wall clock follows later changes of that clock. */
+/** Like `deadlineAfter`, for an absolute time. A wait on the wall clock follows later changes to that clock. */
 u64 deadlineAt(Thread *thread, int clockId, u64 timespecAddress);
 /** The deadline of the first attempt, if the call in progress is a repeated one. */
 u64 keptDeadline(const Thread *thread, u64 deadline);
@@ -21,7 +21,7 @@ void callYield(Thread *thread);
 void callWait4(Thread *thread);
 void callWaitid(Thread *thread);
 void callFlock(Thread *thread);
-/** Only locks that wait. */
+/** Handles only the blocking lock commands. */
 void callLockRange(Thread *thread);
 void callExit(Thread *thread);
 void callSetTidAddress(Thread *thread);

@@ -1,19 +1,19 @@
-// Instructions that give other numbers in each run: the processor's counter (`rdtsc`), which programs read as a clock
-// and as a seed, and its random numbers (`rdrand`, `rdseed`), which C++ takes for `std::random_device`.
+// Emulates nondeterministic instructions: the timestamp counter (`rdtsc`), which is used as a clock and as a seed, and
+// the hardware random number generator (`rdrand`, `rdseed`), which backs C++'s `std::random_device`.
 #ifndef TRACING_INSTRUCTIONS_H
 #define TRACING_INSTRUCTIONS_H
 
 #include "scheduler/thread.h"
 
-/** Finds out whether this machine lets the kernel trap the counter. On some virtual machines it does not. */
+/** Checks whether the kernel can trap `rdtsc` on this host. On some virtual machines it cannot. */
 void tryCounter(void);
-/** For the process that becomes a program. */
+/** Called in the first process just before exec. */
 void trapCounter(void);
-/** What is not trapped is replaced in the code of the program that has just started. */
+/** Patches the instructions that cannot be trapped, in a newly started executable. */
 void patchProgram(const Thread *thread);
-/** For a call that maps code of a library. */
+/** Patches a library's code when it is mapped. */
 void patchMapped(Thread *thread);
-/** True if the signal came from such an instruction, which is answered then. */
+/** If the signal came from one of these instructions, emulates it and returns true. */
 bool answerInstruction(Thread *thread, int signal);
 
 #endif

@@ -1,15 +1,15 @@
-// What is done to a program before its first instruction.
+// Prepares a process before its first instruction.
 #ifndef TRACING_PROGRAM_START_H
 #define TRACING_PROGRAM_START_H
 
 #include "scheduler/thread.h"
 
-/** False where the machine refuses that, as containers do by default. Runs differ then. */
+/** False if ASLR cannot be disabled, which is the default in containers. Runs then differ. */
 extern bool hasFixedAddresses;
 
-/** The first process of `lab`. `folder`: where it starts. */
+/** Starts the first process on `lab`, with `folder` as its working directory. */
 Process *startFirstProgram(char *const arguments[], const char *folder);
-/** A process has just called exec: it moves to its machine, and gets the time and random numbers of the simulation. */
+/** Called just after exec. Moves the process to its machine, and gives it simulated time and randomness. */
 void startProgram(Thread *thread);
 
 #endif

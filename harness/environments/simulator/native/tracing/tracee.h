@@ -1,4 +1,4 @@
-// Reaches into a program that has stopped: its memory, its descriptors, and the system call that it has made.
+// Access to a stopped tracee: its memory, its descriptors and its current system call.
 #ifndef TRACING_TRACEE_H
 #define TRACING_TRACEE_H
 
@@ -32,34 +32,34 @@ static inline long callNumber(const Thread *thread) {
     Arguments all;             \
   } args = {.all = argumentsOf(thread)}
 
-/** As waitpid, which the simulator's own timer interrupts. */
+/** Like waitpid, but retries when the simulator's own timer interrupts it. */
 pid_t awaitStop(pid_t pid, int *status);
 
 bool readMemory(const Thread *thread, u64 from, void *to, size_t size);
 bool writeMemory(const Thread *thread, u64 to, const void *from, size_t size);
-/** A text that ends with 0. False: it is longer, or not there. */
+/** Reads a NUL-terminated string. Returns false if it is too long or unreadable. */
 bool readText(const Thread *thread, u64 from, char *to, size_t size);
-/** Writes memory that the program itself cannot write. */
+/** Writes memory, even if it is read-only for the tracee. */
 void patchMemory(const Thread *thread, u64 to, const void *from, size_t size);
-/** Space below the stack, for what a changed call points to. `size` up to 4096. */
+/** Copies up to 4096 bytes below the stack pointer, for use as an argument of a rewritten call. */
 u64 scratchMemory(const Thread *thread, const void *from, size_t size);
 
-/** A copy of the program's descriptor, to be closed; -1: it has none of that number. */
+/** Duplicates one of the tracee's descriptors; the caller closes it. Returns -1 if it does not exist. */
 int borrowDescriptor(const Thread *thread, int descriptor);
-/** For the symbolic links of /proc. False: there is no such link. */
+/** Reads a symbolic link in /proc. Returns false if it does not exist. */
 bool readLink(const char *link, char *to, size_t size);
-/** For a descriptor that is closed at the end of its block. */
+/** Declares a descriptor that is closed when it goes out of scope. */
 #define CLOSED_AT_END __attribute__((cleanup(closeDescriptor))) const int
 void closeDescriptor(const int *descriptor);
-/** Closes those that were borrowed for a wait. */
+/** Closes the descriptors that were borrowed for a wait. */
 void returnBorrowed(Thread *thread);
 
-// Three ways to handle a call. At the stop it has not happened yet.
-/** The kernel skips it, and it returns `result`. */
+// Ways to handle a trapped call, which the kernel has not executed yet.
+/** Skips the call, and makes it return `result`. */
 void answerCall(Thread *thread, long result);
-/** The kernel does another one. Then the old registers are put back, and `finish` runs, if given. */
+/** Executes a different call instead, then restores the registers and runs `finish`, if given. */
 void changeCall(Thread *thread, long number, Arguments arguments, void (*finish)(Thread *, long result));
-/** The kernel does it, and `finish` runs. */
+/** Lets the kernel execute the call, then runs `finish`. */
 void finishCall(Thread *thread, void (*finish)(Thread *, long result));
 /**
  * `begin` runs at the thread's next turn, right before the kernel executes the call. Other threads may run before it,
@@ -68,32 +68,32 @@ void finishCall(Thread *thread, void (*finish)(Thread *, long result));
 void beginCall(Thread *thread, void (*begin)(Thread *));
 /** At the stop after the call: restores its arguments and runs `finish`. */
 void endCall(Thread *thread);
-/** For `finish`: the call returns this instead. */
+/** Overrides the call's return value. Use it inside `finish`. */
 void setResult(const Thread *thread, long result);
-/** The thread makes it once more, after signals that are pending. */
+/** Restarts the call, after any pending signals are handled. */
 void repeatCall(Thread *thread);
 
 Registers readRegisters(const Thread *thread);
 void writeRegisters(const Thread *thread, const Registers *registers);
 
-/** System calls that the simulator makes in the name of a process. */
+/** System calls that the simulator injects into a process. */
 typedef struct {
   Thread *thread;
   Registers registers;
   unsigned char code[2];
   u64 signalMask;
 } Injection;
-/** At the end of `exec`, before the first instruction. */
+/** Call this at the end of `exec`, before the first instruction. */
 Injection beginInjection(Thread *thread);
 long injectCall(const Injection *injection, long number, u64 a, u64 b, u64 c, u64 d, u64 e, u64 f);
 void endInjection(const Injection *injection);
-/** At the stop of a call, which the thread makes again after `endInjectionAndRepeat`. */
+/** Call this at a trapped call, which is restarted after `endInjectionAndRepeat`. */
 Injection beginInjectionInCall(Thread *thread);
 void endInjectionAndRepeat(const Injection *injection);
 
-/** The name of the program that the thread runs, valid until the next call. */
+/** The name of the thread's executable, valid until the next call. */
 const char *programName(const Thread *thread);
-/** The whole file as text; -1: it cannot be read. */
+/** Reads a whole file as text. Returns -1 on failure. */
 int readFile(const char *path, char *to, int size);
 
 #endif
