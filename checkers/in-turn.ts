@@ -1,4 +1,4 @@
-// Two checkers of one history.
+// Runs two checkers on one history, in sequence.
 
 import { type Checker, worst } from './checker.ts';
 

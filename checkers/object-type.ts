@@ -1,5 +1,5 @@
-// What the checker can use about an object in addition to the steps of its model. All of it is optional: a model
-// without a type is checked by the general search and explained in general terms.
+// Optional extras that the checker can use in addition to a model's steps. A model without a type is checked by the general
+// search and gets generic explanations.
 
 import type { History } from './history/history.ts';
 import type { Operation } from './history/operation.ts';

@@ -1,4 +1,4 @@
-// A node in a container: its program, signals, machine faults and clock.
+// A node in a container: its process, signals, machine faults and clock.
 
 import { createWriteStream, type WriteStream } from 'node:fs';
 import { mkdir } from 'node:fs/promises';

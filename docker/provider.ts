@@ -1,5 +1,6 @@
-// The Docker environment. Each node is a container without privileges, which uses the network of a helper container that can break it.
-// Everything has the run's label, and a reaper process removes it if the controller is killed.
+// The Docker environment. Each node is an unprivileged container that shares the network namespace of a helper container,
+// which injects network faults. Everything carries the run's label, and a reaper process removes it if the controller is
+// killed.
 
 import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-// Removes a run from all of its engines, also if one of them is gone.
+// Removes a run from all of its engines, even if one of them is gone.
 
 import { EnvironmentError } from '../harness/core/errors.ts';
 import type { UsedEngine } from './docker-environment.ts';

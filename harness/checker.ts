@@ -1,4 +1,4 @@
-// The package's entry for programs that only check histories, such as tests: it loads no dependency, and little of Faultline.
+// The entry point for code that only checks histories, such as tests. It loads no dependencies, and little of Faultline.
 
 // oxlint-disable-next-line import/no-unassigned-import -- it has to be evaluated before everything else
 import './core/require-node.ts';

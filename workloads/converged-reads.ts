@@ -1,5 +1,5 @@
-// Reads at the end of a run until all nodes have the same, which has everything that was acknowledged: nodes that exchange their state now
-// and then need some time. If they never do, the last reads show it.
+// Reads at the end of a run until all nodes agree on a value that includes everything acknowledged, since nodes that gossip
+// periodically need time to converge. If they never do, the last reads show it.
 
 import type { Op } from '../checkers/history/operation.ts';
 import { canonicalJson, type Json } from '../checkers/json.ts';

@@ -1,4 +1,4 @@
-// Texts that a node has to send back.
+// Sends strings that a node must echo back.
 
 import { fromFunction } from '../harness/run/generator/sources.ts';
 import type { WorkloadParts } from './registry.ts';

@@ -1,5 +1,5 @@
-// Clients take a lock, write several times to the register that it protects, and release it. A lock that is given to others when its
-// holder seems dead has several holders for a while; the register must refuse the earlier ones.
+// Clients take a lock, write several times to the register that it protects, and release it. A lock that is reassigned when
+// its holder appears dead briefly has several holders, and the register must reject the earlier ones.
 
 import type { Process } from '../checkers/history/operation.ts';
 import type { Json } from '../checkers/json.ts';

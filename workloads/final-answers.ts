@@ -1,4 +1,4 @@
-// The last call of each client at the end of a run, which shows what the run left behind at each node.
+// Each client's last call at the end of a run, which shows the final state on each node.
 
 import type { Call } from '../checkers/history/operation.ts';
 import { onUpdate, untilOk } from '../harness/run/generator/feedback.ts';

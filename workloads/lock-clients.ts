@@ -1,5 +1,5 @@
-// Clients that share locks, some of which are paused while they hold one, as a program is by its garbage collector or a suspended
-// machine. A lock with a lease is given to others meanwhile, and its first holder does not notice.
+// Clients that share locks. Some pause while holding one, as a process would for garbage collection or a suspended machine.
+// A leased lock is then given to another client without the first holder noticing.
 
 import type { Stream } from '../harness/core/random.ts';
 import { type OpGenerator, pipe, type Thread } from '../harness/run/generator/generator.ts';

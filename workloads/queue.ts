@@ -1,4 +1,5 @@
-// Enqueues new elements and dequeues them. At the end every queue is emptied: what was confirmed and never delivered is lost.
+// Enqueues unique elements and dequeues them. At the end, every queue is drained, and any element that was acknowledged but
+// never delivered is lost.
 
 import { until } from '../harness/run/generator/feedback.ts';
 import { pipe } from '../harness/run/generator/generator.ts';

@@ -1,5 +1,5 @@
-// --reread-keys. A node with a wrong entry in the middle of its log, or with a snapshot that lacks some keys, gives right answers
-// for every key that was written since. Only the keys that clients have left show the damage.
+// --reread-keys. A node with a wrong entry in the middle of its log, or a snapshot that lacks some keys, still returns
+// correct results for every key written since. Only keys that clients no longer use reveal the damage.
 
 import type { Op } from '../checkers/history/operation.ts';
 import type { Stream } from '../harness/core/random.ts';

@@ -1,4 +1,4 @@
-// One set or counter that all nodes share: clients add to it and read it. Nodes may be behind each other, and have to agree in the end.
+// One set or counter shared by all nodes, which clients add to and read. Nodes may lag, but must converge in the end.
 
 import type { Json } from '../checkers/json.ts';
 import type { Stream } from '../harness/core/random.ts';

@@ -1,5 +1,5 @@
-// The moments at which busy clients invoke operations, at which these take effect, and at which they return. Each client
-// makes one operation after the other, with random delays.
+// Generates the times at which busy clients' operations are invoked, take effect and return. Each client runs its
+// operations back to back, with random delays.
 
 export const INVOKE = 0;
 export const EFFECT = 1;

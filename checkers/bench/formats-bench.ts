@@ -1,4 +1,4 @@
-// Compares the formats of history files: the whole command `faultline check FILE`, in CPU time and memory.
+// Compares history file formats by the CPU time and memory of a whole `faultline check FILE` command.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

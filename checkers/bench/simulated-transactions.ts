@@ -1,5 +1,5 @@
-// Large histories of transactions of a strict serializable store, made directly as a table: 1 to 4 operations on ten active keys,
-// which are replaced after 32 writes.
+// Generates large transaction histories of a strict serializable store, directly as a table. Each transaction has 1 to 4
+// operations on ten active keys, and a key is retired after 32 writes.
 
 import { randomNumbers } from '../random-numbers.ts';
 import {

@@ -1,4 +1,4 @@
-// Detects a heap that is nearly full. V8 ends a process that reaches its heap limit, so a check has to stop before.
+// Detects a nearly full heap. V8 aborts a process that reaches its heap limit, so a check has to stop first.
 
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

@@ -1,4 +1,4 @@
-// When each write had certainly taken effect.
+// Computes the time by which each write had definitely taken effect.
 
 import type { RegisterReads } from '../transactions/registers/register-reads.ts';
 import { NEVER, type TransactionTable } from '../transactions/transaction-table.ts';

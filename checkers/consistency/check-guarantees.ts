@@ -1,4 +1,4 @@
-// Checks which guarantees weaker than linearizability the operations keep.
+// Checks which guarantees weaker than linearizability a history satisfies.
 
 import type { Budget } from '../checker.ts';
 import {

@@ -1,5 +1,5 @@
-// What a history of registers, sets or lists that is not linearizable still keeps: weaker guarantees, how old reads were, and whether
-// the nodes agreed at the end.
+// Reports what still holds in a non-linearizable history of registers, sets or lists: weaker guarantees, the staleness of
+// reads, and whether the nodes converged.
 
 import type { Budget } from '../checker.ts';
 import type { FaultBandLike } from '../faults/fault-spans.ts';

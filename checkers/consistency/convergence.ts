@@ -1,4 +1,4 @@
-// Whether all nodes returned the same some time after the last write of an object and the last fault.
+// Checks whether all nodes returned the same value some time after an object's last write and the last fault.
 
 import type { History } from '../history/history.ts';
 import type { RegisterReads } from '../transactions/registers/register-reads.ts';

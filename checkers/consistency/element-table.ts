@@ -1,4 +1,4 @@
-// The operations on sets and lists as transactions: each element is a register that is written once, and a read looks at all of them.
+// Models operations on sets and lists as transactions: each element is a write-once register, and a read reads all of them.
 
 import type { History } from '../history/history.ts';
 import { ABSENT } from '../history/value-dictionary.ts';

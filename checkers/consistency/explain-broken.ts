@@ -1,4 +1,4 @@
-// Shows a broken guarantee by few operations that break it alone.
+// Explains a violated guarantee with a few operations that are enough to violate it.
 
 import type { Counterexample } from '../counterexample.ts';
 import type { History } from '../history/history.ts';

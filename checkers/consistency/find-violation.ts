@@ -1,4 +1,4 @@
-// Finds few operations that break a guarantee alone.
+// Finds a few operations that are enough to violate a guarantee.
 
 import type { CycleStep } from '../counterexample.ts';
 import { keyText } from '../transactions/explain/value-text.ts';

@@ -1,4 +1,4 @@
-// What a system can still promise about single objects if they are not linearizable.
+// The guarantees that single objects can still provide if they are not linearizable.
 
 /** In the order in which they are checked. Together they are causal consistency (Brzeziński, Sobaniec and Wawrzyniak, 2004). */
 export const sessionGuarantees = [

@@ -1,4 +1,4 @@
-// The checker for systems that promise less than linearizability.
+// The checker for systems that guarantee less than linearizability.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';

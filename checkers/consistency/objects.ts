@@ -1,4 +1,4 @@
-// The operations on registers, sets or lists in the form in which the algorithms for transactions check them.
+// Converts operations on registers, sets or lists to the form that the transaction algorithms check.
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';

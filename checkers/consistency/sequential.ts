@@ -1,6 +1,6 @@
-// Sequential consistency: one order of all operations that keeps the order of each client, but not real time. To decide it is
-// NP-complete, because the order of writes to a register may be open. Mostly enough of it follows from the reads. What is left is
-// guessed from the order in which the operations completed.
+// Sequential consistency: a total order that preserves each client's order, but not real time. Deciding it is NP-complete,
+// because the order of writes to a register may be undetermined. Usually the reads determine enough of it, and the rest is
+// guessed from completion order.
 
 import type { LevelVerdict } from '../transactions/levels.ts';
 import { decideLevel } from '../transactions/registers/decide-level.ts';

@@ -1,5 +1,5 @@
-// How old the results of reads were: a newer write had certainly taken effect before the read began, and other reads still saw it or
-// a later one. What no read saw any more was lost, which is no matter of age.
+// Measures the staleness of reads. A read is stale if a newer write had definitely taken effect before it began, and other
+// reads still saw that write or a later one. A write that no read saw again was lost, which is not staleness.
 
 import { firstIndex } from '../first-index.ts';
 import type { History } from '../history/history.ts';

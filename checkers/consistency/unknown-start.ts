@@ -1,4 +1,4 @@
-// Registers whose value before the history is unknown.
+// Handles registers whose initial value is unknown.
 
 import { registerReads } from '../transactions/registers/register-reads.ts';
 import { NEVER, NIL, type TransactionTable } from '../transactions/transaction-table.ts';

@@ -1,4 +1,4 @@
-// Adds to a violation of linearizability what the history still keeps.
+// Annotates a linearizability violation with the weaker guarantees that still hold.
 
 import { type Budget, type CheckResult, withDeadline } from '../checker.ts';
 import type { History } from '../history/history.ts';

@@ -1,4 +1,4 @@
-// The faults of each node over the run, from the evidence of the nemesis, with time spans as wide as they can have been.
+// Each node's faults over the run, derived from the nemesis's evidence with the widest possible time spans.
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';

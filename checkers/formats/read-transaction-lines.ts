@@ -1,4 +1,4 @@
-// Reads a large file of transactions without making an object for each operation.
+// Reads a large transaction file without allocating an object per operation.
 
 import { open } from 'node:fs/promises';
 import {

@@ -1,5 +1,5 @@
-// Checkers that read a violation off the operations, without a search for an order. Each object has an analysis; this file
-// splits the history by key, runs the analysis on each, and joins the findings to one result.
+// Checkers that detect violations directly from the operations, without searching for an order. Each object has an
+// analysis. This file splits the history by key, runs the analysis on each key, and merges the results.
 
 import { setImmediate } from 'node:timers/promises';
 import type { Budget, Checker, CheckResult, GaveUp, UnknownReason } from '../checker.ts';

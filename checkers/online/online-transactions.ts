@@ -1,4 +1,4 @@
-// Checks transactions while they are recorded: all of them again whenever the history has grown by a quarter.
+// Checks transactions online, by rechecking the whole history each time it grows by a quarter.
 
 import { budget } from '../checker.ts';
 import { HistoryBuilder } from '../history/history.ts';

@@ -1,4 +1,4 @@
-// The result of checking transactions: a verdict for each level, and what proves the broken ones.
+// The result of checking transactions: a verdict for each isolation level, with proofs for those that are violated.
 
 import type { AnomalyList } from './anomalies.ts';
 import type { CycleEdge } from './graph/shortest-cycle.ts';

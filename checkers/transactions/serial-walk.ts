@@ -1,6 +1,6 @@
-// Runs transactions again along the events of their history, each as soon as it can: the versions that it read are there, and no
-// other one still has to read a version that it replaces. How versions follow each other depends on the kind of object: see
-// `lists/replay.ts` and `registers/search-serial-order.ts`.
+// Replays transactions in history order. Each runs as soon as the versions that it read exist, and no other transaction
+// still has to read a version that it replaces. The version order depends on the kind of object: see `lists/replay.ts` and
+// `registers/search-serial-order.ts`.
 
 import { NEVER, type TransactionTable } from './transaction-table.ts';
 

@@ -1,4 +1,4 @@
-// The checker of transactions behind the general checker interface.
+// Adapts the transaction checker to the general checker interface.
 
 import type { Budget, Checker, CheckResult } from '../checker.ts';
 import { groupedDigits } from '../grouped-digits.ts';

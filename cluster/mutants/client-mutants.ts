@@ -1,4 +1,4 @@
-// Bugs in the answers to clients, and in the execution of their commands (§8, thesis §6.3).
+// Bugs in client replies and command execution (§8, thesis §6.3).
 
 import { decideAtOnce, decidedResult, executeAgain, foreseenResult } from './faulty-parts/faulty-results.ts';
 import type { MutantDefinitions } from './mutant.ts';

@@ -1,4 +1,4 @@
-// Bugs in the moves of shards between groups.
+// Bugs in moving shards between groups.
 
 import { correctShardingRules } from '../sharding/sharding-rules.ts';
 import type { MutantDefinitions } from './mutant.ts';

@@ -1,4 +1,4 @@
-// The node program around the replica: it shares clients, requests and transport with the Raft register.
+// The node server around the replica. It shares its clients, requests and transport with the Raft register.
 
 import type { NodeId, Snapshot } from '../raft/messages.ts';
 import type { Host, HttpReply, HttpRequest, Listener } from '../server/host.ts';

@@ -1,6 +1,7 @@
-// A register that is replicated by state transfer, without consensus: the primary answers writes at once and sends its whole state
-// to the backups every few milliseconds. When a backup has heard nothing for some time, it takes over with the state that it has.
-// Writes that it had not received are lost, and two sides of a partition have a primary each. The contrast to cluster/raft.
+// A register replicated by state transfer, without consensus, as a contrast to cluster/raft. The primary acknowledges
+// writes immediately and sends its whole state to the backups every few milliseconds. A backup that hears nothing for a
+// while takes over with the state that it has. Writes that it missed are lost, and each side of a partition gets its own
+// primary.
 
 import type { Answer, Input, Membership, Message, NodeId, Role, Snapshot } from '../raft/messages.ts';
 import { decodeCommand } from '../register/command.ts';

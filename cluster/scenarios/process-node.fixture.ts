@@ -1,4 +1,4 @@
-// Nodes on the loopback interface for tests with real programs, in a temporary directory.
+// Runs real node processes on loopback in a temporary directory, for tests.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// Durations, counted by their length, from which monitoring tools compute percentiles.
+// A histogram of durations, from which monitoring tools compute percentiles.
 
 const boundsMs = [0.25, 0.5, 1, 2, 4, 8, 16, 32, 64, 125, 250, 500, 1000];
 

@@ -1,4 +1,4 @@
-// The node as a process of the operating system: arguments, signals, exit code and stderr.
+// The node's process entry point: arguments, signals, exit code and stderr.
 
 import { fatalLine, type ProgramWorld, runNode } from './program.ts';
 import { realHost } from './real-host/real-host.ts';

@@ -1,5 +1,5 @@
-// The second and third step of a move: the registers of a shard that has left one group arrive at the next. May be repeated
-// by any node at any time: each step checks the record of the shard in the group that it changes.
+// The second and third steps of a move, which bring a shard's registers from its old group to the new one. Any node may
+// repeat them at any time, because each step checks the shard's record in the group that it changes.
 
 import type { Operation } from '../register/command.ts';
 import type { RegisterMap } from '../register/register.ts';

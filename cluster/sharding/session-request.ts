@@ -1,5 +1,6 @@
-// Commands of client sessions in a cluster of several groups. What a session has done to the keys of a shard is itself a register
-// of the shard: it changes in the same transaction, and moves along. So a repeated command is not executed again in another group.
+// Client sessions in a cluster with several groups. A session's state for a shard is itself a register in that shard, so it
+// changes in the same transaction and moves with the shard. A retried command is therefore not executed again in another
+// group.
 
 import type { Json } from '../../checkers/json.ts';
 import {

@@ -1,4 +1,4 @@
-// What the register of a group says about the place of a shard.
+// A group's record of where a shard is.
 
 import * as v from 'valibot';
 import type { Json } from '../../checkers/json.ts';

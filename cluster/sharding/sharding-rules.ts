@@ -1,4 +1,4 @@
-// The safety rules of shards that move, as small functions, so that a mutant replaces one of them.
+// The safety rules for moving shards. Each is a small function, so that a mutant can replace it.
 
 import type { Condition } from '../register/command.ts';
 

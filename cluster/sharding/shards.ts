@@ -1,5 +1,5 @@
-// Which group of Raft nodes serves which keys. Each key belongs to one of 16 shards, and a shard to one group at a time. A
-// register of the group's own state machine says so, so each request can check it in the same log entry that executes it.
+// Maps keys to Raft groups. Each key belongs to one of 16 shards, and each shard to one group at a time. Ownership is
+// stored in a register of the group's own state machine, so a request can check it in the same log entry that executes it.
 
 import type { Condition } from '../register/command.ts';
 import { Digest } from '../register/digest.ts';

@@ -1,4 +1,4 @@
-// Observes the claims of leadership inside the simulation. This needs no messages, so it does not change the run.
+// Observes leadership claims inside the simulation. This needs no messages, so it does not affect the run.
 
 import type { NodeName } from '../../harness/core/environment.ts';
 import type { Machine } from './world/machine.ts';

@@ -1,4 +1,4 @@
-// Containers whose first process lives until its input ends, and its standard streams.
+// Attaches to the standard streams of a container whose first process runs until its stdin closes.
 
 import { type Duplex, PassThrough, type Readable, type Writable } from 'node:stream';
 import type Dockerode from 'dockerode';

@@ -1,4 +1,4 @@
-// The configuration file of the docker client, ~/.docker/config.json: its current context, registry logins and proxies.
+// Reads the Docker client's configuration, ~/.docker/config.json: the current context, registry logins and proxies.
 
 import { readFileSync } from 'node:fs';
 import { homedir } from 'node:os';

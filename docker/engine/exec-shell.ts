@@ -1,4 +1,5 @@
-// Runs commands in a container that other tooling has started. Each is a process of the engine, so none is left to the container's program.
+// Runs commands in a container that Faultline did not start. The engine owns each command's process, so none is left to the
+// container's main process.
 
 import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';

@@ -1,4 +1,4 @@
-// Freezes a container with its control group.
+// Freezes a container through its cgroup.
 
 import type { Engine } from './engine.ts';
 

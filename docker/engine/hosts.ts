@@ -1,4 +1,4 @@
-// The engines of a run. Several have to be in one Swarm, whose overlay network joins the nodes.
+// The engines that a run uses. Multiple engines must be in one Swarm, whose overlay network connects the nodes.
 
 import type { NodeName } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';

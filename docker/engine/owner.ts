@@ -1,4 +1,4 @@
-// The process to which the objects of a run belong, as the value of their label `ownerLabel`.
+// Identifies the process that owns a run's Docker objects, as the value of the `ownerLabel` label.
 
 import { hostname } from 'node:os';
 import { EnvironmentError } from '../../harness/core/errors.ts';

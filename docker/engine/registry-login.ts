@@ -1,4 +1,4 @@
-// Finds the login for the registry of an image where the docker client stores it: in its configuration or a credential helper.
+// Looks up a registry login where the Docker client stores it: in its configuration or in a credential helper.
 
 import { execa } from 'execa';
 import type { DockerConfig, StoredLogin } from './docker-config.ts';

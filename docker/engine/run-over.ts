@@ -1,4 +1,4 @@
-// Whether a run has ended, as far as this machine can know it.
+// Decides whether a run has ended, as far as this machine can tell.
 
 import type { Engine } from './engine.ts';
 import { runLabel } from './labels.ts';

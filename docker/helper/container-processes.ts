@@ -1,6 +1,6 @@
-// The processes of another container: their states, signals to them, and their CPU share. The helper sees them in the host's
-// process table and knows them by the container's id in the name of their cgroup. The engine's own signals would switch off the
-// container's restart policy.
+// Inspects, signals and throttles another container's processes. The helper sees them in the host's PID namespace, and
+// identifies them by the container ID in their cgroup name. Signals sent through the engine would disable the container's
+// restart policy.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// Notices that the controller is silent. Its machine may have died, and then the connection stays open for minutes or hours.
+// Detects a silent controller. If its machine has died, the connection could stay open for minutes or hours.
 
 const checkMs = 5_000;
 /** Counted in checks and not in time, since this process may have stood still itself. */

@@ -1,5 +1,5 @@
-// The network helper of a node: reads requests from standard input and writes replies to standard output. When its input ends, the
-// controller is gone: it undoes its changes and exits, with 0 if none are left.
+// A node's network helper. It reads requests from stdin and writes replies to stdout. When stdin closes, the controller is
+// gone, so it undoes its changes and exits, with code 0 if none remain.
 
 import { createInterface } from 'node:readline';
 import { replyTo } from '../../harness/core/process/request-channel.ts';

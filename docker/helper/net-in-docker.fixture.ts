@@ -1,4 +1,4 @@
-// Containers for tests of the network: helpers, and in the network of each a node that communicates. All are removed with the fixture.
+// Containers for network tests: helpers, each with a node that sends traffic. All are removed with the fixture.
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';

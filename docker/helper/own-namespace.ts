@@ -1,4 +1,4 @@
-// Checks that the helper is in the network of a node. In the network of the host it must not change anything. Pure.
+// Checks that the helper is in a node's network namespace, since it must never change the host's. Pure.
 
 import { canonical } from './address-family.ts';
 

@@ -1,5 +1,5 @@
-// Finds the image that ours are built on: the requested one, the default of the Dockerfile, or, without a registry, the one that
-// docker/base-from-debian.sh has made.
+// Chooses the base image: the requested one, the Dockerfile's default, or, without a registry, the one that
+// docker/base-from-debian.sh built.
 
 import { relative } from 'node:path';
 import { EnvironmentError } from '../../harness/core/errors.ts';

@@ -1,5 +1,5 @@
-// What an image is built from: its base, a Dockerfile and the files that it copies. A digest of these is the tag of the image, so it is
-// built only after a change.
+// An image's inputs: its base, a Dockerfile and the files that it copies. Their digest is the image's tag, so it is rebuilt
+// only after a change.
 
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';

@@ -1,5 +1,5 @@
-// The helper container of a node. It owns the network that the node's container joins, publishes its ports, and is the only one that may
-// change the network. The rules survive a kill of the node, since the helper does.
+// A node's helper container. It owns the network namespace that the node's container joins, publishes its ports, and is the
+// only container that may change the network. The rules survive when the node is killed, because the helper does.
 
 import { createWriteStream } from 'node:fs';
 import type { Address } from '../../harness/core/environment.ts';

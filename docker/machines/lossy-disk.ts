@@ -1,5 +1,5 @@
-// The disk of a node that can lose its power. Another container may mount it, so that the node's own needs no privileges: the engine mounts
-// the same device as its volume.
+// A node's disk that supports power loss. A separate container mounts it, so the node's container needs no privileges: the
+// engine mounts the same device as its volume.
 
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { diskTimeoutMs, losePower, makeLossyDisk } from '../../harness/core/process/lossy-disk.ts';

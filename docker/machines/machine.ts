@@ -1,5 +1,5 @@
-// A node's container, which stands for a machine: it has no privileges, uses the network of its helper, stores the node's data on a volume,
-// and runs the shell of machine-script.ts.
+// A node's container, which stands in for a machine. It is unprivileged, uses its helper's network namespace, stores data
+// on a volume, and runs the shell from machine-script.ts.
 
 import type { Json } from '../../checkers/json.ts';
 import type { Shell } from '../../harness/core/process/shell.ts';

@@ -1,4 +1,4 @@
-// Disk faults of a node. The disk is filled with a file beside the program's folder.
+// A node's disk faults. The disk is filled with a file next to the data directory.
 
 import type { Json } from '../../checkers/json.ts';
 import type { Node } from '../../harness/core/environment.ts';

@@ -1,5 +1,5 @@
-// The reaper: waits until its input ends. If it has not read `done` before, the controller is dead, and it undoes what the run has done on the
-// engine. It has its own process group, so that signals to the controller do not end it.
+// The reaper waits for its stdin to close. Unless it has read `done` first, the controller has died, so it undoes the run's
+// changes on the engine. It has its own process group, so that signals to the controller do not reach it.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';

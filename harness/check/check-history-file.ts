@@ -1,4 +1,4 @@
-// Checks a history file by a model or a checker, or by what its calls are.
+// Checks a history file with a model or checker, which is inferred from its calls if none is given.
 
 import { existsSync, statSync } from 'node:fs';
 import type { Checker } from '../../checkers/checker.ts';

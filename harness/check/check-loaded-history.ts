@@ -1,4 +1,4 @@
-// A run as reports need it, from a history of another tool and a checker, without the coverage checks of a run.
+// Checks a history from another tool, without coverage checks, and wraps the result as a run for the reports.
 
 import { type Checker, compose } from '../../checkers/checker.ts';
 import { withConsistency } from '../../checkers/consistency/with-consistency.ts';

@@ -1,4 +1,4 @@
-// Checks a run directory again, by all checks of a run.
+// Checks a run directory again, with all of the run's checkers.
 
 import type { Checker } from '../../checkers/checker.ts';
 import { linearizable } from '../../checkers/linearizability/linearizable.ts';

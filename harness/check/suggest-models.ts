@@ -1,4 +1,4 @@
-// What can check a history, for messages about a model or workload that cannot.
+// Suggests models that can check a history, for errors about a model or workload that cannot.
 
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import type { History } from '../../checkers/history/history.ts';

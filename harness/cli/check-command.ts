@@ -1,4 +1,4 @@
-// `faultline check`: recorded histories, or whole run directories, checked without any cluster.
+// `faultline check`: checks recorded histories or run directories, without a cluster.
 
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';

@@ -1,5 +1,5 @@
-// From argv through a command to the exit code: the only place that ends the process. Commands are loaded when used, so that
-// `--help` and a mistyped flag answer at once.
+// Parses argv, runs the command and exits. This is the only place that ends the process. Commands are loaded lazily, so
+// that `--help` and mistyped flags respond immediately.
 
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';

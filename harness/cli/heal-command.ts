@@ -1,4 +1,5 @@
-// `faultline heal`: ends the faults in running clusters, also of tests that still run, and undoes what crashed ones left.
+// `faultline heal`: heals faults in running clusters, including those of tests in progress, and undoes what crashed tests
+// left behind.
 
 import { errorText } from '../core/error-text.ts';
 import { UsageError } from '../core/errors.ts';

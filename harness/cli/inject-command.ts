@@ -1,4 +1,4 @@
-// `faultline inject`: one fault in a running cluster, by hand.
+// `faultline inject`: manually injects one fault into a running cluster.
 
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';

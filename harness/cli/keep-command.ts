@@ -1,4 +1,5 @@
-// `faultline keep RUN --name NAME`: a violation as a small file in the user's repository, which the gate tries again.
+// `faultline keep RUN --name NAME`: saves a violation as a small file in the user's repository, which the gate reruns as a
+// regression test.
 
 import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';

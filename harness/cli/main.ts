@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The program's entry. It imports only what every version of Node.js can load: an old version, or an installation without
-// its packages, gets one line and never exit code 1, which means a violation.
+// The command's entry point. It imports only what every Node.js version can load, so that an old version or a broken
+// installation gets a one-line error, and never exit code 1, which means a violation.
 
 import { nodeComplaint } from '../core/node-version.ts';
 import { exitCodes } from '../run/exit-codes.ts';

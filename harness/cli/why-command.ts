@@ -1,4 +1,5 @@
-// `faultline why RUN`: the few faults and operations that a violation needs, in one sentence, with how often they show it.
+// `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and reports
+// how often they reproduce it.
 
 import { plural, safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';

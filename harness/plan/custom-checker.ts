@@ -1,4 +1,4 @@
-// A checker from a JavaScript file of the user's.
+// Loads a custom checker from a JavaScript file.
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';

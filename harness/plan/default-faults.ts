@@ -1,4 +1,4 @@
-// The faults of a run that names none.
+// The default faults, for runs that specify none.
 
 import { defaultNemesis } from './settings/settings.ts';
 import type { TestConfig } from './test-config.ts';

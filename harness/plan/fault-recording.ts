@@ -1,4 +1,4 @@
-// The faults of a run as data: which call came when. They can be repeated in another run, all of them or some.
+// A run's faults as a timed list of calls. Another run can replay all or some of them.
 
 import type { History } from '../../checkers/history/history.ts';
 import type { Call } from '../../checkers/history/operation.ts';

@@ -1,4 +1,4 @@
-// JSON from a file of the user's.
+// Parses JSON from a user's file.
 
 import * as v from 'valibot';
 import { UsageError } from '../core/errors.ts';

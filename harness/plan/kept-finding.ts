@@ -1,5 +1,5 @@
-// A violation in a small file of the user's repository, which a gate tries again: the test, its faults at their moments, the seed, and
-// what went wrong.
+// A saved finding: a small file in the user's repository, which a gate reruns. It holds the test, the timed faults, the
+// seed and a description of the violation.
 
 import * as v from 'valibot';
 import type { Json } from '../../checkers/json.ts';

@@ -1,4 +1,4 @@
-// `--bin`: a program that speaks Maelstrom's protocol, as the system of a run, and the network for its messages.
+// `--bin`: runs a Maelstrom node as the system under test, with a network for its messages.
 
 import { accessSync, constants, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';

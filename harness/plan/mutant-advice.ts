@@ -1,4 +1,4 @@
-// How to detect a mutant that a run has not detected.
+// Advice on how to expose a mutant that a run missed.
 
 import type { Condition, Mutant } from '../../cluster/mutants/mutant.ts';
 import { traitsOf } from '../core/environment-traits.ts';

@@ -1,5 +1,5 @@
-// From names and numbers to a plan of objects: the only place that joins workload, system, environment and faults, so
-// that the compiler checks that they fit. Errors are found here, before anything has an effect.
+// Turns a config into a plan. This is the only place that combines workload, system, environment and faults, so the
+// compiler can check that they fit. Errors are detected here, before any side effects.
 
 import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';

@@ -1,4 +1,4 @@
-// How long a run waits for its cluster to recover, and whether a cluster that does not is to blame.
+// How long a run waits for its cluster to recover, and whether failing to recover is a violation.
 
 import { liveness } from '../../checkers/faults/liveness.ts';
 import type { System } from '../core/system.ts';

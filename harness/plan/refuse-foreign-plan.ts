@@ -1,4 +1,5 @@
-// A gate or a scorecard that is continued. Its folder can come from elsewhere, and its plan names programs and machines.
+// Guards resumed gates and scorecards. Their directory may come from an untrusted source, and their plan names commands and
+// hosts.
 
 import { readdir } from 'node:fs/promises';
 import { join, relative } from 'node:path';

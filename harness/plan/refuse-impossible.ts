@@ -1,4 +1,4 @@
-// Runs that are not possible, each with its reason.
+// Rejects impossible runs, each with a reason.
 
 import type { SystemEntry } from '../../cluster/systems/registry.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';

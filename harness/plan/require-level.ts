@@ -1,5 +1,5 @@
-// `--consistency`: the isolation level that transactions have to keep, or what registers, sets and lists have to keep in place of
-// linearizability.
+// `--consistency`: the required isolation level for transactions, or the consistency model that replaces linearizability
+// for registers, sets and lists.
 
 import { convergedObjects } from '../../checkers/consistency/converged-objects.ts';
 import {

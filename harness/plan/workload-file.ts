@@ -1,4 +1,4 @@
-// A workload from a user's file. It gets the parts of generators as arguments, so that it needs no package.
+// Loads a workload from a user's file. It receives the generator combinators as arguments, so it needs no imports.
 
 import { basename, extname } from 'node:path';
 import type { Checker } from '../../checkers/checker.ts';

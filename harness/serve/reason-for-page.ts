@@ -1,4 +1,4 @@
-/** What went wrong, without the part of a message that says what to type: a reader of a page has no command line. */
+/** An error message without its suggested command, since the reader of a web page has no command line. */
 export function reasonForPage(error: unknown): string {
   const text = error instanceof Error ? error.message : String(error);
   const [first = text, ...others] = text.replaceAll(/ \([^()]*--\w[^()]*\)/g, '').split('; ');

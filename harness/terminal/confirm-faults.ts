@@ -1,4 +1,4 @@
-// Before the first fault in a cluster that other tooling has started: says what it will touch, and asks.
+// Before the first fault in an existing cluster, lists what will be affected and asks for confirmation.
 
 import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';

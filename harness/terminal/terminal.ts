@@ -1,4 +1,4 @@
-// What the output goes to: a terminal, or a pipe, a file or the log of a build server.
+// Detects whether output goes to a terminal, or to a pipe, a file or a CI log.
 
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 

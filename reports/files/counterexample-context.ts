@@ -1,5 +1,5 @@
-// The operations that a counterexample needs as a history of its own: those that wrote what its operations saw, and those that its
-// text mentions. Without them, a checker would report a value that nothing wrote.
+// Extends a counterexample into a self-contained history, by adding the writes that its operations observed and the
+// operations that its text mentions. Without them, a checker would report a value that was never written.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';

@@ -1,5 +1,5 @@
-// A violation as steps to repeat it, in one sentence: "cut n1 from n2 and n3 while n1 leads, write at n2, read at n1: a stale read".
-// It needs no word of the theory.
+// Describes how to reproduce a violation in one sentence, without jargon: "cut n1 from n2 and n3 while n1 leads, write at
+// n2, read at n1: a stale read".
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import {

@@ -1,4 +1,4 @@
-// Commands that begin with `faultline`, as they can be typed wherever npm is: npx finds the copy of the project or of the machine.
+// Rewrites `faultline` commands to use npx, which finds the project's or the machine's copy.
 
 export function withNpx(text: string): string {
   return text.replace(/(?<![\w/.-]|npx (?:--no )?)faultline(?= (?:-|[a-z]))/g, 'npx faultline');

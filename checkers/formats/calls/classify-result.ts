@@ -1,4 +1,4 @@
-// What the result of a write or another update says about its effect.
+// Classifies what the result of a write or other update says about its effect.
 
 import { type Json, sameValue } from '../../json.ts';
 import { type Members, membersOf } from '../../objects/map/map-members.ts';

@@ -1,5 +1,5 @@
-// Models take a completed update for one that took effect, whatever it returned. This applies a result that says otherwise, and
-// refuses one that it does not understand.
+// Models assume that a completed update took effect, whatever it returned. This applies results that say otherwise, and
+// rejects results that it does not understand.
 
 import { type History, HistoryError } from '../../history/history.ts';
 import type { Json } from '../../json.ts';

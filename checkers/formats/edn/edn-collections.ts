@@ -1,4 +1,4 @@
-// Makes JSON values of the sets and maps of EDN, whose items must be distinct. Equal collections become equal values.
+// Converts EDN sets and maps, whose items must be distinct, to JSON values. Equal collections become equal values.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';

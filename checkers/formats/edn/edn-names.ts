@@ -1,4 +1,4 @@
-// The texts that are keywords and symbols in EDN.
+// The syntax of EDN keywords and symbols.
 
 const nameCharacter = String.raw`[^\s\p{Cc}\p{Cs},()[\]{}"\\;@^\x60~]`;
 const keywordPattern = new RegExp(`^:(?!:)${nameCharacter}*(?![:/])${nameCharacter}$`, 'u');

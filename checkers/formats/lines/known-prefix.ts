@@ -1,5 +1,5 @@
-// Recognizes the prefix of a logger's line if it differs from an earlier one only in numbers, such as a fraction of the same second or the
-// number of a thread. Millions of lines differ so little.
+// Recognizes a log line's prefix if it differs from an earlier one only in numbers, such as fractional seconds or a thread
+// ID. Millions of lines match this way.
 
 import { Buffer } from 'node:buffer';
 import { OTHER } from './line-reader.ts';

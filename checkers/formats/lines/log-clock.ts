@@ -1,4 +1,4 @@
-// The times that loggers write before their messages. A log has one time zone, so only differences count.
+// Parses the timestamps at the start of log lines. A log has one time zone, so only differences matter.
 
 const stamp = /(?:(\d{4})[-/](\d\d)[-/](\d\d)[T ]|\b)(\d\d):(\d\d):(\d\d)/;
 const fractions = /[.,](\d{1,9})/y;

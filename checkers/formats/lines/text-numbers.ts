@@ -1,4 +1,4 @@
-// Finds the numbers of texts in a dictionary by their bytes, so that no string is made for those that repeat.
+// Looks up strings in a dictionary by their bytes, so that repeated ones are not allocated again.
 
 import type { Buffer } from 'node:buffer';
 import type { Dictionary } from '../../history/value-dictionary.ts';

@@ -1,4 +1,4 @@
-// The places of ops in a file, for messages. Ops on consecutive lines share one entry.
+// Tracks each op's location in a file, for error messages. Ops on consecutive lines share one entry.
 
 import type { Place } from '../../history/history-file-error.ts';
 

@@ -1,4 +1,4 @@
-// Reads JSON whose ops are not on a line each: one after another, or the elements of an array.
+// Reads JSON that does not have one op per line: concatenated values, or the elements of an array.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';

@@ -1,4 +1,4 @@
-// The text of a file that is read as a whole, and places in it.
+// The text of a file that is read whole, and locations in it.
 
 import { type Buffer, constants, isUtf8 } from 'node:buffer';
 import { FormatError, type Place } from '../../history/history-file-error.ts';

@@ -1,4 +1,5 @@
-// The records of a history are events with a type, or, by other tools, whole operations. The first record of a client shows which.
+// Detects whether a history's records are typed events or, as in some other tools, whole operations. The first client
+// record decides.
 
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';

@@ -1,4 +1,4 @@
-// Transactions as Elle's examples have them: without a function, and often without invocations.
+// Reads transactions in the form of Elle's examples: without a function, and often without invocations.
 
 import type { Place } from '../../history/history-file-error.ts';
 import type { Json } from '../../json.ts';

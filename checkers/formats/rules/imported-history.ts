@@ -1,5 +1,6 @@
-// The rules for histories of other tools, the same for every format. Missing or unusual but unambiguous data are accepted with a note,
-// contradictions are errors with their place, and a history that cannot be checked gets an `ambiguity`.
+// The import rules for histories from other tools, shared by all formats. Missing or unusual data is accepted with a note
+// if it is unambiguous. Contradictions are errors with a location, and a history that cannot be checked gets an
+// `ambiguity`.
 
 import { INVOKE, NEMESIS } from '../../history/columns.ts';
 import { type History, HistoryBuilder, HistoryError, type NewOp } from '../../history/history.ts';

@@ -1,5 +1,5 @@
-// Jepsen's test of etcd writes `[version value]` for each value of a register, with nil for an unknown version: a write of `[nil 7]`
-// returns `[4 7]`. The model versioned-register expects the argument without a version, and results with one.
+// Jepsen's etcd test records each register value as `[version value]`, with nil for an unknown version: a write of `[nil
+// 7]` returns `[4 7]`. The versioned-register model expects arguments without a version, and results with one.
 
 import { type History, HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';

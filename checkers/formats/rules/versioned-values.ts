@@ -1,4 +1,4 @@
-// How values with versions look: `[version value]`, with nil for an unknown version.
+// The shape of versioned values: `[version value]`, with nil for an unknown version.
 
 import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';

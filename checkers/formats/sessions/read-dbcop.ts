@@ -1,5 +1,5 @@
-// Reads the JSON of dbcop: sessions with transactions with events, in an object with parameters or alone. Its versions have
-// different forms of events.
+// Reads dbcop's JSON: sessions of transactions of events, optionally wrapped in an object with parameters. The event format
+// differs between dbcop versions.
 
 import { checkHeapForJson } from '../../budget/heap-limit.ts';
 import { FormatError } from '../../history/history-file-error.ts';

@@ -1,4 +1,4 @@
-// The formats of checkers that record sessions of transactions, by their first characters.
+// Detects the formats of session-based transaction checkers from their first characters.
 
 import type { Buffer } from 'node:buffer';
 import { FormatError } from '../../history/history-file-error.ts';

@@ -1,4 +1,4 @@
-// Transactions of which only the order in each session is known, as checkers of isolation levels record them.
+// Transactions that are ordered only within each session, as isolation checkers record them.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { canonicalJson, type Json } from '../../json.ts';

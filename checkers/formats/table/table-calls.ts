@@ -1,4 +1,4 @@
-// The cells of a table by their meaning.
+// Interprets a table's cells.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import type { Op } from '../../history/operation.ts';

@@ -1,4 +1,4 @@
-// Follows each element of a set through all reads: whether it stayed, and how long it took until every read had it.
+// Tracks each set element across all reads: whether it persisted, and how long it took to appear in every read.
 
 import { countSharedFaults } from '../../faults/shared-faults.ts';
 import type { Operation } from '../../history/operation.ts';

@@ -1,4 +1,4 @@
-// One clause for each edge of a cycle: what shows that one transaction comes before the other.
+// Explains each edge of a cycle: the evidence that one transaction precedes the other.
 
 import { list } from '../../linearizability/explain/describe-operation.ts';
 import { PROCESS, REALTIME, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';

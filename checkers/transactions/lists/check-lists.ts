@@ -1,4 +1,4 @@
-// Checks transactions of lists at all isolation levels.
+// Checks list-append transactions at all isolation levels.
 
 import { weakestBrokenBy } from '../anomalies.ts';
 import { components, type Graph, PROCESS, RW, WR, WW, WW_UNREAD } from '../graph/graph.ts';

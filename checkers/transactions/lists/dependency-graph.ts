@@ -1,4 +1,4 @@
-// The dependencies between some transactions of lists. It is built only for those that the replay could not order.
+// The dependency graph for list-append transactions. It is built only for those that the replay could not order.
 
 import { EdgeList } from '../graph/edge-list.ts';
 import {

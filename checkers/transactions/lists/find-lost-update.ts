@@ -1,4 +1,5 @@
-// The most telling violation of snapshot isolation: a transaction read a list and appended to it, and another one had appended in between.
+// Finds lost updates, the clearest violation of snapshot isolation: a transaction read a list and appended to it, but
+// another appended in between.
 
 import { RW, WW } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';

@@ -1,4 +1,4 @@
-// What breaks read atomic and causal consistency of lists: a transaction did not see a write that came before it.
+// Finds violations of read atomic and causal consistency on lists, where a transaction missed a write that preceded it.
 
 import { PROCESS, RW, WR } from '../graph/graph.ts';
 import type { CycleEdge } from '../graph/shortest-cycle.ts';

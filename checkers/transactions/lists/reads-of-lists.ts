@@ -1,4 +1,5 @@
-// Shows lists as registers: a read returns its last element. What the lists prove besides is the order of their writers.
+// Presents lists as registers, where a read returns the last element. The lists additionally reveal the order of their
+// writers.
 
 import { INITIAL, type RegisterReads, SKIP } from '../registers/register-reads.ts';
 import { NO_VERSION } from '../serial-walk.ts';

@@ -1,5 +1,6 @@
-// Runs transactions of lists again: each as soon as the versions that it read exist and no other one still has to read a version
-// that it replaces. If all run, the order found is a proof. This takes linear time and needs no graph.
+// Replays list-append transactions. Each runs as soon as the versions that it read exist, and no other transaction still
+// has to read a version that it replaces. If all of them run, the resulting order is a proof. This takes linear time and
+// needs no graph.
 
 import { NO_VERSION, SerialWalk } from '../serial-walk.ts';
 import { sessionPredecessors } from '../session-order.ts';

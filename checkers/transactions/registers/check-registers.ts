@@ -1,4 +1,4 @@
-// Checks transactions of registers with unique values at all isolation levels.
+// Checks register transactions with unique values at all isolation levels.
 
 import { type Budget, withDeadline, withMoreTime } from '../../checker.ts';
 import { weakestBrokenBy } from '../anomalies.ts';

@@ -1,4 +1,4 @@
-// Decides one level for transactions of registers that have no anomaly by themselves.
+// Decides one isolation level for register transactions that have no anomalies individually.
 
 import type { Level, LevelVerdict } from '../levels.ts';
 import { NEVER, type TransactionTable } from '../transaction-table.ts';

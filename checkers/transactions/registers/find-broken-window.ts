@@ -1,4 +1,5 @@
-// Looks for transactions that violate a level among those that completed at about the same time. What a few of them violate, all do.
+// Searches for a violation among transactions that completed at about the same time. If a subset violates a level, so does
+// the whole history.
 
 import type { TransactionTable } from '../transaction-table.ts';
 import type { IsOver } from './decide-level.ts';

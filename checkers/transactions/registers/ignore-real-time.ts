@@ -1,5 +1,5 @@
-// Lets transactions run before they were invoked, for levels that do not promise the order of real time. A stale read then runs while
-// the value that it returned is still there.
+// Lets transactions run before their invocation, for levels that do not guarantee real-time order. A stale read then runs
+// while the value that it returned is still current.
 
 import { transactionsByEvent } from '../session-order.ts';
 import { NEVER, type TransactionTable } from '../transaction-table.ts';

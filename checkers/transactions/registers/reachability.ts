@@ -1,4 +1,4 @@
-// Which vertex reaches which, as rows of bits.
+// The transitive closure of a graph, as rows of bits.
 
 export class Reachability {
   readonly #size: number;

@@ -1,6 +1,6 @@
-// Strict serializability of registers: runs the history again along its events. Every transaction must have run when it completed.
-// What can run without harm to others runs at once. Only the order of overlapping blind writes whose values are read later is a
-// choice, which is taken back if it leads nowhere.
+// Checks strict serializability of registers by replaying the history's events. Every transaction must have run by its
+// completion, and any that cannot affect others runs immediately. The only choice is the order of overlapping blind writes
+// whose values are read later, and the search backtracks on it.
 
 import type { LevelVerdict } from '../levels.ts';
 import { NO_VERSION, SerialWalk } from '../serial-walk.ts';

@@ -1,5 +1,6 @@
-// Decides a level for up to some thousand transactions of registers. Of two writers of a key either may be first. Orders that would close
-// a cycle are ruled out until nothing changes, and the rest are tried. In general this takes exponential time.
+// Decides a level for up to a few thousand register transactions. Either of two writers of a key may come first. Orders
+// that would close a cycle are pruned until a fixed point is reached, and the rest are searched. The worst case is
+// exponential.
 
 import { pushTo } from '../../push-to.ts';
 import type { LevelVerdict } from '../levels.ts';

@@ -1,4 +1,4 @@
-// A table with some of the transactions. What violates a level there, violates it in the whole history.
+// Selects a subset of the transactions. If the subset violates a level, so does the whole history.
 
 import { NEVER, OK, TransactionTable } from '../transaction-table.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';

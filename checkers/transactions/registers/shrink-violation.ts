@@ -1,4 +1,4 @@
-// Finds few transactions of registers that still violate a level.
+// Shrinks a violation to a few register transactions that still violate the level.
 
 /** Rows of all tables that are checked together: some seconds. */
 const maxRows = 8_000_000;

@@ -1,9 +1,10 @@
-// Turns the promises of weaker levels into reads and writes, so that a search for a serial order decides them.
+// Encodes the guarantees of weaker levels as reads and writes, so that a search for a serial order can decide them.
 //
-// Snapshot isolation (Biswas and Enea): each transaction becomes one that reads, and one that writes after it. For each key that it
-// writes, the first half writes a mark that the second half reads, so that no other writer of the key can come between them.
+// Snapshot isolation (Biswas and Enea): each transaction is split into a read half and a later write half. For each key
+// that it writes, the first half writes a mark that the second half reads, so no other writer of the key can come between
+// them.
 //
-// Sessions: each transaction reads what the one before it wrote to a register of their process.
+// Sessions: each transaction reads what its predecessor wrote to a per-process register.
 
 import { sessionPredecessors } from '../session-order.ts';
 import { NEVER, NIL, OK, TransactionTable } from '../transaction-table.ts';

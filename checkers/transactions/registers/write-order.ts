@@ -1,4 +1,4 @@
-// What the reads of registers tell about the order of their writes: a value has to stay from its write to its last read.
+// Infers the order of register writes from the reads: a value must stay current from its write until its last read.
 
 import { transactionsByEvent } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';

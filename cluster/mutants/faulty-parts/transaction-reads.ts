@@ -1,4 +1,4 @@
-// What transactions read when they are not executed in one step: snapshots as databases take them, each with a missing check.
+// What transactions read when they do not execute atomically: database-style snapshots, each with one check missing.
 
 import { type Json, sameValue } from '../../../checkers/json.ts';
 import type { Command, Condition, Operation, Transaction } from '../../register/command.ts';

@@ -1,4 +1,4 @@
-// The safety rules of the storage, as small functions, so that a mutant replaces one of them. STORAGE.md explains them.
+// The storage safety rules. Each is a small function, so that a mutant can replace it. STORAGE.md explains them.
 
 import type { HardState, Index } from '../../raft/messages.ts';
 import type { LogBatch } from './log-batch.ts';

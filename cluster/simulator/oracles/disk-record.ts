@@ -1,4 +1,4 @@
-// What the disk of a node has confirmed, reconstructed from its writes.
+// Tracks what a node's disk has made durable, reconstructed from its writes.
 
 import type { Effects, Index, NodeId, Term } from '../../raft/messages.ts';
 import type { Raft } from '../../raft/raft.ts';

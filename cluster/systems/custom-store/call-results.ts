@@ -1,4 +1,4 @@
-// What the functions of a user's store return.
+// Interprets the results of an adapter's functions.
 
 import { reportsNoEffect } from '../../../checkers/formats/fields/field-roles.ts';
 import type { Json } from '../../../checkers/json.ts';

@@ -1,4 +1,4 @@
-// A client in any language: a program that reads one line of JSON for each call and answers it with one line.
+// Runs a client written in any language, as a process that reads one line of JSON per call and replies with one line.
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

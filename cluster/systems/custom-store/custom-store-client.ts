@@ -1,4 +1,4 @@
-// The client of one process for a user's store: turns the results and errors of the store's functions into outcomes.
+// One process's client for an adapter. It converts the adapter's results and errors to outcomes.
 
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';

@@ -1,4 +1,4 @@
-// The `System` for a user's store, built from the functions in the user's file.
+// Builds a `System` from an adapter's functions.
 
 import { dirname, resolve } from 'node:path';
 import type { Node, NodeSoftware } from '../../../harness/core/environment.ts';

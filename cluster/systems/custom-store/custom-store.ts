@@ -1,4 +1,4 @@
-// What a user's file exports to have a system tested: how to start a node, and what clients call.
+// The adapter interface: how to start a node, and the functions that clients call.
 
 import type { SettingValue } from '../../../harness/core/system.ts';
 

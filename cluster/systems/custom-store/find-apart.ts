@@ -1,4 +1,4 @@
-// Whether the nodes of a user's store have found each other, as far as its file can say.
+// Checks whether the nodes have formed one cluster, as far as the adapter can tell.
 
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from './custom-store.ts';

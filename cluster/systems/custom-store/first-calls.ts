@@ -1,4 +1,4 @@
-// The first calls on each object, on a healthy cluster: a change, and how to see it.
+// The smoke test calls for each object: a change, and a call that observes it.
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import { type Json, sameValue } from '../../../checkers/json.ts';

@@ -1,4 +1,4 @@
-// What a user's store does on a node before its program starts for the first time.
+// Runs an adapter's setup on a node before its process starts for the first time.
 
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';

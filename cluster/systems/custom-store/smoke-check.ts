@@ -1,5 +1,4 @@
-// The first calls on a user's store, on a healthy cluster. An error in the store's functions shows here in one sentence, not later
-// as a violation.
+// Smoke-tests an adapter on a healthy cluster, so that a bug in it gives a clear error instead of a violation later.
 
 import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';

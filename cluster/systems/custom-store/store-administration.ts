@@ -1,4 +1,4 @@
-// The orders of an administrator that the functions of a user's store carry out.
+// Administrative commands, implemented by an adapter's functions.
 
 import type { Node, NodeName } from '../../../harness/core/environment.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';

@@ -1,4 +1,4 @@
-// The calls that a store serves, by object: those on registers are functions of the store, the others are in `objects`.
+// The calls that an adapter supports, by object. Register calls are top-level functions, and the rest are in `objects`.
 
 import type { Store, StoreFunction } from './custom-store.ts';
 

@@ -1,4 +1,4 @@
-// The nodes of a user's store: how they are prepared, started, and found to serve.
+// Prepares and starts an adapter's nodes, and waits until they are ready.
 
 import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
 import type { Node } from '../../../harness/core/environment.ts';

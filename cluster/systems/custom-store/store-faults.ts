@@ -1,4 +1,4 @@
-// The faults that a user's store brings along.
+// The faults that an adapter defines.
 
 import type { Node } from '../../../harness/core/environment.ts';
 import type { SystemFault } from '../../../harness/core/system.ts';

@@ -1,4 +1,4 @@
-// A node as the functions of a user's store see it.
+// A node as an adapter's functions see it.
 
 import type { Address, Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';

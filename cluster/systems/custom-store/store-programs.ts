@@ -1,4 +1,4 @@
-// Several programs on a node of a user's store: a shell starts them, and each can be killed, started, paused and resumed alone.
+// Runs several processes on one node. A shell starts them, and each can be killed, started, paused and resumed separately.
 
 import type { Node } from '../../../harness/core/environment.ts';
 import { quoted } from '../../../harness/core/process/shell.ts';

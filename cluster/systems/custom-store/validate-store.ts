@@ -1,4 +1,4 @@
-// Validates the object that a user's file exports as a store, before any of its functions is called.
+// Validates an adapter before any of its functions is called.
 
 import { findFaultError } from './store-faults.ts';
 

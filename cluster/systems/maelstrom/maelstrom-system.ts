@@ -1,4 +1,4 @@
-// Programs that speak Maelstrom's protocol: messages as lines of JSON on their standard input and output.
+// Maelstrom nodes, which exchange messages as JSON lines on stdin and stdout.
 
 import { dirname } from 'node:path';
 import { parseJson } from '../../../checkers/json.ts';

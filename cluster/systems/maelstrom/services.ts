@@ -1,5 +1,5 @@
-// The services that programs can use by messages. Each keeps the consistency that it promises and shows whatever that allows, so that a
-// program which relies on more fails.
+// The Maelstrom services that nodes can call. Each exhibits every anomaly that its consistency model allows, so that a node
+// that relies on more fails.
 
 import { canonicalJson, type Json, sameValue } from '../../../checkers/json.ts';
 import type { Random, Stream } from '../../../harness/core/random.ts';

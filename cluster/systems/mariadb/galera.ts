@@ -1,5 +1,5 @@
-// MariaDB servers that Galera replicates: a transaction runs on one of them, and at its commit all of them refuse it if another one has
-// changed the same rows before.
+// MariaDB with Galera replication. A transaction runs on one server, and at commit all servers reject it if another
+// transaction changed the same rows first.
 
 import type { Socket } from 'node:net';
 import type { Store } from '../custom-store/custom-store.ts';

@@ -1,4 +1,4 @@
-// PostgreSQL with failover by Patroni, whose own Raft log says who is the primary. Clients use only the primary.
+// PostgreSQL with Patroni failover, which elects the primary through its own Raft log. Clients use only the primary.
 
 import type { Socket } from 'node:net';
 import type { Store } from '../custom-store/custom-store.ts';

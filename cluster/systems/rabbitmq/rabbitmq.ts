@@ -1,5 +1,5 @@
-// Queues in RabbitMQ, through its management API, which waits for the confirmation of each message. Mirrored queues lose confirmed messages when
-// a partition heals; quorum queues are replicated by Raft.
+// Queues in RabbitMQ, through its management API, which waits for each message to be acknowledged. Mirrored queues lose
+// acknowledged messages when a partition heals. Quorum queues are replicated with Raft.
 
 import type { Store, StoreNode } from '../custom-store/custom-store.ts';
 

@@ -1,4 +1,4 @@
-// The `System` for Faultline's register on Raft.
+// The `System` for the built-in Raft register.
 
 import * as v from 'valibot';
 import type { Node } from '../../../harness/core/environment.ts';

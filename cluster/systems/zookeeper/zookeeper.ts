@@ -1,6 +1,6 @@
-// Registers and keys with versions in ZooKeeper: each is a node below the root. A server answers reads from its own state, which may be stale. A sync before
-// the read makes the server catch up with its leader. The leader does not ask a majority, so while a deposed leader still believes in
-// its role, such a read can be stale too.
+// Registers and versioned keys in ZooKeeper, each stored as a znode under the root. A server serves reads from its own
+// state, which may be stale. A sync before the read makes it catch up with its leader. The leader does not consult a quorum
+// for this, so the read can still be stale if a deposed leader has not noticed yet.
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';

@@ -1,4 +1,5 @@
-// Brings `faultline-clock` into containers. It is copied through the engine's API, so it works with any image and with remote engines.
+// Copies `faultline-clock` into containers. It goes through the engine's API, so it works with any image and with remote
+// engines.
 
 import { readFile } from 'node:fs/promises';
 import { clockBinary, whyNotBuilt } from '../../../harness/core/clock-skew/clock-binary.ts';

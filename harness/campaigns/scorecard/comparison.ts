@@ -1,4 +1,4 @@
-// Several scorecards side by side: a row for each promise, a column for each system. Pure.
+// Compares scorecards, with one row per guarantee and one column per system. Pure.
 
 import { basename } from 'node:path';
 import { shortened } from '../../../reports/text/safe-text.ts';

@@ -1,4 +1,4 @@
-// The order in which the experiments of a scorecard are made.
+// The order in which a scorecard's experiments run.
 
 import type { Experiment } from './scorecard.ts';
 

@@ -1,4 +1,4 @@
-// One fault after the other, each on chosen nodes for a given time, with healthy times between them.
+// Injects faults one at a time, each on chosen nodes for a fixed duration, with healthy periods in between.
 
 import type { Json } from '../../../checkers/json.ts';
 import { traitsOf } from '../../core/environment-traits.ts';

@@ -1,4 +1,4 @@
-// Finds the scorecards to compare: by a folder, by its file, or by the name of a system, whose latest one counts.
+// Finds scorecards to compare, by directory, by file, or by system name, which selects that system's latest one.
 
 import { readdir, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';

@@ -1,5 +1,5 @@
-// Load in phases: in each, some clients start their next operation as soon as the last one has ended. Each phase and each group of
-// nodes has its own keys, by which the operations are told apart afterwards.
+// Generates load in phases, each with a number of closed-loop clients. Every phase and node group has its own keys, which
+// identify its operations afterward.
 
 import type { History } from '../../../checkers/history/history.ts';
 import { runFacts } from '../../../reports/model/run-facts.ts';

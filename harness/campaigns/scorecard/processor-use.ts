@@ -1,4 +1,4 @@
-// How much of this machine a run uses, to tell a limit of the machine from one of the system.
+// Measures a run's CPU use, to distinguish this machine's limits from the system's.
 
 import { cpus } from 'node:os';
 import { quantile } from './measured-values.ts';

@@ -1,4 +1,4 @@
-// Tests the simulated register with random schedules of faults, as `faultline fuzz` does.
+// Tests the simulated register with random fault schedules, as `faultline fuzz` does.
 
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';

@@ -1,4 +1,4 @@
-// Makes the run of an experiment and measures it.
+// Runs an experiment and measures it.
 
 import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import { writeReports } from '../../check/write-reports.ts';

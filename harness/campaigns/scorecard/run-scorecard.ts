@@ -1,4 +1,4 @@
-// Runs the experiments of all promises, one after the other, and keeps the scorecard's folder up to date.
+// Runs the experiments for all guarantees sequentially, and keeps the scorecard's directory up to date.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

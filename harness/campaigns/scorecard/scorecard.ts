@@ -1,4 +1,4 @@
-// The data of a scorecard: promises of replicated systems, the experiments that test them, and their results.
+// A scorecard's data: the guarantees of a replicated system, the experiments that test them, and their results.
 
 import type { TestConfig } from '../../plan/test-config.ts';
 import type { Conclusion } from '../../run/finished-run.ts';

@@ -1,4 +1,4 @@
-// Where the median of another run of the same system lies, as far as the number and the scatter of the values tell. Pure.
+// Estimates the range in which another run's median would fall, from the number and spread of the values. Pure.
 
 import { medianOf, type Unit } from './measured-values.ts';
 

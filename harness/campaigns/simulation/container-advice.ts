@@ -1,4 +1,4 @@
-// What a container lacks, so that two runs of a seed can differ in it.
+// Advice on container restrictions that can make two runs of the same seed differ.
 
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 

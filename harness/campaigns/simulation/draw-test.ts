@@ -1,4 +1,4 @@
-// The test of a store that a seed of `faultline fuzz` stands for. Pure.
+// Derives a store's test from a `faultline fuzz` seed. Pure.
 
 import { Stream } from '../../core/random.ts';
 import { valuesToArgv } from '../../plan/flag-values.ts';

@@ -1,4 +1,4 @@
-// The findings that a corpus has for a store. `fuzz` runs their tests first, as regression tests.
+// A store's saved findings in the corpus. `fuzz` runs them first, as regression tests.
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';

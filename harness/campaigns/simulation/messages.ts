@@ -1,5 +1,5 @@
-// The messages between the nodes of a simulated run that belong to operations: sent while one of them was open, and unlike those that the
-// nodes send anyway.
+// Selects the messages between simulated nodes that relate to operations: those sent while one was open, other than
+// background traffic.
 
 export interface Message {
   /** Nanoseconds since the start of the run. */

@@ -1,4 +1,4 @@
-// One run of a store in the simulation of machines: recorded inside, checked outside.
+// Runs a store once in the simulator. The history is recorded inside the simulation, and checked outside.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';

@@ -1,4 +1,5 @@
-// The store that a simulated run names. The run directory can come from elsewhere, so its file runs again only where this machine has run it.
+// Resolves the adapter that a simulated run names. The run directory is untrusted, so the adapter is loaded only if it has
+// already been run on this machine.
 
 import { resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';

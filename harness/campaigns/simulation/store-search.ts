@@ -1,4 +1,4 @@
-// What `faultline fuzz` can draw from for a store: its workloads, faults and settings.
+// A store's search space for `faultline fuzz`: its workloads, faults and settings.
 
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { systems } from '../../../cluster/systems/registry.ts';

@@ -1,4 +1,4 @@
-// One trial of `faultline fuzz --system`. A run with a finding is saved, and repeated before it is said to repeat.
+// One trial of `faultline fuzz --system`. A run with a finding is saved, and is rerun before it is called reproducible.
 
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// Repeats a simulated run of a store, to save every call of its programs beside it.
+// Reruns a simulated store in order to save a trace of its system calls.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

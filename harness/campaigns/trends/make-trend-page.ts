@@ -1,4 +1,4 @@
-// Reads the runs of a workload and makes the page of their trends.
+// Reads a workload's runs and renders their trend page.
 
 import { listTestedRuns, readTestedRuns } from './tested-runs.ts';
 import { trendsOf } from './trend.ts';

@@ -1,4 +1,4 @@
-// What a trend follows besides the verdict. Of all of it, less is better.
+// The measures that a trend tracks besides the verdict. Lower is better for all of them.
 
 import { shareText } from '../../../reports/model/run-facts.ts';
 import { msText } from '../scorecard/measured-values.ts';

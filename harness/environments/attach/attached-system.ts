@@ -1,5 +1,5 @@
-// The system under test on nodes that other tooling has started: its clients and its queries, without its way to start and to stop. Its
-// data stay, so each run has keys of its own.
+// The system under test on nodes that are already running. It provides clients and queries, but cannot start or stop nodes.
+// Their data persists, so each run uses its own keys.
 
 import { bypassProxies } from '../../core/bypass-proxies.ts';
 import type { System } from '../../core/system.ts';

@@ -1,4 +1,4 @@
-// The controller's connection to its agent, a separate process that holds the network and the nodes' programs.
+// The controller's connection to its agent, a separate process that runs the network and the node processes.
 
 import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';

@@ -1,4 +1,4 @@
-// A node of a local environment: a directory, and a program that the agent starts on the controller's machine.
+// A node in the local environment: a directory, and a process that the agent starts on the controller's machine.
 
 import { join } from 'node:path';
 import type { Ledger } from '../../core/clean-up/ledger.ts';

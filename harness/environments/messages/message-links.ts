@@ -1,4 +1,4 @@
-// The faults of a message network. Its state is the evidence: there is nothing between it and the programs that could differ.
+// Faults for the message network. Its own state serves as evidence, since nothing lies between it and the nodes.
 
 import type { Capability, Evidence, Link, LinkRule, Net } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';

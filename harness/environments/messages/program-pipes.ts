@@ -1,5 +1,5 @@
-// The standard input and output of a program that an environment starts, as named pipes: so the environment needs not know that
-// its programs talk by lines, and still ends, pauses and places them.
+// Connects a node's stdin and stdout to named pipes. The environment then need not know that its processes exchange
+// messages, and can still start, kill and pause them.
 
 import { constants, openSync, rmSync } from 'node:fs';
 import { Socket } from 'node:net';

@@ -1,4 +1,4 @@
-// Another environment whose nodes speak by messages instead of connections.
+// Wraps another environment so that its nodes communicate by messages instead of connections.
 
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';

@@ -1,4 +1,4 @@
-// Starts Faultline in the simulation of machines, and copies its run directory out.
+// Starts Faultline inside the simulator, and copies its run directory out afterward.
 
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';

@@ -1,5 +1,5 @@
-// Orders to the simulator of machines, for programs on its machine `lab`. Opening the file is the order, at that moment of
-// virtual time; its text is the answer.
+// Sends commands to the simulator from a process on its `lab` machine. Opening the file executes the command at the current
+// virtual time, and the file's contents are the reply.
 
 import { readFileSync } from 'node:fs';
 import { EnvironmentError } from '../../core/errors.ts';

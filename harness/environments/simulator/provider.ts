@@ -1,5 +1,5 @@
-// The environment of a run that is itself in the simulation of machines: each node is a machine with its own address, and all
-// time is virtual. The launcher brings Faultline there.
+// The environment for a run that executes inside the simulator. Each node is a machine with its own address, and all time
+// is virtual. launch.ts starts Faultline there.
 
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';

@@ -1,4 +1,4 @@
-// A machine of the simulation. Its programs are ordinary child processes, which a variable of their environment puts there.
+// A simulated machine. Its processes are ordinary child processes, assigned to it by an environment variable.
 
 import { statSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-// Who sends what to whom: a square for each link, darker with more messages, and a table of their types.
+// Message traffic between nodes: a heat map of the links, and a table of message types.
 
 import { pushTo } from '../../../checkers/push-to.ts';
 import type { MessageCount } from '../../../harness/core/environment.ts';

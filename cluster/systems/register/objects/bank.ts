@@ -1,4 +1,4 @@
-// A bank with a register for each account. A transfer reads the balance, and takes place if it has not changed in between.
+// A bank with one register per account. A transfer reads the balance, and commits only if it has not changed since.
 
 import type { Json } from '../../../../checkers/json.ts';
 import type { JsonObject } from '../../../client/json-object.ts';

@@ -1,4 +1,4 @@
-// The objects that clients of the register serve besides registers, each with its calls.
+// The objects other than registers that the built-in register's clients support, each with its calls.
 
 import type { Client } from '../../../../harness/core/system.ts';
 import { bankCalls } from './bank.ts';

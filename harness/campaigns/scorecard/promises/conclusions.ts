@@ -1,4 +1,4 @@
-// What the verdicts of runs say about a promise, whatever it promises.
+// Derives a guarantee's status from the verdicts of its runs.
 
 import { plural } from '../../../../reports/text/safe-text.ts';
 import type { Assessment, ExperimentResult, PromiseType } from '../scorecard.ts';

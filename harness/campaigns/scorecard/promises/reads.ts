@@ -1,4 +1,5 @@
-// Strong against weak: the system is linearizable, and the same runs with weaker variants show what they give up and gain.
+// Strong versus weak consistency: checks that the system is linearizable, and repeats the runs with weaker variants to show
+// what they give up and gain.
 
 import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
 import { systemNamed } from '../../../../cluster/systems/registry.ts';

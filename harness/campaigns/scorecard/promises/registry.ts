@@ -1,4 +1,4 @@
-// All promises, in the order of the page.
+// All guarantees, in page order.
 
 import type { PromiseType } from '../scorecard.ts';
 import { availability } from './availability.ts';

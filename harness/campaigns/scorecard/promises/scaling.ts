@@ -1,5 +1,5 @@
-// Scales: more clients get more done, up to a limit that still holds under more of them. Also clusters of 1 to 7 nodes, and reads at
-// one node and at all.
+// Scalability: throughput grows with the number of clients, up to a limit that holds under further load. Also measures
+// clusters of 1 to 7 nodes, and reads from one node versus all.
 
 import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
 import { calmProfile } from '../../../../cluster/simulator/world/profile.ts';

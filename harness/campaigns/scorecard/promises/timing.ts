@@ -1,5 +1,4 @@
-// Timing costs availability, never safety: clocks are wrong, and nodes stand still, or messages travel, for longer than an election
-// takes.
+// Timing costs availability, never safety: skews clocks, and pauses nodes or delays messages for longer than an election.
 
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf, kindOfRound } from '../figures.ts';

@@ -1,4 +1,4 @@
-// What a program says first on a new connection, as sshd does.
+// Reads the banner that a server such as sshd sends on a new connection.
 
 import { connect } from 'node:net';
 

@@ -1,4 +1,5 @@
-// Environments of nodes on other machines, each with a guard that undoes the run when its connection ends.
+// Environments whose nodes are on other machines. Each has a guard that undoes the run's changes when its connection
+// closes.
 
 import { hostname, userInfo } from 'node:os';
 import { resolve } from 'node:path';

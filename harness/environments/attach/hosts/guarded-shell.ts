@@ -1,5 +1,5 @@
-// A shell of root on a node, over the input and output of a program such as ssh. It holds the node for one run. When the program ends, the
-// guard on the node undoes every change.
+// A root shell on a node, over the stdin and stdout of a command such as ssh. It locks the node for one run. When the
+// command exits, the guard on the node undoes every change.
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';

@@ -1,4 +1,4 @@
-// How the controller gets to nodes on other machines: through ssh, or through kubectl.
+// How the controller reaches nodes on other machines: through ssh or kubectl.
 
 import type { ForeignUndo } from '../../../core/clean-up/ledger.ts';
 import type { Address, Link, NodeName } from '../../../core/environment.ts';

@@ -1,4 +1,4 @@
-// What a host says of itself before a run changes anything, and why some hosts are refused. Pure.
+// Parses the facts that a host reports before a run changes anything, and rejects unsuitable hosts. Pure.
 
 import { canonical } from '../../../../docker/helper/address-family.ts';
 import type { Address, NodeName } from '../../../core/environment.ts';

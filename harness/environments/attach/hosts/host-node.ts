@@ -1,4 +1,4 @@
-// A node on another machine that other tooling has set up. Faults signal its program, and its own commands start it again.
+// A node on another machine, set up by other tooling. Faults signal its process, and its configured commands restart it.
 
 import type { NetNode } from '../../../../docker/links/net-node.ts';
 import { parseState } from '../../../../docker/machines/program-states.ts';

@@ -1,4 +1,4 @@
-// Looks at a host through ssh without changing anything there, and ends the run that holds it.
+// Inspects a host through ssh without changing it, and ends the run that holds it.
 
 import { execa } from 'execa';
 import type { NodeName } from '../../../core/environment.ts';

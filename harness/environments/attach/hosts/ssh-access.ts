@@ -1,4 +1,4 @@
-// Access to hosts through the user's own ssh program.
+// Access to hosts through the user's ssh client.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { networkInterfaces, tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// How the user's own ssh program is called, and what its errors mean. Pure.
+// Builds ssh command lines, and interprets their errors. Pure.
 
 import { quoted } from '../../../core/process/shell.ts';
 import { readScript } from './host-script.ts';

@@ -1,4 +1,4 @@
-// Environments of hosts that other tooling has set up, reached through the user's own ssh program.
+// The environment for existing hosts, reached through the user's ssh client.
 
 import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
 import { all } from '../../../core/settle-all.ts';

@@ -1,4 +1,4 @@
-// Undoes from another process what a run has changed on a host, from the entry of its ledger. Usually the host has done it by itself.
+// Undoes a run's changes on a host from its ledger entry, in another process. Usually the host's guard has already done so.
 
 import { rm } from 'node:fs/promises';
 import type { Undoer } from '../../../core/clean-up/clean-up.ts';

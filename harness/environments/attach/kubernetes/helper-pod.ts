@@ -1,5 +1,6 @@
-// The helper of a pod: a pod on the same machine, which joins the network of its target and sees its processes. Its name holds the
-// target for one run. Unlike an ephemeral container it can be removed, and it can kill and pause the first process of a container.
+// A pod's helper: another pod on the same machine, which joins the target's network namespace and sees its processes. Its
+// name locks the target for one run. Unlike an ephemeral container, it can be removed, and it can kill and pause a
+// container's first process.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import { probePort } from '../../../../docker/helper/protocol.ts';

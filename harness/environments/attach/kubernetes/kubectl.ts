@@ -1,4 +1,4 @@
-// The user's own kubectl program, with its configuration and its rights.
+// Runs the user's kubectl, with their configuration and permissions.
 
 import { execa } from 'execa';
 import { EnvironmentError } from '../../../core/errors.ts';

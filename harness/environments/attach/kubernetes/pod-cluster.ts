@@ -1,4 +1,4 @@
-// Environments of pods that other tooling has started, reached through the user's own kubectl program.
+// The environment for existing pods, reached through the user's kubectl.
 
 import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
 import { joinCluster } from '../hosts/guarded-cluster.ts';

@@ -1,4 +1,4 @@
-// A port of this machine that leads to one of a pod, as long as this process lives.
+// Forwards a local port to a pod for as long as this process lives.
 
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// Undoes from another process what a run has changed in a pod, from the entry of its ledger. Usually its guard has done it.
+// Undoes a run's changes in a pod from its ledger entry, in another process. Usually the pod's guard has already done so.
 
 import type { Undoer } from '../../../core/clean-up/clean-up.ts';
 import type { ForeignUndo } from '../../../core/clean-up/ledger.ts';

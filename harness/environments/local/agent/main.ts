@@ -1,5 +1,5 @@
-// The agent of a local environment, a separate program. It holds the network and the nodes' programs, so that they do not share an
-// event loop with the clients, and ends them when the controller is gone for any reason.
+// The local environment's agent process. It runs the network and the node processes, so that they do not share an event
+// loop with the clients, and kills the nodes if the controller goes away for any reason.
 
 import { createInterface } from 'node:readline';
 import { Ledger } from '../../../core/clean-up/ledger.ts';

@@ -1,4 +1,4 @@
-// The nodes' programs, each with all processes that it has started. A signal has succeeded when the operating system shows its effect.
+// Manages each node's process tree. A signal counts as successful once the operating system shows its effect.
 
 import { statSync } from 'node:fs';
 import { type Ledger, markVariable } from '../../../core/clean-up/ledger.ts';

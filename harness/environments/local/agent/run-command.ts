@@ -1,4 +1,4 @@
-// Runs a command to its end. It is killed when the agent ends.
+// Runs a command to completion. The command is killed if the agent exits.
 
 import { execa } from 'execa';
 import type { AskOf, ReplyTo } from '../agent-protocol.ts';

@@ -1,5 +1,5 @@
-// `fetch` for clients in simulated time, where a test takes as long as its programs compute. Node's own implementation needs a third of
-// that time for a small store. This one makes plain HTTP requests itself, and leaves all others to it.
+// A lightweight `fetch` for simulated clients, where a test's duration depends only on CPU time. Node's implementation
+// accounts for a third of that for a small store. This one handles plain HTTP requests, and delegates all others.
 
 import { BufferedResponse } from './buffered-response.ts';
 import { ConnectionPool } from './connection-pool.ts';

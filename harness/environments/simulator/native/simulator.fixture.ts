@@ -1,4 +1,4 @@
-// The built simulator of machines, for tests.
+// The compiled simulator, for tests.
 
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
