@@ -24,7 +24,7 @@ interface State {
   readonly results: ReadonlyMap<number, Json | undefined>;
 }
 
-/** What the checker takes for a last read comes a second after the last add. */
+/** The checker counts a read as final only if it starts at least a second after the last add. */
 const firstPauseNanos = 1.1e9;
 const pauseNanos = 0.5e9;
 const maxRounds = 40;

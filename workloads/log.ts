@@ -10,7 +10,7 @@ import { finalPolls, lastOffset } from './final-polls.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
 const logs = ['l1', 'l2', 'l3'];
-/** After so many records, a client also reads the committed offset. */
+/** A client also reads the committed offset after every this many records. */
 const readEvery = 8;
 
 export function logWorkload({ stream, calls = [] }: WorkloadSize): WorkloadParts {

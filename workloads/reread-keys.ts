@@ -5,7 +5,7 @@ import type { Op } from '../checkers/history/operation.ts';
 import type { Stream } from '../harness/core/random.ts';
 import { type Wrapper, wrapper } from '../harness/run/generator/generator.ts';
 
-/** Logs differ where a leader was replaced: at writes with an unknown result, and at so many successful ones after them. */
+/** Logs diverge at leader changes: at writes with an unknown outcome, and up to this many successful writes after them. */
 const writesAfterUnknown = 3;
 const maxSuspects = 100;
 

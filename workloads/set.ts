@@ -11,7 +11,7 @@ import { sleep } from '../harness/run/generator/timing.ts';
 import type { WorkloadParts, WorkloadSize } from './registry.ts';
 
 const read = { f: 'read' };
-/** A replica that answers from its own state may not have the latest elements yet; after this time, what is missing is lost. */
+/** A replica that serves reads from its own state may lag. Anything still missing after this long is lost. */
 const catchUpMs = 1_000;
 
 export function setWorkload({ nodes, concurrency, opsPerKey, stream }: WorkloadSize): WorkloadParts {

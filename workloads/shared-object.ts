@@ -12,7 +12,7 @@ type Values = (n: number, stream: Stream) => number;
 
 const amountOf = (value: Json | undefined): number => (typeof value === 'number' ? value : 0);
 
-/** Amounts are at least `least`, and less than 5. */
+/** Amounts are at least `min`, and less than 5. */
 export function sharedCounter(min: number) {
   const values: Values = (n, stream) => min + stream.fork('amounts').integer(n, 5 - min);
   return shared('counter', 'c1', values, { ofAdd: amountOf, ofRead: amountOf });

@@ -16,7 +16,7 @@ export interface CheckFileOptions {
   readonly checker?: string;
   /** A checker that needs no model, in place of one. */
   readonly spec?: ObjectChecker | ConsistencyChecker;
-  /** The isolation level that transactions have to keep, or the guarantee that other objects have to keep. */
+  /** The required isolation level for transactions, or the required guarantee for other objects. */
   readonly consistency?: RequiredLevel;
   /** Anomalies that a run's checker tolerates. `spec` has its own. */
   readonly allow?: readonly string[];
@@ -25,7 +25,7 @@ export interface CheckFileOptions {
   /** The meaning of a read that returned nothing. */
   readonly nilReads?: 'absent' | 'unknown';
   readonly algorithm?: string;
-  /** Worker threads at most; 0: none. */
+  /** The maximum number of worker threads; 0 means none. */
   readonly threads?: number;
   readonly read: ReadOptions;
   readonly timeMs: number;

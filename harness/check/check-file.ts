@@ -11,7 +11,7 @@ export type FileVerdict =
   | { readonly code: number; readonly sentence: string; readonly results: string; readonly notes: string[] }
   /** Why it could not be checked. */
   | { readonly error: string; readonly notes: string[] }
-  /** Why there is no verdict, though the file may be right. */
+  /** Why there is no verdict, even though the file may be well-formed. */
   | { readonly undecided: string; readonly notes: string[] };
 
 /** `results` is empty unless requested. `interrupted` is polled. */

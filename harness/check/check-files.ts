@@ -26,7 +26,7 @@ export async function checkFiles(
   const refused: string[] = [];
   const codes: number[] = [];
   const noted = new Map<string, string[]>();
-  // If the reader of the output leaves early, the process must not end as a pass.
+  // If the output pipe is closed early, the process must not exit with 0.
   process.exitCode = exitCodes.unknown;
   for await (const [given, verdict] of inOrder(paths, options, json)) {
     const path = inputName(given);
@@ -53,8 +53,8 @@ export async function checkFiles(
     process.stderr.write(`${safeLine(`${whose}: ${note}`)}\n`);
   }
   for (const message of refused) process.stderr.write(`faultline: ${singleLine(message)}\n`);
-  // Never resolves if the reader has left: the process ends then. Node reports that only after all synchronous output, which
-  // may be all verdicts, so that the exit code of a pass has to wait for it.
+  // Never resolves if the pipe was closed, because the process then exits. Node.js reports that only after all synchronous
+  // output, which may include every verdict, so exit code 0 has to wait for this.
   await new Promise<void>((resolve) => {
     process.stdout.write('', (error) => {
       if (error === null || error === undefined) resolve();
@@ -63,7 +63,7 @@ export async function checkFiles(
   return worstExitCode(codes);
 }
 
-/** The verdicts in the order of the paths, each as soon as it and all before it are known. */
+/** Yields the verdicts in path order, each as soon as it and all earlier ones are known. */
 async function* inOrder(
   paths: readonly string[],
   options: CheckFileOptions,

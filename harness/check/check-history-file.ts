@@ -41,7 +41,7 @@ import {
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
 
-/** Reports of larger files have values only for the transactions of violations. */
+/** For larger files, reports include values only for the transactions in violations. */
 const largeBytes = 4 * 2 ** 20;
 
 export async function checkHistoryFile(

@@ -75,7 +75,7 @@ export async function checkRunFolder(
     plan,
     repetition: repetitionOf(shellWords(['faultline', 'check', path, ...flags]), options),
   });
-  // An unknown verdict says it itself.
+  // An unknown verdict already mentions this.
   if (own !== undefined && verdict.conclusion === 'violation') {
     const remedy = own.file === undefined ? '' : `; to run it: ${checkerCommand(path, own.file)}`;
     listener.note(`${whyNotChecked(own)}${remedy}`);
@@ -94,7 +94,7 @@ export async function checkRunFolder(
   };
 }
 
-/** The checker of the run with what the options require or allow. Throws UsageError. */
+/** The run's checker, adjusted for what the options require or allow. Throws UsageError. */
 function requiredChecker(
   { checker }: PlanSummary,
   { model, checker: file, consistency, allow, transactions }: CheckFileOptions,
@@ -107,7 +107,7 @@ function requiredChecker(
     : allowing(model === undefined && file === undefined ? spec : undefined, allow);
 }
 
-/** The checker of the run. Where it cannot be built again: a placeholder that says so, and the run's model. */
+/** The run's checker. If it cannot be rebuilt, returns a placeholder that says so, and the run's model. */
 async function checkersOf(
   own: UnavailableChecker | undefined,
   { model: planned, checker: spec }: PlanSummary,

@@ -27,7 +27,10 @@ export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
   );
 }
 
-/** The simplest model of a register that knows every call, since most histories are of registers; otherwise the only check that does. */
+/**
+ * The simplest register model that supports every call, since most histories are of registers. Otherwise, the only checker
+ * that does.
+ */
 export function defaultModel(loaded: LoadedHistory): string | undefined {
   const register = ['register', 'cas-register'].find((model) =>
     knowsCalls(loaded, { checker: 'linearizable', model }),

@@ -136,7 +136,7 @@ async function matricesOf(
 ): Promise<{ matrices: readonly Matrix[]; policy: Policy }> {
   const path = args.config ?? findConfig(process.cwd());
   if (path === undefined) {
-    // A project with findings has a store of its own, about which the built-in register says nothing.
+    // A project with findings has its own store, so testing the built-in register would prove nothing.
     const describesTests = args.names.length > 0 || givenTestFlags(args).length > 0;
     return { matrices: hasFindings && !describesTests ? [] : [defaultMatrix(args)], policy: {} };
   }

@@ -65,7 +65,7 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   return exitCodes.valid;
 }
 
-/** The smallest one that "faultline why" has found, or else the run's own. */
+/** The minimized finding from "faultline why" if there is one, or else the run's own. */
 async function findingIn(run: string, system: string | undefined): Promise<KeptFinding> {
   const checked = await readCheckedRun(run);
   if (checked.verdict.conclusion !== 'violation') throw new UsageError(`${run}: has no violation to keep`);
@@ -83,7 +83,7 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
   return { ...cause, test: toCommand(test) };
 }
 
-/** The number of the first try with the violation, from 1. */
+/** The 1-based number of the first try that reproduces the violation. */
 async function firstFailure(kept: NamedFinding, out: string): Promise<number | undefined> {
   const tests = await testsOfFinding(kept);
   const folder = await createSeriesFolder(out, 'keep', new Date());

@@ -39,7 +39,7 @@ function lines(shown: readonly RunListing[], total: number, out: string): readon
   return more > 0 ? [...table, `${more} more; use --limit 0 to list all.`] : table;
 }
 
-/** The name of a run has its time and workload, so these columns are the first to go in a narrow terminal. */
+/** A run's name includes its time and workload, so these columns are dropped first in a narrow terminal. */
 const spare = ['STARTED (UTC)', 'WORKLOAD', 'ENV', 'FAULTS', 'SYSTEM'];
 
 function fitting(rows: readonly (readonly string[])[], width: number): readonly string[] {

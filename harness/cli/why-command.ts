@@ -97,7 +97,7 @@ async function printCause(
 ): Promise<void> {
   const { shown, smallest, tries: all } = cause;
   const { sentence, messages } = await saveCause(cause, trials.configOf(cause.usual), signal);
-  // In simulated time another command is another run.
+  // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = isExact
     ? ['replay', shown.folder]
     : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];

@@ -25,6 +25,6 @@ export function allowing(
   const known = findingKinds(spec.checker);
   for (const kind of kinds)
     if (!known.includes(kind)) throw unknownName('--allow', kind, [...known, liveness]);
-  // With weaker promises, the operations need no order.
+  // Weaker guarantees do not require a linearization.
   return { checker: spec.checker, allow: kinds };
 }

@@ -28,7 +28,7 @@ export function customChecker(file: string): Checker {
   };
 }
 
-/** With all that a later check needs to run the same file. Throws UsageError where it cannot be read. */
+/** Adds what a later check needs in order to run the same file. Throws UsageError if it cannot be read. */
 export function pinned({ file }: CustomChecker): CustomChecker {
   const sha256 = sha256Of(file);
   if (sha256 === undefined) throw new UsageError(`the checker ${file} cannot be read`);
@@ -37,7 +37,9 @@ export function pinned({ file }: CustomChecker): CustomChecker {
   return { checker: 'custom', file: path, sha256 };
 }
 
-/** Why the checker that a run directory names must not run; undefined where a run on this machine has used the same file. */
+/**
+ * Why the checker that a run directory names must not be run; undefined if a run on this machine has used the same file.
+ */
 export function whyNotRunAgain({ file, sha256 }: CustomChecker): string | undefined {
   const now = sha256Of(file);
   if (now === undefined) return `${file} cannot be read`;

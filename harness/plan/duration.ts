@@ -2,7 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 
-/** The largest first, as they stand in `1h 30m`. */
+/** Largest first, as in `1h 30m`. */
 const units: readonly (readonly [ms: number, names: string])[] = [
   [3_600_000, 'h|hrs?|hours?'],
   [60_000, 'm|mins?|minutes?'],

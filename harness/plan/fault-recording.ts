@@ -19,25 +19,28 @@ export interface FaultRecording {
   readonly faults: readonly string[];
   /** The run's seed, which also decides amounts such as the size of a clock jump. */
   readonly seed: number;
-  /** How long the phase with faults lasts. */
+  /** The duration of the fault phase. */
   readonly lengthMs: number;
   /** In order of time. */
   readonly calls: readonly RecordedCall[];
-  /** Of a kept finding, whose faults are as short as its violation allows: each function has to succeed once, at any time. */
+  /**
+   * Set for a saved finding, whose faults are as short as possible. Each function then only has to succeed once, at any
+   * time.
+   */
   readonly isFinding?: true;
-  /** The calls of clients, in place of those that the workload makes. */
+  /** Scripted client operations that replace the workload's. */
   readonly operations?: readonly RecordedOperation[];
 }
 
 export interface RecordedOperation extends Call {
-  /** Since the start of the phase with faults. */
+  /** Relative to the start of the fault phase. */
   readonly atMs: number;
-  /** The client's, which decides the node. */
+  /** The client thread, which determines the node. */
   readonly thread: number;
 }
 
 export interface RecordedCall {
-  /** Since the start of the phase with faults. */
+  /** Relative to the start of the fault phase. */
   readonly atMs: number;
   readonly tookMs: number;
   readonly f: string;
@@ -104,7 +107,7 @@ export function recordedSchedule({ calls, lengthMs }: FaultRecording): OpGenerat
   return phases(...steps, sleep(Math.max(0, lengthMs - ended)));
 }
 
-/** Calls that are later than this are left out: earlier ones of their client were not answered. */
+/** Calls delayed by more than this are skipped, which happens when their client's earlier calls got no reply. */
 const lateMs = 1_000;
 
 /** The recorded calls of faults and clients, and nothing else; undefined without recorded operations. */
@@ -143,7 +146,7 @@ export function recordedInjections({ faults, calls }: FaultRecording): readonly 
   return injections;
 }
 
-/** The others are left out, and the times stay. */
+/** Keeps only these injections, with their original timing. */
 export function withInjections(
   recording: FaultRecording,
   injections: readonly (readonly RecordedCall[])[],

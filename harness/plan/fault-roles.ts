@@ -4,7 +4,7 @@ import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
 import { type FaultRecording, type RecordedCall, recordedBands } from './fault-recording.ts';
 
-/** `leadersAt`: the nodes that claimed to lead at this moment of the phase with faults, the newest claim last. */
+/** `leadersAt` returns the nodes that claimed leadership at a time in the fault phase, newest claim last. */
 export function aimedAtRoles(
   recording: FaultRecording,
   leadersAt: (ms: number) => readonly string[],
@@ -27,7 +27,7 @@ export function aimedAtRoles(
   return { ...recording, calls: recording.calls.map(aimed) };
 }
 
-/** The word for these targets or this partition in the calls of the nemesis; undefined if only names describe them. */
+/** The role keyword, such as `primaries`, that describes these targets or this partition; undefined if there is none. */
 function roleOf(value: Json | undefined, leader: string, nodes: readonly string[]): Json | undefined {
   if (Array.isArray(value)) {
     if (value.length !== 1) return undefined;

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 
-/** The words that give these values; those that are undefined need none. */
+/** The command-line arguments for these values, omitting undefined ones. */
 export function valuesToArgv(
   values: Readonly<Record<string, string | boolean | undefined>>,
 ): readonly string[] {

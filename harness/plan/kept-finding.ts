@@ -16,7 +16,7 @@ export const milliseconds = v.pipe(v.number(), v.minValue(0));
 export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const text = v.pipe(v.string(), v.nonEmpty());
 
-/** Calls of faults since the first operation with faults. */
+/** The fault calls, timed from the start of the fault phase. */
 export const callsShape = v.array(
   v.strictObject({
     atMs: milliseconds,
@@ -28,7 +28,7 @@ export const callsShape = v.array(
 
 const shape = v.strictObject({
   format: v.literal(findingFormat),
-  /** What went wrong, as steps that repeat it. */
+  /** The violation, described as steps to reproduce it. */
   violation: text,
   /** Its kinds, as in `results.json`. */
   kinds: v.pipe(v.array(text), v.minLength(1)),
@@ -63,7 +63,7 @@ export function configOfFinding({ test }: KeptFinding): SavedConfig {
   return configFromArgv(splitCommand(test));
 }
 
-/** Each member on a line, and each call of a fault. */
+/** Formats a finding with one line per member and one per fault call. */
 export function findingText({ calls, ...members }: KeptFinding): string {
   const lines = Object.entries(members).map(
     ([name, value]) => `  ${JSON.stringify(name)}: ${inLine(value)},`,

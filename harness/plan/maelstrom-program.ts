@@ -48,7 +48,7 @@ export function maelstromProgram(
     stream: stream.fork('services'),
     ...(workload === 'broadcast' && { broadcasts: topology }),
   });
-  // Outside of the simulation, the plan only says what will run there.
+  // Outside the simulator, the plan only describes what will run inside it.
   const isOutside = base === linuxSimulator && insidePlace() === undefined;
   return { environment: isOutside ? base : withMessages(base, network), system };
 }
@@ -57,7 +57,7 @@ function isTopology(name: string): name is TopologyName {
   return (topologyNames as readonly string[]).includes(name);
 }
 
-/** The words of a command, in which quotes keep spaces. Throws UsageError for a program that cannot be started. */
+/** Splits a command into words, honoring quotes. Throws UsageError if it cannot be executed. */
 function commandOf(bin: string): readonly string[] {
   const argv = bin.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g)?.map((word) => word.replaceAll(/["']/g, ''));
   const [program, ...args] = argv ?? [];
@@ -72,7 +72,7 @@ function commandOf(bin: string): readonly string[] {
   throw new UsageError(`--bin: ${program} is not executable; run: chmod +x ${program}`);
 }
 
-/** The script of an interpreter, or the program. */
+/** The script's name if the command runs an interpreter, or else the executable's. */
 function nameOf(argv: readonly string[]): string {
   return basename(argv.find((word) => isFile(resolve(word))) ?? argv[0] ?? 'program');
 }

@@ -48,7 +48,7 @@ export function planTest(given: TestConfig): TestPlan {
   const entry =
     typeof config.system === 'string' ? entryNamed('--system', config.system, systems) : undefined;
   const nodes = nodeNames(config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined);
-  // From the operating system: the only random choice that is not made by the seed.
+  // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   const named = environments.find(({ name }) => name === config.environment);
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
@@ -144,7 +144,7 @@ function runName(workload: string, system: string): string {
   return system.startsWith(`${workload}-`) ? system : `${workload}-${system}`;
 }
 
-/** `likeMaelstrom`: counted from 0, as some programs expect, and more of them. */
+/** With `likeMaelstrom`, names start at 0, as some Maelstrom nodes expect, and more nodes are allowed. */
 function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): readonly string[] {
   const maxNodes = likeMaelstrom ? 50 : 15;
   if (typeof nodes !== 'number') {

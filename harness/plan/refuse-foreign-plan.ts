@@ -35,7 +35,7 @@ export interface ContinuedPlan {
   readonly system: string | undefined;
 }
 
-/** Throws UsageError unless the plan was made on this machine, or names nothing but what Faultline contains and `system`. */
+/** Throws UsageError unless the plan was made on this machine, or refers only to built-in components and `system`. */
 export async function refuseForeignPlan({ folder, plan, commands, system }: ContinuedPlan): Promise<void> {
   const named = system?.split(',') ?? [];
   if (named.some((name) => !commands.some((argv) => argv.includes(name))))
@@ -52,7 +52,7 @@ export async function refuseForeignPlan({ folder, plan, commands, system }: Cont
   await refuseLinksOut(folder);
 }
 
-/** New results would be written through them. */
+/** Rejects symlinks that point outside the directory, since new results would be written through them. */
 async function refuseLinksOut(folder: string): Promise<void> {
   const entries = await readdir(folder, { withFileTypes: true, recursive: true });
   for (const link of entries.filter((entry) => entry.isSymbolicLink())) {
@@ -64,7 +64,7 @@ async function refuseLinksOut(folder: string): Promise<void> {
   }
 }
 
-/** The first flag that could start code of others or reach other machines, with its value. */
+/** The first flag, with its value, that could run untrusted code or reach other machines. */
 function foreignPart(argv: readonly string[], named: readonly string[]): string | undefined {
   const at = argv.findIndex((arg, i) => {
     if (i === 0) return arg !== 'test';

@@ -28,7 +28,7 @@ export function runningPods(config: TestConfig): EnvironmentProvider {
   return kubernetesPods({ ...podSettings(config), ...defined({ clientPort: config.running?.clientPort }) });
 }
 
-/** What runs in a cluster does not change under its tag. */
+/** Pinned, so that the image that runs in a cluster cannot change under its tag. */
 const helperImage =
   'nicolaka/netshoot:v0.14@sha256:7f08c4aff13ff61a35d30e30c5c1ea8396eac6ab4ce19fd02d5a4b3b5d0d09a2';
 
@@ -104,7 +104,7 @@ function refuseUnnamedHosts({ nodes, running = {}, nemesis = [] }: TestConfig): 
   if (process !== undefined && startCommand === undefined)
     throw new UsageError('--process needs --start-command, to restart the server');
   const ofProgram = nemesis.find(
-    // Faults of links are those that one node alone cannot have. Impossible ones are refused later, with their reason.
+    // Network faults are the ones that need more than one node. Impossible faults are rejected later, with a reason.
     (fault) =>
       fault !== 'none' && fault !== 'all' && whyExcluded(fault) === undefined && minNodesOf(fault) === 1,
   );

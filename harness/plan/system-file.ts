@@ -16,12 +16,14 @@ export function isSystemFile(name: string | undefined): name is string {
   return name !== undefined && (/[/\\]/.test(name) || /\.[cm]?[jt]s$/.test(name));
 }
 
-/** Whether it is a file with a store, whose clients Faultline makes. Throws UsageError for a file that cannot be loaded. */
+/** Whether the file exports an adapter rather than a whole System. Throws UsageError if it cannot be loaded. */
 export async function isStoreFile(name: string | undefined): Promise<boolean> {
   return isSystemFile(name) && !isWholeSystem(await defaultExportOf(name, '--system'));
 }
 
-/** `changes` replace members of a store. Throws UsageError for a file without a system, and where its system cannot run. */
+/**
+ * `changes` override the adapter's members. Throws UsageError if the file exports no system, or if the system cannot run.
+ */
 export async function systemFromFile(
   path: string,
   environment: string,
@@ -32,12 +34,12 @@ export async function systemFromFile(
   const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
   const problem = validateStore(store);
   if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
-  // Resolved like `import.meta.dirname`, with which the file names its program.
+  // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
   const file = await realpath(path);
   return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file));
 }
 
-/** Nodes that run already need only the store's clients. */
+/** Nodes that are already running need only the adapter's client functions. */
 function withoutStart(exported: unknown): unknown {
   return { start: () => [], ...(exported as Partial<Store>) };
 }

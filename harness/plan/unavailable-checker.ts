@@ -23,7 +23,7 @@ export interface UnavailableChecker {
 
 type RecordedResult = Pick<CheckResult, 'validity' | 'summary'> & { readonly [member: string]: Json };
 
-/** Undefined where the run's checker can be built again. */
+/** Undefined if the run's checker can be rebuilt. */
 export async function unavailableCheckerOf(
   folder: string,
   { checker, plan }: Pick<SavedRun, 'checker' | 'plan'>,

@@ -13,7 +13,7 @@ import { allowing } from './allow-findings.ts';
 import { customChecker, pinned } from './custom-checker.ts';
 import { separated } from './flag-values.ts';
 
-/** Undefined where the checker is an object, which only the program that made it can make again. Throws UsageError. */
+/** Undefined if the checker is an object, which only the code that created it can rebuild. Throws UsageError. */
 export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
   if ('check' in checker) return undefined;
   return checker.checker === 'custom' ? pinned(checker) : checker;

@@ -16,7 +16,9 @@ export interface DryRun {
   readonly keys: string;
 }
 
-/** Throws UsageError for a cluster that does not run yet, and EnvironmentError for one that cannot be tested. */
+/**
+ * Throws UsageError if the environment is not an existing cluster, and EnvironmentError if the cluster cannot be tested.
+ */
 export async function printDryRun(planned: DryRun): Promise<number> {
   const { environment, nodes, faults, targets, keys } = planned;
   const found = await environment.attached?.look(nodes, programsHit(faults, targets));

@@ -33,7 +33,7 @@ export function printVerdict(
   print(text);
 }
 
-/** The path from here, unless it leads upwards. */
+/** The path relative to the working directory, unless that would start with `..`. */
 function nearer(path: string): string {
   const short = relative(process.cwd(), path);
   return short === '' || short.startsWith('..') ? path : short;

@@ -4,7 +4,7 @@ import { reportsNoEffect } from '../../../checkers/formats/fields/field-roles.ts
 import type { Json } from '../../../checkers/json.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
 
-/** The store answered that the call was not done. The connection stays good. */
+/** The store rejected the call. The connection is still usable. */
 export class RefusedError extends Error {
   override name = 'RefusedError';
   readonly status: number | undefined;
@@ -14,12 +14,12 @@ export class RefusedError extends Error {
   }
 }
 
-/** A call that returned `false` has changed nothing, and the store says so. */
+/** A call returned `false`, which means that it changed nothing. */
 export class NoError extends RefusedError {
   readonly definite = true;
 }
 
-/** Calls that return `false` when they have changed nothing: the lock is taken, the token or the balance too low. */
+/** Calls that return `false` if they changed nothing, because the lock is held, or the token or balance is too low. */
 const answersNo = new Set(['acquire', 'release', 'put', 'transfer']);
 
 /** A result that the function must not return: a bug in the adapter, not in the line that detected it. */
@@ -27,7 +27,7 @@ export class ResultError extends TypeError {
   override stack = '';
 }
 
-/** Throws what the function has caught and returned, and promises that it did not await: neither is an answer of the store. */
+/** Throws if the adapter returned an error that it caught, or a promise that it did not await. Neither is a real result. */
 export function refuseNoAnswer(answer: unknown, f: string): void {
   if (answer instanceof Error) throw answer;
   if (typeof answer === 'function') throw new ResultError(`${f} returned a function instead of calling it`);
@@ -54,7 +54,10 @@ const expectedKinds: Readonly<Record<string, Kind>> = {
   'counter read': 'a single value',
 };
 
-/** Throws if no state of the object has such a value, as when the text of an error is returned. `written`: the kinds of values in a register. */
+/**
+ * Throws if the object could never hold such a value, as when an error message is returned. `written`: the types of the
+ * values written to a register.
+ */
 export function refuseOtherKind(value: Json, object: string, f: string, written: ReadonlySet<Kind>): void {
   const kind = kindOf(value);
   const expected =
@@ -64,8 +67,8 @@ export function refuseOtherKind(value: Json, object: string, f: string, written:
 }
 
 /**
- * The value that was read. Clients write integers, so a text of digits is read as a number. Throws for results that are
- * not values.
+ * Parses the result of a read. Clients write integers, so a string of digits is read as a number. Throws for results that
+ * are not values.
  */
 export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } {
   if (answer === undefined || answer === null) return {};
@@ -79,8 +82,8 @@ export function valueOf(answer: unknown, f = 'read'): { readonly value?: Json } 
 }
 
 /**
- * What a call with a value of its own returned, such as the token of a lock: a number or a list. Anything else is a reply of a
- * client library. Throws RefusedError for `false` and HTTP errors.
+ * Parses the result of a call that has its own value, such as a lock's token. Only numbers and lists count; anything else
+ * is assumed to be a client library's reply object. Throws RefusedError for `false` and HTTP errors.
  */
 export async function valueOfReply(answer: unknown, f: string): Promise<{ readonly value?: Json }> {
   if (answer === false) throw new (answersNo.has(f) ? NoError : RefusedError)(`${f} returned false`);

@@ -1,11 +1,11 @@
 import { getEventListeners } from 'node:events';
 
-/** `AbortSignal.any` leaves a trace that cannot be seen, so that no signal is used for more calls than these. */
+/** `AbortSignal.any` leaves hidden references on a signal, so each is reused for at most this many calls. */
 const maxCalls = 100;
 
 /**
- * Signals for the calls of a client, which come one after the other. A new one costs more than the rest of a call, so that a signal is used
- * again if the last call has left no listener on it.
+ * Abort signals for a client's sequential calls. Creating one costs more than the rest of a call, so a signal is reused if
+ * the last call left no listeners on it.
  */
 export class CallSignals implements Disposable {
   #controller = new AbortController();
@@ -13,7 +13,7 @@ export class CallSignals implements Disposable {
   #followed: AbortSignal | undefined;
   readonly #abort = (): void => this.#controller.abort(this.#followed?.reason);
 
-  /** A signal that aborts when `followed` does. Throws if that has happened. */
+  /** Returns a signal that aborts when `followed` does. Throws if it already has. */
   next(followed: AbortSignal): AbortSignal {
     followed.throwIfAborted();
     if (followed !== this.#followed) {

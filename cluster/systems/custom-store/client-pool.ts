@@ -6,7 +6,7 @@ import { ClientProgram, maxUnknownMs } from './client-program.ts';
 import type { Store, StoreCall, StoreNode } from './custom-store.ts';
 import { untilAborted } from './fresh-signal.ts';
 
-/** How long a start may take as long as none has been measured. */
+/** The assumed startup time until one has been measured. */
 const defaultStartupMs = 10_000;
 
 /** Calls without side effects. The protocol has no handshake, so only an answer shows that a process has started. */

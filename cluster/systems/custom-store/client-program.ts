@@ -21,7 +21,7 @@ const answerShape = v.variant('type', [
 
 const stderrBytes = 4_000;
 
-/** A program that has answered only `info` for so long may have a broken connection, so another one replaces it. */
+/** A process that has returned only `info` for this long may have a broken connection, so it is replaced. */
 export const maxUnknownMs = 1_000;
 
 /** Output of a client that exited because the cluster was not ready yet. Any other exit before the first reply is a bug. */
@@ -42,7 +42,7 @@ export class ClientProgram {
   readonly #maxStartupMs: number;
   readonly #child: ChildProcessWithoutNullStreams;
   #stderr = '';
-  /** When the first of the last answers came that were all `info`. */
+  /** When the current streak of `info` replies began. */
   #unknownSince: number | undefined;
   #end: Error | undefined;
   #waiting: { resolve(line: string): void; reject(error: Error): void } | undefined;
@@ -101,7 +101,7 @@ export class ClientProgram {
     throw new Error(output.error);
   }
 
-  /** Whether only the outcome of its last call was unknown, and not for long. */
+  /** Whether the process is healthy, apart from a short streak of unknown outcomes. */
   get isReusable(): boolean {
     const since = this.#unknownSince;
     const isRecent = since !== undefined && performance.now() - since < maxUnknownMs;

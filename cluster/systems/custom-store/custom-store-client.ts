@@ -32,7 +32,7 @@ import { WatchStream } from './watch-stream.ts';
 /** Pause after a failed connection, so that clients of a dead node do not use up the rate of operations. */
 const afterFailureMs = 100;
 
-/** Longer than the proxy of a container's port needs to notice that nothing listens behind it. */
+/** Longer than a container's port proxy needs to notice that nothing is listening behind it. */
 const openForMs = 30;
 
 /** Such as ECONNREFUSED: the node has not answered. */
@@ -81,7 +81,7 @@ export async function openStoreClient<Connection>(
         return node === undefined ? outcome : { ...outcome, node };
       } catch (error) {
         const definite = isDefinite(error, store.definite);
-        // A node that refuses a call listens, and without `connect` there is no connection to replace.
+        // A node that rejects a call is evidently up, and without `connect` there is no connection to replace.
         const isRefusal = definite && store.connect === undefined && !systemError.test(errorText(error));
         isSpent = !(error instanceof RefusedError || isRefusal);
         const place = placeOfCall(store, object, call.f);
@@ -106,8 +106,8 @@ function startupFromNow(program: ClientProgram): () => number {
 }
 
 /**
- * Without `connect`, each call opens its fresh connection. Connecting here first shows whether the node listens; an error
- * of the call itself would not show whether anything was sent.
+ * Without `connect`, each call opens its own connection. Probing the port first shows whether the node is listening, since
+ * an error from the call itself would not reveal whether anything was sent.
  */
 async function openConnection<Connection>(
   store: Store<Connection>,
@@ -139,7 +139,7 @@ async function invokeStore<Connection>(
   return { type: 'ok', ...(value === undefined ? valueOf(answer, f) : await valueOfReply(answer, f)) };
 }
 
-/** Whether the table of the store has the error's status or code, or a part of its message. */
+/** Whether the adapter's `definite` list matches the error's status, code or message. */
 export function isDefinite(error: unknown, table: Store['definite'] = []): boolean {
   const { definite, code, status } = Object(error) as Record<string, unknown>;
   if (definite === true) return true;
@@ -153,7 +153,7 @@ export function isDefinite(error: unknown, table: Store['definite'] = []): boole
   );
 }
 
-/** These calls change nothing, so that one without a result has certainly not happened. */
+/** These calls have no side effects, so one without a result can be recorded as failed. */
 const reads = ['read', 'poll'];
 
 /**

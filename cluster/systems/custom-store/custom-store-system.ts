@@ -111,7 +111,7 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
   };
 }
 
-/** What the store file says about versions, logs, faults and leaders. */
+/** The adapter's support for versions, logs, faults and leaders. */
 function observations<Connection>(
   store: Store<Connection>,
   cluster: StoreCluster<Connection>,
@@ -119,7 +119,7 @@ function observations<Connection>(
   const viewOf = (node: Node) => cluster.viewOf(node);
   return {
     versions: async ([first]) => {
-      // Containers have Debian packages; where there are none, nothing is recorded.
+      // Falls back on the versions of the Debian packages. Without either, nothing is recorded.
       const argv = store.version ?? (store.packages && ['dpkg-query', '-W', ...store.packages]);
       if (argv === undefined) return {};
       const text = (await first?.run?.({ argv }).catch(() => undefined)) ?? '';
@@ -172,7 +172,7 @@ function observations<Connection>(
   };
 }
 
-/** A text matches itself. */
+/** A string is matched literally. */
 function patternOf(line: string | RegExp): RegExp {
   return typeof line === 'string'
     ? new RegExp(line.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))

@@ -3,7 +3,7 @@
 
 import { createHook } from 'node:async_hooks';
 
-/** No answer from outside this process arrives within microtasks, however many. */
+/** No reply from outside the process can arrive during microtasks, however many there are. */
 const microtaskLimit = 100;
 
 export interface WatchedCall<T> {
@@ -14,7 +14,7 @@ export interface WatchedCall<T> {
 
 /** Rejects if the work does. A synchronous function creates no promise, so it passes. */
 export async function detectUnawaited<T>(work: () => T | Promise<T>): Promise<WatchedCall<Awaited<T>>> {
-  // Node.js loads its `fetch` at the first use, with a promise that would be taken for one of the work.
+  // Node.js loads `fetch` lazily, which creates a promise that would be attributed to the work.
   Response.error();
   const pending = new Set<number>();
   let isCalling = true;

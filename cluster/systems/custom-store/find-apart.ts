@@ -4,14 +4,17 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreNode } from './custom-store.ts';
 import { untilAborted } from './fresh-signal.ts';
 
-/** Nodes may need a moment, and an election. */
+/** Allows time for the nodes to connect and hold an election. */
 const timeoutMs = 5_000;
 const pollMs = 200;
 
 const advice =
   'the nodes have not formed a cluster. Nodes that announce their own addresses need --env docker or sim, and must announce `advertise`, not `listen` (which is 0.0.0.0 in Docker)';
 
-/** A sentence, or undefined if they have, or if the file has neither `members` nor `leads`. */
+/**
+ * Describes the problem if the nodes have not formed one cluster. Undefined if they have, or if the adapter has neither
+ * `members` nor `leads`.
+ */
 export async function findApart<Connection>(
   store: Store<Connection>,
   nodes: readonly StoreNode[],

@@ -8,7 +8,7 @@ import { untilAborted } from './fresh-signal.ts';
 
 const writeFile = 'mkdir -p "$(dirname "$1")" && printf %s "$2" >"$1"';
 
-/** `join`: in place of `setUp`, on every node but the first. `rejoin`: in place of both, on a node that has left. */
+/** `join` replaces `setUp` on every node but the first. `rejoin` replaces both on a node that has left the cluster. */
 export async function prepareNode<Connection>(
   store: Store<Connection>,
   node: StoreNode,

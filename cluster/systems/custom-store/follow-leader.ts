@@ -10,13 +10,13 @@ import type { StoreNode } from './custom-store.ts';
 export type StoreOutcome = Outcome & {
   /** The address of the leader, if the node that refused the call named it. */
   readonly leader?: string;
-  /** The store has carried out the call, and the answer is no: the lock is taken. Another node would say the same. */
+  /** The store executed the call and the answer is no, as when a lock is held. Another node would say the same. */
   readonly isAnswer?: true;
 };
 
 type Open = (at: StoreNode, signal: AbortSignal) => Promise<Client>;
 
-/** Errors with which a call had no effect because of its node, not because of the call. */
+/** Errors which mean that a call had no effect because of the node, rather than the call itself. */
 const ofNode: readonly string[] = ['refused', 'store-error', 'not-acknowledged', 'no-client'];
 
 /** Each call starts at `nodes[0]`, so that its answers are tested too, and reaches each node at most once. */

@@ -23,7 +23,7 @@ type AnyFunction = (...values: unknown[]) => unknown;
 
 const places = new WeakMap<object, string>();
 
-/** Where the function behind a call is, `(my-store.mjs:5)`; empty if that is not known. */
+/** The source location of a call's function, such as `(my-store.mjs:5)`; empty if unknown. */
 export function placeOfCall(store: object, object: string, f: string): string {
   const { objects, [f]: own } = store as {
     objects?: Record<string, Record<string, object>>;

@@ -125,7 +125,7 @@ async function findCasBug(
   }
 }
 
-/** Errors and hanging are ignored: the check is over. */
+/** Ignores errors and hangs, since the check is over. */
 async function disconnect<Connection>(
   store: Store<Connection>,
   connection: Connection | undefined,

@@ -10,7 +10,7 @@ import { untilAborted } from './fresh-signal.ts';
 import type { StoreCluster } from './store-cluster.ts';
 import { CallError, untilDone } from './until-done.ts';
 
-/** Longer than any order may take. */
+/** Longer than any administrative command may take. */
 const stepMs = 60_000;
 const joinTimeoutMs = 5_000;
 
@@ -98,7 +98,7 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
         // After a request with an unknown outcome, the node may still be removed.
         isDeclined = refusal instanceof EnvironmentError && !wasRequested;
         if (isDeclined) return true;
-        // An earlier call may have done it, although it threw.
+        // An earlier call may have succeeded even though it threw.
         if (store.members !== undefined && !(await isMember(node, others, signal))) return true;
         if (refusal !== undefined) throw refusal;
         if (store.members === undefined) return true;

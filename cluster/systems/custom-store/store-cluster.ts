@@ -24,21 +24,21 @@ type Epoch = Pick<NodeStatus, 'generation' | 'incarnation'>;
 
 export class StoreCluster<Connection> {
   nodes: readonly Node[] = [];
-  /** The nodes that are no members now, or may be none. */
+  /** The nodes that are not, or may not be, cluster members. */
   readonly absences = new Map<Node, 'left' | 'rejoining'>();
-  /** The chosen ones, for the next start of each node. */
+  /** The version chosen for each node's next start. */
   readonly versions = new Map<Node, string>();
-  /** The names of a node's programs, if it has several. */
+  /** The names of a node's processes, if it has several. */
   programs: readonly string[] = [];
   settings: SettingValues;
-  /** The programs and absolute paths in the commands so far. */
+  /** The executables and absolute paths in the commands so far. */
   readonly commandWords = new Set<string>();
   readonly #epochs = new WeakMap<Node, Epoch>();
   readonly #store: Store<Connection>;
   readonly #ports: readonly string[];
-  /** Nodes that were ready once: after a kill, listening is enough. */
+  /** Nodes that have been ready before. After a restart, they only need to be listening. */
   readonly #haveServed = new WeakSet<Node>();
-  /** Others may hold the data of earlier runs. */
+  /** Nodes that this run has wiped. Others may hold data from earlier runs. */
   readonly #wereEmptied = new WeakSet<Node>();
   readonly #haveStarted = new WeakSet<Node>();
   #isPrepared: Promise<void> | undefined;
@@ -151,7 +151,7 @@ export class StoreCluster<Connection> {
       if (!this.#hasServed) await smokeCheck(store, object, view, time, fresh, tries);
       this.#hasServed = true;
     };
-    // Its calls have limits of their own.
+    // Its calls have their own timeouts.
     await untilDone(store, time, signal, check, preparationMs);
     this.#haveServed.add(node);
   }
@@ -196,7 +196,7 @@ export class StoreCluster<Connection> {
   }
 }
 
-/** Throws EnvironmentError if the function says that it can never succeed. */
+/** Throws EnvironmentError if the function reports that it can never succeed. */
 async function untilPrepared<Connection>(
   store: Store<Connection>,
   f: 'prepare' | 'prepareLeader',
@@ -251,7 +251,7 @@ async function startProgram(
   }
 }
 
-/** Throws UsageError if `start` returned something else than programs and their arguments. */
+/** Throws UsageError if `start` returned anything other than commands. */
 function commandsOf<Connection>(
   store: Store<Connection>,
   view: StoreNode,

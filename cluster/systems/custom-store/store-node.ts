@@ -25,7 +25,7 @@ export function storeNode(
     port,
     url: `http://${host}:${port}`,
     ports: addresses(ports, (name) => node.endpoint(name)),
-    // Only where they are used: a cluster that already runs does not tell these.
+    // Computed lazily, because a cluster that is already running does not provide these.
     get listen() {
       return addresses(ports, (name) => node.listen(name));
     },

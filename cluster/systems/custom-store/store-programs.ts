@@ -10,8 +10,8 @@ import { assertionVariable } from '../../../harness/run/assertions/assertion-fil
 export type StorePrograms = Readonly<Record<string, readonly string[]>>;
 
 /**
- * The first process of the node. Its arguments are names and commands in turn. Each program leads its own session, so that a signal
- * reaches it with all that it has started. `NAME.down` says that its end was requested; if it ends otherwise, all end.
+ * The node's first process. Its arguments alternate between names and commands. Each command runs in its own session, so
+ * that a signal reaches all of its descendants. `NAME.down` marks a requested exit; any other exit stops them all.
  */
 const startAll = `command -v setsid >/dev/null || {
   echo 'cannot start several processes: setsid is not installed (it is part of util-linux)'
@@ -45,7 +45,7 @@ while [ $# -gt 0 ]; do
 done
 wait`;
 
-/** Ends when the effect is seen. Says `dead` of a program that another fault has ended. */
+/** Exits once the effect is observed. Prints `dead` if another fault has already killed the process. */
 const actOnOne = `${stateLetterFunction}
 pid=$(cat "$2.pid")
 lives() { kill -0 -"$pid" 2>/dev/null; }

@@ -6,7 +6,7 @@ const expected = 'an adapter needs a name and the functions start, read and writ
 const functions =
   `read write cas connect disconnect answeredBy client files logFiles setUp join prepare isComplete leads status logEnd
   leave rejoin finishRejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
-/** Functions that have no use without another one. */
+/** Functions that are useless without another one. */
 const companions: Readonly<Record<string, string>> = {
   rejoin: 'leave',
   finishRejoin: 'leave',
@@ -14,7 +14,7 @@ const companions: Readonly<Record<string, string>> = {
   transferLeadership: 'leads',
   prepareLeader: 'leads',
 };
-/** Names that a further port cannot have: the ports of every store, and the other member of a peer. */
+/** Names that an extra port cannot use: the standard ports, and a peer's `name` member. */
 const reserved = ['client', 'peer', 'name'];
 
 type Fields = Readonly<Record<string, unknown>>;

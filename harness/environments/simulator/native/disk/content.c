@@ -93,7 +93,7 @@ static void compareWithShadow(File *file, Range range, bool logsChanges) {
   const off_t size = statusOf(file).st_size, last = minOffset(range.end, size);
   const off_t end = minOffset((last + SECTOR - 1) / SECTOR * SECTOR, size);
   off_t compared = 0;
-  // Holes were never stored to, and a mapped file often has little else.
+  // Skip holes: they were never written, and often make up most of a mapped file.
   for (off_t at = range.start / SECTOR * SECTOR; at < end;) {
     if ((at = lseek(file->descriptor, at, SEEK_DATA)) < 0 || at >= end) return;
     const off_t dataEnd = minOffset(lseek(file->descriptor, at, SEEK_HOLE), end);

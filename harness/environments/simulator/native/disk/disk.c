@@ -81,7 +81,7 @@ bool hasUnsyncedChanges(const Disk *disk) {
   return disk->nameCount > 0;
 }
 
-// To lose everything is the most common outcome on a real machine.
+// Losing everything is the most common outcome on a real machine.
 int drawSurvivors(int count) {
   return draw(&randomState) % 3 == 0 ? 0 : (int)(draw(&randomState) % (u64)(count + 1));
 }

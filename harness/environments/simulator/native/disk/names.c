@@ -66,7 +66,7 @@ static int restoreEntry(const SavedEntry *entry, const char *path) {
   return entry->hiddenName == NULL ? mkdir(path, entry->mode) : link(entry->hiddenName, path);
 }
 
-/** False: something that is not tracked, such as a socket or the controller, has changed these names since. */
+/** Returns false if something untracked, such as a socket or the controller, has since changed these names. */
 static bool undo(const NameChange *change) {
   switch (change->kind) {
     case CREATED: return remove(change->path) == 0;

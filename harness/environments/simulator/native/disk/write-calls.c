@@ -104,7 +104,7 @@ static void beginWrite(Thread *thread) {
   finishCall(thread, finishWrite);
 }
 
-/** Files in memory accept any direct write, but disks do not. */
+/** tmpfs accepts misaligned direct writes, but real disks do not. */
 static bool isMisaligned(const Thread *thread, int borrowed, const struct stat *status) {
   const int openFlags = fcntl(borrowed, F_GETFL);
   if ((openFlags & O_DIRECT) == 0 || callNumber(thread) == SYS_sendfile || callNumber(thread) == SYS_copy_file_range)
@@ -210,7 +210,7 @@ static void beginFallocate(Thread *thread) {
   pending.sizeBefore = status.st_size;
   const Range range = {(off_t)args.offset, (off_t)(args.offset + (action == 0 ? 0 : args.size))};
   beginChange(modifyFile(thread, &status), borrowed, range);
-  // Files in memory lack this mode, but a hole reads as zeros too.
+  // tmpfs lacks this mode, but a hole also reads as zeros.
   if (action == FALLOC_FL_ZERO_RANGE) args.mode = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE;
   changeCall(thread, SYS_fallocate, args.all, finishFallocate);
 }

@@ -9,7 +9,7 @@
 
 #include "tracing/tracee.h"
 
-/** Other simulators may use the same names where there are no namespaces. */
+/** Without namespaces, other simulators could otherwise use the same names. */
 static const char *prefix(void) {
   static char text[16];
   if (text[0] == 0) snprintf(text, sizeof text, "sim%08x.", (unsigned)getpid());

@@ -31,14 +31,14 @@ static long listInterfaces(const Thread *thread) {
     memcpy(entries[i].ifr_name, interface.name, strlen(interface.name));
     setAddress(&entries[i].ifr_addr, interface.address);
   }
-  // Without a buffer, the program asks for its size.
+  // A null buffer asks for the required size.
   if (list.ifc_buf == NULL || list.ifc_len > (int)sizeof entries) list.ifc_len = sizeof entries;
   list.ifc_len -= list.ifc_len % (int)sizeof *entries;
   if (list.ifc_buf != NULL) writeMemory(thread, (u64)list.ifc_buf, entries, (size_t)list.ifc_len);
   return writeMemory(thread, args.list, &list, sizeof list) ? 0 : -EFAULT;
 }
 
-/** False: it is another request. */
+/** Returns false for an unknown request. */
 static bool describe(const Interface *interface, int index, unsigned request, struct ifreq *entry) {
   switch (request) {
     case SIOCGIFNAME: strcpy(entry->ifr_name, interface->name); break;
@@ -133,7 +133,7 @@ typedef struct {
   struct rtgenmsg of;
 } Request;
 
-/** All interfaces, or all their addresses. Other lists, such as that of IPv6 addresses, are empty. */
+/** Lists all interfaces or all of their addresses. Other lists, such as IPv6 addresses, are empty. */
 static Reply replyTo(const Request *request, const Machine *machine, unsigned receiver) {
   const bool asksLinks = request->header.nlmsg_type == RTM_GETLINK;
   const bool asksAddresses = request->header.nlmsg_type == RTM_GETADDR &&

@@ -20,7 +20,7 @@ Interface interfaceOf(const Machine *machine, int index) {
   };
   interface.broadcast = interface.address | ~mask;
   if (!isLoopback) {
-    interface.hardware[0] = 2; // an address that no manufacturer gives
+    interface.hardware[0] = 2; // a locally administered address
     memcpy(interface.hardware + 2, &machine->address, sizeof machine->address);
   }
   return interface;

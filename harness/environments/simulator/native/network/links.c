@@ -5,11 +5,11 @@
 #define MIN_LATENCY (500 * MICROSECONDS)
 #define MORE_LATENCY (2 * MILLISECONDS)
 
-// Between nodes, some messages are late, as after a lost packet: the others of an operation overtake them.
+// Some messages between nodes are delayed, as after a lost packet, so that others overtake them.
 #define ONE_IN_LATE 8
 #define LATEST (100 * MILLISECONDS)
 
-// What Linux waits at least before it sends again, then twice as long each time.
+// Linux's minimum retransmission timeout, which doubles after each attempt.
 #define FIRST_RETRY (200 * MILLISECONDS)
 
 static Link links[MAX_MACHINES][MAX_MACHINES];

@@ -33,7 +33,7 @@ static void checkBy(End *end, u64 at) {
   scheduleEvent(at, timerIsDue, end, at);
 }
 
-/** Since when the end has waited for an acknowledgment without getting any; FOREVER: it does not wait. */
+/** When the end started waiting for an acknowledgment, or FOREVER if it is not waiting. */
 static u64 unacknowledgedSince(const End *end) {
   if (end->ackLostSince != 0) return end->ackLostSince;
   for (const Message *message = end->peer->first; message != NULL; message = message->later)

@@ -21,7 +21,7 @@ static int keptCount;
 static bool hasMounts;
 
 void keepPath(const char *path) {
-  // A whole path stays as it is: programs use that name, which may lead through links.
+  // Absolute paths are kept as they are, because processes use that name, which may contain symlinks.
   const char *whole = path[0] == '/' ? path : realpath(path, NULL);
   if (whole == NULL || access(whole, F_OK) != 0) failCall(path);
   kept = grow(kept, keptCount, sizeof *kept);
@@ -74,7 +74,7 @@ void mountMemory(const char *path, const char *mode) {
   free(originals);
 }
 
-/** Services expect their folders in /run, which packages make at installation: they are there, and empty. */
+/** Services expect the directories in /run that their packages created, so recreate them empty. */
 static void mountRun(void) {
   typedef struct {
     char name[256];

@@ -22,7 +22,7 @@ static bool isKernelOld(void) {
   return major < 5 || (major == 5 && minor < 9);
 }
 
-/** Tries with a child what is done with each program. */
+/** Tests the ptrace operations that the simulator needs on a child process. */
 static bool canTrace(void) {
   int status;
   const pid_t child = fork();

@@ -34,8 +34,7 @@ static void writeLine(const char *path, const char *line) {
   close(file);
 }
 
-/** Only in a user namespace does an ordinary user have the rights that are needed. The user's number stays the same
- * there. */
+/** A non-root user has the necessary capabilities only in a user namespace. The UID stays the same inside it. */
 static void becomeOwner(void) {
   const uid_t user = geteuid();
   const gid_t group = getegid();
@@ -93,7 +92,7 @@ static void copyTo(int out, const char *root) {
     fail("cannot copy the run's files out of %s/lab", root);
 }
 
-/** Of an earlier run, or of this one. */
+/** Removes the files of this run or an earlier one. */
 static void removeFiles(const char *root) {
   char lab[300], hidden[300];
   snprintf(lab, sizeof lab, "%s/lab", root);
@@ -109,7 +108,7 @@ static void makeLab(const char *root) {
   umask(022);
 }
 
-/** As `fork`, but the child is the first process of a new process namespace. */
+/** Like `fork`, but the child is the first process in a new PID namespace. */
 static pid_t forkInto(unsigned long namespaces) {
   return (pid_t)syscall(SYS_clone, namespaces | SIGCHLD, 0, 0, 0, 0);
 }
@@ -131,10 +130,10 @@ static int awaitEnd(void) {
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
 
-/** `root` becomes an empty folder in memory. */
+/** Mounts an empty tmpfs at `root`. */
 static void enterNamespaces(const char *root) {
   becomeOwner();
-  // AppArmor lets ordinary users make a namespace of users, but gives them no rights in it.
+  // AppArmor may let non-root users create a user namespace, but deny them capabilities in it.
   if (unshare(CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC | CLONE_NEWUTS) != 0 ||
       mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
     fail("cannot create namespaces here (%s); run it with sudo, or in a fresh container with --no-namespaces",
@@ -177,7 +176,7 @@ bool hasFixedProcessNumbers(void) {
 
 int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
   const int folder = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  // Programs see the same path in all runs, which therefore come one after the other.
+  // All runs use the same path, so they must run one at a time.
   if (place < 0 || flock(place, LOCK_EX) != 0) failCall(root);
   removeFiles(root);
   makeLab(root);

@@ -22,7 +22,7 @@ static int openOutput(const char *folder, const char *name) {
   return file;
 }
 
-/** Where both go to the same place, their order has to stay. */
+/** If stdout and stderr go to the same place, their order must be preserved. */
 static bool areJoined(void) {
   struct stat output, errors;
   return fstat(STDOUT_FILENO, &output) == 0 && fstat(STDERR_FILENO, &errors) == 0 && output.st_dev == errors.st_dev &&

@@ -12,7 +12,7 @@
 #include "tracing/program-start.h"
 #include "tracing/tracee.h"
 
-/** Programs choose code by what the processor can do. Returns the rest of a line of /proc/cpuinfo. */
+/** Returns the rest of a line in /proc/cpuinfo. It matters because binaries choose code paths by CPU features. */
 static const char *processorLine(char *information, const char *name) {
   char *line = strstr(information, name);
   if (line == NULL || (line = strstr(line, ": ")) == NULL) return "";

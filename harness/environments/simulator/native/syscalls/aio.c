@@ -36,7 +36,7 @@ static void beginSubmit(Thread *thread) {
     struct iocb request;
     if (!readMemory(thread, args.requests + i * sizeof address, &address, sizeof address) ||
         !readMemory(thread, address, &request, sizeof request))
-      return; // the kernel says so
+      return; // the kernel reports the error
     if (!isSimulated(&request)) {
       refuseUnsupported(thread, "io_submit of a sync or a poll", EINVAL);
       return;
@@ -54,7 +54,7 @@ void callIoDestroy(Thread *thread) {
   finishCall(thread, finishChange);
 }
 
-/** `written`: how many ends the program has already. The kernel reports each only once. */
+/** `written` counts the completions that the process already has. The kernel reports each only once. */
 static void finishGetevents(Thread *thread, long result) {
   ARGUMENTS(thread, context, minCount);
   if (result > 0) thread->written += (size_t)result;

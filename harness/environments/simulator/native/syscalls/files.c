@@ -34,7 +34,7 @@ void prepareFiles(const char *folder) {
   realStart = time(NULL);
 }
 
-/** The program opens a file with this text instead, which has no name any more when it is replaced. */
+/** Redirects the open to a temporary file with this text. The next substitution unlinks that file. */
 static void openText(Thread *thread, const char *text, int size) {
   unlink(answerFile);
   const int file = open(answerFile, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
@@ -54,7 +54,7 @@ static int textOf(Thread *thread, const char *path, u64 flags, char *text) {
   return systemFile(thread, path, text, MAX_ANSWER);
 }
 
-/** Without a namespace, processes have other numbers in each run, and paths contain them. Numbers become `#` there. */
+/** Without a PID namespace, PIDs in paths vary between runs, so the trace replaces numbers with `#`. */
 static void traceOpen(const char *path) {
   static char shown[MAX_PATH];
   size_t length = 0;
@@ -84,7 +84,7 @@ void callOpen(Thread *thread) {
     trackOpen(thread);
 }
 
-/** Devices and the numbers of pipes and sockets are counted by the kernel since it started. */
+/** Renumbers devices, pipes and sockets, because the kernel's numbers depend on everything since boot. */
 static u64 numberOf(u64 *seen, int *count, int most, u64 value) {
   for (int i = 0; i < *count; i++)
     if (seen[i] == value) return (u64)i + 1;

@@ -11,9 +11,9 @@
 
 enum { PAGE = 4096, CACHED_PAGES = 4096 };
 
-/** Where a page of a process comes from. Found in /proc, which is slow, and kept. */
+/** Caches what backs a process's page, since looking it up in /proc is slow. */
 typedef struct {
-  int process; // its number and 1; 0: empty
+  int process; // its number plus 1; 0: empty
   u64 page, space, offset;
 } SharedPage;
 static SharedPage cache[CACHED_PAGES];
@@ -121,7 +121,7 @@ static void requeueFutex(Thread *thread, int operation) {
   answerCall(thread, count);
 }
 
-/** FUTEX_WAKE_OP: changes a second futex, and wakes its waiters if its old value compares. */
+/** FUTEX_WAKE_OP: modifies a second futex, and wakes its waiters if its old value passes the comparison. */
 static void wakeWithOperation(Thread *thread) {
   ARGUMENTS(thread, futex, operation, maxWoken, maxWokenSecond, second, code);
   const uint32_t code = (uint32_t)args.code;

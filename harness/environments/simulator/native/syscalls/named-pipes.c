@@ -11,7 +11,7 @@
 
 #define LOOK_AGAIN (100 * MILLISECONDS)
 
-/** A reader waits when it reads: the pipe has no end before somebody has written. */
+/** A reader blocks on read instead, since there is no EOF until a writer has connected. */
 static void finishOpen(Thread *thread, long result) {
   if (result == -ENXIO) { // there is no reader
     park(thread, ASLEEP, now() + LOOK_AGAIN, wakeToRepeat);

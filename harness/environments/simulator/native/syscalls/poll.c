@@ -22,7 +22,7 @@ void watchDescriptor(Thread *thread, int borrowed, short events) {
   thread->watched[thread->watchedCount++] = (struct pollfd){borrowed, events, 0};
 }
 
-/** A descriptor of `signalfd` shows each process its own signals, so that the simulator cannot poll it. */
+/** A signalfd shows each process its own signals, so the simulator cannot poll it. */
 static bool hasSignal(const Thread *thread, int descriptor) {
   char path[64], text[256];
   snprintf(path, sizeof path, "/proc/self/fdinfo/%d", descriptor);
@@ -44,8 +44,10 @@ static int look(Thread *thread) {
   return ready;
 }
 
-/** After a pause, both have often happened. Linux then reports what is ready, and a program answers before its timers
- * run. */
+/**
+ * After a pause, a timeout and data are often both due. Linux reports the data, so a process replies before its timers
+ * run.
+ */
 static void timeIsUp(Thread *thread) {
   const bool mayBeReady = now() > thread->deadline + MILLISECONDS || callNumber(thread) == SYS_epoll_pwait2;
   const int ready = mayBeReady ? look(thread) : 0;
@@ -154,7 +156,7 @@ void callPoll(Thread *thread) {
     isClosed |= asked[i].fd >= 0 && thread->watched[i].fd < 0;
   }
   free(asked);
-  if (!isReadable || isClosed) { // the kernel says so, and does not wait
+  if (!isReadable || isClosed) { // the kernel reports the error without blocking
     returnBorrowed(thread);
     return;
   }

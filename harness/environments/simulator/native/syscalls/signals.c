@@ -60,7 +60,7 @@ static u64 blockedSignals(const Thread *thread) {
   return mask;
 }
 
-/** A sleep that ends early says how much of it is left. */
+/** An interrupted sleep reports its remaining time. */
 static void writeRemainingSleep(const Thread *thread) {
   const Arguments arguments = argumentsOf(thread);
   const bool isNanosleep = callNumber(thread) == SYS_nanosleep; // or else `clock_nanosleep`
@@ -98,7 +98,7 @@ static void finishSigtimedwait(Thread *thread) {
   thread->state = RUNNABLE;
 }
 
-/** True if the signal has found its thread. */
+/** Returns true if this thread takes the signal. */
 static bool offerSignal(Thread *thread, int signal) {
   if (thread->state == ON_SIGNAL && callNumber(thread) == SYS_rt_sigtimedwait &&
       (thread->awaitedSignals & bitOf(signal)) != 0) {
@@ -107,7 +107,7 @@ static bool offerSignal(Thread *thread, int signal) {
   }
   const u64 blocked = thread->hasOwnMask ? thread->awaitedSignals : blockedSignals(thread);
   if ((blocked & bitOf(signal)) != 0) {
-    // A descriptor of `signalfd` may be ready now. Only the program itself can see that.
+    // A signalfd may be ready now, but only the process itself can see that.
     if (thread->process->usesSignalfd && thread->state == ON_DESCRIPTORS) wakeToRepeat(thread);
     return false;
   }
@@ -211,7 +211,7 @@ static bool signalAtOnce(Thread *thread, pid_t target, int signal) {
     else
       setStopped(process, signal == SIGSTOP);
   }
-  expectMoment(now()); // of timers that did not go on
+  expectMoment(now()); // timers may have expired meanwhile
   if (!isFound || isSender) return false;
   answerCall(thread, 0);
   return true;

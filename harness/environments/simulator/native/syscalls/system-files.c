@@ -62,7 +62,7 @@ static void writeBootId(Thread *thread, Text *text) {
   appendText(text, "%08x-0000-4000-a000-%012d\n", machine->reboots, machine->number);
 }
 
-/** With the same text for all programs, or a function that writes it. */
+/** Each has either fixed contents or a function that generates them. */
 static const struct {
   const char *path, *text;
   void (*write)(Thread *, Text *);
@@ -144,7 +144,7 @@ static int writeProcessStatus(const Process *process, const Process *reader, Tex
   return text->length;
 }
 
-/** Files of a process with the same text for all. NULL: not here, since they hold what the kernel has measured. */
+/** Per-process files with fixed contents. NULL means that the file is hidden, since it holds real measurements. */
 static const struct {
   const char *name, *text;
 } processFiles[] = {

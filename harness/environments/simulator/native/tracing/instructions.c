@@ -52,7 +52,7 @@ typedef struct {
   enum { RDTSC, RDTSCP, RANDOM } kind;
 } Reading;
 
-/** What was found in a piece of code: programs are started again and again. */
+/** Caches what was found in a code segment, since the same binaries are started repeatedly. */
 typedef struct Code {
   struct stat file;
   u64 offset, size;
@@ -67,7 +67,7 @@ static void addReading(Code *code, u64 offset, int kind) {
   code->readings[code->count++] = (Reading){offset, kind};
 }
 
-/** As `memmem`, for two bytes and more. That of musl takes a tenth of a second for the code of Node.js. */
+/** Like `memmem`, for needles of at least two bytes. musl's version takes 0.1 s on the Node.js binary. */
 static const unsigned char *find(const unsigned char *from, const unsigned char *end, const unsigned char *wanted,
                                  size_t size) {
   const __m128i first = _mm_set1_epi8((char)wanted[0]), last = _mm_set1_epi8((char)wanted[size - 1]);
@@ -82,7 +82,7 @@ static const unsigned char *find(const unsigned char *from, const unsigned char 
   return from < end ? memmem(from, (size_t)(end - from), wanted, size) : NULL;
 }
 
-/** Compilers shift the upper half of the counter soon after its reading. */
+/** Compilers shift the counter's upper half shortly after reading it. */
 static void findBefore(Code *code, const unsigned char *bytes, const unsigned char *shift) {
   for (int back = 2; back <= 12 && shift - back >= bytes; back++) {
     const unsigned char *place = shift - back;
@@ -95,7 +95,7 @@ static void findBefore(Code *code, const unsigned char *bytes, const unsigned ch
 
 static void searchCounter(Code *code, const unsigned char *bytes, size_t size) {
   static const unsigned char shiftUpperHalf[] = {0x48, 0xc1, 0xe2, 0x20}; // shl rdx, 32
-  static const unsigned char readAndJumpBack[] = {0x0f, 0x31, 0xeb};      // Go, for processors without rdtscp
+  static const unsigned char readAndJumpBack[] = {0x0f, 0x31, 0xeb};      // Go, on CPUs without rdtscp
   const unsigned char *next = bytes, *const end = bytes + size;
   while ((next = find(next, end, shiftUpperHalf, sizeof shiftUpperHalf)) != NULL) {
     findBefore(code, bytes, next);
@@ -106,13 +106,13 @@ static void searchCounter(Code *code, const unsigned char *bytes, size_t size) {
   }
 }
 
-/** Of an instruction that stores a register in memory; 0: it is another one. */
+/** The size of an instruction that stores a register to memory, or 0 for any other instruction. */
 static int sizeOfStore(const unsigned char *code) {
   const int mode = code[1] >> 6, hasIndex = (code[1] & 7) == 4;
   return code[0] != 0x89 ? 0 : 2 + hasIndex + (mode == 1 ? 1 : mode == 2 ? 4 : 0);
 }
 
-/** Compilers then look at the carry flag, which says whether there was a number. */
+/** Compilers follow it with a test of the carry flag, which indicates success. */
 static bool usesCarry(const unsigned char *code) {
   const int condition = code[0] == 0x0f ? code[1] : code[0];
   return (condition & 0x0e) == 0x02 && (code[0] == 0x0f || (condition & 0xf0) == 0x70);
@@ -214,7 +214,7 @@ static void answerRandomNumber(const Thread *thread, Registers *registers, const
 bool answerInstruction(Thread *thread, int signal) {
   Registers registers = readRegisters(thread);
   unsigned char code[3] = {0};
-  bool isSecondForm; // it returns the processor's number as well
+  bool isSecondForm; // it also returns the CPU number
   if (signal == SIGTRAP) {
     if (!readMemory(thread, registers.rip, code, 2)) return false;
     if (code[0] == randomNumber[1] && code[1] >= 0xf0) {

@@ -34,7 +34,7 @@ static const char machineVariable[] = "SIM_MACHINE=";
 
 bool hasFixedAddresses;
 
-/** The limits of the shell would change where memory lies, and how many files a program opens. */
+/** Inherited resource limits would change the memory layout and how many files a process opens. */
 static void setLimits(void) {
   struct rlimit files;
   getrlimit(RLIMIT_NOFILE, &files);
@@ -84,7 +84,7 @@ Process *startFirstProgram(char *const arguments[], const char *folder) {
   return process;
 }
 
-/** The stack of a new program: number of arguments, arguments, 0, environment, 0, pairs of key and value. */
+/** A new process's stack holds argc, argv, 0, the environment, 0, and the auxiliary vector. */
 static u64 environmentOf(const Thread *thread) {
   const u64 stack = thread->call.rsp;
   u64 count = 0;
@@ -92,7 +92,7 @@ static u64 environmentOf(const Thread *thread) {
   return stack + 8 * (count + 2);
 }
 
-/** Only programs on `lab` can start one on another machine. */
+/** Only processes on `lab` can start a process on another machine. */
 static Machine *wantedMachine(const Thread *thread) {
   Machine *current = thread->process->machine;
   char text[sizeof machineVariable + MACHINE_NAME_SIZE];
@@ -127,7 +127,7 @@ static void moveTo(const Injection *injection, Machine *machine) {
   injectCall(injection, SYS_chdir, scratchMemory(thread, folder, (size_t)length + 1), 0, 0, 0, 0, 0);
 }
 
-/** By a file and not an inherited descriptor: some programs close all descriptors that they do not know. */
+/** Uses a file rather than an inherited descriptor, because some processes close all unknown descriptors. */
 static void mapClocks(const Injection *injection) {
   Thread *thread = injection->thread;
   const struct {
@@ -148,7 +148,7 @@ static void mapClocks(const Injection *injection) {
   injectCall(injection, SYS_close, (u64)file, 0, 0, 0, 0, 0);
 }
 
-/** The functions of the vDSO become jumps to code of the simulator. It is the same for all programs of a machine. */
+/** Patches the vDSO's functions to jump to the simulator's code, which is the same for all of a machine's processes. */
 static void replaceVdso(const Thread *thread, u64 vdso) {
   const char *image = (const char *)getauxval(AT_SYSINFO_EHDR);
   if (image == NULL) return;
@@ -172,7 +172,7 @@ static void replaceVdso(const Thread *thread, u64 vdso) {
   }
 }
 
-/** What the kernel hands to a program: random bytes, and where the vDSO is. */
+/** The auxiliary vector gives a process random bytes and the vDSO's address. */
 static void changeAuxiliaryVector(Thread *thread) {
   u64 at = environmentOf(thread), entry[2], bytes[2];
   u64 *random = &thread->process->machine->random;

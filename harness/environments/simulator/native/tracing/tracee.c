@@ -80,7 +80,7 @@ Registers readRegisters(const Thread *thread) {
   return registers;
 }
 
-// ESRCH: a thread of a program that was killed is gone already.
+// ESRCH means that the thread's process was killed.
 void writeRegisters(const Thread *thread, const Registers *registers) {
   if (ptrace(PTRACE_SETREGS, thread->tid, 0, registers) != 0 && errno != ESRCH) failCall("PTRACE_SETREGS");
 }
@@ -149,7 +149,7 @@ void repeatCall(Thread *thread) {
   thread->stopsAtExit = false;
 }
 
-/** Lets the thread go on until the start or the end of a call. */
+/** Runs the thread until the next system call entry or exit. */
 static void step(const Thread *thread) {
   int status;
   do {

@@ -5,17 +5,16 @@
 
 #include "cluster/clock.h"
 
-// It is copied to another address: no calls, no global data, nothing that a sanitizer adds.
+// This code is copied to another address, so it must have no calls, global data or sanitizer instrumentation.
 #define IN_PROGRAMS                                                                               \
   __attribute__((section("programs"), noinline, used, no_sanitize_address, no_sanitize_undefined, \
                  optimize("O2", "no-stack-protector")))
 #define CLOCKS (*(const volatile MachineClock *)CLOCKS_PAGE)
 
-/** A program that makes no call may go past a moment at which others are due by 2 to the power of so many nanoseconds.
- */
+/** A thread that makes no system call may overrun another's deadline by up to 2^PATIENCE nanoseconds. */
 enum { PATIENCE = 20 };
 
-/** Each reading takes time, so that loops which wait for a moment end. */
+/** Each clock read advances time, so that loops that poll the clock terminate. */
 static inline __attribute__((always_inline)) u64 tick(void) {
   volatile u64 *const time = (volatile u64 *)TIME_PAGE;
   time[0] += 100;
@@ -58,7 +57,7 @@ IN_PROGRAMS static long getCpu(unsigned *cpu, unsigned *node) {
   return 0;
 }
 
-// Programs ask the kernel instead, which is where random numbers are answered.
+// Returns ENOSYS, so that the caller falls back on the system call, where the simulator supplies random numbers.
 IN_PROGRAMS static long notImplemented(void) {
   return -38;
 }
