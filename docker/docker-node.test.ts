@@ -95,7 +95,7 @@ await describeDocker('a node in a container', (engine) => {
     await node.start({ argv });
   };
 
-  it('signals all that its program has started, and nothing else', async () => {
+  it('signals its whole process tree, and nothing else', async () => {
     const states = async () => {
       const letters =
         'cat /proc/[0-9]*/stat 2>/dev/null | sed -n "s/.*(sleep) \\(.\\).*/\\1/p" | sort | tr -d "\\n"';
@@ -116,7 +116,7 @@ await describeDocker('a node in a container', (engine) => {
     exits.length = 0;
   });
 
-  it('runs its program without privileges', async () => {
+  it('runs its process without privileges', async () => {
     await fresh('sh', '-c', 'id -u; grep -E "^(CapEff|NoNewPrivs)" /proc/self/status; sleep 60');
     await vi.waitFor(() => {
       const log = readFileSync(node.logFiles[0] ?? '', 'utf8');
@@ -124,7 +124,7 @@ await describeDocker('a node in a container', (engine) => {
     }, soon);
   });
 
-  it('names a program that it cannot run', async () => {
+  it('names a command that it cannot run', async () => {
     await expect(fresh('/data/hidden/program')).rejects.toThrow(
       "cannot start /data/hidden/program: it is not installed in the node's container, or its user may not execute it",
     );
@@ -161,7 +161,7 @@ await describeDocker('a node in a container', (engine) => {
     expect(exits).toEqual([]);
   });
 
-  it('is switched on when a program starts', async () => {
+  it('is powered on when a process starts', async () => {
     await node.power.off();
     await node.start(idle);
     expect(await node.state()).toBe('running');
@@ -213,7 +213,7 @@ await describeDocker('a node in a container', (engine) => {
     expect(await node.disk?.setReadOnly(false)).toMatchObject({ writable: true });
   });
 
-  it('reports a program that exceeded its memory limit', async () => {
+  it('reports a process that exceeded its memory limit', async () => {
     await fresh('node', '-e', 'const all = []; for (;;) all.push(Buffer.alloc(1e7, 1))');
     await vi.waitFor(() => expect(exits).toHaveLength(1), { timeout: 30_000, interval: 100 });
     expect(exits[0]).toMatchObject({ node: 'n1', signal: 'SIGKILL' });
@@ -236,7 +236,7 @@ await describeDocker('a node in a container', (engine) => {
     });
   });
 
-  it('reports a container that ends unexpectedly', async () => {
+  it('reports a container that exits unexpectedly', async () => {
     await engine.attempt('kill the container', (docker) => docker.getContainer(name).kill());
     await vi.waitFor(() => expect(exits).toHaveLength(1), soon);
     expect(exits[0]?.lastWords).toMatch(/its container exited/);

@@ -9,7 +9,7 @@ import { dockerEnvironment } from './provider.ts';
 /** The program is an argument, since the node has only the files of its image. */
 const text = readFileSync(contractProgram, 'utf8');
 
-await describeDocker('the contract of environments, in Docker', () => {
+await describeDocker('the environment contract, in Docker', () => {
   environmentContract({
     provider: dockerEnvironment({ limits: { SIGTERM: 1_000 } }),
     command: (node, nodes) =>

@@ -5,7 +5,7 @@ import { removeFromEngines } from './remove-from-engines.ts';
 
 const open = (host: string) => Engine.open(undefined, { DOCKER_HOST: host }, '--engines');
 
-test('a network that a lost engine still uses keeps no volume from being removed', async () => {
+test('volumes are removed even if a lost engine still uses the network', async () => {
   await using manager = await fakeEngine((request, query) => {
     if (request === 'GET /containers/json') return { status: 200, body: [] };
     if (request === 'GET /networks') return { status: 200, body: [{ Id: 'net', Scope: 'local' }] };

@@ -115,7 +115,7 @@ describe('house rules', () => {
     expect(production.filter((file) => file.startsWith('harness/cli/') && !allowed.test(file))).toEqual([]);
   });
 
-  it('files are named in kebab-case for what they hold, never as a bag', () => {
+  it('files have kebab-case names that say what they hold', () => {
     const bags = /^(utils?|helpers?|common|types|manager|base|misc|index)\./;
     expect(
       all.filter(
@@ -132,7 +132,7 @@ describe('house rules', () => {
     expect(functionsAbove(3, 'x.ts', '\nfunction f() {\n  a();\n  b();\n}')).toEqual(['x.ts:2']);
   });
 
-  it('production code has no switch for bugs, no unfinished marks and no console', () => {
+  it('production code has no bug switches, TODO markers or console calls', () => {
     const banned = /\bif \(bug|\bTODO\b|\bFIXME\b|\bXXX\b|@ts-ignore|@ts-nocheck|console\./;
     const bad = production.filter((file) => banned.test(readFileSync(join(root, file), 'utf8')));
     expect(bad).toEqual([]);
@@ -143,7 +143,7 @@ describe('house rules', () => {
     expect(production.filter((file) => byName.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });
 
-  it('no import fails on an old Node.js before its version is checked: what it lacks is looked up when it is used', () => {
+  it('no import fails on an old Node.js before the version check', () => {
     const early = /import \{[^}]*\bcrc32\b[^}]*\} from 'node:zlib'/;
     expect(production.filter((file) => early.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
   });

@@ -23,8 +23,8 @@ environmentContract({
     return JSON.parse(attempt.body) as unknown;
   },
   skips: {
-    'runs a command beside the program': 'a host knows no commands',
-    'forwards the end of one side while the other still speaks': 'a host knows no half-closed connections',
-    'frees everything when it is disposed of, which may be done twice': 'two environments are two times',
+    'runs a command alongside the process': 'a virtual host cannot run commands',
+    'forwards a half-close while the other side keeps sending': 'a virtual host has no half-close',
+    'frees everything on disposal, which is idempotent': 'each environment has its own virtual time',
   },
 });

@@ -47,7 +47,7 @@ test.each([
   expect(whyNotEnded(facts(changes), { guests: [], memoryVolumes: ['ram'] })).toContain(reason);
 });
 
-test('a manager replaces a paused container whose health check fails', () => {
+test('an orchestrator replaces a paused container whose health check fails', () => {
   const Labels = { 'com.docker.swarm.service.name': 'db' };
   const Healthcheck = { Test: ['CMD', 'true'] };
   expect(whyNotPaused(facts({ config: { Labels, Healthcheck } }))).toMatch(/^the Swarm service db replaces/);

@@ -15,7 +15,7 @@ const variables = {
   FAKETIME_DONT_FAKE_MONOTONIC: '1',
 };
 
-test('the clock of a program can be changed if libfaketime reads it from the control file each time', () => {
+test("a process's clock can be changed if libfaketime rereads the control file each time", () => {
   expect(missingVariable(variables)).toBeUndefined();
 });
 

@@ -62,7 +62,7 @@ echo "unexpected: $*" >&2; exit 1`;
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
 }
 
-it('is reached by ssh, and its ports at the real name of the host', async () => {
+it("is reached over ssh, with its ports on the host's real name", async () => {
   addSsh();
   vi.stubEnv('DOCKER_HOST', 'ssh://me@devbox:2222');
   const engine = await Engine.open(60_000);

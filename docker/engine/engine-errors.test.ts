@@ -110,7 +110,7 @@ describe('an image that cannot be built', () => {
     '{"error":"unexpected EOF"}',
     '{"errorDetail":{"message":"unexpected EOF"}}',
     '{"errorDetail":{"code":1,"message":"unexpected EOF"},"error":"unexpected EOF"}',
-  ])('for want of a base: when the pull fails on its way with %s', async (event) => {
+  ])('without a base image: the pull fails with %s', async (event) => {
     await engineThat((request, query) =>
       request === 'POST /images/create'
         ? { status: 200, body: `{"status":"Pulling"}\n${event}\n` }
@@ -198,6 +198,6 @@ it.each([
   ['a newer engine', { ApiVersion: '1.52', MinAPIVersion: '1.44' }, 'v1.44'],
   ['one that no longer speaks the known version', { ApiVersion: '1.60', MinAPIVersion: '1.50' }, 'v1.50'],
   ['Podman, which names no oldest version', { ApiVersion: '1.41' }, 'v1.41'],
-])('%s gets requests in a version that it speaks', (_, version, path) => {
+])('%s gets requests in an API version that it supports', (_, version, path) => {
   expect(apiPath(version)).toBe(path);
 });

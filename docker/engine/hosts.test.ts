@@ -34,7 +34,7 @@ async function engine({ id, isManager = false, members = [], architecture = 'x86
 
 const manager = { id: 'a', isManager: true, members: ['a', 'b', 'c'] };
 
-test('nodes take turns on the engines, and the manager makes the network', async () => {
+test('nodes are spread round-robin over the engines, and the manager creates the network', async () => {
   const [worker, first] = [await engine({ id: 'b' }), await engine(manager)];
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
   const hosts = await openHosts([worker, first], nodes);

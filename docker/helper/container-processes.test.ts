@@ -40,7 +40,7 @@ test("finds the container's live processes by cgroup, excluding the fake clock's
   expect(of(10).states()).toBe('ST');
 });
 
-test('a signal that ends the program reaches its first process only, and a dead program is an error', async () => {
+test('a terminating signal reaches only the first process, and signaling a dead process is an error', async () => {
   const [first, other] = [spawn('sleep', ['60']), spawn('sleep', ['60'])];
   const ended = once(first, 'exit');
   for (const { pid = 0 } of [first, other]) processWith(pid, 'S', `4:cpu:/docker/${id}\n`);
@@ -67,18 +67,15 @@ test.each([
     cgroup: `0::/system.slice/docker-${id}.scope\n`,
     files: { [`system.slice/docker-${id}.scope/cpu.max`]: '50000 100000\n' },
   },
-])(
-  'the CPU limit is set and the original restored, with version $version of cgroups',
-  ({ cgroup, files }) => {
-    processWith(10, 'S', cgroup);
-    for (const [file, text] of Object.entries(files)) {
-      mkdirSync(join(folder, 'cgroup', file, '..'), { recursive: true });
-      writeFileSync(join(folder, 'cgroup', file), text);
-    }
-    const processes = of(10, { quotaUs: 50_000, periodUs: 100_000 });
-    expect(processes.limitCpu(20_000)).toEqual({ quotaUs: 20_000, periodUs: 100_000 });
-    processes.release();
-    const [file = ''] = Object.keys(files);
-    expect(readFileSync(join(folder, 'cgroup', file), 'utf8')).toMatch(/^50000/);
-  },
-);
+])('the CPU limit is set and restored, with cgroup v$version', ({ cgroup, files }) => {
+  processWith(10, 'S', cgroup);
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(join(folder, 'cgroup', file, '..'), { recursive: true });
+    writeFileSync(join(folder, 'cgroup', file), text);
+  }
+  const processes = of(10, { quotaUs: 50_000, periodUs: 100_000 });
+  expect(processes.limitCpu(20_000)).toEqual({ quotaUs: 20_000, periodUs: 100_000 });
+  processes.release();
+  const [file = ''] = Object.keys(files);
+  expect(readFileSync(join(folder, 'cgroup', file), 'utf8')).toMatch(/^50000/);
+});

@@ -10,7 +10,7 @@ const neighbours = [
 const restore = (...rules: string[]) =>
   `${['*filter', ':FAULTLINE - [0:0]', ...rules, 'COMMIT'].join('\n')}\n`;
 
-test('without rules our chain is emptied, and no other is changed', () => {
+test("without rules, Faultline's chain is emptied and no other is changed", () => {
   for (const family of ['v4', 'v6'] as const) {
     expect(firewallPlan(noRules, family)).toEqual({ restore: restore(), counts: [] });
   }

@@ -16,7 +16,7 @@ const soon = { timeout: 15_000, interval: 20 };
 /** Longer than a packet and its retransmission need. */
 const silenceMs = 500;
 
-await describeDocker('the net of containers', (engine) => {
+await describeDocker('the container network', (engine) => {
   let test: TestNet;
   let opened = 0;
   const machine = (name: string): TestMachine => {
@@ -240,7 +240,7 @@ await describeDocker('the net of containers', (engine) => {
     expect(await test.net.shape([{ from: 'n1', to: 'n3' }], undefined)).toMatchObject({ verified: true });
   });
 
-  it('loses a share of the packets', async () => {
+  it('drops a fraction of the packets', async () => {
     const link = [{ from: 'n1', to: 'n2' }];
     // With a second jump to our rules more packets would be lost.
     await machine('n2').run('ip6tables', '-I', 'INPUT', '-j', 'FAULTLINE');

@@ -45,7 +45,7 @@ function networkThatLosesN1(step: string, isOff: boolean): DockerNet {
   return new DockerNet({ nodes, probe });
 }
 
-test.each(steps)('a node that goes off during "%s" does not fail a partition', async (step) => {
+test.each(steps)('a node that stops during "%s" does not fail a partition', async (step) => {
   const { verified, seen } = await networkThatLosesN1(step, true).cut(isolated);
   expect(verified).toBe(true);
   expect(seen['n1→n2']).toBe(step === 'counters' ? 'silence' : 'n1 is powered off');

@@ -38,7 +38,7 @@ function useProxy(noProxy: string): void {
   setGlobalDispatcher(new EnvHttpProxyAgent());
 }
 
-test('fetch of a user’s store reaches a node without the proxy, and the other exceptions stay', async () => {
+test("an adapter's fetch bypasses the proxy for nodes, and existing exceptions are kept", async () => {
   useProxy('example.org, .internal');
   await expect(fetch(url)).rejects.toThrow();
   bypassProxies('127.0.0.1');

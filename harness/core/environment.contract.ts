@@ -198,14 +198,14 @@ const link = (from: NodeName, to: NodeName) => [{ from, to }];
 function testNodes(cluster: ContractCluster): void {
   const { it, say, whileTalking, isHeard, isAnswered } = cluster;
 
-  it('gives the nodes in the order in which they were asked for, all running', async (nodes) => {
+  it('returns the nodes in the requested order, all running', async (nodes) => {
     expect(nodes.map(({ name }) => name)).toEqual(names);
     expect(await Promise.all(nodes.map((node) => node.state()))).toEqual(['running', 'running', 'running']);
     for (const node of nodes) expect(node.pid()).toBeGreaterThan(0);
   });
 
   // This must be the first test in which nodes send each other traffic.
-  it('says whether the system was using the links that are cut', async ([n1, n2, n3]) => {
+  it('reports whether the system was using the cut links', async ([n1, n2, n3]) => {
     const unused = 'n1 and n2 were not using the links between them';
     // By the second iteration, probes have used the link. That traffic must not count.
     for (let i = 0; i < 2; i++) {
@@ -229,13 +229,13 @@ function testNodes(cluster: ContractCluster): void {
     }
   });
 
-  it('forwards the end of one side while the other still speaks', async ([n1, n2]) => {
+  it('forwards a half-close while the other side keeps sending', async ([n1, n2]) => {
     await say(n1, n2, 'last words', { fresh: true, end: true });
     await isAnswered(n1, 'n2 heard last words');
     await isAnswered(n1, 'goodbye');
   });
 
-  it('names the node whose program cannot be started', async ([n1]) => {
+  it('names the node whose process cannot be started', async ([n1]) => {
     await n1.signal('SIGKILL');
     const attempt = n1.start({ argv: ['/nowhere/to/be-found'] });
     await expect(attempt).rejects.toThrow(EnvironmentError);
@@ -243,7 +243,7 @@ function testNodes(cluster: ContractCluster): void {
     expect(await n1.state()).toBe('dead');
   });
 
-  it('runs a command beside the program', async ([n1]) => {
+  it('runs a command alongside the process', async ([n1]) => {
     const run = (script: string) => n1.run?.({ argv: ['sh', '-c', script], env: { WORD: 'hello' } });
     expect(await run('echo "$WORD"')).toBe('hello');
     await expect(run('echo "Error: no luck"; exit 3')).rejects.toThrow('n1: sh: exit code 3: Error: no luck');
@@ -253,7 +253,7 @@ function testNodes(cluster: ContractCluster): void {
 function testPrograms(cluster: ContractCluster): void {
   const { it, subject, exits, eventually, ask, start } = cluster;
 
-  it('sees a killed program dead, and not as an unexpected exit', async ([n1]) => {
+  it('reports a killed process as dead, not as an unexpected exit', async ([n1]) => {
     await n1.signal('SIGKILL');
     expect(await n1.state()).toBe('dead');
     expect(n1.pid()).toBeUndefined();
@@ -263,7 +263,7 @@ function testPrograms(cluster: ContractCluster): void {
     expect(exits).toEqual([]);
   });
 
-  it('keeps data over a kill until they are wiped', async ([n1]) => {
+  it('keeps data across a kill until it is wiped', async ([n1]) => {
     await ask(n1, { do: 'keep', text: 'precious' });
     await n1.signal('SIGKILL');
     await start(n1);
@@ -275,7 +275,7 @@ function testPrograms(cluster: ContractCluster): void {
     expect(await ask(n1, { do: 'kept' })).toEqual({ text: null });
   });
 
-  it('pauses a program that then does not answer, and resumes it where it was', async ([n1]) => {
+  it('pauses a process so that it stops responding, and resumes it where it was', async ([n1]) => {
     const pid = n1.pid();
     await n1.signal('SIGSTOP');
     expect(await n1.state()).toBe('paused');
@@ -287,7 +287,7 @@ function testPrograms(cluster: ContractCluster): void {
     expect(n1.pid()).toBe(pid);
   });
 
-  it('says so when a program does not end by SIGTERM', async ([n1]) => {
+  it('reports a process that does not exit on SIGTERM', async ([n1]) => {
     await ask(n1, { do: 'ignore-term' });
     const attempt = n1.signal('SIGTERM');
     await expect(attempt).rejects.toThrow(EnvironmentError);
@@ -329,7 +329,7 @@ function testCuts(cluster: ContractCluster): void {
     expect((await heardBy(n1)).broken).toHaveLength(brokenBefore);
   });
 
-  it('lets what was said during a cut come late, after it is healed', async ([n1, n2]) => {
+  it('delivers data sent during a cut after the heal', async ([n1, n2]) => {
     await say(n1, n2, 'old connection');
     await isHeard(n2, 'old connection');
     await cluster.environment.net.cut(grudge([n2, [n1]]));
@@ -360,7 +360,7 @@ function testCuts(cluster: ContractCluster): void {
     await isHeard(n1, 'you cannot hear');
   });
 
-  it('hides the end of a program behind a cut until it is healed', async ([n1, n2]) => {
+  it("hides a process's exit behind a cut until it is healed", async ([n1, n2]) => {
     const connection = await say(n1, n2, 'are you there', { fresh: true });
     const brokenOnes = async () => (await heardBy(n1)).broken.map((broken) => broken.connection);
     await isAnswered(n1, 'n2 heard are you there');
@@ -372,7 +372,7 @@ function testCuts(cluster: ContractCluster): void {
     await eventually(async () => expect(await brokenOnes()).toContain(connection));
   });
 
-  it('keeps a cut over the restart of a node', async ([n1, n2]) => {
+  it('keeps a cut across a node restart', async ([n1, n2]) => {
     await cluster.environment.net.cut(grudge([n2, [n1]], [n1, [n2]]));
     await n1.signal('SIGKILL');
     await start(n1);
@@ -406,10 +406,7 @@ function testLinkRules(cluster: ContractCluster): void {
     await isHeard(n2, 'whole again');
   });
 
-  it('delays what one node says to another, on established connections, and keeps its order', async ([
-    n1,
-    n2,
-  ]) => {
+  it('delays traffic on established connections, and preserves its order', async ([n1, n2]) => {
     await say(n1, n2, 'without delay');
     await isAnswered(n1, 'n2 heard without delay');
     const rule = { kind: 'delay', delayMs: 200, jitterMs: 50 } as const;
@@ -434,7 +431,7 @@ function testLinkRules(cluster: ContractCluster): void {
     await isAnswered(n2, 'n1 heard the other way is fast');
   });
 
-  it('limits how much one node can say to another', async ([n1, n2]) => {
+  it('limits the bandwidth from one node to another', async ([n1, n2]) => {
     const rule = { kind: 'limit', bytesPerSecond: 100_000 } as const;
     expect((await cluster.environment.net.shape(link('n1', 'n2'), rule)).verified).toBe(true);
     const begun = nowMs();
@@ -456,7 +453,7 @@ function testLinkRules(cluster: ContractCluster): void {
 function testEnd(cluster: ContractCluster): void {
   const { it, subject, exits, up, start } = cluster;
 
-  it('frees everything when it is disposed of, which may be done twice', async () => {
+  it('frees everything on disposal, which is idempotent', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'faultline-contract-'));
     const other = await up(folder);
     try {
@@ -477,7 +474,7 @@ function testEnd(cluster: ContractCluster): void {
     }
   });
 
-  test('is not brought up once the wish for it is withdrawn', async () => {
+  test('is not brought up if its signal is already aborted', async () => {
     const attempt = subject.provider.up({
       nodes: names,
       ports: ['client'],

@@ -19,7 +19,7 @@ describe('a link', () => {
     expect(use.isInUse(nowMs)).toBe(inUse);
   });
 
-  it('is not given up because a fault silences it', () => {
+  it('stays in use while a fault silences it', () => {
     const use = used(0, 1_000);
     use.silence(true, 1_100);
     use.silence(true, 2_000);
@@ -29,7 +29,7 @@ describe('a link', () => {
     expect(use.isInUse(25_000)).toBe(false);
   });
 
-  it('has to be used again by a program that starts', () => {
+  it('must be used again after a process restarts', () => {
     const use = used(0, 10_000);
     use.restart();
     use.carried(11_000);
@@ -37,7 +37,7 @@ describe('a link', () => {
   });
 });
 
-describe('links that a rule is for', () => {
+describe('the links that a rule targets', () => {
   const links = [
     { from: 'n10', to: 'n2' },
     { from: 'n2', to: 'n10' },
@@ -50,12 +50,12 @@ describe('links that a rule is for', () => {
     expect(whyUnused('delay', links, [{ from: 'n3', to: 'n4' }])).toBe(unused);
   });
 
-  it('are in use when one is; of none at all nothing is said', () => {
+  it('are in use if any one is, and an empty set is not reported', () => {
     expect(whyUnused('drop', links, [{ from: 'n1', to: 'n2' }])).toBeUndefined();
     expect(whyUnused('drop', [], [])).toBeUndefined();
   });
 
-  it('between standbys of one leader are worth a delay, but no cut', () => {
+  it("between a leader's standbys count for a delay, but not for a cut", () => {
     const standbys = [{ from: 'n2', to: 'n3' }];
     const ofLeader = [
       { from: 'n1', to: 'n2' },

@@ -4,7 +4,7 @@ import { allowedInstead, didYouMean, nearestWord } from './nearest-word.ts';
 const faults = ['partition', 'kill', 'pause', 'all', 'none'];
 
 describe('the nearest word', () => {
-  it('is found through missing, wrong, swapped and superfluous letters, and in other case', () => {
+  it('is found despite missing, wrong, swapped or extra letters, and in any case', () => {
     const typed = ['partion', 'kil', 'pasue', 'Pause', 'kkill', 'partitoin', 'nome'];
     expect(typed.map((word) => nearestWord(word, faults))).toEqual([
       'partition',
@@ -17,7 +17,7 @@ describe('the nearest word', () => {
     ]);
   });
 
-  it('is not made up where nothing is near', () => {
+  it('is not suggested if nothing is close', () => {
     expect(['clock', '', 'xyz', 'earthquake'].map((word) => nearestWord(word, faults))).toEqual([
       undefined,
       undefined,
@@ -27,7 +27,7 @@ describe('the nearest word', () => {
     expect(nearestWord('kill', [])).toBeUndefined();
   });
 
-  it('is found through a part of it, the shortest of several first', () => {
+  it('is found by a part, preferring the shortest', () => {
     const mutants = ['stale-snapshot', 'stale-read', 'lost-update', 'redis-sentinel'];
     expect(['stale', 'sentinel', 'upd', 's', 'ale'].map((word) => nearestWord(word, mutants))).toEqual([
       'stale-read',
@@ -38,14 +38,14 @@ describe('the nearest word', () => {
     ]);
   });
 
-  it('comes before the list of allowed ones, which can be long', () => {
+  it('comes before the list of allowed words, which can be long', () => {
     expect(allowedInstead('partion', faults)).toBe(
       "did you mean 'partition'? Allowed: partition, kill, pause, all, none",
     );
     expect(allowedInstead('clock', ['a', 'b'])).toBe('allowed: a, b');
   });
 
-  it('is put at the end of a complaint as a question, or not at all', () => {
+  it('is appended to an error as a question, if there is one', () => {
     expect(didYouMean('partion', faults)).toBe("; did you mean 'partition'?");
     expect(didYouMean('clock', faults)).toBe('');
   });

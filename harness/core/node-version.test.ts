@@ -15,7 +15,7 @@ const asOldNode = (version: string): readonly string[] => [
 
 describe('the supported versions of Node.js', () => {
   it.each(['20.19.0', '20.20.2', '22.2.0', '22.12.0', '23.0.0', '24.0.0', '30.1.0'])(
-    '%s will do',
+    '%s is supported',
     (version) => {
       expect(nodeComplaint(version)).toBeUndefined();
     },
@@ -42,7 +42,7 @@ describe('the supported versions of Node.js', () => {
     ]);
   });
 
-  it('the command line names the version in one line and ends with 254, not with the code of a violation', async () => {
+  it('the command line reports the version in one line and exits with 254, not 1', async () => {
     const { stdout, stderr, exitCode } = await execa(
       process.execPath,
       [...asOldNode('18.20.4'), programPath('harness/cli/main.ts'), 'check', 'missing'],
@@ -55,7 +55,7 @@ describe('the supported versions of Node.js', () => {
     });
   });
 
-  it("so does the package's entry", async () => {
+  it('so does the library entry point', async () => {
     const entry = pathToFileURL(programPath('harness/library.ts')).href;
     const { stderr } = await execa(
       process.execPath,
@@ -65,7 +65,7 @@ describe('the supported versions of Node.js', () => {
     expect(stderr).toContain('Error: faultline: this is Node.js 21.7.3; Faultline needs');
   });
 
-  it("the package's entry checks the version before it evaluates anything else", () => {
+  it('the library entry point checks the version before evaluating anything else', () => {
     const entry = readFileSync(new URL('../library.ts', import.meta.url), 'utf8');
     expect(/^(?:im|ex)port .*/mu.exec(entry)?.[0]).toBe("import './core/require-node.ts';");
   });

@@ -9,7 +9,7 @@ test.each([
   expect(philox2x32(counter0, counter1, key)).toEqual([left, right]);
 });
 
-test('what a seed means does not change', () => {
+test('the numbers for a seed never change', () => {
   const stream = Stream.of(7).fork('a');
   expect([0, 1, 2, 3].map((n) => stream.draw(n))).toEqual([
     0.39869602125790504, 0.09433791088704546, 0.45777463229566484, 0.6055882764168348,
@@ -33,7 +33,7 @@ test('streams of different names and seeds share no number', () => {
   expect(new Set(draws).size).toBe(5000);
 });
 
-test('streams side by side are not correlated', () => {
+test('sibling streams are not correlated', () => {
   const pairs = 20_000;
   for (const other of [Stream.of(5), Stream.of(4).fork('x')]) {
     let sum = 0;
@@ -58,7 +58,7 @@ test('draws are uniform in [0, 1): chi-square over 100 cells', () => {
   expect(cells).toHaveLength(100);
 });
 
-test('a shuffle keeps every item, and every order comes up', () => {
+test('a shuffle keeps every item, and produces every order', () => {
   const source = Stream.of(11).source();
   const orders = new Map<string, number>();
   for (let i = 0; i < 6000; i++) {

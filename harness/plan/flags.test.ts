@@ -152,7 +152,7 @@ it.each(rows)('--%s reaches the plan', async (_, line, expected) => {
   expect(await planned(line)).toMatchObject(expected);
 });
 
-it('the flags of running clusters say where they are', async () => {
+it('the flags for running clusters locate them', async () => {
   const names = Object.keys(flags).filter((flag) => flags[flag as keyof typeof flags] === place);
   const line = names.map((flag, i) => `--${flag} ${i}`).join(' ');
   const setting = (flag: string) => flag.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
@@ -160,7 +160,7 @@ it('the flags of running clusters say where they are', async () => {
   expect(configFromFlags(parsed(line)).running).toEqual(Object.fromEntries(values));
 });
 
-it('the interval of faults can be a range', async () => {
+it('the fault interval can be a range', async () => {
   expect(await planned('--nemesis-interval 20ms..2s')).toMatchObject({
     shortestWaitMs: 20,
     nemesisIntervalMs: 2_000,

@@ -11,13 +11,13 @@ import type { TestConfig } from './test-config.ts';
 const plan = (config: Partial<TestConfig>) =>
   planTest({ workload: 'broadcast', bin: `${process.execPath} -e 1`, nemesis: ['partition'], ...config });
 
-it('nodes are counted from 0, and there may be many', () => {
+it('nodes are numbered from 0, and there may be many', () => {
   expect(plan({ nodes: 25 }).summary.nodes.at(-1)).toBe('n24');
   expect(plan({ nodes: ['a', 'b'] }).summary.nodes).toEqual(['a', 'b']);
   expect(() => plan({ nodes: 51 })).toThrow('allowed: 1 to 50');
 });
 
-it('programs are only cut off from each other, and a single one is left alone', () => {
+it('the default fault is a partition, or none for a single node', () => {
   const faults = (nodes: number) => planTest({ workload: 'echo', bin: process.execPath, nodes }).faults;
   expect(faults(3)).toEqual(['partition']);
   expect(faults(1)).toEqual([]);

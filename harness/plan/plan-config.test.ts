@@ -36,7 +36,7 @@ describe('--follow-leader', () => {
     return (await system.openClient(first, signal)).invoke({ f: 'write', key: 'k', value: 1 }, signal);
   }
 
-  it('sends a refused call on, although the file does not say so', async () => {
+  it('forwards a rejected call, even if the adapter does not ask for it', async () => {
     expect(await writeAtFirstNode('--follow-leader')).toMatchObject({ type: 'ok', node: 'n2' });
     expect(await writeAtFirstNode()).toMatchObject({ type: 'fail' });
   });

@@ -36,7 +36,7 @@ describe('a plan from elsewhere', () => {
     ['test register --env sim --startCommand reboot', '--startCommand'],
     ['test register --env docker --base-image other', '--base-image'],
     ['clean --images', 'clean'],
-  ])('is refused with other code and machines: %s', async (command, found) => {
+  ])('is rejected if it names other code or machines: %s', async (command, found) => {
     await expect(check(command)).rejects.toThrow(`was not planned on this machine, and has ${found}`);
   });
 
@@ -47,7 +47,7 @@ describe('a plan from elsewhere', () => {
     );
   });
 
-  it('is refused if its folder has links to other positionals', async () => {
+  it('is rejected if its directory has symlinks that point outside it', async () => {
     await mkdir(join(folder, 'test'));
     await symlink('test', join(folder, 'latest'));
     await expect(check('test register')).resolves.toBeUndefined();

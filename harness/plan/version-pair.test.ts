@@ -7,7 +7,7 @@ const small = { name: 'small', start: () => ['small'], read: () => 0, write: () 
 const system = storeSystem({ ...small, versions: ['1.4', '1.5', '2.0'] });
 const planned = (nemesis: string) => planTest({ workload: 'register', system, nemesis: [nemesis] });
 
-it('a run upgrades from the last version but one to the newest, or between those that it names', () => {
+it('a run upgrades from the second-newest version to the newest, or between the given ones', () => {
   expect(planned('upgrade').summary.upgrade).toEqual({ from: '1.5', to: '2.0' });
   const { summary, faultTargets } = planned('upgrade:1.4..2.0');
   expect(summary.upgrade).toEqual({ from: '1.4', to: '2.0' });

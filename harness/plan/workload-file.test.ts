@@ -21,7 +21,7 @@ async function fileWith(name: string, text: string): Promise<string> {
 const generator =
   "mix(stream, repeat({ f: 'read', key: 'k' }), repeat({ f: 'write', key: 'k', value: nodes }))";
 
-it('a file makes its workload from the parts of generators and the size of the run', async () => {
+it("a file builds its workload from the generator combinators and the run's size", async () => {
   const path = await fileWith(
     'one.mjs',
     `export default ({ mix, repeat, stream, nodes }) => ({ generator: ${generator}, checker: { checker: 'linearizable', model: 'register' } });`,

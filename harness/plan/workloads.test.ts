@@ -21,7 +21,7 @@ describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) =
   // The other checkers need the whole history.
   const failFast = ['register', 'lock', 'append', 'wr'].includes(workload);
 
-  it('accepts the sound register', async () => {
+  it('accepts the correct register', async () => {
     const { conclusion, sentence } = await verdict({ workload, timeLimitMs: 5000 });
     expect(conclusion, sentence).toBe('valid');
   });
@@ -36,7 +36,7 @@ describe.each(workloads.map(({ name }) => name))('the workload %s', (workload) =
   });
 });
 
-it.each(['g-set', 'lin-kv'])('the workload %s of Maelstrom checks the register too', async (workload) => {
+it.each(['g-set', 'lin-kv'])("Maelstrom's workload %s also checks the register", async (workload) => {
   const { conclusion, sentence } = await verdict({ workload, timeLimitMs: 5000 });
   expect(conclusion, sentence).toBe('valid');
   const found = await verdict({ workload, timeLimitMs: 10_000, mutant: 'early-ack' });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ClientBugs } from './client-bugs.ts';
 
-test('bugs are counted by their line, the most frequent first, and other errors are none', () => {
+test('bugs are counted by line, most frequent first, and other errors are ignored', () => {
   const bugs = new ClientBugs();
   const add = (message: string, code = 'client-mistake') => bugs.add({ code, message });
   expect(add('write: no answer', 'timeout')).toBeUndefined();

@@ -37,7 +37,7 @@ it.each<[CostLimits, string]>([
   expect(costs(limits).validity).toBe(validity);
 });
 
-it('takes the time until an element was everywhere, where that is known', () => {
+it('measures how long an element took to reach all nodes, if known', () => {
   const untilVisibleMs = { count: 2, p50: 300, max: 700 };
   expect(costs({ highestMs: 600 }, true, { untilVisibleMs }).summary).toContain(
     '700 ms, above the limit of 600 ms',

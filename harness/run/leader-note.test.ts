@@ -28,7 +28,7 @@ function killed(...targets: string[]) {
   return history.build();
 }
 
-test('faults of the leader that changed none are noted, with the flag that makes them longer', () => {
+test('notes leader faults that caused no failover, with the flag that makes them longer', () => {
   expect(leaderNote(plan, killed('n2'), [claim(0, 'n2', 1)])).toMatch(
     /^the leader never changed, although faults hit n2 for up to 3\.0 s; .*--nemesis-interval/,
   );

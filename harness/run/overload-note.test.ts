@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { overload, overloadNote } from './overload-note.ts';
 
-it('names the load and what to reduce, only where the machine has too much to do', () => {
+it('reports the load and what to reduce, only if the machine is overloaded', () => {
   expect(overloadNote(overload(36.4, 2))).toMatch(
     /^this machine is overloaded \(load 36 on 2 CPUs\), .*fewer --nodes, a lower --rate/,
   );

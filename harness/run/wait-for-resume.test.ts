@@ -53,7 +53,7 @@ describe('clients that wait for a paused node', () => {
     expect(between(301, 400)).toEqual(['n0', 'n1', 'n2']);
   });
 
-  it('get time before nodes resume, and before no other fault', async () => {
+  it('get a head start before a resume, but not before other faults', async () => {
     const steps: string[] = [];
     const outcome = { status: 'applied', evidence: {} } as const;
     const nemesis = resumingLate(

@@ -61,7 +61,7 @@ describe('§6 cluster membership changes', () => {
     expect(cluster.leaders).toHaveLength(1);
   });
 
-  it('a truncated entry takes its membership with it', () => {
+  it('truncating an entry reverts its membership', () => {
     const cluster = ledByA(members);
     cluster.isolate('a');
     const ticket = cluster.changeMembership('a', three, ['d']);
@@ -204,7 +204,7 @@ describe('§6 cluster membership changes', () => {
     expect(cluster.status('d')).toMatchObject({ leader: 'a', term: 1 });
   });
 
-  it('a removed leader leads until the new membership is committed, and does not count itself', () => {
+  it('a removed leader stays the leader until the new membership is committed, and does not count itself', () => {
     const cluster = ledByA();
     const ticket = cluster.changeMembership('a', ['b', 'c']);
     cluster.deliver();

@@ -46,7 +46,7 @@ describe('§7 log compaction', () => {
     expect(cluster.snapshotsInstalled).toBe(0);
   });
 
-  it('a leader sends its snapshot in pieces if a follower needs a compacted entry', () => {
+  it('a leader sends its snapshot in chunks if a follower needs a compacted entry', () => {
     const cluster = behindASnapshot();
     cluster.timeOut('a');
     const pieces = cluster
@@ -87,7 +87,7 @@ describe('§7 log compaction', () => {
     ]);
   });
 
-  it('duplicate and late pieces change nothing and are answered with the needed offset', () => {
+  it('duplicate and late chunks change nothing and are answered with the needed offset', () => {
     const cluster = behindASnapshot();
     cluster.timeOut('a');
     const pieces: Message[] = [];
@@ -102,7 +102,7 @@ describe('§7 log compaction', () => {
     expect(cluster.status('c')).toEqual(status);
   });
 
-  it('only a lost piece is resent, at the next heartbeat', () => {
+  it('only a lost chunk is resent, at the next heartbeat', () => {
     const cluster = behindASnapshot();
     cluster.timeOut('a');
     while (!cluster.inFlight.some(({ message }) => message.kind === 'install' && message.offset === 3)) {

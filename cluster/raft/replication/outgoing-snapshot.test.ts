@@ -8,7 +8,7 @@ const snapshotOf = (data: string) => ({
   data,
 });
 
-it('a piece does not split a surrogate pair', () => {
+it('a chunk does not split a surrogate pair', () => {
   const outgoing = new OutgoingSnapshot(snapshotOf('a😀b'));
   expect(outgoing.next(2, 1)).toEqual({ offset: 0, chunk: 'a😀', done: false });
   outgoing.continueFrom(3);

@@ -41,7 +41,7 @@ it.skipIf(!existsSync('/sbin/ldconfig'))('refuses static programs', async () => 
   expect(await reasonOutOfReach(localShell, '/sbin/ldconfig')).toMatch(/^ldconfig\S* is statically linked: /);
 });
 
-it.skipIf(!existsSync('/usr/bin/etcd'))('recognises etcd as a Go program', async () => {
+it.skipIf(!existsSync('/usr/bin/etcd'))('recognizes etcd as a Go binary', async () => {
   expect(await reasonOutOfReach(localShell, 'etcd')).toMatch(/^etcd is a Go binary: /);
 });
 

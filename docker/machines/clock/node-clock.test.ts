@@ -28,7 +28,7 @@ test('without either, the refusal names both reasons and the alternative', async
   await expect(chosen).rejects.toThrow(/libfaketime is not installed.*ptrace is not permitted.*--env sim/);
 });
 
-test('the monotonic clock of a package in Go is refused before an engine is contacted', () => {
+test('monotonic clock faults for a Go package are rejected before an engine is contacted', () => {
   const provider = dockerEnvironment();
   expect(provider.never?.('clock-monotonic', { packages: ['etcd-server'] })).toMatch(
     /written in Go.*--env sim/,

@@ -35,7 +35,7 @@ describe('refuseMisshapenGate', () => {
 describe('matrixOf', () => {
   const of = (test: Parameters<typeof matrixOf>[1]) => matrixOf('a', test, (path) => `./${path}`);
 
-  it('makes axes of lists, and flags of the other settings', () => {
+  it('turns lists into axes, and other settings into flags', () => {
     expect(
       of({
         workload: ['register', 'set'],

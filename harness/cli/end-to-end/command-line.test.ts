@@ -396,7 +396,7 @@ describe('convert', () => {
   });
 });
 
-describe('the process of the tool', () => {
+describe('the faultline process', () => {
   let place: Workplace;
   beforeAll(async () => {
     place = await workplace();

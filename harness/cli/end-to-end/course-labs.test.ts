@@ -23,7 +23,7 @@ afterEach(() => place[Symbol.asyncDispose]());
 describe.each([
   ['2021', '', 'raft'],
   ['2025', '1', 'tester1'],
-])('in the folders of the labs since %s', (_year, suffix, persister) => {
+])('in the lab layout used since %s', (_year, suffix, persister) => {
   it.each(courseLabs)('init %s writes files for the module of the solution', async (lab) => {
     await mkdir(join(place.path, lab.replace('mit-', '') + suffix));
     await writeFile(join(place.path, 'go.mod'), 'module my.labs/raft\n\ngo 1.22\n');
@@ -42,7 +42,7 @@ describe.each([
   });
 });
 
-it('outside of the labs, init says where to run it', async () => {
+it('outside the labs, init says where to run it', async () => {
   await mkdir(join(place.path, 'src'));
   await writeFile(join(place.path, 'src/go.mod'), 'module 6.5840\n');
   const { exitCode, stderr } = await place.start('init', 'mit-raft');

@@ -18,7 +18,7 @@ async function afterValidRun() {
   return { place, test, opened };
 }
 
-it('a failed gate stands for its first failing run', { timeout: 300_000 }, async () => {
+it('a failed gate resolves to its first failing run', { timeout: 300_000 }, async () => {
   const { place, test, opened } = await afterValidRun();
   await place.start('gate', 'register', ...quick, '--system', 'register,register-stale');
   expect(await opened()).toMatch(/gate\/[^/]+\/register-register-stale-[^/]+\/[^/]+\/report\.html$/);

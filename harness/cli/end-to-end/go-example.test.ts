@@ -31,7 +31,7 @@ const test = ['test', 'register', '--system', './hashicorp-raft/store.mjs', '--n
 const run = (...flags: readonly string[]) =>
   place.startWith({ GO111MODULE: 'off', GOPATH: modules }, ...test, ...flags);
 
-describe.skipIf(!canRun)('the server in Go', { timeout: 400_000 }, () => {
+describe.skipIf(!canRun)('the Go server', { timeout: 400_000 }, () => {
   it('is linearizable while its leader is killed', async () => {
     // Shorter faults can end before a failover does.
     const long = ['--nemesis', 'kill:leader', '--nemesis-interval', '5s', '--time-limit', '15s'];
@@ -40,7 +40,7 @@ describe.skipIf(!canRun)('the server in Go', { timeout: 400_000 }, () => {
     expect(exitCode).toBe(exitCodes.valid);
   });
 
-  it('answers with old values if reads do not wait for earlier writes', async () => {
+  it('serves stale reads if reads do not wait for earlier writes', async () => {
     const path = join(place.path, 'hashicorp-raft/server.go');
     const source = await readFile(path, 'utf8');
     const changed = source.replace(/\tif err := s\.Barrier.*?\n\t\}\n/s, '');

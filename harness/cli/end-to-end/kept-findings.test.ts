@@ -14,7 +14,7 @@ afterAll(() => place[Symbol.asyncDispose]());
 
 const gate = ['gate', 'register', '--env', 'sim', '--nemesis', 'none', '--time-limit', '2s'];
 
-it('a violation is explained, kept, and tried by the gate until it is gone', {
+it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   timeout: 600_000,
 }, async () => {
   const test = ['test', 'register', '--env', 'sim', '--nodes', '3', '--mutant', 'stale-read', '--seed', '3'];

@@ -92,14 +92,14 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
       ...flags,
     );
 
-  it('that repeats what was lost converges', async () => {
+  it('that retransmits lost messages converges', async () => {
     const ended = await decided(() => test('broadcast', 'gossip', '--nodes', '3', '--latency', '20ms'));
     expect(ended.stdout).toMatch(/^VALID: all nodes converged/);
     expect(ended.exitCode).toBe(exitCodes.valid);
     expect(await processesIn(place.path)).toEqual([]);
   });
 
-  it('that sends everything once does not, after a partition', async () => {
+  it('that sends everything only once does not converge after a partition', async () => {
     const ended = await decided(() =>
       test('broadcast', 'once', '--nodes', '3', '--nemesis-interval', '300ms'),
     );
@@ -127,7 +127,7 @@ describe('a Maelstrom node', { timeout: 300_000 }, () => {
       'mumbling',
       /\(n0\): replied to echo with \{"type":"echo_ok","text":"hello".*expected echo_ok with a value "echo"/,
     ],
-  ])('that does not keep to the protocol gets one clear line: %s', async (program, line) => {
+  ])('that violates the protocol gets a one-line error: %s', async (program, line) => {
     const { exitCode, stdout } = await test('echo', program, '--nodes', '1');
     expect(stdout.split('\n')[0]).toMatch(line);
     expect(exitCode).toBe(exitCodes.harnessFailure);

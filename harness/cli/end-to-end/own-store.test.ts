@@ -101,7 +101,7 @@ await describeDocker("a user's store in containers", () => {
   const where = ['--system', 'my-store.mjs', '--env', 'docker', '--nodes', '3'];
   const words = ['test', 'register', ...where, '--nemesis', 'none', '--time-limit', '3s'];
 
-  it('runs from the folder of its file', { timeout: 400_000 }, async () => {
+  it("runs from the adapter's directory", { timeout: 400_000 }, async () => {
     // Nodes run as another user.
     await chmod(place.path, 0o755);
     const { exitCode, stdout } = await place.start(...words);

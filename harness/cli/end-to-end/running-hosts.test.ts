@@ -19,7 +19,7 @@ const isPossible = process.getuid?.() === 0 && existsSync('/usr/sbin/sshd');
 if (!isPossible && process.env['CI'] === 'true')
   throw new Error('CI needs root and sshd; .ci/run installs it');
 
-describe.skipIf(!isPossible)('machines that run already', () => {
+describe.skipIf(!isPossible)('existing machines', () => {
   const beside = (machines: string, cwd: string, ...command: readonly string[]) =>
     execa('unshare', [...namespaces, 'sh', testdata(machines), testdata('one-writer.mjs'), ...command], {
       reject: false,
@@ -64,7 +64,7 @@ describe.skipIf(!isPossible)('machines that run already', () => {
     expect(killed.stdout, killed.stderr).toMatch(/in force: .*DROP[^]*afterwards: $/);
   });
 
-  it('pods are checked under faults, and come back in another place', { timeout: 600_000 }, async () => {
+  it('pods are checked under faults, and are rescheduled elsewhere', { timeout: 600_000 }, async () => {
     await using folder = await workplace();
     const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'partition,power'];
     const { stdout, stderr, exitCode } = await decided(() =>

@@ -88,14 +88,14 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     expect(JSON.parse(run).versions).toMatchObject({ 'commit subject': 'later' });
   });
 
-  it('loses writes when it goes back to a version that overlooks the log of the newer one', async () => {
+  it("loses writes after a downgrade to a version that ignores the newer one's log", async () => {
     const words = [...flags, '--nemesis', 'upgrade', '--seed', '1'];
     const { stdout, exitCode } = await place.start('test', 'register', '--system', 'upgraded.mjs', ...words);
     expect(stdout).toMatch(/^INVALID: [^\n]* faults: upgrade from 1\.4 to 2\.0, /);
     expect(exitCode).toBe(exitCodes.violation);
   });
 
-  it('keeps the files that Faultline has written for it when the power fails', async () => {
+  it('keeps the files that Faultline wrote for it across a power loss', async () => {
     const faults = ['--nemesis', 'power:all', '--nemesis-interval', '500ms', '--seed', '1'];
     const { stdout } = await place.start(
       'test',
@@ -109,7 +109,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     expect(stdout).not.toContain('no settings');
   });
 
-  it('repeats a run without namespaces, as in a container, where processes get other numbers each time', async () => {
+  it('replays a run without namespaces, as in a container, where PIDs differ each time', async () => {
     const user = process.getuid?.() === 0 ? [] : ['--map-root-user'];
     const container = [...user, '--net', '--pid', '--fork', '--mount-proc'];
     const confined = ['setpriv', '--bounding-set', '-sys_admin', process.execPath];
@@ -139,7 +139,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     );
   });
 
-  it('with a violation says how often that repeats', async () => {
+  it('reports how often a violation reproduces', async () => {
     const words = ['--nemesis', 'none', '--seed', '1'];
     const { stdout, exitCode } = await place.start(
       'test',

@@ -61,7 +61,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
     expect(again.stdout).toContain('a bug of mine');
   });
 
-  it('whose function returns something else than a value is noted with its line', async () => {
+  it('whose function returns a non-value gets a note with the line', async () => {
     const { exitCode, stdout } = await run(
       storeText({ read: "read: (at, key) => (++calls % 9 === 0 ? { error: 'no leader' } : data.get(key))," }),
     );

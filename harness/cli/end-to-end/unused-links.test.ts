@@ -59,7 +59,7 @@ afterAll(() => place[Symbol.asyncDispose]());
 
 const unused = /^UNKNOWN: .*\bpartition had no effect: n1, n2 and n3 were not using the links between them/;
 
-describe('faults on links', { timeout: 300_000 }, () => {
+describe('network faults', { timeout: 300_000 }, () => {
   it('have no effect on nodes that never communicate, and the verdict says so', async () => {
     const { exitCode, stdout } = await run('silent.mjs', 'partition,slow', '--time-limit', '8s');
     expect(stdout).toMatch(unused);

@@ -78,7 +78,7 @@ test('a run with an unreadable ledger is skipped, and the others are cleaned', a
   });
 });
 
-test('a process that reuses a recorded id is not killed', async () => {
+test('a process that reuses a recorded PID is not killed', async () => {
   const stranger = sleeper();
   using ledger = Ledger.open(runFolder('1'), deadOwner);
   await ledger.record('n1', { kind: 'end-group', pid: stranger.pid, startedAt: 'long ago' });

@@ -15,7 +15,7 @@ test('unknown flags are refused, with a list of the allowed ones', () => {
   expect(() => programFlags(['more'], flags)).toThrow(/^Unexpected argument 'more'[^\n]*; allowed: --runs/);
 });
 
-test('wholeFlag accepts integers from the minimum on', () => {
+test('wholeFlag accepts integers at or above the minimum', () => {
   expect(wholeFlag('runs', '12')).toBe(12);
   expect(wholeFlag('runs', '0', 0)).toBe(0);
   for (const text of ['', '0', '-1', '1.5', '1e3', 'ten', '99999999999999999999']) {

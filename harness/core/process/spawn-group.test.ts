@@ -6,7 +6,7 @@ import { spawnGroup } from './spawn-group.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
-test('programs in /usr/sbin are found by ordinary users', async () => {
+test('binaries in /usr/sbin are found for non-root users', async () => {
   vi.stubEnv('PATH', '/usr/bin:/bin');
   const folder = await mkdtemp(join(tmpdir(), 'faultline-spawn-'));
   const logFile = join(folder, 'log.txt');

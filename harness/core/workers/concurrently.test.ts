@@ -28,7 +28,7 @@ describe('mapConcurrently', () => {
     expect([results, maxRunning]).toEqual([[9, 1, 5, 2, 1, 3], 3]);
   });
 
-  it('takes no more items after the consumer has left', async () => {
+  it('takes no more items after the consumer stops', async () => {
     const taken: number[] = [];
     const results = mapConcurrently(endless(taken), 2, () => turns(1));
     await results.next();

@@ -14,7 +14,7 @@ import { insidePlace, insideVariable } from './orders.ts';
 import { linuxSimulator } from './provider.ts';
 
 const skips = {
-  'frees everything when it is disposed of, which may be done twice': 'a simulation has one cluster',
+  'frees everything on disposal, which is idempotent': 'a simulation has one cluster',
 };
 
 if (insidePlace() === undefined)

@@ -39,7 +39,7 @@ describe('switches for one workload or fault', () => {
   });
 });
 
-describe('settings of containers', () => {
+describe('container settings', () => {
   const config = { workload: 'register', baseImage: 'x', nodeMemoryMiB: 100 };
 
   it('cause a note in other environments, because one script may use them all', () => {

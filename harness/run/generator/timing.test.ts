@@ -41,7 +41,7 @@ test('the rate applies to all threads together, and its mean is accurate to 5%',
   }
 });
 
-test('a short delay is made up for', () => {
+test('catches up after a short delay', () => {
   const plan = pipe(repeat(read, 5), delay(10), onClients);
   const ops = simulate(plan, {
     threads: 1,

@@ -254,7 +254,7 @@ describe('processes and time', () => {
     expect(ops.every((op) => op.node === `n${(Number(op.process) % 3) + 1}`)).toBe(true);
   });
 
-  test('the mean rate is exact within 5 %, also with late timers', async () => {
+  test('the mean rate is accurate to 5%, even with late timers', async () => {
     const lateness = Stream.of(9).source();
     const time = new VirtualTime(() => lateness.next() * 3);
     const plan = pipe(repeat(write), stagger(5, Stream.of(2)), limit(4000), onClients);
@@ -284,7 +284,7 @@ describe('the end of a run', () => {
     expect(report?.aborted).toBe(true);
   });
 
-  test('an abort while an op is recorded leaves no index twice', async () => {
+  test('an abort while an op is being recorded does not duplicate an index', async () => {
     const abort = new AbortController();
     const indexes: number[] = [];
     const record = ({ index }: Op) => {
@@ -295,7 +295,7 @@ describe('the end of a run', () => {
     expect(indexes).toEqual([0, 1, 2]);
   });
 
-  test('after an abort, opening clients and the nemesis are given up', async () => {
+  test('an abort cancels opening clients and the nemesis', async () => {
     const time = new VirtualTime();
     const abort = new AbortController();
     const plan = any(pipe(repeat(write, 1), onClients), pipe(repeat({ f: 'kill' }, 1), onNemesis));

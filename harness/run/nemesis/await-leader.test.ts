@@ -66,7 +66,7 @@ describe('waiting for a leader', () => {
     });
   });
 
-  it('does not wait for a leader that is none of the nodes, once all of them serve', async () => {
+  it('does not wait for a leader outside the tested nodes once they are all ready', async () => {
     const cluster = new FakeCluster(3);
     let rounds = 0;
     const system = {

@@ -13,7 +13,7 @@ function callsOf(list: string) {
   return { fault, calls: invocations(simulate(fault.generator, { maxOps: 40 })) };
 }
 
-describe('the targets of faults', () => {
+describe('fault targets', () => {
   it.each([
     ['kill:leader', 'kill', ['primaries']],
     ['pause:follower', 'pause', ['follower']],
@@ -46,7 +46,7 @@ describe('the targets of faults', () => {
     ).toMatchObject({ evidence: { note: 'the last writer, n4, is isolated' } });
   });
 
-  it('faults of a minority together leave a majority running', async () => {
+  it('minority faults together leave a majority running', async () => {
     const context = { ...new FakeCluster(5).context(), targets: ['minority'] };
     const pause = makeFault('pause', { ...context, targets: [['n2']] });
     await pause.nemesis.invoke({ f: 'pause', value: ['n2'] }, never);
@@ -77,7 +77,7 @@ describe('the targets of faults', () => {
     expect(targets).toEqual({ kill: ['primaries', 'all'] });
   });
 
-  it('can be one of several programs on a node', () => {
+  it('can be one of several processes on a node', () => {
     expect(splitTargets('kill:leader/agent,pause:n1+n2/db', nodes).targets).toEqual({
       kill: [{ targets: 'primaries', program: 'agent' }],
       pause: [{ targets: ['n1', 'n2'], program: 'db' }],

@@ -27,7 +27,7 @@ test('a host is cut off from all others', () => {
   ]);
 });
 
-test('a single host is no target', () => {
+test('a single host is not a target', () => {
   expect(valuesOf(['a', 'a'], 'nodes')).toEqual([]);
   expect(valuesOf([undefined, undefined], 'links')).toEqual([]);
 });

@@ -18,8 +18,8 @@ function failover(changes: Partial<SystemFault> = {}) {
   return { hit, nemesis: makeFault('failover', { ...context, system }).nemesis };
 }
 
-describe('a fault that the system brings along', () => {
-  it('is started on its targets, seen, and stopped there', async () => {
+describe('an adapter-defined fault', () => {
+  it('is started on its targets, verified, and stopped', async () => {
     const { hit, nemesis } = failover();
     expect(await nemesis.invoke({ f: 'start-failover', value: ['n2'] }, never)).toMatchObject({
       status: 'applied',
@@ -39,7 +39,7 @@ describe('a fault that the system brings along', () => {
     });
   });
 
-  it('is undone at the end, also where it broke off', async () => {
+  it('is undone at the end, even if it was interrupted', async () => {
     const { hit, nemesis } = failover({
       async start({ name }) {
         hit.add(name);
@@ -55,7 +55,7 @@ describe('a fault that the system brings along', () => {
     expect(hit.size).toBe(0);
   });
 
-  it('is chosen by its name, beside the others', () => {
+  it('is selected by name, alongside the others', () => {
     expect(parseFaultNames('failover,kill', { own: ['failover'] })).toEqual(['kill', 'failover']);
     expect(() => parseFaultNames('failovr', { own: ['failover'] })).toThrow(/did you mean 'failover'\?/);
     expect(faultBands(['failover'])).toMatchObject([

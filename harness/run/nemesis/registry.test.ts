@@ -24,7 +24,7 @@ function complaint(text: string): string {
   throw new Error(`"${text}" was taken`);
 }
 
-describe('the registry of faults', () => {
+describe('the fault registry', () => {
   it('describes each fault in one line', () => {
     expect(faultNames.join(' ')).toBe(
       'partition loss slow delay long-delay reset duplicate reorder crash-voter pause freeze slow-cpu disk-full disk-read-only ' +
@@ -106,7 +106,7 @@ describe('the registry of faults', () => {
   });
 });
 
-describe('the traits of faults', () => {
+describe('fault traits', () => {
   it.each(faultNames.filter((name) => ['nodes', 'processes'].includes(faultTraits(name).targets)))(
     '%s kills or pauses a node exactly if it says so',
     async (name) => {

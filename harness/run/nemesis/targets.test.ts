@@ -21,14 +21,14 @@ describe('targets', () => {
     ]);
   });
 
-  it('primaries are all nodes that claim to lead, or a random node with a note', () => {
+  it('primaries are all nodes that claim leadership, or a random node with a note', () => {
     expect(chooseTargets('primaries', names(5), ['n4', 'n2'], random(1))).toEqual({ nodes: ['n2', 'n4'] });
     const none = chooseTargets('primaries', names(5), [], random(1));
     expect(none.nodes).toHaveLength(1);
     expect(none.note).toBe('no node claims to be the leader, so a random node was chosen');
   });
 
-  it('a follower is a node that does not claim to lead, if there is one', () => {
+  it('a follower is a node that does not claim leadership, if there is one', () => {
     for (let seed = 1; seed <= 10; seed++) {
       expect(chooseTargets('follower', names(2), ['n1'], random(seed))).toEqual({ nodes: ['n2'] });
     }

@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(place, { recursive: true }));
 
-it('a file of the folder is found, also by a link to the folder, and where nothing is yet', async () => {
+it('resolves a path in the directory, including through a symlink and for a missing file', async () => {
   await writeFile(join(folder, 'history.jsonl'), '');
   await symlink(folder, join(place, 'latest'));
   for (const path of [folder, join(place, 'latest')]) {

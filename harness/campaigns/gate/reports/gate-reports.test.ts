@@ -40,7 +40,7 @@ describe('junit.xml of a gate', () => {
     expect(new Set(names).size).toBe(4);
   });
 
-  it('has other names for each workload of a test, and for repetitions', () => {
+  it('has distinct names for each workload of a test, and for repetitions', () => {
     const tests = [{ workload: 'set' }, { workload: 'queue' }, { workload: 'queue' }];
     const many = gateOf(tests.map((each, i) => [testCase(`c${i}`, { test: 'nightly', ...each }), undefined]));
     expect(new Set(namesIn(gateJunit(many, concludeGate(many, '2026-05-01')))).size).toBe(3);

@@ -69,7 +69,7 @@ class Administered extends FakeCluster {
 }
 
 describe('the membership fault', () => {
-  it('removes a node, and lets it join again after it was killed and wiped', async () => {
+  it('removes a node, and adds it back after killing and wiping it', async () => {
     const cluster = new Administered(5);
     const { nemesis } = makeFault('membership', cluster.administered());
     expect(await nemesis.invoke({ f: 'shrink', value: 'primaries' }, never)).toMatchObject({
@@ -113,7 +113,7 @@ describe('the membership fault', () => {
     expect(cluster.node('n1').program).toBe('running');
   });
 
-  it('removes no node if the remaining running voters would be no majority', async () => {
+  it('removes no node if the remaining running voters would not be a majority', async () => {
     const cluster = new Administered(5);
     const context = cluster.administered();
     const { nemesis } = makeFault('membership', context);
@@ -205,7 +205,7 @@ describe('the membership fault', () => {
     expect(cluster.done).toEqual(['remove n2', 'remove n2', 'join n2']);
   });
 
-  it('counts on no voter with damaged data, which may end later', async () => {
+  it('does not count on a voter with corrupt data, which may crash later', async () => {
     const cluster = new Administered(3);
     const context = cluster.administered();
     context.nodeStates.begin('n3', 'corrupt');

@@ -97,7 +97,7 @@ describe('the installation of a snapshot', () => {
     expect(await nemesis.restore()).toMatchObject({ status: 'skipped', reason: 'no node is stopped' });
   });
 
-  it('is skipped if the other nodes are no majority', async () => {
+  it('is skipped if the other nodes are not a majority', async () => {
     const cluster = threeLedBy('n2');
     const context = cluster.administered();
     await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n1'] }, never);

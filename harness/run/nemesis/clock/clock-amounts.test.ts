@@ -7,7 +7,7 @@ const draws = <T>(draw: (random: ReturnType<Stream['source']>) => T): T[] => {
   return Array.from({ length: 500 }, () => draw(random));
 };
 
-describe('amounts for clocks', () => {
+describe('clock fault amounts', () => {
   it('bumps are ±11 ms to ±288 s, with each power of ten equally frequent', () => {
     const bumps = draws(drawBump);
     const sizes = bumps.map(Math.abs);

@@ -16,7 +16,7 @@ function silent(cluster: FakeCluster): System {
   return system;
 }
 
-describe('the fault clock', () => {
+describe('the clock fault', () => {
   it('bumps the clocks of the chosen nodes, reads them back from the program, and resets them', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = wallClock.make(cluster.context());
@@ -219,7 +219,7 @@ describe('the fault clock', () => {
   });
 });
 
-describe('the fault monotonic', () => {
+describe('the monotonic fault', () => {
   it('changes the rate, reads it back from the program, and resets the clock', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis, generator } = makeFault('monotonic', cluster.context());

@@ -74,8 +74,8 @@ it('patterns match paths', () => {
   expect(matches('wal/x/b+log')).toEqual(['wal/x/b+log']);
 });
 
-describe('the fault corrupt', () => {
-  it('damages the files of one minority, and takes that back where the program refuses them', async () => {
+describe('the corrupt fault', () => {
+  it('corrupts files on one minority, and undoes it if the process rejects them', async () => {
     const kinds = new Set<unknown>();
     for (let seed = 0; seed < 12; seed++) {
       const cluster = new FakeCluster(5);
@@ -100,7 +100,7 @@ describe('the fault corrupt', () => {
     expect(kinds).toEqual(new Set(['flipped bit', 'truncated']));
   });
 
-  it('puts a file back to its state a second ago if the program has written since', async () => {
+  it('reverts a file to its state a second ago if the process has written since', async () => {
     const kinds = new Set<unknown>();
     for (let seed = 0; seed < 12; seed++) {
       const cluster = new FakeCluster(3);

@@ -24,7 +24,7 @@ const faults = [
   },
 ] as const;
 
-describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }) => {
+describe.each(faults)('the $name fault', ({ name, inject, repair, activeFaults }) => {
   const hit = { f: inject, value: ['n2'] };
 
   it('is applied and healed, and both are verified', async () => {
@@ -83,7 +83,7 @@ describe.each(faults)('the fault $name', ({ name, inject, repair, activeFaults }
 });
 
 describe('single faults', () => {
-  it('crash-loop kills 3 to 5 starting programs', async () => {
+  it('crash-loop kills 3 to 5 starting processes', async () => {
     const counts = new Set<number>();
     for (let seed = 0; seed < 40; seed++) {
       const cluster = new FakeCluster(3);
@@ -96,7 +96,7 @@ describe('single faults', () => {
     expect([...counts].toSorted((a, b) => a - b)).toEqual([3, 4, 5]);
   });
 
-  it('crash-loop lets programs live for up to 400 ms, slow-cpu leaves 5 to 30 %', async () => {
+  it('crash-loop lets processes live for up to 400 ms, and slow-cpu allows 5 to 30% of a CPU', async () => {
     const [lives, shares]: [number[], number[]] = [[], []];
     for (let seed = 0; seed < 40; seed++) {
       const cluster = new FakeCluster(3);
@@ -179,7 +179,7 @@ describe('single faults', () => {
   });
 });
 
-describe('faults of nodes together', () => {
+describe('combined node faults', () => {
   it('resume thaws a frozen machine, and thaw resumes a paused program', async () => {
     const cluster = new FakeCluster(3);
     const context = cluster.context();

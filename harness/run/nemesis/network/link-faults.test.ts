@@ -141,7 +141,7 @@ describe('a link fault', () => {
   });
 });
 
-describe('several faults of the network', () => {
+describe('combined network faults', () => {
   it("a heal fails if another fault's rule is not restored", async () => {
     const cluster = new FakeCluster(3);
     const context = cluster.context();

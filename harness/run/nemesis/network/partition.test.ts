@@ -13,7 +13,7 @@ function cut(cluster: FakeCluster, size = cluster.nodes.length) {
   );
 }
 
-describe('the fault partition', () => {
+describe('the partition fault', () => {
   it('cuts the links of the shape and heals them, with grudge, links and leader in the evidence', async () => {
     const cluster = new FakeCluster(3);
     cluster.claims = [[{ node: 'n2', term: 4 }]];
@@ -124,7 +124,7 @@ describe('the fault partition', () => {
     );
   });
 
-  it('isolates each leader after the other, without a moment in which all are connected', async () => {
+  it('isolates each leader in turn, without ever reconnecting all nodes', async () => {
     const cluster = new FakeCluster(3);
     cluster.claims = [
       [{ node: 'n1', term: 1 }],
@@ -154,7 +154,7 @@ describe('the fault partition', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
-  it('heals the links of both leaders if the second cut breaks off, and gives other faults theirs back', async () => {
+  it("heals both leaders' links if the second cut fails, and restores other faults' rules", async () => {
     const cluster = new FakeCluster(3);
     cluster.claims = [[{ node: 'n1', term: 1 }], [{ node: 'n3', term: 2 }]];
     const context = cluster.context();

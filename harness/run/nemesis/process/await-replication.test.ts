@@ -35,7 +35,7 @@ it('a damaged node starts when all others have the same data', async () => {
   expect(elapsedMs(cluster.timer, 0)).toBe(3_000);
 });
 
-it('the damage is taken back if the others do not get the same data in time', async () => {
+it('the corruption is undone if the others do not catch up in time', async () => {
   const { cluster, ends, call } = clusterOf(3);
   ends.set('n1', 5);
   expect(await call('corrupt', ['n2'])).toMatchObject({
@@ -75,7 +75,7 @@ it('the others are left alone for a while if the system does not report its logs
   expect(cluster.states()).toBe('running dead running');
 });
 
-it('a power failure is handled like damage if nodes acknowledge before they sync', async () => {
+it('a power loss is handled like corruption if nodes acknowledge before they sync', async () => {
   const { cluster, call } = clusterOf(3, { syncsLater: true });
   await call('power-off', ['n1']);
   expect(await call('power-off', ['n2'])).toMatchObject({ reason: 'n2: a majority must keep its data' });
@@ -90,7 +90,7 @@ it('a power failure is handled like damage if nodes acknowledge before they sync
   expect(sound.states()).toBe('dead dead dead');
 });
 
-it('a single node gets no older state, which it could not notice', async () => {
+it('a single node is never rolled back, since it could not detect that', async () => {
   for (let seed = 0; seed < 12; seed++) {
     const { evidence } = await clusterOf(1, {}, seed).call('corrupt', 'one');
     expect(evidence).toMatchObject({ nodes: { n1: { damage: 'flipped bit' } } });

@@ -5,8 +5,8 @@ import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
 const hit = { f: 'crash-voter', value: ['n2'] };
 
-describe('the fault crash-voter', () => {
-  it('cuts the others off from each other, restarts all, and the voter several times', async () => {
+describe('the crash-voter fault', () => {
+  it('partitions the others, restarts all nodes, and restarts the voter several times', async () => {
     for (let seed = 0; seed < 20; seed++) {
       const cluster = new FakeCluster(3);
       const { nemesis } = makeFault('crash-voter', cluster.context({ stream: Stream.of(seed) }));

@@ -4,7 +4,7 @@ import { targetWords } from '../targets.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 import { kill, pause } from './process-faults.ts';
 
-describe('the fault kill', () => {
+describe('the kill fault', () => {
   it('kills the chosen nodes and starts them again, with the states in the evidence', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = kill.make(cluster.context());
@@ -57,7 +57,7 @@ describe('the fault kill', () => {
     expect(cluster.states()).toBe('running running running');
   });
 
-  it('primaries are all nodes that claim to lead, and only running nodes are asked', async () => {
+  it('primaries are all nodes that claim leadership, and only running nodes are queried', async () => {
     const cluster = new FakeCluster(5);
     cluster.claims = [
       [
@@ -103,7 +103,7 @@ describe('the fault kill', () => {
   });
 });
 
-describe('the fault pause', () => {
+describe('the pause fault', () => {
   it('restore is idempotent and also resumes nodes that it did not pause', async () => {
     const cluster = new FakeCluster(3);
     const { nemesis } = pause.make(cluster.context());

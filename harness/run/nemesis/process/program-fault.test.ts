@@ -18,7 +18,7 @@ function withPrograms() {
   return { cluster, done, context: { ...context, system: { ...context.system, programs } } };
 }
 
-describe('one of several programs', () => {
+describe('one of several processes', () => {
   it.each([
     ['kill', 'start'],
     ['pause', 'resume'],

@@ -57,7 +57,7 @@ describe('an upgrade', () => {
     expect([0, 2, Infinity].map(upgradesBeforeDowngrade)).toEqual([3, 5, 27]);
   });
 
-  it('is undone at the end, also of nodes that are down then', async () => {
+  it('is undone at the end, including on nodes that are down', async () => {
     const { fake, versions, context, fault } = cluster();
     await fault.nemesis.invoke({ f: 'upgrade' }, never);
     await fault.nemesis.invoke({ f: 'upgrade' }, never);
@@ -70,7 +70,7 @@ describe('an upgrade', () => {
     expect(fake.states()).toBe('running running running');
   });
 
-  it('is completed, and not undone, where a node cannot go back', async () => {
+  it('is completed rather than undone if nodes cannot downgrade', async () => {
     const { versions, fault } = cluster(false);
     const calls = invocations(simulate(fault.generator, { maxOps: 20 }));
     expect(calls.map(({ f }) => f).join(' ')).toBe('upgrade upgrade upgrade settle-upgrade');
