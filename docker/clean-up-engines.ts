@@ -28,7 +28,9 @@ interface Swept {
 
 const openTimeoutMs = 3_000;
 
-/** Only removes what runs have created that are over. Without an engine there is nothing to remove, which is not an error. */
+/**
+ * Removes only objects that belong to finished runs. Without an engine there is nothing to remove, which is not an error.
+ */
 export async function sweep({ kept, images, dryRun = false }: SweepOptions): Promise<Swept> {
   const removed: string[] = [];
   const left: { what: string; why: string }[] = [];

@@ -15,7 +15,7 @@ interface DockerParts {
   /** The prefix of all names on the engine. */
   readonly prefix: string;
   readonly ledger: Ledger;
-  /** Each engine with the ledger entry for everything on it. The first one has the network, which the others use. */
+  /** Each engine, with the ledger entry that covers everything on it. The first engine owns the network. */
   readonly places: readonly [UsedEngine, ...UsedEngine[]];
   readonly reaper: Reaper;
   readonly versions: Readonly<Record<string, string>>;

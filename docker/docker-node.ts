@@ -31,29 +31,29 @@ import { parseState, signalScript, stateScript } from './machines/program-states
 interface DockerNodeParts {
   readonly name: NodeName;
   readonly machine: Machine;
-  /** Absent: its disk keeps what was not synced. */
+  /** If absent, the disk never loses unsynced data. */
   readonly lossyDisk?: LossyDisk | undefined;
   /** Absent: all nodes are on one engine. */
   readonly host?: string;
   /** For each port its number in the container, and the published address for the controller. */
   readonly ports: ReadonlyMap<PortName, { readonly inside: number; readonly published: Address }>;
-  /** The address of another node, for this node's program. */
+  /** The address at which this node's process reaches another node. */
   readonly addressOf: (node: NodeName) => string;
   /** The node's folder in the run directory. */
   readonly directory: string;
   readonly limits: SignalLimits;
   /** The disk is small and not shared, so it can be filled. */
   readonly diskIsLimited: boolean;
-  /** True if the engine is down. The exit of a program is not the fault of the system under test then. */
+  /** True if the engine is down, in which case an exit is not the system's fault. */
   readonly networkIsGone: () => boolean;
-  /** Absent: programs see the time of the machine. */
+  /** If absent, processes see the machine's real time. */
   readonly clock?: ClockRequest;
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
 }
 
 interface Program {
   readonly pid: number;
-  /** The harness has sent a signal that ends programs, or has switched the machine off. */
+  /** The harness has sent a terminating signal, or powered the machine off. */
   endIsExpected: boolean;
   readonly ended: Promise<void>;
   readonly end: () => void;
@@ -131,7 +131,7 @@ export class DockerNode implements Node {
     if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
     const [file = ''] = argv;
     const shell = this.#onShell();
-    // What the former program has left behind.
+    // Kill anything that the previous process left behind.
     if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
     this.argv = argv;
     const { status } = await shell.run(`command -v -- ${quoted(file)}`);

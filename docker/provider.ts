@@ -232,7 +232,7 @@ async function prepareImages(
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
 
-/** Makes the volumes of the nodes. Returns the disks that lose unsynced writes, if power failures are wanted and possible. */
+/** Creates the nodes' volumes. Returns the disks that lose unsynced writes, if power loss is requested and supported. */
 async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
   const { wanted, note, engineOf, labelled, prefix, helperImage } = parts;
   const isLimited = limitsDisk(parts);
@@ -360,7 +360,7 @@ function publishedPorts(
   );
 }
 
-/** Systems of earlier versions name their software. */
+/** Systems written for earlier versions specify their software by name. */
 const named: Readonly<Record<string, NodeSoftware>> = {
   etcd: { packages: ['etcd-server'] },
   redis: { packages: ['redis-server', 'redis-sentinel'] },

@@ -6,8 +6,8 @@ import { nameOf } from './engine/hosts.ts';
 import { removeRun } from './engine/leftovers.ts';
 
 /**
- * `timeoutMs`: for engines that are just starting again. `onRemoved` is called for each engine on which nothing is left. Throws
- * EnvironmentError if something is left.
+ * `timeoutMs` allows for engines that are restarting. `onRemoved` is called for each engine that is fully cleaned. Throws
+ * EnvironmentError if anything remains.
  */
 export async function removeFromEngines(
   [first, ...others]: readonly [UsedEngine, ...UsedEngine[]],

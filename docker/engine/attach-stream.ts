@@ -36,10 +36,10 @@ async function attach(engine: Engine, container: string): Promise<Attached> {
   });
 }
 
-/** On a busy engine. */
+/** Generous enough for a busy engine. */
 const startTimeoutMs = 60_000;
 
-/** Creates a container whose input ends with the connection of {@link startAttached}. Throws EnvironmentError. */
+/** Creates a container whose stdin closes when the {@link startAttached} connection does. Throws EnvironmentError. */
 export async function createAttachable(
   engine: Engine,
   { HostConfig, ...options }: Dockerode.ContainerCreateOptions & { readonly name: string },

@@ -75,7 +75,7 @@ function connectBySsh({ destination, user, port }: SshHost): Duplex {
   });
 }
 
-/** The real name of the host, for other connections: the destination may be an alias of ~/.ssh/config. */
+/** The host's real name, for other connections, since the destination may be an alias in ~/.ssh/config. */
 export async function sshHostName({ destination }: SshHost): Promise<string> {
   const { stdout } = await execa('ssh', ['-G', '--', destination], { reject: false });
   return /^hostname (\S+)$/m.exec(stdout ?? '')?.[1] ?? destination;

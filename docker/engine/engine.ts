@@ -41,7 +41,10 @@ export class Engine {
   readonly endpoint: EngineEndpoint;
   /** The configuration of the docker client. */
   readonly config: DockerConfig;
-  /** The container of this process, if it runs in one of this engine. It then reaches other containers only by their networks. */
+  /**
+   * The container that this process runs in, if it belongs to this engine. Other containers are then reachable only through
+   * their networks.
+   */
   readonly ownContainer: OwnContainer | undefined;
   /** The host of published ports. */
   readonly host: string;
@@ -58,7 +61,10 @@ export class Engine {
     this.isRemote = parts.remoteHost !== undefined;
   }
 
-  /** Opens the engine that the docker client would use. `chosenBy` names another setting than its variables. Throws EnvironmentError, which says what to do. */
+  /**
+   * Opens the engine that the Docker client would use. `chosenBy` overrides the setting that messages name. Throws an
+   * EnvironmentError that says what to do.
+   */
   static async open(
     timeoutMs = 10_000,
     variables: Variables = process.env,
@@ -148,14 +154,14 @@ export class Engine {
     }
   }
 
-  /** The facts of a container; undefined if it does not exist. */
+  /** Inspects a container; undefined if it does not exist. */
   look(container: string): Promise<Dockerode.ContainerInspectInfo | undefined> {
     return this.find(`inspect the container ${container}`, (docker) =>
       docker.getContainer(container).inspect(),
     );
   }
 
-  /** `label`: `KEY` or `KEY=VALUE`. Also those that are off. */
+  /** Lists containers, including stopped ones. `label` is `KEY` or `KEY=VALUE`. */
   containers(label?: string): Promise<Dockerode.ContainerInfo[]> {
     const filters = label === undefined ? {} : { filters: { label: [label] } };
     return this.attempt('list containers', (docker) => docker.listContainers({ all: true, ...filters }));
@@ -177,8 +183,8 @@ export class Engine {
 }
 
 /**
- * The version for all requests: the one that this client knows, or the nearest that the engine speaks. Requests without a version are
- * deprecated.
+ * The API version for all requests: the one that this client knows, or the closest that the engine supports. Unversioned
+ * requests are deprecated.
  */
 export function apiPath({
   ApiVersion,

@@ -9,7 +9,7 @@ import type { Engine } from './engine.ts';
 
 const defaultTimeoutMs = 10_000;
 
-/** The libraries that the container preloads are for its own program only. */
+/** Ignores the container's preloaded libraries, which are meant only for its own process. */
 export function execShell(
   engine: Engine,
   { id, container }: { readonly id: string; readonly container: string },

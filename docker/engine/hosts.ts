@@ -8,7 +8,7 @@ import { endpointText } from './engine-endpoint.ts';
 export interface Hosts {
   /** The first one has the network, and is a manager of the Swarm if there are several. */
   readonly engines: readonly [Engine, ...Engine[]];
-  /** In turns, so that each engine has as many nodes as the others, or one less. */
+  /** Assigns nodes round-robin, so that the engines differ by at most one node. */
   readonly engineOf: (node: NodeName) => Engine;
 }
 

@@ -10,7 +10,7 @@ export const nodeLabel = 'faultline.node';
 export const ownerLabel = 'faultline.owner';
 /** Set if it outlives its run (--keep). */
 export const keepLabel = 'faultline.keep';
-/** How any machine can undo a change to a container of other tooling, as JSON; see attach/engine-records.ts. */
+/** How to undo a change to an existing container from any machine, as JSON; see attach/engine-records.ts. */
 export const undoLabel = 'faultline.undo';
 /** On images: a digest of everything that they were built from. */
 export const inputsLabel = 'faultline.inputs';

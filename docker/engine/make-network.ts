@@ -10,7 +10,10 @@ interface NetworkOptions {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** Returns the name of the network. If this process runs in a container of an engine, that joins the network too. */
+/**
+ * Returns the network's name. If this process runs in a container on one of the engines, that container joins the network
+ * too.
+ */
 export async function makeNetwork(
   [first, ...others]: readonly [Engine, ...Engine[]],
   options: NetworkOptions,

@@ -2,7 +2,7 @@
 
 import type { Engine } from './engine.ts';
 
-/** Can be filled in a moment, but is large enough for any run. */
+/** Small enough to fill quickly, but large enough for any run. */
 export const limitedMiB = 64;
 
 interface VolumeOptions {

@@ -31,7 +31,7 @@ export function currentOwner({ ownContainer }: Engine): string {
   } satisfies Owner);
 }
 
-/** The process that has an object, from the value of `ownerLabel`. */
+/** Describes an object's owner, given the value of its `ownerLabel`. */
 export function describeOwner(text: string | undefined): string {
   const owner = parseOwner(text);
   if (owner === undefined) return 'on another machine';
@@ -39,7 +39,7 @@ export function describeOwner(text: string | undefined): string {
   return `PID ${pid}${name === undefined || host === hostIdentity() ? '' : ` on ${name}`}`;
 }
 
-/** The living process of this machine that has an object. */
+/** An object's owner, if it is a live process on this machine. */
 export function ownerOnThisMachine(text: string | undefined): ProcessIdentity | undefined {
   const owner = parseOwner(text);
   return owner !== undefined && owner.host === hostIdentity() && stateOf(owner) !== 'dead'
@@ -54,7 +54,7 @@ export async function isOwnerDead(engine: Engine, text: string | undefined): Pro
   const { host, pid, startedAt, container } = owner;
   if (host === hostIdentity()) return stateOf({ pid, startedAt }) === 'dead';
   if (container === undefined) return undefined;
-  // The processes of another container are invisible, but they end with it.
+  // Another container's processes are not visible, but they exit with it.
   const facts = await engine.look(container);
   return facts?.State.Running !== true;
 }

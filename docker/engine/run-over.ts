@@ -7,7 +7,10 @@ import { isOwnerDead } from './owner.ts';
 /** A living run may restart all of its containers for a moment. */
 const restartTimeoutMs = 60_000;
 
-/** A run of another machine, or of this one before it was started again, is over when all its containers have been off for a minute. */
+/**
+ * A run from another machine, or from before this one rebooted, is over once all of its containers have been stopped for a
+ * minute.
+ */
 export async function isRunOver(engine: Engine, run: string, owner: string | undefined): Promise<boolean> {
   const isDead = await isOwnerDead(engine, owner);
   if (isDead !== undefined) return isDead;

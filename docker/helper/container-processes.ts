@@ -17,7 +17,9 @@ import type { ContainerFacts, CpuQuota } from './protocol.ts';
 /** Where the host's cgroups are mounted in the helper. */
 export const cgroupMount = '/run/cgroup';
 
-/** The folder of the fake clock in a container. Processes that name it belong to the clock and not to the container's program. */
+/**
+ * The fake clock's directory in a container. Processes that mention it belong to the clock, not to the system under test.
+ */
 export const clockFolder = '/dev/shm/faultline';
 
 const unlimited: CpuQuota = { quotaUs: -1, periodUs: 100_000 };
@@ -34,7 +36,7 @@ export class ContainerProcesses {
     this.#cgroups = cgroups;
   }
 
-  /** A letter for each process, as in the process table; empty if none lives. */
+  /** One state letter per process, as in `ps`; empty if none is alive. */
   states(): string {
     return this.#living()
       .map(({ state }) => state)
@@ -45,7 +47,7 @@ export class ContainerProcesses {
     return this.#living().map(({ pid }) => pid);
   }
 
-  /** A signal that ends the container goes to its first process only, as `docker stop` does it. */
+  /** A terminating signal goes only to the container's first process, as with `docker stop`. */
   signal(signal: string): void {
     const isForAll = signal === 'SIGSTOP' || signal === 'SIGCONT';
     const living = this.#living();
@@ -54,7 +56,9 @@ export class ContainerProcesses {
     sendByName(signal, pids);
   }
 
-  /** `quotaUs` of each period; null: what the container had. Returns what was read back. */
+  /**
+   * Limits the container to `quotaUs` per period, or restores its original limit if null. Returns the limit as read back.
+   */
   limitCpu(quotaUs: number | null): CpuQuota {
     const { quota = unlimited } = this.#container;
     const files = this.#cpuFiles();
@@ -127,7 +131,7 @@ function filesOfV2(folder: string): CpuFiles {
   };
 }
 
-/** By the shell, which knows real-time signals too. A process that has ended meanwhile needs none. */
+/** Uses the shell, which also knows real-time signals. Processes that have exited in the meantime are ignored. */
 function sendByName(signal: string, pids: readonly number[]): void {
   const words = [signal.trim().toUpperCase().replace(/^SIG/, ''), ...pids.map(String)];
   const { stderr } = spawnSync('sh', ['-c', 'kill -s "$0" "$@"', ...words], { encoding: 'utf8' });

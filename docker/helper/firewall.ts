@@ -18,7 +18,7 @@ const trialChain = `${chain}-TRY`;
 /** Where the firewall is, if it is not this process's. */
 export interface FirewallPlace {
   readonly run: typeof runCommand;
-  /** The ends of the names of the iptables programs, the preferred one first. */
+  /** The suffixes of the iptables binaries, the preferred one first. */
   readonly backEnds: readonly string[];
   /** The port of the probes there. */
   readonly probePort: number;
@@ -62,7 +62,7 @@ export class Firewall {
     return this.tried.drop === null;
   }
 
-  /** Throws with the error message of the program. */
+  /** Throws with the error message from iptables. */
   async set(rules: Rules): Promise<void> {
     const plan = firewallPlan(rules, this.#family, this.#place.probePort);
     const counted = await this.counters();
@@ -75,7 +75,7 @@ export class Firewall {
     await this.#ensureJump();
   }
 
-  /** Packets by the name of the rule, since it came into force. */
+  /** Packet counts by rule name, since each rule was applied. */
   async counters(): Promise<Map<string, number>> {
     const counted = new Map(this.#countedBefore);
     if (this.#plan.counts.length === 0) return counted;

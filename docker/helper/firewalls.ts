@@ -24,7 +24,7 @@ export class Firewalls {
     await all(this.#working, (firewall) => firewall.set(rules));
   }
 
-  /** Packets by the name of the rule, since it came into force. */
+  /** Packet counts by rule name, since each rule was applied. */
   async counters(): Promise<Record<string, number>> {
     const sum: Record<string, number> = {};
     for (const counted of await all(this.#working, (firewall) => firewall.counters()))

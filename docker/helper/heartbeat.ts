@@ -1,7 +1,7 @@
 // Detects a silent controller. If its machine has died, the connection could stay open for minutes or hours.
 
 const checkMs = 5_000;
-/** Counted in checks and not in time, since this process may have stood still itself. */
+/** Count checks instead of measuring time, since this process may itself have been paused. */
 const maxSilentChecks = 6;
 
 /** The controller sends empty lines this often. */

@@ -39,7 +39,7 @@ process.on('uncaughtException', (error) => void end(error));
 const requests = createInterface({ input: process.stdin });
 let hear: (() => void) | undefined;
 requests.on('line', (line) => {
-  // The first heartbeat says that there will be more.
+  // The first heartbeat turns the watchdog on.
   if (line === '') hear ??= watchHeartbeat(() => void end());
   hear?.();
   if (line === '') return;

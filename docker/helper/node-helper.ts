@@ -29,7 +29,7 @@ export class NodeHelper {
   readonly #clock = new ContainerClock(() => processesOf(this.#tools).pids());
   #kept = false;
 
-  /** True if the helper stays without its controller. Its rules are already removed. */
+  /** True if the helper outlives its controller. Its rules have already been removed. */
   get kept(): boolean {
     return this.#kept;
   }

@@ -37,7 +37,7 @@ interface From {
   readonly fromAddresses: readonly string[];
 }
 
-/** Where containers whose clock is skewed, and their helpers, have `faultline-clock`. */
+/** The path of `faultline-clock` in containers whose clock is skewed, and in their helpers. */
 export const clockBinaryInContainer = '/faultline-clock';
 
 export const noRules: Rules = { inbound: [], outbound: [], clientsCut: null, counted: [] };
@@ -92,7 +92,7 @@ export interface Connecting {
   readonly code?: string;
 }
 
-/** By kind: what is asked, and the reply. */
+/** The request and reply types for each kind of message. */
 export interface HelperProtocol {
   hello: {
     ask: {
@@ -112,7 +112,7 @@ export interface HelperProtocol {
   /** A command for the tracer of the joined container's clock, and its reply. */
   clock: { ask: { readonly command: string }; reply: string };
   'set-rules': { ask: Rules; reply: null };
-  /** Packets that each named rule has matched or counted since it came into force. Queues do not count. */
+  /** The packets that each named rule has matched since it was applied. Traffic queues are not counted. */
   counters: { ask: object; reply: Readonly<Record<string, number>> };
   'probe-send': {
     ask: {
@@ -140,7 +140,7 @@ export interface HelperProtocol {
     /** By nonce. */
     reply: { readonly connections: Readonly<Record<string, Connecting>> };
   };
-  /** Removes all rules. The helper then stays when the controller ends. */
+  /** Removes all rules. The helper then keeps running after the controller exits. */
   keep: { ask: object; reply: null };
 }
 

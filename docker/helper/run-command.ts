@@ -9,7 +9,7 @@ export interface CommandResult {
   readonly reason: string;
 }
 
-/** These programs wait only for a lock. */
+/** These tools block only on a lock. */
 const timeoutMs = 8_000;
 
 /** Never throws: a missing program is a failure too. */

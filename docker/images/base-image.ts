@@ -31,7 +31,7 @@ export async function ensureBase(
   const name = chosen ?? byDefault;
   const present = await imageOnEngine(engine, name);
   if (present !== undefined) return present;
-  // A homemade base image means that there is no registry, so this does not wait for one at each start.
+  // A locally built base image suggests that no registry is reachable, so do not wait for one at every start.
   const homemade = chosen === undefined ? await imageOnEngine(engine, homemadeBase) : undefined;
   if (homemade !== undefined) {
     note(`using the base image ${homemadeBase}, because ${name} is not on this engine`);

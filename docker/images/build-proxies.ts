@@ -19,7 +19,7 @@ interface ProxySources {
   readonly sharesLoopback: boolean;
 }
 
-/** In upper and lower case, since programs read one or the other. */
+/** In both upper and lower case, since tools read one or the other. */
 export function buildProxies({
   config,
   engine,

@@ -5,10 +5,10 @@ import type { Engine } from '../engine/engine.ts';
 import { nameOf } from '../engine/hosts.ts';
 import { imageOnEngine } from './base-image.ts';
 
-/** Includes a slow connection. */
+/** Generous enough for a slow connection. */
 const copyTimeoutMs = 15 * 60_000;
 
-/** Does nothing if the image is there: its name has the digest of its content. */
+/** Does nothing if the image already exists, since its name includes the digest of its contents. */
 export async function copyImage(
   name: string,
   from: Engine,

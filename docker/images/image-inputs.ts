@@ -23,7 +23,7 @@ export interface ImageInputs extends BuildInputs {
   readonly defaultBase: string;
 }
 
-/** Only the register's image contains programs. */
+/** Only the register's image contains Faultline's bundles. */
 export async function imageInputs(software: Software): Promise<ImageInputs> {
   if (software === 'register') {
     const dockerfile = await readFile(besideDist('docker/Dockerfile'), 'utf8');

@@ -91,8 +91,8 @@ interface BuildOptions {
 }
 
 /**
- * Returns its id. Sends all files to the engine, which may be remote. Of several builds at once, the last one to end has the name; the images
- * of the others are equal.
+ * Returns the image ID. Sends all files to the engine, which may be remote. If builds run concurrently, the last to finish
+ * gets the name, and the others' images are equivalent.
  */
 async function build(engine: Engine, wishes: BuildOptions): Promise<string> {
   const { name, inputs, base, digestOfInputs, note, signal } = wishes;

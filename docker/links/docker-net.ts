@@ -75,7 +75,7 @@ export class DockerNet implements Net {
     return undefined;
   }
 
-  /** Brings the rules into force on a node that has got a new network, and perhaps another address. */
+  /** Reapplies the rules on a node that has a new network namespace, and possibly a new address. */
   async reapply(name: NodeName): Promise<void> {
     this.#counters.traffic.restart(name);
     await this.#apply([...this.#nodes.keys()]);
@@ -211,7 +211,7 @@ export class DockerNet implements Net {
         if (open.some((link) => off(link) !== undefined)) return undefined;
         throw error;
       });
-      // A node went off meanwhile.
+      // A node went down in the meantime.
       if (verdicts === undefined) return this.#probe(links, expected);
       for (const [key, { seen: words }] of verdicts) seen[key] = words;
       open = open.filter((link) => verdicts.get(linkName(link))?.isExpected !== true);
@@ -245,8 +245,8 @@ export class DockerNet implements Net {
   }
 
   /**
-   * Adds how many packets matched each rule, and whether the system was using these links when the rule came, at `atMs`: the
-   * probes since then take long on a busy machine. Its packets are counted before they may be dropped.
+   * Adds each rule's packet count, and whether the system was using these links when the rule was applied at `atMs`, since
+   * probing can take a while on a busy machine. Packets are counted before they are dropped.
    */
   async #withCounters(
     { verified, seen }: Evidence,

@@ -57,7 +57,7 @@ export function linkProbePlan(expected: Expectation): ProbePlan {
       return { ...one, tokens: 5, enough: 5, waitMs: expected.delayMs + (expected.jitterMs ?? 0) + answerMs };
     case 'limit': {
       const { bytesPerSecond } = expected;
-      // The bytes of 0.2 s, and more than what passes at once.
+      // 0.2 s worth of data, and more than the burst size.
       const transfer = Math.max(bytesPerSecond / 5, 2 * burstBytes(bytesPerSecond));
       const tokens = Math.ceil(Math.min(largestTransferBytes, transfer) / packetBytes);
       // What the system sends may wait in the same queue before the tokens.

@@ -8,7 +8,7 @@ export interface NetNode {
   readonly name: NodeName;
   readonly addresses: { readonly v4: string; readonly v6?: string };
   readonly helper: Pick<HelperConnection, 'ask' | 'hello'>;
-  /** True while the node has no network. Its rules come into force with `reapply`. */
+  /** True while the node has no network. `reapply` restores its rules. */
   readonly isOff?: boolean;
   /** The published address of the helper's `probePort`. Without it clients cannot be cut off. */
   readonly clientProbe?: Address;

@@ -40,13 +40,13 @@ export async function startLossyDisk(
     // An overlay cannot hold the files of loop devices on every kernel.
     Volumes: { '/disk': {} },
     HostConfig: {
-      // What mounting takes, and loop devices. Engines that run in a container themselves cannot grant more.
+      // Needed for mounts and loop devices. An engine that itself runs in a container cannot grant more.
       CapAdd: ['SYS_ADMIN'],
       DeviceCgroupRules: ['b 7:* rwm', 'c 10:237 rw'],
       SecurityOpt: ['apparmor=unconfined', 'label=disable'],
       NetworkMode: 'none',
       Init: true,
-      // Loop devices that are made later appear only in the machine's own folder.
+      // Loop devices that are created later appear only in the host's /dev.
       Mounts: [{ Type: 'bind', Source: '/dev', Target: '/dev' }],
     },
   });

@@ -71,7 +71,7 @@ const signals = new Map([
   [15, 'SIGTERM'],
 ]);
 
-/** A shell reports a signal as 128 and its number. We assume that programs do not exit with such codes themselves. */
+/** A shell reports a signal as 128 plus its number. We assume that processes do not exit with such codes themselves. */
 function programEnd(pid: number, status: number): ProgramEnd {
   const signal = signals.get(status - 128);
   return signal === undefined ? { pid, code: status, signal: null } : { pid, code: null, signal };

@@ -4,8 +4,9 @@ import type { ProgramState, Signal } from '../../harness/core/environment.ts';
 import { stateLetterFunction } from '../../harness/core/process/state-letter.ts';
 
 /**
- * Sets `pids`, and `letters`: their states. The program and all that it has started are in other sessions than the shell of the machine and the
- * commands of `docker exec`, whose first processes have no parent in the container. Reads /proc, since images may lack `ps`.
+ * Sets `pids` to the node's processes, and `letters` to their states. They are identified by session: the machine's shell
+ * and `docker exec` commands have other sessions, whose leaders have no parent in the container. Reads /proc, since images
+ * may lack `ps`.
  */
 const findProgram = `${stateLetterFunction}
 find_program() {
@@ -37,7 +38,7 @@ export function parseState(output: string): ProgramState {
   return /^T+$/.test(found) ? 'paused' : 'running';
 }
 
-/** The letters of processes that have obeyed. Those that have ended have none. */
+/** The state letters that show that a signal took effect. Exited processes have none. */
 const obeyed: Readonly<Record<Signal, string>> = {
   SIGKILL: '',
   SIGTERM: '',
@@ -47,8 +48,8 @@ const obeyed: Readonly<Record<Signal, string>> = {
 };
 
 /**
- * A script that signals all processes of the program, and then those that have begun meanwhile, waits up to `timeoutMs` until the effect is
- * visible, and prints the state. A program that shuts down can thus run further commands.
+ * A script that signals all of the node's processes, then any that started in the meantime, waits up to `timeoutMs` for the
+ * effect, and prints the state. This lets a process run further commands while it shuts down.
  */
 export function signalScript(signal: Signal, timeoutMs: number): string {
   const rounds = Math.ceil(timeoutMs / 20);

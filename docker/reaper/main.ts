@@ -34,8 +34,8 @@ async function reap(): Promise<void> {
 }
 
 /**
- * The first entry is for all containers of the run, which the changes after it may need. An engine that is gone does not keep the others from
- * being cleaned.
+ * The first entry covers all of the run's containers, which later entries may depend on. An unreachable engine does not
+ * prevent cleaning the others.
  */
 async function undoAll(): Promise<void> {
   using ledger = Ledger.open(job.directory);

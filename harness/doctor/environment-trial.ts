@@ -13,7 +13,7 @@ import type {
 } from '../core/environment.ts';
 import { oneLine } from './doctor-check.ts';
 
-/** `basics`: programs, signals and links that can be cut, which every fault needs. */
+/** `basics` covers processes, signals and link cuts, which every fault needs. */
 export type Ability = Capability | 'basics';
 
 export type Ruling =

@@ -26,7 +26,7 @@ import { fitsIntoZip, zippedRun } from './zipped-run.ts';
 
 const liveIntervalMs = 1_000;
 
-/** A page in a run directory can come from anywhere. Its scripts run, but get an origin of their own, which reads no other run. */
+/** A page in a run directory is untrusted. Its scripts run in a unique origin, so they cannot read other runs. */
 const fileSandbox = 'sandbox allow-scripts allow-downloads';
 
 const contentTypes: Readonly<Record<string, string>> = {

@@ -37,7 +37,7 @@ export async function faketimeLibrary(shell: Shell): Promise<string | undefined>
   return stdout.split('\n').find((line) => line.endsWith('libfaketimeMT.so.1'));
 }
 
-/** The environment of programs with a fake clock. Call `prepareClock` before. */
+/** The environment variables for a process with a fake clock. Call `prepareClock` first. */
 export function faketimeEnvironment({
   library,
   monotonic,
@@ -112,7 +112,7 @@ export class FaketimeClock implements NodeClock {
   /** Compared with the clock of the machine, which no delay of the connection disturbs. */
   async offsetMs(): Promise<number> {
     const readings: { readonly tookMs: number; readonly offsetMs: number }[] = [];
-    // A reading is as precise as it is short, so slow ones are repeated.
+    // A reading's precision depends on its duration, so slow ones are repeated.
     while (readings.length < 3 && !readings.some(({ tookMs }) => tookMs <= shortReadingMs)) {
       readings.push(await this.#readOffset());
     }

@@ -8,7 +8,7 @@ import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
 const inGo =
   'is written in Go, which reads the clock without the C library, so libfaketime cannot intercept it';
 
-/** Debian packages that need not be installed to know that their servers are out of reach. */
+/** Debian packages whose servers are known to bypass libfaketime, so there is no need to install and inspect them. */
 const unreachablePackages: ReadonlyMap<string, string> = new Map([
   ['etcd-server', inGo],
   ['go-dqlite', inGo],

@@ -2,7 +2,7 @@
 
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
 
-/** A sentence without its full stop; undefined if it lacks nothing. */
+/** A sentence without its final period; undefined if nothing is missing. */
 export function containerAdvice({
   fixedAddresses,
   fixedProcessNumbers,

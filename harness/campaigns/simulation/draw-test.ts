@@ -21,15 +21,15 @@ export interface StoreSearch {
   readonly workloads: readonly SearchedWorkload[];
   /** Workloads that the store serves but that cannot run, each with its reason. */
   readonly leftOut?: readonly string[];
-  /** From which the faults of a test are drawn. */
+  /** The faults that tests draw from. */
   readonly faults: readonly string[];
   /** The faults that find the most bugs. */
   readonly frequent: readonly string[];
-  /** Absent: drawn. */
+  /** If absent, the cluster size is random. */
   readonly nodes?: string;
-  /** Flags that say what the store promises, with their values. */
+  /** Flags that state the store's guarantees, with their values. */
   readonly promise?: readonly string[];
-  /** Its nodes may not lose their power all together. */
+  /** Its nodes must not all lose power at once. */
   readonly syncsLater?: boolean;
   /** The values to draw from, by setting. */
   readonly settings?: Readonly<Record<string, readonly string[]>>;
@@ -50,7 +50,7 @@ const valueFlags =
   );
 const switchFlags = ['wait-for-resume', 'reread-keys', 'follow-leader'];
 
-/** What these faults hit in most of the tests: there they find most. */
+/** The targets that these faults use in most tests, because they find the most bugs. */
 const bestTargets: Readonly<Record<string, readonly string[]>> = {
   partition: ['leader', 'each-leader'],
   power: ['all'],
@@ -83,7 +83,8 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
   // Small clusters are faster.
   const size = nodes ?? (drawn.length < 2 ? '3' : oneOf('nodes', ['3', '3', '5']));
   const hasPause = drawn.some(isPause);
-  // An old leader is seen only if calls wait for it as it resumes: many calls, of clients that stay at their node.
+  // A stale leader is exposed only if requests are waiting when it resumes, which takes many calls from clients pinned to
+  // their node.
   const checksOldData = workload.name === 'register' && !hasPause && stream.fork('old data').draw(0) < 1 / 2;
   const contendedShare = transactional.includes(workload.name) ? 1 / 2 : 1 / 4;
   const isContended = workload.name !== 'register' && stream.fork('contention').draw(0) < contendedShare;
@@ -101,8 +102,8 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     rate: '80',
     // With one client more than nodes, some nodes only get reads. A deposed leader that gets a write often notices, and answers no more.
     concurrency: oneOf('concurrency', ['2n', '2n', String(Number(size) + 1)]),
-    // Clients that wait for an old leader neither write to the new one nor read what the old one still has. Patient ones see what
-    // the store does with requests that it repeats.
+    // Clients that wait on a stale leader neither write to the new one nor read stale data. Longer timeouts expose what the
+    // store does with requests that it retries.
     'op-timeout': oneOf('timeout', drawn.length < 2 ? ['300ms', '500ms', '1s'] : ['300ms', '1s', '3s']),
     values: oneOf('values', ['unique', 'unique', 'unique', 'small']),
     ...(checksOldData && forOldData),
@@ -153,8 +154,8 @@ function intervalsFor(faults: readonly string[]): readonly string[] {
 }
 
 /**
- * Seeds take turns: each of the frequent faults leads one, then any fault does. They are alone in the first round, with another fault
- * in the second, with two in the third, and alone again.
+ * Seeds rotate through the primary fault: each frequent fault in turn, then a random one. It runs alone in the first round,
+ * with one other fault in the second, with two in the third, and then alone again.
  */
 function drawFaults({ faults, frequent }: StoreSearch, seed: number, stream: Stream): readonly string[] {
   const turns = frequent.length + 1;

@@ -16,7 +16,7 @@ export interface OpenTime {
   readonly to: number;
 }
 
-/** Other times at which messages like this one were sent, from which on they are not about the operations. */
+/** A message that was also sent at this many other times is considered background traffic. */
 const commonCount = 3;
 
 /** `calls`: the saved lines; `beganMs`: the start of the run in their time. */

@@ -21,7 +21,7 @@ import { containerAdvice } from './container-advice.ts';
 import { saveCalls } from './saved-calls.ts';
 import { changeRun, checkSimulation, type RecordedSimulation, simulateStore } from './simulate-store.ts';
 
-/** How often a violation is repeated before it is said to repeat. */
+/** How many times a violation is rerun before it is called reproducible. */
 const repetitions = 3;
 
 export async function simulatedTest(
@@ -80,7 +80,7 @@ export async function simulatedTest(
   }
 }
 
-/** How many repetitions were equal, call by call. They run at the same time, since each uses one core. */
+/** How many reruns were identical, system call by system call. They run concurrently, since each uses one CPU. */
 async function countEqual(
   { hash }: SimulationFacts,
   repeat: (out: string, round: number) => Promise<SimulationFacts | undefined>,

@@ -27,7 +27,7 @@ interface TrialOptions {
 export class StoreTrials {
   readonly #options: TrialOptions;
   readonly #finishedCpuMs: number[] = [];
-  /** The kinds of violations that have repeated. A repetition costs a trial, so each kind gets one. */
+  /** The kinds of violations that have been reproduced. A rerun costs a trial, so each kind gets only one. */
   readonly #repeated = new Set<string>();
 
   constructor(options: TrialOptions) {

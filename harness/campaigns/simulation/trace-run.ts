@@ -9,7 +9,7 @@ import { readSimulatedTest } from '../../plan/test-of-run.ts';
 import { saveCalls } from './saved-calls.ts';
 import { simulateStore } from './simulate-store.ts';
 
-/** Resolves to whether the repetition was the same run; only then its calls are saved. */
+/** Resolves to whether the rerun was identical. Only then is its trace saved. */
 export async function traceRun(folder: string, signal: AbortSignal): Promise<boolean> {
   const before = await readSimulationFacts(folder);
   if (before === undefined || signal.aborted) return false;

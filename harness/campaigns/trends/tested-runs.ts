@@ -40,7 +40,10 @@ export async function listTestedRuns(root: string): Promise<RunListing[]> {
     .sort((a, b) => b.startedAt.localeCompare(a.startedAt));
 }
 
-/** Runs without readable results are left out, and those that repeat the faults of another run: these are chosen for one violation. */
+/**
+ * Skips runs without readable results, and runs that replay another run's faults, since those were chosen to trigger a
+ * violation.
+ */
 export async function readTestedRuns(runs: readonly RunListing[]): Promise<TestedRun[]> {
   const read = await readMany(runs, async (run) => {
     const text = await readFile(join(run.path, 'results.json'), 'utf8').catch(() => '');

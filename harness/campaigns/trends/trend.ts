@@ -104,7 +104,7 @@ function verdictChanges(versions: readonly Runs[]): Changes {
   });
 }
 
-/** Changes that another run of the versions since the last change would not have had. */
+/** Changes that exceed the run-to-run variation of the versions since the last change. */
 function measuredChanges({ title, of, text, spread }: Measure, versions: readonly Runs[]): Changes {
   let usual: number[] = [];
   let since: TestedRun | undefined;

@@ -13,7 +13,7 @@ export function attachedSystem(system: System): System {
     settings: _settings,
     ...others
   } = system;
-  // Other tooling starts the programs, so restarts are not seen and no variable can be set.
+  // Other tooling starts the processes, so restarts are not observed and no environment variables can be set.
   const { status: _status, assertionOutput: _assertionOutput, ...clients } = others;
   const keys = ownKeys();
   const kv = system.objects?.['kv'];

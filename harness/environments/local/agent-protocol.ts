@@ -39,7 +39,7 @@ interface Program {
   readonly workingDirectory: string;
 }
 
-/** By kind: what is asked, and the reply. */
+/** The request and reply types for each kind of message. */
 export interface AgentProtocol {
   up: {
     ask: {
@@ -62,7 +62,7 @@ export interface AgentProtocol {
     };
     reply: ProcessIdentity;
   };
-  /** The reply has how the command ended, empty for success, and everything that it printed. */
+  /** The reply has the command's exit status, empty on success, and all of its output. */
   run: { ask: Program & { readonly limitMs: number }; reply: { output: string; status: string } };
   signal: {
     ask: { readonly node: NodeName; readonly signal: Signal; readonly limitMs: number };

@@ -41,7 +41,7 @@ export class LocalEnvironment implements Environment {
   readonly nodes: readonly LocalNode[];
   readonly net: Net;
   readonly #parts: LocalParts;
-  /** Why its nodes have no disks that can lose their power. */
+  /** Why its nodes' disks do not support power loss. */
   noDisks: string | undefined;
   #isAbandoned = false;
   #disposal: Promise<void> | undefined;

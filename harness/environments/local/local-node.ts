@@ -39,7 +39,7 @@ export class LocalNode implements Node {
   readonly logFiles: readonly string[];
   exitsAreExcused = false;
   argv: readonly string[] = [];
-  /** Absent: its data are on the controller's disk, which keeps its power. */
+  /** If absent, its data is on the controller's disk, which never loses power. */
   power?: NonNullable<Node['power']>;
   /** Absent: its processes see the machine's clock. */
   clock?: NodeClock;
@@ -65,7 +65,7 @@ export class LocalNode implements Node {
     return [process.execPath, joinedProgramPath(source)];
   }
 
-  /** Gives its data a disk that can lose its power. */
+  /** Moves its data to a disk that supports power loss. */
   async addDisk(): Promise<void> {
     const onDisk = (script: string) => this.run({ argv: ['sh', '-c', script] }, diskTimeoutMs);
     await onDisk(makeLossyDisk(join(this.#parts.directory, 'disk'), this.dataDirectory));

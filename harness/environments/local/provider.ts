@@ -103,7 +103,7 @@ async function up(
   }
 }
 
-/** The disks of the nodes are mounted for the agent and its programs only, so that they end with them. */
+/** The nodes' disks are mounted in a private namespace, so that they disappear with the agent and its processes. */
 const withOwnMounts = ['unshare', '--mount', '--propagation', 'private'];
 
 async function reasonWithoutMounts(): Promise<string | undefined> {

@@ -21,7 +21,7 @@ export function messageLinks(network: MessageNetwork): Net {
     const reason = missingForMessages(rule.kind);
     if (reason !== undefined) throw new EnvironmentError(`${rule.kind} is not possible here: ${reason}`);
     const inUse = network.shape(links, rule);
-    // Programs that need no messages between nodes are what some tasks ask for.
+    // Some challenges can be solved without any messages between nodes.
     const unused = network.isUsedByNodes ? whyUnused(rule.kind, links, inUse) : undefined;
     const evidence = { verified: links.length > 0, seen: seen(links, rule.kind) };
     return unused === undefined ? evidence : { ...evidence, unused };

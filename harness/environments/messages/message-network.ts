@@ -43,7 +43,9 @@ export class MessageNetwork {
   readonly #counts = new Map<string, { -readonly [Member in keyof MessageCount]: MessageCount[Member] }>();
   /** Called for each message that no client sends or receives, when it arrives or is lost. */
   onPassed: ((message: PassedMessage) => void) | undefined;
-  /** Called with what a program has done wrong, as a clause after its name. It makes further messages meaningless. */
+  /**
+   * Called when a node violates the protocol, with a clause that follows its name. Further messages are then meaningless.
+   */
   onMisuse: ((node: NodeName, text: string) => void) | undefined;
 
   constructor(options: MessageNetworkOptions) {

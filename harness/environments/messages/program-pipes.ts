@@ -34,7 +34,7 @@ export async function openPipes(
   let isOpen = true;
   let rest = '';
   stdout.setEncoding('utf8').on('data', (text: string) => {
-    // The program has both ends now; in the run directory, a pipe would block programs that copy it.
+    // The process has opened both pipes by now. Leaving them in the run directory would block tools that copy it.
     unlink();
     const lines = (rest + text).split('\n');
     rest = lines.pop() ?? '';

@@ -6,8 +6,8 @@ import { EnvironmentError } from '../../core/errors.ts';
 const foldersOfMachines = ['/tmp', '/dev/shm', '/run'];
 
 /**
- * A project below such a folder is there as a whole, since its files use others beside them: for `/tmp/project/stores/mine`
- * it is `/tmp/project`.
+ * Keeps a whole project visible, since its files refer to each other: for `/tmp/project/stores/mine`, that is
+ * `/tmp/project`.
  */
 export function keptFolders(folders: readonly string[]): readonly string[] {
   const kept = folders.flatMap((folder) =>

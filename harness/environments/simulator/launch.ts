@@ -22,7 +22,7 @@ export interface Simulation {
   readonly variables: Readonly<Record<string, string>>;
   /** Files of the user that programs need. */
   readonly files: readonly string[];
-  /** A file for a line about each call of each program. */
+  /** The file for a trace of every system call. */
   readonly trace?: string;
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
@@ -30,23 +30,23 @@ export interface Simulation {
   readonly onSpawn?: (pid: number, kill: () => void) => void;
 }
 
-/** What the simulator says of a run. */
+/** The simulator's summary of a run. */
 export interface SimulationFacts {
   /** Where the command was given. */
   readonly directory?: string;
-  /** Covers every call of every program: equal hashes mean equal runs. */
+  /** Covers every system call, so equal hashes mean identical runs. */
   readonly hash: string;
   readonly simulatedMs: number;
   readonly calls: number;
   /** The hash at each simulated second. */
   readonly checkpoints: readonly { readonly ms: number; readonly calls: number; readonly hash: string }[];
-  /** False if something from outside has interrupted a program. */
+  /** False if something outside the simulation interrupted a process. */
   readonly repeatable: boolean;
   /** The machine on which a loop without calls was interrupted first. */
   readonly loopOn?: string;
-  /** False where programs get memory at random addresses, as containers do by default; absent in runs of earlier versions. */
+  /** False if ASLR was on, which is the default in containers. Absent in runs from earlier versions. */
   readonly fixedAddresses?: boolean;
-  /** False where no namespaces can be made; absent in runs of earlier versions. */
+  /** False if namespaces were unavailable. Absent in runs from earlier versions. */
   readonly fixedProcessNumbers?: boolean;
   /** Absent in runs of earlier versions. */
   readonly unsupportedCalls?: readonly UnsupportedCall[];
@@ -72,7 +72,7 @@ const root = '/var/tmp/faultline-simulation';
 const lab = `${root}/lab`;
 const factsFile = 'simulation.json';
 
-/** The simulator's own failure, or a program that calls what it does not simulate. */
+/** The exit code for a simulator failure, or for a system call that it does not simulate. */
 export const simulatorFailure = 125;
 
 /** Throws EnvironmentError where machines cannot be simulated. */
@@ -130,7 +130,9 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
   return { exitCode, ...(facts && { facts }) };
 }
 
-/** What the simulator noted of the run in this folder; undefined if it was not simulated as a store, or not to its end. */
+/**
+ * The simulator's summary of the run in this directory; undefined if the run did not use the simulator, or did not finish.
+ */
 export async function readSimulationFacts(folder: string): Promise<SimulationFacts | undefined> {
   const text = await readFile(join(folder, factsFile), 'utf8').catch(() => undefined);
   return text === undefined ? undefined : (JSON.parse(text) as SimulationFacts);
@@ -167,15 +169,15 @@ async function takeRunFolder(copied: string, folder: string): Promise<void> {
 function labEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
   const { PATH = '', HOME = '/' } = process.env;
   const all = {
-    // A test is too short for Java to earn back what its second compiler costs. Its files of counters are named by the numbers of processes,
-    // which differ from run to run in a container.
+    // Tests are too short for Java's optimizing compiler to pay off. Its performance counter files are named by PID, which
+    // varies between runs in a container.
     JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:-UsePerfData',
     ...variables,
     HOME,
     LANG: 'C.UTF-8',
     PATH,
     TZ: 'UTC',
-    // The next run would find the compiled files of this one beside the store, and differ.
+    // Otherwise the next run would find this run's bytecode next to the store, and behave differently.
     PYTHONDONTWRITEBYTECODE: '1',
     [insideVariable]: lab,
   };
@@ -187,8 +189,8 @@ let binary: Promise<string> | undefined;
 let separation: Promise<readonly string[]> | undefined;
 
 /**
- * How runs are kept apart from this machine: in namespaces, or in a container that refuses those but lets programs be traced,
- * without. Throws EnvironmentError where neither works.
+ * Chooses how to isolate runs from the host: with namespaces, or without them in a container that forbids namespaces but
+ * allows ptrace. Throws EnvironmentError if neither works.
  */
 async function findSeparation(simulator: string): Promise<readonly string[]> {
   let firstProblem: string | undefined;

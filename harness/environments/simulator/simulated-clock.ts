@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeClock, NodeName } from '../../core/environment.ts';
 import { order } from './orders.ts';
 
-/** When every simulation starts, by the clocks of its machines; the same as in native/clock.h. */
+/** The wall-clock time at which every simulation starts. Must match native/cluster/clock.h. */
 export const simulatedEpochMs = 1_700_000_000_000;
 
 export function simulatedClock(name: NodeName): NodeClock {

@@ -27,7 +27,7 @@ import { order, randomBelow } from './orders.ts';
 import { describeLosses } from './power-losses.ts';
 import { simulatedClock } from './simulated-clock.ts';
 
-/** In the environment of a program: the simulator starts it on this machine, and its children too. */
+/** The environment variable that tells the simulator which machine a process and its children run on. */
 const machineVariable = 'SIM_MACHINE';
 /** etcd waits 7 s for another leader before it ends. */
 const signalTimeoutMs = 20_000;
@@ -44,14 +44,16 @@ const killMoments: readonly Moment[] = [
 ];
 /** Also during a write that can be torn, and as a reply leaves while nothing syncs the unsynced data. */
 const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
-/** Idle programs have no such moments. */
+/** The timeout for such a moment, since idle processes have none. */
 const momentTimeoutMs = 300;
 /** Small records rarely cross a sector boundary. */
 const multiSectorWriteTimeoutMs = 1000;
-/** Programs that started less than this ago often end as their first message leaves, which may be a vote. */
+/**
+ * A process that started less than this long ago is often killed just as it sends its first message, which may be a vote.
+ */
 const youthMs = 300;
 
-/** Nodes that are ended together end at the same moment: what all of them had not synced is lost only then. */
+/** Makes nodes that are killed together die at the same instant. Only then is data lost that none of them had synced. */
 export class SharedMoment {
   #drawn: { readonly event?: string } | undefined;
 
@@ -209,7 +211,7 @@ export class SimulatedMachine implements Node {
     order('thaw', this.name);
   }
 
-  /** What its disk had not synced is lost. Absent without `disk` when the environment came up. */
+  /** Discards unsynced data. Absent if the environment was started without disks. */
   readonly power = {
     off: async (): Promise<{ readonly lost: readonly string[] }> => {
       this.#expectedExit = 'SIGKILL';
@@ -232,7 +234,9 @@ export class SimulatedMachine implements Node {
     order('kill', this.name);
   }
 
-  /** Carries out an order that ends all programs: often at a moment when some stores lose what they have acknowledged. */
+  /**
+   * Executes a command that kills all of the machine's processes, often timed to expose the loss of acknowledged writes.
+   */
   async #endAt(moment: string | undefined, ending: string): Promise<void> {
     if (moment !== undefined) {
       order(`at ${moment}: ${ending}`);

@@ -19,7 +19,7 @@ import { probeHosts } from './probe-hosts.ts';
 export interface GuardedCluster {
   /** The name of the environment. */
   readonly name: string;
-  /** For people; undefined if no program was named, so that only links can be broken. */
+  /** For display. Undefined if no process was specified, in which case only network faults are possible. */
   readonly program: string | undefined;
   /** Why a capability is missing there. */
   readonly lacks: (capability: Capability) => string | undefined;
@@ -177,7 +177,7 @@ class JoinedNodes {
     return node;
   }
 
-  /** The rules of the run come into force in the new place too. */
+  /** Reapplies the run's rules at the node's new location. */
   async #comeBack(name: NodeName): Promise<void> {
     const node = of(this.#nodes, name);
     node.isOff = true;

@@ -11,7 +11,7 @@ import { type HostFacts, parseFacts, pidsOf } from './host-facts.ts';
 import { commandLines, endOfScript, guardScript } from './host-script.ts';
 
 export interface ShellEvents {
-  /** Called with the ids of the program's processes when they change. */
+  /** Called with the node's PIDs whenever they change. */
   readonly onProgram: (pids: readonly number[]) => void;
   /** Called once if the connection ends before it is closed. `isGone`: because the node does not exist any more. */
   readonly onLost: (reason: string, isGone: boolean) => void;
@@ -27,7 +27,7 @@ export interface GuardedShellOptions extends ShellEvents {
   readonly explain: (stderr: string) => string;
   /** The command that ends another run. */
   readonly heal: string;
-  /** The program waits for connections that go through it, and is not needed after the end of the guard. */
+  /** The command would wait for connections that it forwards, but is not needed once the guard has exited. */
   readonly endsLate?: boolean;
 }
 

@@ -13,10 +13,10 @@ export interface HostAccess extends AsyncDisposable {
   open(node: NodeName, events: ShellEvents): Promise<GuardedShell>;
   /** Prepares probes from this node to the others, once all are open. Returns why there can be none. */
   prepareProbes(node: NodeName): Promise<string | undefined>;
-  /** What the receiver of a probe says first. */
+  /** Reads the banner from the probe's receiver. */
   greet(link: Link, timeoutMs: number): Promise<Greeting>;
   /** The address by which the controller reaches a port of the node. */
   reach(node: NodeName, port: number): Promise<Address>;
-  /** Ends the program so that it stays off. */
+  /** Stops the process so that it stays down. */
   stop(node: NodeName): Promise<void>;
 }

@@ -13,9 +13,9 @@ export interface HostFacts {
   readonly addresses: readonly string[];
   /** The processes of the program under test. */
   readonly pids: readonly number[];
-  /** If several programs have the same name: a line for each, with its command. */
+  /** If several unrelated processes have the same name: one line for each, with its command. */
   readonly ambiguous: readonly string[];
-  /** They include the connection of ssh, which faults would end. */
+  /** The processes include the ssh connection, which faults would kill. */
   readonly holdConnection: boolean;
   /** The restart policy of its service, if it has one. */
   readonly restartPolicy?: string;

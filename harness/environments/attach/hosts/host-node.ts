@@ -17,9 +17,9 @@ export interface HostPlace {
 
 export interface HostNodeParts extends RunningNodeParts {
   readonly place: HostPlace;
-  /** Ends the program so that it stays off. */
+  /** Stops the process so that it stays down. */
   readonly stop: () => Promise<void>;
-  /** For people; undefined if the program is not known. */
+  /** For display; undefined if the process is unknown. */
   readonly program: string | undefined;
   readonly restartPolicy: string | undefined;
   /** Where the controller and its clients reach a port of the node. */
@@ -27,7 +27,7 @@ export interface HostNodeParts extends RunningNodeParts {
 }
 
 const signalTimeoutMs = 20_000;
-/** Between two looks at its state. */
+/** The interval for polling its state. */
 const roundMs = 50;
 const startTimeoutMs = 60_000;
 
@@ -89,7 +89,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     if (state !== wanted) throw this.error(`${signal} was sent, but its process is ${state}`);
   }
 
-  /** Throws EnvironmentError if the port for clients is served by something else than the program, which no signal would silence. */
+  /** Throws EnvironmentError if another process serves the client port, since signals would not affect it. */
   async refuseOtherServer(): Promise<void> {
     const { program, portNumber, addressOf } = this.#parts;
     if (program === undefined) return;
@@ -105,7 +105,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
   }
 
   async state(): Promise<ProgramState> {
-    // Without a name for the program nothing acts on it.
+    // Without a process name, no fault can affect the process.
     if (this.#parts.program === undefined) return 'running';
     try {
       return parseState(await this.#run('find_program; echo "$letters"'));
@@ -119,7 +119,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     return this.#pids[0];
   }
 
-  /** Unlike a killed program, it stays off until it is switched on. */
+  /** Unlike after a kill, the node stays down until it is powered on. */
   readonly power = {
     off: async () => {
       await this.signal('SIGKILL');
@@ -130,7 +130,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     on: () => this.start(),
   };
 
-  /** The guard reports the processes of the program. */
+  /** Called when the guard reports the node's PIDs. */
   hasProcesses(pids: readonly number[]): void {
     const before = this.#pids;
     this.#pids = pids;
@@ -155,7 +155,7 @@ function otherHolder(lines: string): { readonly pid: string; readonly name: stri
   return pid === undefined ? undefined : { pid, name };
 }
 
-/** The answer of a script. Programs that it has run may have printed something before. */
+/** A script's result. Commands that it ran may have printed earlier lines. */
 function lastLine(output: string): string {
   return output.replace(/\n$/, '').split('\n').at(-1) ?? '';
 }

@@ -4,7 +4,7 @@
 
 import { quoted } from '../../../core/process/shell.ts';
 
-/** The program under test on each host. Without one, only links can be broken. */
+/** The process under test on each host. Without one, only network faults are possible. */
 export interface HostProgram {
   /** The unit of systemd that starts and stops it. */
   readonly service?: string;
@@ -12,14 +12,14 @@ export interface HostProgram {
   readonly process?: string;
   readonly startCommand?: string;
   readonly stopCommand?: string;
-  /** In Kubernetes, where the shell runs on the node of the pod: the unique id of the pod. All its processes are the program. */
+  /** In Kubernetes, where the shell runs on the pod's node: the pod's UID. All of its processes are under test. */
   readonly pod?: string;
 }
 
 /** Identifies the run on its hosts. */
 export interface HostRun {
   readonly mark: string;
-  /** For people: who holds the host. */
+  /** Who holds the host, for display. */
   readonly owner: string;
 }
 
@@ -353,12 +353,12 @@ export function hostFunctions(
     mark,
     owner,
     service,
-    // The kernel keeps so many letters of a name.
+    // The kernel truncates process names to 15 characters.
     process: process.replaceAll(/[^,]+/g, (name) => name.trim().slice(0, 15)),
-    // A single program takes the place of its shell, which would wait for it.
+    // A simple command replaces its shell, which would otherwise wait for it.
     start: /^[\w./-]+( [^;&|\n]*)?$/.test(startCommand) ? `exec ${startCommand}` : startCommand,
     stop: stopCommand,
-    // Its cgroup may have other signs between the digits.
+    // Its cgroup name may use other separators.
     pod: pod.replaceAll('-', '.'),
   };
   const lines = Object.entries(settings).map(([name, value]) => `${name}=${quoted(value)}`);
@@ -375,7 +375,7 @@ export function guardScript(script: string): string {
   return `script=${quoted(script)}\neval "$script"\nhold\nprint_facts\necho ready\nguard\n`;
 }
 
-/** A command for the guard. Its answer are lines `out ID TEXT` and `done ID STATUS`. */
+/** A command for the guard. It replies with `out ID TEXT` lines, followed by `done ID STATUS`. */
 export function commandLines(id: number, script: string): string {
   return `${id}\n${script}\n#end\n`;
 }

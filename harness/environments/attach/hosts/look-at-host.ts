@@ -19,7 +19,10 @@ export async function lookAtHost(
   return parseFacts(await linesOf(host, `${hostFunctions(noRun, program)}\nprint_facts`, settings));
 }
 
-/** The run ends as if its connection were lost. Returns who it was; undefined if there is none. `mark`: only this run. */
+/**
+ * Ends the run as if its connection were lost. Returns its owner, or undefined if there is no run. `mark` restricts this to
+ * one run.
+ */
 export async function endRunOn(
   host: NodeName,
   settings: SshSettings,

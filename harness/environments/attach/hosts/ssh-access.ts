@@ -90,8 +90,8 @@ export async function sshAccess(
     },
     greet: (link, timeoutMs) => greetingAt(pathOf(link), timeoutMs),
     /**
-     * Directly if nothing translates addresses between the host and this machine, since the address could belong to another machine here;
-     * else through the connection of ssh.
+     * Connects directly if there is no NAT between this machine and the host. Otherwise the address could belong to another
+     * machine on this side, so it tunnels through ssh.
      */
     async reach(host, port) {
       const { client, server } = shellOf(host).facts;

@@ -11,7 +11,7 @@ export interface SshSettings {
 const options = {
   BatchMode: 'yes',
   ConnectTimeout: '10',
-  // A lost network is noticed after about 6 s, when the host has undone the faults by itself.
+  // Detects a lost network after about 6 s, by which time the host has undone the faults automatically.
   ServerAliveInterval: '2',
   ServerAliveCountMax: '3',
   LogLevel: 'ERROR',

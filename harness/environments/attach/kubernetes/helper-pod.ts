@@ -64,7 +64,7 @@ export function helperCommand(
   ];
 }
 
-/** Throws EnvironmentError, also if another run has the pod. */
+/** Throws EnvironmentError on failure, including if another run holds the pod. */
 export async function openHelper(
   pod: Pod,
   run: HostRun,
@@ -87,7 +87,7 @@ export async function openHelper(
   });
 }
 
-/** Ends the run that has the pod, as the end of its connection does. Returns who it was; undefined if there is none. */
+/** Ends the run that holds the pod, as if its connection had closed. Returns its owner, or undefined if there is no run. */
 export async function healPod(pod: Pod, settings: HelperSettings): Promise<string | undefined> {
   const find = async () => (await podsOf(settings)).find(({ name }) => name === helperName(pod));
   const helper = await find();

@@ -17,7 +17,7 @@ import { podUndo } from './undo-pod.ts';
 const replacementTimeoutMs = 300_000;
 const greetingTimeoutMs = 10_000;
 
-/** `note` tells people about new names. */
+/** `note` reports new pod names to the user. */
 export function podAccess(
   pods: readonly Pod[],
   run: HostRun,

@@ -77,7 +77,10 @@ export function choosePods(pods: readonly Pod[], names: readonly NodeName[]): re
   });
 }
 
-/** The pod in the place of one that is gone: with its name, or another one of its owner. `taken`: those that are other nodes. */
+/**
+ * The replacement for a deleted pod: one with the same name, or another with the same owner. `taken` lists the pods of
+ * other nodes.
+ */
 export function replacementOf(gone: Pod, pods: readonly Pod[], taken: readonly Pod[]): Pod | undefined {
   const free = pods.filter(
     ({ uid, refused }) => refused === undefined && !taken.some((one) => one.uid === uid),

@@ -3,8 +3,8 @@ import { allTcpSockets, listenersAt, socketsOf } from '../../../core/process/tcp
 import { loopback } from './free-ports.ts';
 
 /**
- * Describes what listens on this port of the loopback address without one of these processes; undefined if nothing does, or if the system is
- * not Linux.
+ * Describes the process, other than these, that listens on this loopback port; undefined if there is none, or outside
+ * Linux.
  */
 export function findStranger(port: number, processes: readonly ProcessIdentity[]): string | undefined {
   const sockets = listenersAt({ host: loopback, port }, allTcpSockets());

@@ -30,13 +30,13 @@ interface Program {
   readonly mark: string;
   /** The node's folder. */
   readonly directory: string;
-  /** A signal of the harness that ends programs was sent. */
+  /** The harness has sent a terminating signal. */
   exitExpected: boolean;
   /** The leader has exited; its children may still be alive. */
   over: boolean;
 }
 
-/** Marks the processes of a node's program, also those that have left its group and whose parent has ended. */
+/** Marks a node's processes, including orphans that have left its process group. */
 const nodeVariable = 'FAULTLINE_NODE';
 
 /** How long processes may take to disappear after SIGKILL. */
@@ -78,7 +78,7 @@ export class Programs {
     return this.#spawn(ask);
   }
 
-  /** `port` is that for clients, which has to fall silent. */
+  /** `port` is the client port, which must stop responding. */
   async signal({ node, signal, limitMs }: AskOf<'signal'>, port: number): Promise<void> {
     const program = this.#programs.get(node);
     const fail = (reason: string) => new EnvironmentError(`${node}: ${reason}`, { node });

@@ -3,8 +3,9 @@ import { eventually, type ProcessIdentity, send, stateOf } from '../../../core/p
 import { stateAfter } from '../../../core/process/running-node.ts';
 
 /**
- * Signals all processes that `find` returns, and then those that have begun meanwhile, until it finds none without the effect. False if that
- * takes longer than `timeoutMs`. A program that shuts down can thus run further commands, which are signalled only if they outlive it.
+ * Signals all processes that `find` returns, then any that started in the meantime, until all show the effect. Returns
+ * false after `timeoutMs`. This lets a process run further commands while it shuts down; they are signaled only if they
+ * outlive it.
  */
 export async function signalProcesses(
   find: () => readonly ProcessIdentity[],
