@@ -25,7 +25,7 @@ describe('the algorithm option', () => {
     const result = await check(repeated, register(), unlimited, { algorithm: 'unique-writes' });
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'undecided: unique-writes does not apply',
+      summary: 'unique-writes does not apply',
       details: { perKey: [{ validity: 'unknown', cause: 'unique-writes does not apply' }] },
     });
   });
@@ -35,7 +35,7 @@ describe('the algorithm option', () => {
     expect(names).toContain('search');
     expect(await check(repeated, register(), unlimited, { algorithm })).toEqual({
       validity: 'unknown',
-      summary: `undecided: there is no ${algorithm} algorithm for a register; allowed: ${names.join(', ')}`,
+      summary: `there is no ${algorithm} algorithm for a register; allowed: ${names.join(', ')}`,
       lacks: [{ of: 'algorithm' }],
     });
   });
@@ -70,9 +70,9 @@ describe('the orders callback', () => {
 describe('the summary after the budget ran out', () => {
   it('names the limit', async () => {
     const noTime = await check(hard, casRegister(), budget({ timeMs: -1 }));
-    expect(noTime.summary).toMatch(/^undecided: key k ran out of time \(-?0\.001 s allowed\)$/u);
+    expect(noTime.summary).toMatch(/^key k ran out of time \(-?0\.001 s allowed\)$/u);
     const noMemory = await check(hard, casRegister(), budget({ memoryBytes: 2 ** 10 }));
-    expect(noMemory.summary).toBe('undecided: key k ran out of memory (0.001 MB allowed)');
+    expect(noMemory.summary).toBe('key k ran out of memory (0.001 MB allowed)');
     const { perKey } = noMemory.details as { perKey: { cause: string; bytes: number }[] };
     expect(perKey[0]).toMatchObject({ cause: 'memory' });
     expect(perKey[0]?.bytes).toBeGreaterThan(2 ** 10);
@@ -88,7 +88,7 @@ describe('the summary after the budget ran out', () => {
     const result = await check(hard, casRegister(), greedy);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'undecided: key k: hit a memory limit (Array buffer allocation failed)',
+      summary: 'key k: hit a memory limit (Array buffer allocation failed)',
     });
   });
 });

@@ -203,9 +203,7 @@ describe('validity', () => {
   it('a search that exhausts its budget is unknown, with the cause and the key', async () => {
     const result = await check(joined({ a: good, b: hard }), casRegister(), impatient);
     expect(result.validity).toBe('unknown');
-    expect(result.summary).toMatch(
-      /^undecided: key b ran out of memory \(\d+ MB\); 1 other key is linearizable$/u,
-    );
+    expect(result.summary).toMatch(/^key b ran out of memory \(\d+ MB\); 1 other key is linearizable$/u);
   });
 
   it('an interrupted check is unknown, and the summary names the cause', async () => {
@@ -213,7 +211,7 @@ describe('validity', () => {
     const result = await check(joined({ a: good, b: good }), casRegister(), stopped);
     expect(result).toMatchObject({
       validity: 'unknown',
-      summary: 'undecided: keys a and b were interrupted',
+      summary: 'keys a and b were interrupted',
     });
   });
 

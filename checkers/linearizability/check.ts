@@ -47,7 +47,7 @@ export async function check<State>(
   const algorithm = options.algorithm && currentName(options.algorithm);
   const names = algorithmNames(model);
   if (algorithm !== undefined && !names.includes(algorithm)) {
-    const summary = `undecided: there is no ${algorithm} algorithm for a ${model.name}; allowed: ${names.join(', ')}`;
+    const summary = `there is no ${algorithm} algorithm for a ${model.name}; allowed: ${names.join(', ')}`;
     return { validity: 'unknown', summary, lacks: [{ of: 'algorithm' }] };
   }
   const started = performance.now();

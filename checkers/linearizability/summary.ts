@@ -91,7 +91,7 @@ function undecided(verdicts: readonly KeyVerdict[], budget: Budget): string {
   const decided = verdicts.filter(({ decision }) => decision.validity === 'valid').length;
   const rest =
     decided === 0 ? '' : `; ${counted(decided, 'other key')} ${decided === 1 ? 'is' : 'are'} linearizable`;
-  return `undecided: ${list(clauses)}${rest}`;
+  return `${list(clauses)}${rest}`;
 }
 
 /** Each reason once, even if it applies to several keys. */

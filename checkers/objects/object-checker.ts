@@ -201,7 +201,7 @@ function resultOf(
   if (end !== undefined) {
     const { stopped, budget } = end;
     const limit = budget.allowance?.(stopped);
-    const summary = `undecided: the check of the ${name} ran out of ${stopped}${limit === undefined ? '' : ` (${limit})`}`;
+    const summary = `the check of the ${name} ran out of ${stopped}${limit === undefined ? '' : ` (${limit})`}`;
     return unknown(summary, stopped === 'interrupted' ? [] : [{ of: stopped }]);
   }
   if (all.every(({ undecided }) => undecided !== undefined)) {

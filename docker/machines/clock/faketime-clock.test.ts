@@ -239,7 +239,7 @@ describe.skipIf(library === undefined)('process clocks with libfaketime', { time
 
   test('with a fake monotonic clock jumps are refused, without it a monotonic rate', async () => {
     const { clock, running } = await prepared(true);
-    await expect(clock.bump(1_000)).rejects.toThrow('a jump of the monotonic clock would hang the program');
+    await expect(clock.bump(1_000)).rejects.toThrow('a jump of the monotonic clock would hang the process');
     const strobe = { deltaMs: 1, periodMs: 1, durationMs: 1 };
     await expect(clock.strobe(strobe)).rejects.toThrow('a jump of the monotonic clock');
     await expectOffset(async () => (await running.read()).offsetMs, 0);

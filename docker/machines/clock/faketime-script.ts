@@ -204,7 +204,7 @@ my %commands = (
   },
   bump => sub {
     my ($by) = @numbers;
-    die "a jump of the monotonic clock would hang the program\n" if $monotonic;
+    die "a jump of the monotonic clock would hang the process\n" if $monotonic;
     change(sub { my ($p) = @_; bend($p, $p->{rate}); $p->{offset} += $by });
   },
   rate => sub {
@@ -213,7 +213,7 @@ my %commands = (
   },
   strobe => sub {
     my ($delta, $period, $duration) = @numbers;
-    die "a jump of the monotonic clock would hang the program\n" if $monotonic;
+    die "a jump of the monotonic clock would hang the process\n" if $monotonic;
     change(sub {
       my ($p) = @_;
       my $t = now();

@@ -31,7 +31,7 @@ export async function runSchedules(
     const repeat = `faultline fuzz --seeds ${next}${bug === undefined ? '' : ` --mutant ${bug.name}`}`;
     return { name, conclusion: 'violation', sentence: `${finding.summary} (${repeat})`, rounds: [] };
   }
-  return { name, conclusion: 'valid', sentence: `no finding in ${count} random schedules`, rounds: [] };
+  return { name, conclusion: 'valid', sentence: `no findings in ${count} random schedules`, rounds: [] };
 }
 
 function findingsIn(seed: number, mutant: Mutant | undefined): Promise<readonly Finding[]> {

@@ -35,7 +35,7 @@ export interface ForeignUndo {
 
 export interface LedgerEntry {
   readonly id: string;
-  /** A description, e.g. `n1's program`. */
+  /** A description, e.g. `n1's process`. */
   readonly what: string;
   readonly undo: Undo;
   /** The controller; while it lives, other processes must not undo the entry. */

@@ -300,7 +300,7 @@ test('clean does not touch a live run, and kills what a killed controller and ag
   expect(run?.state).toBe('clean');
   expect(run?.removed).toEqual([
     `n2's paused process (process group ${n2.pid})`,
-    `n1's program (process group ${n1.pid})`,
+    `n1's process (process group ${n1.pid})`,
   ]);
   expect([n1, n2].map(stateOf)).toEqual(['dead', 'dead']);
   expect((await clean(directory)).runs).toEqual([{ directory, state: 'clean', removed: [], left: [] }]);
@@ -315,8 +315,8 @@ test('changes are recorded in the ledger and settled', async () => {
   expect(open()).toEqual([
     'all processes of the run',
     "the environment's agent",
-    "n1's program",
-    "n2's program",
+    "n1's process",
+    "n2's process",
     'drop n2→n1',
     "n2's paused process",
   ]);
@@ -324,6 +324,6 @@ test('changes are recorded in the ledger and settled', async () => {
   await environment.net.heal();
   await expect
     .poll(open, soon)
-    .toEqual(['all processes of the run', "the environment's agent", "n1's program"]);
+    .toEqual(['all processes of the run', "the environment's agent", "n1's process"]);
   expect(existsSync(join(directory, 'nodes', 'n1', 'data'))).toBe(true);
 });

@@ -211,7 +211,7 @@ export class SimulatedMachine implements Node {
     order('thaw', this.name);
   }
 
-  /** Discards unsynced data. Absent if the environment was started without disks. */
+  /** Powering off discards unsynced data, if the environment was started with disks. */
   readonly power = {
     off: async (): Promise<{ readonly lost: readonly string[] }> => {
       this.#expectedExit = 'SIGKILL';

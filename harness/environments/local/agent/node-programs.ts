@@ -145,7 +145,7 @@ export class Programs {
       throw new EnvironmentError(`${node}: ${message}`, { node });
     });
     const { identity } = leader;
-    const recorded = this.#ledger.record(`${node}'s program`, { kind: 'end-group', ...identity });
+    const recorded = this.#ledger.record(`${node}'s process`, { kind: 'end-group', ...identity });
     const program: Program = {
       node,
       identity,
