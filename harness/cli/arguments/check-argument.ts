@@ -128,7 +128,7 @@ function budgetsOf(flags: Pick<CheckerFlags, 'time-budget' | 'memory-budget'>): 
   const memory = flags['memory-budget'];
   if (!(memory > 0 && Number.isFinite(memory))) {
     const found = Number.isNaN(memory) ? 'not a number' : memory;
-    throw new UsageError(`--memory-budget: found ${found}; allowed: MiB, more than 0, such as 512`);
+    throw new UsageError(`--memory-budget: ${found}; allowed: MiB, more than 0, such as 512`);
   }
   return { timeMs: durationMs('time-budget', flags['time-budget']), memoryBytes: memory * 1024 * 1024 };
 }
