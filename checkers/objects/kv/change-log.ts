@@ -31,6 +31,7 @@ export class ChangeLog {
   readonly #lastAdded: (Change | undefined)[];
   readonly #byKey = new Map<string, Change[]>();
   readonly #byPrefix = new Map<string, readonly Change[]>();
+  readonly #keysWithHiddenWrites = new Set<string>();
   #revisions: Float64Array = new Float64Array();
 
   constructor(writes: Writes, found: Anomalies) {
@@ -83,12 +84,22 @@ export class ChangeLog {
   seal(): void {
     for (const changes of this.#byKey.values()) changes.sort((a, b) => a.revision - b.revision);
     this.#revisions = Float64Array.from(this.#byRevision.keys()).sort();
+    for (const [key, { byValue }] of this.#writes.byKey) {
+      for (const { id, count } of byValue.values())
+        if (count !== this.#counts[id]) this.#keysWithHiddenWrites.add(key);
+    }
   }
 
   /** The last known change of the key up to this revision. */
   latest(key: string, revision: number): Change | undefined {
     const changes = this.#byKey.get(key) ?? [];
     return changes[firstIndex(changes.length, (i) => (changes[i] as Change).revision > revision) - 1];
+  }
+
+  /** The first known change of the key after this revision. */
+  next(key: string, revision: number): Change | undefined {
+    const changes = this.#byKey.get(key) ?? [];
+    return changes[firstIndex(changes.length, (i) => (changes[i] as Change).revision > revision)];
   }
 
   /** The known changes of keys with this prefix, by revision. */
@@ -107,10 +118,19 @@ export class ChangeLog {
   mayHide(key: string, value: Json | undefined, after: number, until: number): boolean {
     const sources = this.#writes.of(key, value);
     if (sources === undefined || sources.count === this.#counts[sources.id]) return false;
+    return sources.hasBatch || this.#hasGap(after, until);
+  }
+
+  /** Like `mayHide`, for a write of any value. */
+  mayHideAny(key: string, after: number, until: number): boolean {
+    if (!this.#keysWithHiddenWrites.has(key)) return false;
+    return this.#writes.batchedKeys.has(key) || this.#hasGap(after, until);
+  }
+
+  #hasGap(after: number, until: number): boolean {
     const known = this.#revisions;
     const countUpTo = (revision: number) => firstIndex(known.length, (i) => (known[i] as number) > revision);
-    const hasGap = countUpTo(until) - countUpTo(after) < until - after;
-    return hasGap || sources.hasBatch;
+    return countUpTo(until) - countUpTo(after) < until - after;
   }
 }
 

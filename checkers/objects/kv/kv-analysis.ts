@@ -6,19 +6,23 @@ import type { Operation } from '../../history/operation.ts';
 import { counted, list } from '../../linearizability/explain/describe-operation.ts';
 import type { Anomalies, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
 import { type Change, ChangeLog } from './change-log.ts';
-import { conditionFailed, isKeyWrite, refusesKvCall, replyOf } from './kv-calls.ts';
+import { isKeyWrite, refusesKvCall, replyOf } from './kv-calls.ts';
 import { kvClause } from './kv-text.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { findDecreasing } from './monotonic-revisions.ts';
 import { observationsOf, strayEntry } from './observations.ts';
+import { isRejection } from './rejections.ts';
 import { checkSnapshot } from './snapshots.ts';
 import { Watch, watchKinds } from './watches.ts';
 import { Writes } from './writes.ts';
 
+const kinds = ['unexpected', 'decreased', 'conflicting', 'stale', 'spurious', 'inconsistent', ...watchKinds];
+
 export const kvAnalysis: ObjectAnalysis = {
   name: 'kv',
-  kinds: ['unexpected', 'decreased', 'conflicting', 'stale', 'inconsistent', ...watchKinds],
-  countedPerResult: ['unexpected', 'decreased', 'conflicting', 'stale', 'inconsistent', ...watchKinds],
+  kinds,
+  implies: { decreased: ['spurious'], conflicting: ['spurious'], stale: ['spurious'] },
+  countedPerResult: kinds,
   counts: ['gets', 'lists', 'watches', 'events'],
   promise,
   inconclusive,
@@ -32,15 +36,17 @@ export const kvAnalysis: ObjectAnalysis = {
 const maxFailures = 10;
 
 function analyse(object: ObjectOperations, found: Anomalies): string | undefined {
-  const { history, operations } = object;
+  const { history, operations, failed } = object;
   const writes = new Writes(operations);
   const done = operations.filter(({ result }) => result !== undefined);
   const reads = done.filter(({ call: { f } }) => f === 'get' || f === 'list');
   const polls = done.filter(({ call: { f } }) => f === 'watch' || f === 'poll');
   const obstacle = whyUncheckable(object, writes, polls);
   if (obstacle !== undefined) return obstacle;
-  findDecreasing(history, done, found);
   const log = writes.hasRevisions ? changeLogOf(writes, reads.concat(polls), found) : undefined;
+  const answered = done.concat(failed.filter((operation) => isRejection(history, operation)));
+  answered.sort((a, b) => a.invokedAt - b.invokedAt);
+  findDecreasing(history, answered, log, found);
   found.count('revisions', Number(writes.hasRevisions));
   const lifetimes = new Lifetimes(history, writes);
   for (const read of reads) {
@@ -79,15 +85,12 @@ function whyUncheckable(
 }
 
 function whyUntested({ history, operations, failed }: ObjectOperations): string | undefined {
-  const isAnswered = ({ id, result }: Operation): boolean =>
-    result !== undefined ||
-    (history.partner(id) !== -1 && history.error(history.partner(id))?.code === conditionFailed);
   const answered = new Set<string>();
   const failures = new Map<string, number>();
   for (const operation of operations.concat(failed)) {
     const { f } = operation.call;
     if (answered.has(f)) continue;
-    if (isAnswered(operation)) answered.add(f);
+    if (operation.result !== undefined || isRejection(history, operation)) answered.add(f);
     else failures.set(f, (failures.get(f) ?? 0) + 1);
   }
   const untested = [...failures].flatMap(([f, count]) =>

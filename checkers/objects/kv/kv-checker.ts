@@ -5,7 +5,7 @@ import { objectChecker } from '../object-checker.ts';
 import { kvAnalysis } from './kv-analysis.ts';
 
 /** Findings that also make a key non-linearizable, so that allowing one of them rules out the search. */
-const implyNonLinearizable = ['unexpected', 'decreased', 'conflicting', 'stale'];
+const implyNonLinearizable = ['unexpected', 'decreased', 'conflicting', 'stale', 'spurious'];
 
 /** `eachKey`: checks that each key is linearizable. */
 export function kvChecker(eachKey: Checker, allow: readonly string[] = []): Checker {
