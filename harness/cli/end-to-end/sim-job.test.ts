@@ -29,15 +29,12 @@ describe('a simulated run from the command line', { timeout: 120_000 }, () => {
       stderr: '',
     });
     expect(two.exitCode).toBe(exitCodes.valid);
-    for (const file of [
-      'history.jsonl',
-      'results.json',
-      'leaders.jsonl',
-      'nodes/n1/log.txt',
-      'report.html',
-    ]) {
+    for (const file of ['history.jsonl', 'results.json', 'leaders.jsonl', 'nodes/n1/log.txt'])
       expect(await latest(places[0], file)).toBe(await latest(places[1], file));
-    }
+    // The report also shows when the run really started.
+    const realDate = /\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC(?= \(simulated date 2030-01-01\))/;
+    const report = async (place: Workplace) => (await latest(place, 'report.html')).replace(realDate, '');
+    expect(await report(places[0])).toBe(await report(places[1]));
     const results = JSON.parse(await latest(places[0], 'results.json')) as { startedAt: string };
     expect(results.startedAt).toBe('2030-01-01T00:00:00.000Z');
     const again = await places[0].start('check', 'faultline-runs/latest');
