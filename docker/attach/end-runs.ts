@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { eventually, type ProcessIdentity, send, stateOf } from '../../harness/core/process/os-process.ts';
 import type { Engine } from '../engine/engine.ts';
 import { describeOwner, ownerOnThisMachine } from '../engine/owner.ts';
-import { type HeldRun, heldRuns } from './engine-records.ts';
+import { type HeldRun, heldRun } from './engine-records.ts';
 import { undoHeldRun } from './held-runs.ts';
 
 const endTimeoutMs = 60_000;
@@ -28,7 +28,7 @@ async function endOwner(engine: Engine, run: string, owner: ProcessIdentity): Pr
   send(owner.pid, 'SIGCONT');
   const isOver = async () => {
     await sleep(pollMs);
-    return !(await heldRuns(engine)).some((one) => one.run === run);
+    return (await heldRun(engine, run)) === undefined;
   };
   if (!(await eventually(isOver, endTimeoutMs))) return false;
   // Give the controller time to check what it has recorded and exit.

@@ -43,3 +43,8 @@ export async function heldRuns(engine: Engine): Promise<readonly HeldRun[]> {
   }
   return [...runs.values()];
 }
+
+/** Undefined if the run has no changes left to undo. */
+export async function heldRun(engine: Engine, run: string): Promise<HeldRun | undefined> {
+  return (await heldRuns(engine)).find((held) => held.run === run);
+}

@@ -3,15 +3,18 @@
 import type { ForeignUndo } from '../../harness/core/clean-up/ledger.ts';
 import type { Engine } from '../engine/engine.ts';
 import { removeRun } from '../engine/leftovers.ts';
+import { awaitReaper } from '../engine/owner.ts';
 import { isRunOver } from '../engine/run-over.ts';
-import { type HeldRun, heldRuns } from './engine-records.ts';
+import { type HeldRun, heldRun, heldRuns } from './engine-records.ts';
 import { undoChange } from './target-changes.ts';
 
 /**
  * Ends a run, even if its controller is on another machine. Returns what was undone. Throws EnvironmentError if anything
  * could not be undone.
  */
-export async function undoHeldRun(engine: Engine, { run, changes }: HeldRun): Promise<readonly string[]> {
+export async function undoHeldRun(engine: Engine, { run, owner }: HeldRun): Promise<readonly string[]> {
+  await awaitReaper(owner);
+  const changes = (await heldRun(engine, run))?.changes ?? [];
   const undone: (string | undefined)[] = [];
   // Remove the helpers first, so that a remote controller cannot make further changes.
   const isJoin = ({ kind }: ForeignUndo) => kind === 'docker:joined';

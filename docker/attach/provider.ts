@@ -128,7 +128,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
     directory,
     logFile: join(directory, 'nodes', 'reaper.log'),
   });
-  const labels = { [runLabel]: run, [ownerLabel]: currentOwner(engine) };
+  const labels = { [runLabel]: run, [ownerLabel]: currentOwner(engine, reaper.identity) };
   const record = async (change: TargetChange, target: Target) => {
     const patchesClock = clockMethods.get(target.node) === 'patch';
     const undo = undoOfChange(change, target, { engine, run, image: image.name, patchesClock });

@@ -8,9 +8,10 @@ import { type Engine, statusOf } from '../engine/engine.ts';
 import { execShell } from '../engine/exec-shell.ts';
 import { ownerLabel, runLabel } from '../engine/labels.ts';
 import { engineOf } from '../engine/leftovers.ts';
-import { currentOwner } from '../engine/owner.ts';
+import { awaitReaper, currentOwner } from '../engine/owner.ts';
 import { clockFolder } from '../helper/container-processes.ts';
 import { removeClock } from '../machines/clock/faketime-clock.ts';
+import { heldRun } from './engine-records.ts';
 import { endHelper, helperName, JoinedHelper } from './joined-helper.ts';
 import { commonNetwork, type Target, targetOf } from './target.ts';
 import { patchedClock } from './target-clock.ts';
@@ -127,8 +128,14 @@ const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Prom
 
 /** By kind of undo. */
 export const targetUndoers = Object.fromEntries(
-  Object.keys(undos).map((kind) => [kind, async (undo) => undoChange(await engineOf(undo), undo)]),
+  Object.keys(undos).map((kind) => [kind, undoLedgerEntry]),
 ) as Readonly<Record<UndoKind, Undoer>>;
+
+async function undoLedgerEntry(undo: ForeignUndo): Promise<string | undefined> {
+  const engine = await engineOf(undo);
+  await awaitReaper((await heldRun(engine, details(undo).run))?.owner);
+  return undoChange(engine, undo);
+}
 
 /** Returns false if it is already running or was removed. */
 export async function startTarget(

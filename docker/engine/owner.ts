@@ -3,6 +3,7 @@
 import { hostname } from 'node:os';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import {
+  eventually,
   hostIdentity,
   identityOf,
   type ProcessIdentity,
@@ -16,10 +17,15 @@ interface Owner extends ProcessIdentity {
   readonly container?: string;
   /** For people on other machines. */
   readonly hostname?: string;
+  /** The process that cleans up if the owner is killed. */
+  readonly reaper?: ProcessIdentity;
 }
 
+/** Longer than a reaper keeps trying. */
+const reaperTimeoutMs = 90_000;
+
 /** This process, as the value of `ownerLabel`. */
-export function currentOwner({ ownContainer }: Engine): string {
+export function currentOwner({ ownContainer }: Engine, reaper?: ProcessIdentity): string {
   const own = identityOf(process.pid);
   if (own === undefined) throw new EnvironmentError('cannot read the process table');
   const inside = ownContainer === undefined ? {} : { container: ownContainer.id };
@@ -28,6 +34,7 @@ export function currentOwner({ ownContainer }: Engine): string {
     ...own,
     ...inside,
     hostname: hostname(),
+    ...(reaper === undefined ? {} : { reaper }),
   } satisfies Owner);
 }
 
@@ -57,6 +64,15 @@ export async function isOwnerDead(engine: Engine, text: string | undefined): Pro
   // Another container's processes are not visible, but they exit with it.
   const facts = await engine.look(container);
   return facts?.State.Running !== true;
+}
+
+/** Waits until the reaper of a dead owner has exited. Two processes that undo the same run get in each other's way. */
+export async function awaitReaper(text: string | undefined): Promise<void> {
+  const owner = parseOwner(text);
+  if (owner?.host !== hostIdentity() || stateOf(owner) !== 'dead') return;
+  const { reaper } = owner;
+  if (reaper !== undefined && reaper.pid !== process.pid)
+    await eventually(() => stateOf(reaper) === 'dead', reaperTimeoutMs);
 }
 
 function parseOwner(text: string | undefined): Owner | undefined {

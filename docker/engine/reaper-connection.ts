@@ -1,5 +1,6 @@
 // Starts the reaper (reaper/main.ts), a process that undoes what the run has done on the engine if the controller is killed.
 
+import type { ProcessIdentity } from '../../harness/core/process/os-process.ts';
 import { programPath } from '../../harness/core/process/program-path.ts';
 import { spawnGroup } from '../../harness/core/process/spawn-group.ts';
 
@@ -13,6 +14,7 @@ interface ReaperJob {
 }
 
 export interface Reaper {
+  readonly identity: ProcessIdentity;
   /** Ends the reaper: everything has been removed. */
   dismiss(): Promise<void>;
   /** Resolves when the reaper has undone what the ledger still has. False if it could not. */
@@ -22,7 +24,7 @@ export interface Reaper {
 }
 
 export async function startReaper({ engine, ...job }: ReaperJob): Promise<Reaper> {
-  const { child, ended } = await spawnGroup({
+  const { identity, child, ended } = await spawnGroup({
     argv: [process.execPath, programPath('docker/reaper/main.ts'), JSON.stringify(job)],
     env: engine,
     workingDirectory: job.directory,
@@ -36,6 +38,7 @@ export async function startReaper({ engine, ...job }: ReaperJob): Promise<Reaper
   (child.stdin as { unref?: () => void } | null)?.unref?.();
   (child.stdout as { unref?: () => void } | null)?.unref?.();
   return {
+    identity,
     async dismiss() {
       child.ref();
       child.stdin?.end('done\n');

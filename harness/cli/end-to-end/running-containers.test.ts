@@ -12,7 +12,7 @@ import { ensureImage } from '../../../docker/images/image.ts';
 import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
 import { programPath } from '../../core/process/program-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { decided, eventually, workplace } from './compiled-tool.fixture.ts';
+import { decided, eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const program = readFileSync(testdata('one-writer.mjs'), 'utf8');
@@ -131,9 +131,21 @@ await describeDocker('containers that run already', (engine) => {
     expect(second.exitCode).toBe(exitCodes.harnessFailure);
     first.kill('SIGKILL');
     await first;
-    await eventually(60_000, async () =>
-      JSON.stringify(await state()) === JSON.stringify(before) ? true : undefined,
-    );
+    // The reaper is the last process of the run to exit.
+    await expect.poll(() => processesIn(folder.path), { timeout: 120_000 }).toEqual([]);
+    expect(await state()).toEqual(before);
+  });
+
+  it('can be healed right after kill -9, while the reaper is running', { timeout: 600_000 }, async () => {
+    await using folder = await workplace();
+    const before = await state();
+    const injection = folder.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
+    await expect.poll(async () => JSON.stringify(await state()), { timeout: 120_000 }).toContain('DROP');
+    injection.kill('SIGKILL');
+    await injection;
+    const { stdout, stderr, exitCode } = await folder.start('heal', ...place);
+    expect(exitCode, `${stderr}\n${stdout}`).toBe(0);
+    expect(await state()).toEqual(before);
   });
 
   it.skipIf(process.getuid?.() !== 0)(
