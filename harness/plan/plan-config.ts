@@ -5,7 +5,7 @@ import type { TestPlan } from '../run/test-plan.ts';
 import { toCommand } from './config-command.ts';
 import { type FaultRecording, recordedSchedule, recordedScript } from './fault-recording.ts';
 import { planTest } from './plan-test.ts';
-import { recordedFaults } from './recorded-faults.ts';
+import { otherSystemWarnings, recordedFaults } from './recorded-faults.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { toSavedConfig } from './saved-config.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
@@ -15,7 +15,7 @@ import { workloadFromFile } from './workload-file.ts';
 
 export interface PlannedTest {
   readonly plan: TestPlan;
-  /** One line for each setting that has no effect. */
+  /** One line for each setting that has no effect or may be a mistake. */
   readonly warnings: readonly string[];
   /** With --faults. */
   readonly recording?: FaultRecording;
@@ -23,12 +23,16 @@ export interface PlannedTest {
 
 /** Throws UsageError. */
 export async function planConfig(given: TestConfig): Promise<PlannedTest> {
-  const recording = given.faults === undefined ? undefined : await recordedFaults(given.faults);
+  const recorded = given.faults === undefined ? undefined : await recordedFaults(given.faults);
+  const recording = recorded?.recording;
   const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
   refuseEndlessWarmUp(config);
   const loaded = { ...config, ...(await loadSystem(given)), ...(await loadWorkload(given)) };
   const plan = withSavedConfig(planTest(loaded), given);
-  const warnings = ignoredSettingWarnings(config);
+  const warnings = [
+    ...ignoredSettingWarnings(config),
+    ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
+  ];
   if (recording === undefined) return { plan, warnings };
   const { nodes } = plan.summary;
   if (!recording.nodes.every((node) => nodes.includes(node)))

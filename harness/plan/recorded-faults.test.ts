@@ -7,7 +7,7 @@ import type { PlanSummary } from '../run/finished-run.ts';
 import { faultBands } from '../run/nemesis/registry.ts';
 import { faultRecording, recordedInjections, withInjections } from './fault-recording.ts';
 import { aimedAtRoles } from './fault-roles.ts';
-import { faultFileText, recordedFaults } from './recorded-faults.ts';
+import { faultFileText, otherSystemWarnings, recordedFaults } from './recorded-faults.ts';
 
 const ms = 1_000_000;
 const nemesis = (time: number, type: 'invoke' | 'info', f: string, value?: NewOp['value']): NewOp => ({
@@ -99,12 +99,21 @@ test('a fault schedule survives a round trip, and errors in it are reported', as
     const path = join(folder, 'faults.json');
     const recording = faultRecording(plan, History.of([...events, ...recovery]));
     await writeFile(path, faultFileText(recording));
-    expect(await recordedFaults(path)).toEqual(recording);
+    expect((await recordedFaults(path)).recording).toEqual(recording);
     await writeFile(path, faultFileText({ ...recording, isFinding: true }));
-    expect(await recordedFaults(path)).toEqual({ ...recording, isFinding: true });
+    expect((await recordedFaults(path)).recording).toEqual({ ...recording, isFinding: true });
     await writeFile(path, faultFileText({ ...recording, lengthMs: -1 }));
     await expect(recordedFaults(path)).rejects.toThrow(/^--faults \S+: lengthMs: /);
   } finally {
     await rm(folder, { recursive: true });
   }
+});
+
+test('warns if the faults were recorded on another system or mutant', () => {
+  const register = { ...plan, system: { name: 'register' } };
+  expect(otherSystemWarnings({ ...register, mutant: 'stale-read' }, register)).toEqual([
+    '--faults: the faults were recorded on register with the mutant stale-read, but this run tests register',
+  ]);
+  expect(otherSystemWarnings({ ...plan, system: { name: 'etcd' } }, register)).toHaveLength(1);
+  expect(otherSystemWarnings(register, register)).toEqual([]);
 });

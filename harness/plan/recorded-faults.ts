@@ -4,6 +4,7 @@ import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { Json } from '../../checkers/json.ts';
 import { UsageError } from '../core/errors.ts';
+import type { PlanSummary } from '../run/finished-run.ts';
 import { readSavedRun } from '../run/run-folder/read-run.ts';
 import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { jsonOf, shaped } from './json-text.ts';
@@ -30,13 +31,32 @@ const fileShape = v.strictObject({
   ),
 });
 
+interface RecordedFaults {
+  readonly recording: FaultRecording;
+  /** The plan of the run that recorded them; absent for a file. */
+  readonly plan?: PlanSummary;
+}
+
 /** Throws UsageError for a path without faults. */
-export async function recordedFaults(path: string): Promise<FaultRecording> {
-  if ((await stat(path).catch(() => undefined))?.isFile() === true) return readFaultFile(path);
+export async function recordedFaults(path: string): Promise<RecordedFaults> {
+  const found = await stat(path).catch(() => undefined);
+  if (found === undefined)
+    throw new UsageError(
+      `--faults ${path}: does not exist; give a run directory, a finding or a faults.json`,
+    );
+  if (found.isFile()) return { recording: await readFaultFile(path) };
   const { plan, history } = await readSavedRun(path);
   const recording = faultRecording(plan, history);
-  if (recording.calls.length > 0) return recording;
+  if (recording.calls.length > 0) return { recording, plan };
   throw new UsageError(`--faults ${path}: no fault took effect in this run`);
+}
+
+/** `--faults` does not take the system from the run, and a valid result for another system is easily misread as a fix. */
+export function otherSystemWarnings(recorded: PlanSummary, planned: PlanSummary): readonly string[] {
+  const [then, now] = [recorded, planned].map(
+    ({ system, mutant }) => `${system.name}${mutant === undefined ? '' : ` with the mutant ${mutant}`}`,
+  );
+  return then === now ? [] : [`--faults: the faults were recorded on ${then}, but this run tests ${now}`];
 }
 
 async function readFaultFile(path: string): Promise<FaultRecording> {
