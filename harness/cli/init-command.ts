@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
-import { findConfig } from '../campaigns/gate/load-config.ts';
+import { configIn } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
 import { programPath } from '../core/process/program-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
@@ -140,7 +140,8 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
-  const config = findConfig('.');
+  // A workflow runs at the root of its repository, so a config file further up would not be checked out.
+  const config = configIn('.');
   if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(system) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   await writeFiles(files);

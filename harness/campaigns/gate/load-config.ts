@@ -19,7 +19,7 @@ const results = ['run.json', 'gate.json', 'scorecard.json'];
  */
 export function findConfig(start: string): string | undefined {
   for (const folder of foldersFrom(start)) {
-    const found = names.map((name) => join(folder, name)).find((path) => existsSync(path));
+    const found = configIn(folder);
     if (found !== undefined) {
       refuseAmongResults(found);
       return found;
@@ -27,6 +27,10 @@ export function findConfig(start: string): string | undefined {
     if (existsSync(join(folder, '.git'))) return undefined;
   }
   return undefined;
+}
+
+export function configIn(folder: string): string | undefined {
+  return names.map((name) => join(folder, name)).find((path) => existsSync(path));
 }
 
 /** Results may come from an untrusted source, and a configuration file can execute code. */

@@ -113,6 +113,14 @@ describe('the workflow', () => {
     expect(await readFile(join(place.path, path), 'utf8')).toBe(together);
   });
 
+  it('gets its own config file if the parent directory has one', async () => {
+    await runIn(place.path, ['init']);
+    const project = join(place.path, 'project');
+    await mkdir(project);
+    await runIn(project, ['init', '--ci', 'github']);
+    expect(await readdir(project)).toContain('faultline.config.mjs');
+  });
+
   it('installs Faultline in a project without a package.json', async () => {
     await runIn(place.path, ['init', '--language', 'python', '--ci', 'github']);
     const workflow = await readFile(join(place.path, '.github/workflows/faultline.yml'), 'utf8');
