@@ -42,7 +42,8 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   const shownPath = relative(process.cwd(), path);
   if (existsSync(path))
     throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
-  const found = await findingIn(await chosenRun(args), args.system);
+  const run = await chosenRun(args);
+  const found = await findingIn(run, args.system);
   const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(folder)));
   const finding = { ...found, tries, test };
   await mkdir(folder, { recursive: true });
@@ -62,6 +63,8 @@ export async function keepCommand(args: KeepArguments): Promise<number> {
   print(
     `Kept as ${shownPath}: reproduced on try ${failedAt} of ${tries}.\n"faultline gate" runs it first, and is invalid as long as it reproduces.`,
   );
+  if (!existsSync(join(run, causeFile)))
+    print('This run was not minimized. For a smaller test, keep the run that "faultline why" prints.');
   return exitCodes.valid;
 }
 
