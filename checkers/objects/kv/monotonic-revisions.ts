@@ -91,12 +91,12 @@ function spurious(rejection: Rejection, later: Stamp | undefined): Anomaly {
     before === undefined || since === undefined
       ? []
       : [
-          `${key} was ${state} after ${changeText(since)}`,
+          `key ${key} was ${state} after ${changeText(since)}`,
           `${actor(before.operation)} had seen revision ${before.revision} before the ${f} began`,
         ];
   const ended =
     until === undefined || later === undefined
-      ? `${key} was ${since === undefined ? 'never written' : 'not written again'}`
+      ? `key ${key} was ${since === undefined ? 'never written' : 'not written again'}`
       : `${changeText(until)} came too late: ${actor(later.operation)} began after the rejection, and returned revision ${later.revision}`;
   return {
     shape: 'stale-read',
@@ -104,7 +104,10 @@ function spurious(rejection: Rejection, later: Stamp | undefined): Anomaly {
     happened: `the ${f} of ${key} by ${actor(operation)} was rejected, though ${key} was ${state}`,
     because: [...began, ended],
     operations: [later?.operation, ...supportOf(rejection).reverse()],
-    evidence: { element: `${key} ${state}`, fault: 'lost' },
+    evidence:
+      until === undefined
+        ? { element: since === undefined ? `${key} absent` : changeText(since), fault: 'lost' }
+        : { element: changeText(until), fault: 'unexpected' },
   };
 }
 
