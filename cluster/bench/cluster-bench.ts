@@ -19,6 +19,15 @@ const flags = {
 /** Node.js compiles the program while it runs, so each cluster gets some seconds of load before it is measured. */
 const warmUp: Load = { mix: 'mixed', connections: 64, warmUpMs: 0, measureMs: 10_000 };
 
+// Signals do not reach the nodes, which have their own process groups. The benchmark stops them after the current measurement.
+const interruption = new AbortController();
+for (const [signal, exitCode] of Object.entries({ SIGINT: 130, SIGTERM: 143 })) {
+  process.on(signal, () => {
+    process.exitCode = exitCode;
+    interruption.abort();
+  });
+}
+
 await sayMisuse(async () => {
   const values = programFlags(process.argv.slice(2), flags);
   const connections = values.connections.split(',').map((each) => wholeFlag('connections', each));
@@ -38,8 +47,10 @@ await sayMisuse(async () => {
         const load = { mix, connections: each, warmUpMs: 500, measureMs };
         const results = clusters.map((): LoadResult[] => []);
         for (let turn = 0; turn < turns; turn += 1) {
-          for (const [i, { dialect, nodes }] of clusters.entries())
+          for (const [i, { dialect, nodes }] of clusters.entries()) {
+            if (interruption.signal.aborted) return;
             results[i]?.push(await runLoad(dialect, nodes, load));
+          }
         }
         for (const [i, { dialect }] of clusters.entries())
           printRow([`${mix} ${each}`, dialect.name, ...figures(results[i] ?? [])]);
