@@ -59,3 +59,20 @@ describe.each(cases)('a $name in an unknown state', ({ name, model, object }) =>
     expect(sizes[7]).toBeLessThanOrEqual(8);
   });
 });
+
+it.each(cases.filter(({ model }) => model.move !== undefined))(
+  'the search from an unknown state of a $name agrees with brute force',
+  { timeout: 3_600_000 },
+  ({ name, model, object }) => {
+    const any = fromAnyState(model);
+    if (object === undefined || any === undefined) throw new Error(`no object ${name}`);
+    for (let seed = firstSeed; seed < firstSeed + histories; seed++) {
+      const dice = new Dice(seed);
+      const shape = { operations: 3 + dice.below(3), processes: 3, crashed: 0.35, wrong: 0.5 };
+      const operations = randomModelHistory(object(dice), dice, shape);
+      const { validity } = decideKey(subhistoryOf(any, operations), limits).decision;
+      const expected = hasSomeOrder(model, operations, 'any') ? 'valid' : 'invalid';
+      if (validity !== expected) throw failure(seed, `${validity}, but it is ${expected}`, operations);
+    }
+  },
+);

@@ -86,11 +86,11 @@ function initialStates<State>(model: Model<State>, operations: readonly Operatio
   }));
   const left = new Set(moves.flatMap(({ leaves }) => (leaves ? [model.key(leaves.state)] : [])));
   const needed = moves.flatMap(({ needs, result, invokedAt }) =>
-    needs && result ? [{ ...needs, key: model.key(needs.state), invokedAt }] : [],
+    needs ? [{ ...needs, key: model.key(needs.state), invokedAt, isCertain: result !== undefined }] : [],
   );
   const statesOf = (some: typeof needed): State[] =>
     [...new Map(some.map(({ key, state }) => [key, state]))].map(([, state]) => state);
-  const never = needed.filter(({ key }) => !left.has(key));
+  const never = needed.filter(({ key, isCertain }) => isCertain && !left.has(key));
   if (never.length > 0) return statesOf(never).slice(0, 2);
   const forbidden = new Set(moves.flatMap(({ forbids }) => (forbids ? [model.key(forbids.state)] : [])));
   const free = [model.init(), ...moves.flatMap(({ forbids }) => (forbids ? [forbids.other] : []))].find(
@@ -100,5 +100,9 @@ function initialStates<State>(model: Model<State>, operations: readonly Operatio
     (end, { needs, leaves, completedAt }) => (needs || leaves ? Math.min(end, completedAt) : end),
     Infinity,
   );
-  return [free, ...statesOf(needed.filter(({ invokedAt }) => invokedAt < firstEnd))];
+  // Starting in the state that an indeterminate operation leaves is as good as running it first, unless that state is forbidden for a while.
+  const early = needed.filter(
+    ({ invokedAt, isCertain }) => invokedAt < firstEnd && (isCertain || forbidden.size > 0),
+  );
+  return [free, ...statesOf(early)];
 }
