@@ -5,6 +5,7 @@ import { budget } from '../checker.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Algorithm } from '../linearizability/algorithm.ts';
 import { check } from '../linearizability/check.ts';
+import { withoutRepetitions } from '../linearizability/partition.ts';
 import { algorithmsFor, decideKey } from '../linearizability/portfolio.ts';
 import { prefix, removable } from '../linearizability/shrink/subhistories.ts';
 import { type Subhistory, subhistoryOf } from '../linearizability/subhistory.ts';
@@ -113,7 +114,10 @@ describe(`compared with every order, seeds from ${firstSeed}`, { timeout: 3_600_
   it('a complete check is right, and its counterexamples have no order', async () => {
     for (const { seed, model, operations } of cases(1_000, 60)) {
       const { validity, counterexamples = [] } = await check(historyOf(operations), model, unlimited);
-      const expected = everyOrder(model, operations).linearizable ? 'valid' : 'invalid';
+      // A complete check also decides whether results merely echo the arguments.
+      const expected = everyOrder(model, withoutRepetitions(model, operations)).linearizable
+        ? 'valid'
+        : 'invalid';
       const isSomethingDone = operations.some(
         ({ result }) => result !== undefined && result.mismatch !== true,
       );
