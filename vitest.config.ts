@@ -16,6 +16,7 @@ const slow = [
   'native/simulator',
   'checkers/objects/models',
   'cluster/scenarios/',
+  'cluster/adapter/',
   'cluster/systems/',
   '-in-browser',
   'harness/package',
@@ -36,7 +37,7 @@ const clusters = [
   'harness/{cli,serve,environments/local}/**/*.test.ts',
   'harness/package.test.ts',
   'docker/**/*.test.ts',
-  'cluster/systems/**/*.test.ts',
+  'cluster/{adapter,systems}/**/*.test.ts',
   'reports/**/*-in-browser.test.ts',
 ];
 
@@ -65,7 +66,7 @@ const heavy = [
   'harness/doctor/doctor.*',
   'harness/environments/*/{hosts,native}/**',
   'harness/plan/{degenerate-stores,explanation-facts,kv-workload,workloads}.*',
-  'harness/run/liveness.*',
+  'harness/run/liveness/liveness.*',
   'reports/html/html-report.*',
 ];
 

@@ -6,7 +6,7 @@ import { EnvironmentError } from '../harness/core/errors.ts';
 import type { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
 import type { Reaper } from './engine/reaper-connection.ts';
-import type { DockerNet } from './links/docker-net.ts';
+import type { DockerNet } from '../harness/network/links/firewall-net.ts';
 import type { Helper } from './links/helper-container.ts';
 import { removeFromEngines } from './remove-from-engines.ts';
 

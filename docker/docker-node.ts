@@ -17,7 +17,7 @@ import type {
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
-import { crashExcerpt, crashReportBytes } from '../harness/core/process/program-log.ts';
+import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import { quoted, type Shell } from '../harness/core/process/shell.ts';
 import type { Attached } from './engine/attach-stream.ts';
@@ -26,7 +26,7 @@ import type { LossyDisk } from './machines/lossy-disk.ts';
 import { dataDirectory, dataMount, type Machine, outOfMemoryKills } from './machines/machine.ts';
 import { MachineShell, type ProgramEnd } from './machines/machine-shell.ts';
 import { nodeDisk } from './machines/node-disk.ts';
-import { parseState, signalScript, stateScript } from './machines/program-states.ts';
+import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 
 interface DockerNodeParts {
   readonly name: NodeName;

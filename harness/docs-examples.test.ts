@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { programPath } from './core/process/program-path.ts';
+import { programPath } from './core/process/script-path.ts';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 
 const pages = readPages();

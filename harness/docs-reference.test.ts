@@ -21,7 +21,7 @@ function rowsOf(page: string): string[] {
   return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
 }
 
-const adapter = 'cluster/systems/custom-store/custom-store.ts';
+const adapter = 'cluster/adapter/adapter.ts';
 
 it.each([
   ['docs/adapter-reference.md', 'Store', adapter],

@@ -6,7 +6,7 @@ import { History, type NewOp } from '../checkers/history/history.ts';
 import type { Json } from '../checkers/json.ts';
 import { Stream } from './core/random.ts';
 import { readPages } from './documents.fixture.ts';
-import { checkerInFile, isWorkload } from './plan/workload-file.ts';
+import { checkerInFile, isWorkload } from './plan/user-files/workload-file.ts';
 
 async function exampleChecker(file: string): Promise<Pick<Checker, 'check'>> {
   const block = readPages()

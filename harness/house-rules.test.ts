@@ -15,6 +15,7 @@ const floors = [
   ['checkers/'],
   ['harness/core/'],
   ['harness/run/'],
+  ['harness/network/'],
   ['docker/'],
   ['harness/environments/'],
   ['workloads/', 'reports/', 'cluster/'],

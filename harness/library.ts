@@ -8,22 +8,22 @@ export type {
   StoreEndpoint,
   StoreNode,
   StoreStatus,
-} from '../cluster/systems/custom-store/custom-store.ts';
-export { storeSystem } from '../cluster/systems/custom-store/custom-store-system.ts';
+} from '../cluster/adapter/adapter.ts';
+export { storeSystem } from '../cluster/adapter/adapter-system.ts';
 
 import { type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
 import { writeReports } from './check/write-reports.ts';
 import type { Environment } from './core/environment.ts';
 import { rememberStart } from './core/started-here.ts';
-import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config-shape.ts';
+import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
 import { planConfig } from './plan/plan-config.ts';
-import { toSavedConfig } from './plan/saved-config.ts';
-import type { TestConfig } from './plan/test-config.ts';
-import { identityOf } from './plan/test-of-run.ts';
+import { toSavedConfig } from './plan/config/saved-config.ts';
+import type { TestConfig } from './plan/config/test-config.ts';
+import { identityOf } from './plan/config/test-of-run.ts';
 import type { TestRun } from './run/finished-run.ts';
 import type { RunOptions } from './run/run-state.ts';
 import { runTest } from './run/run-test.ts';
-import { survivingErrors } from './run/uncaught-errors.ts';
+import { survivingErrors } from './run/failures/uncaught-errors.ts';
 import { progress } from './terminal/progress.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
@@ -36,7 +36,7 @@ export { EnvironmentError, UsageError } from './core/errors.ts';
 export { Stream } from './core/random.ts';
 export type { Client, LeaderClaim, System } from './core/system.ts';
 export { localEnvironment } from './environments/local/provider.ts';
-export type { TestConfig } from './plan/test-config.ts';
+export type { TestConfig } from './plan/config/test-config.ts';
 export type { TestRun, Verdict } from './run/finished-run.ts';
 export * from './run/generator/parts.ts';
 export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generator/simulate.ts';

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { programFlags, sayMisuse, wholeFlag } from '../../harness/core/process/program-flags.ts';
+import { programFlags, sayMisuse, wholeFlag } from '../../harness/core/process/script-flags.ts';
 import { type Load, type LoadResult, mixes, runLoad } from './load.ts';
 import { etcd, ours, startCluster } from './measured-cluster.ts';
 

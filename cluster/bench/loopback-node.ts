@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Command, Node, NodeName, PortName, Signal } from '../../harness/core/environment.ts';
 import { identityOf, livingInGroup, type ProcessIdentity } from '../../harness/core/process/os-process.ts';
-import { joinedProgramPath } from '../../harness/core/process/program-path.ts';
+import { joinedProgramPath } from '../../harness/core/process/script-path.ts';
 
 const loopback = '127.0.0.1';
 

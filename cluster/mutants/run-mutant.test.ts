@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../harness/core/errors.ts';
 import type { NodeOptions } from '../server/options.ts';
-import type { ProgramWorld } from '../server/program.ts';
+import type { ProgramWorld } from '../server/host-process.ts';
 import { mutantPermission, runMutant } from './run-mutant.ts';
 
 const minimal = ['--id=n1', '--cluster=c', '--listen-client=h:1', '--listen-peer=h:2', '--data=/data'];

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../harness/core/errors.ts';
 import type { NodeOptions } from '../server/options.ts';
-import { type ProgramWorld, runNode } from '../server/program.ts';
+import { type ProgramWorld, runNode } from '../server/host-process.ts';
 import { mutantNamed, mutants } from './catalogue.ts';
 import type { Mutant } from './mutant.ts';
 

@@ -1,6 +1,6 @@
 // The node program with the flag `--primary-backup`.
 
-import { type ProgramWorld, runServer } from '../server/program.ts';
+import { type ProgramWorld, runServer } from '../server/host-process.ts';
 import { PrimaryBackupServer } from './primary-backup-server.ts';
 
 /** Replaces consensus by state transfer. */

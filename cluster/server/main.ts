@@ -1,6 +1,6 @@
 // The node's process entry point: arguments, signals, exit code and stderr.
 
-import { fatalLine, type ProgramWorld, runNode } from './program.ts';
+import { fatalLine, type ProgramWorld, runNode } from './host-process.ts';
 import { realHost } from './real-host/real-host.ts';
 
 function exit(code: number, lastWords?: string): never {

@@ -2,7 +2,7 @@
 
 import type { Address } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import { programFlags } from '../../harness/core/process/program-flags.ts';
+import { programFlags } from '../../harness/core/process/script-flags.ts';
 import { defaultLimits } from '../raft/limits.ts';
 import type { Rules } from '../raft/rules.ts';
 import { shardCount } from '../sharding/shards.ts';

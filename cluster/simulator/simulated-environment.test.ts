@@ -5,7 +5,7 @@ import { formatOp } from '../../checkers/history/json-lines/operation-json.ts';
 import { runInMemory } from '../../harness/campaigns/fuzz/trial/run-trial.ts';
 import type { EnvironmentProvider, Grudge } from '../../harness/core/environment.ts';
 import { planTest } from '../../harness/plan/plan-test.ts';
-import type { TestConfig } from '../../harness/plan/test-config.ts';
+import type { TestConfig } from '../../harness/plan/config/test-config.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { RunOptions } from '../../harness/run/run-state.ts';
 import type { TestPlan } from '../../harness/run/test-plan.ts';

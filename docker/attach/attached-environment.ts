@@ -9,7 +9,7 @@ import { all } from '../../harness/core/settle-all.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nodeLabel, roleLabel } from '../engine/labels.ts';
 import type { Reaper } from '../engine/reaper-connection.ts';
-import { DockerNet } from '../links/docker-net.ts';
+import { DockerNet } from '../../harness/network/links/firewall-net.ts';
 import { AttachedNode, type AttachedNodeParts } from './attached-node.ts';
 import { type ContainerEvent, watchContainers } from './container-events.ts';
 import { JoinedHelper } from './joined-helper.ts';

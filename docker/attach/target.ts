@@ -3,8 +3,8 @@
 import type Dockerode from 'dockerode';
 import type { NodeName } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import type { OwnAddresses } from '../helper/own-namespace.ts';
-import type { ContainerFacts } from '../helper/protocol.ts';
+import type { OwnAddresses } from '../../harness/network/firewall/own-namespace.ts';
+import type { ContainerFacts } from '../../harness/network/helper/protocol.ts';
 import { alone, type Surroundings, whyNotEnded, whyNotPaused } from './survival.ts';
 
 export interface Target {

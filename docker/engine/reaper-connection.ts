@@ -1,7 +1,7 @@
 // Starts the reaper (reaper/main.ts), a process that undoes what the run has done on the engine if the controller is killed.
 
 import type { ProcessIdentity } from '../../harness/core/process/os-process.ts';
-import { programPath } from '../../harness/core/process/program-path.ts';
+import { programPath } from '../../harness/core/process/script-path.ts';
 import { spawnGroup } from '../../harness/core/process/spawn-group.ts';
 
 interface ReaperJob {

@@ -1,6 +1,6 @@
 // Stores the tokens of probes by nonce, and notifies waiting requests. Tokens may arrive before they are waited for.
 
-import type { Arrival } from './protocol.ts';
+import type { Arrival } from '../../harness/network/helper/protocol.ts';
 
 /** Number of nonces; the oldest are removed first. */
 const maxKept = 5_000;

@@ -1,7 +1,7 @@
 // The wall clock of the container that the helper has joined. Its processes are traced and patched only from a change until the reset.
 
 import { startTracer, type Tracer } from '../../harness/core/clock-skew/tracer.ts';
-import { clockBinaryInContainer } from './protocol.ts';
+import { clockBinaryInContainer } from '../../harness/network/helper/protocol.ts';
 
 /** Not an abstract socket, which the joined container could reach through the shared network. */
 const socket = '/tmp/faultline-tracer';

@@ -12,7 +12,7 @@ import {
   rowOfStat,
   send,
 } from '../../harness/core/process/os-process.ts';
-import type { ContainerFacts, CpuQuota } from './protocol.ts';
+import type { ContainerFacts, CpuQuota } from '../../harness/network/helper/protocol.ts';
 
 /** Where the host's cgroups are mounted in the helper. */
 export const cgroupMount = '/run/cgroup';

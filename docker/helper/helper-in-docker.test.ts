@@ -8,7 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { Grudge } from '../../harness/core/environment.ts';
 import { startAttached } from '../engine/attach-stream.ts';
 import { describeDocker } from '../engine.fixture.ts';
-import { HelperConnection } from '../links/helper-connection.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { runIn, type TestMachine, type TestNet, testNet } from './net-in-docker.fixture.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));

@@ -6,10 +6,10 @@ import { createInterface } from 'node:readline';
 import { type Attached, createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { ensureImage } from '../images/image.ts';
-import { DockerNet } from '../links/docker-net.ts';
-import { HelperConnection } from '../links/helper-connection.ts';
+import { DockerNet } from '../../harness/network/links/firewall-net.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { helperSettings } from '../links/helper-container.ts';
-import { probePort } from './protocol.ts';
+import { probePort } from '../../harness/network/helper/protocol.ts';
 
 export type Happening = Readonly<Record<string, unknown>>;
 

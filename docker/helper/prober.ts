@@ -7,9 +7,9 @@ import { once } from 'node:events';
 import { connect, createServer, isIPv4, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Family, families } from './address-family.ts';
+import { type Family, families } from '../../harness/network/firewall/address-family.ts';
 import { Arrivals } from './arrivals.ts';
-import type { OwnAddresses } from './own-namespace.ts';
+import type { OwnAddresses } from '../../harness/network/firewall/own-namespace.ts';
 import {
   type Arrival,
   type AskOf,
@@ -17,7 +17,7 @@ import {
   type HelperProtocol,
   probePort,
   type Received,
-} from './protocol.ts';
+} from '../../harness/network/helper/protocol.ts';
 import { monotonicMs, readToken, tokenText } from './token.ts';
 
 /** If a helper does not receive its own token within this time, silence proves nothing. */

@@ -6,7 +6,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import type { NodeSoftware } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import { programPath } from '../../harness/core/process/program-path.ts';
+import { programPath } from '../../harness/core/process/script-path.ts';
 import { type PackedFile, tarball } from './tarball.ts';
 
 /** A node's software: the built-in servers, or a system under test. */

@@ -6,9 +6,9 @@ import type { Address } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
-import { probePort } from '../helper/protocol.ts';
+import { probePort } from '../../harness/network/helper/protocol.ts';
 import { dataMount } from '../machines/machine.ts';
-import { HelperConnection } from './helper-connection.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 
 interface HelperOptions {
   readonly container: string;

@@ -6,8 +6,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { storeSystem } from '../../cluster/systems/custom-store/custom-store-system.ts';
-import { programFlags, sayMisuse, wholeFlag } from '../core/process/program-flags.ts';
+import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
+import { programFlags, sayMisuse, wholeFlag } from '../core/process/script-flags.ts';
 import { planTest } from '../plan/plan-test.ts';
 import { runTest } from '../run/run-test.ts';
 

@@ -4,7 +4,7 @@ import { type Budget, budget } from '../../checkers/checker.ts';
 import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { ConsistencyChecker, ObjectChecker } from '../../checkers/registry.ts';
-import type { RequiredLevel } from '../plan/require-level.ts';
+import type { RequiredLevel } from '../plan/checks/require-level.ts';
 import type { Repetition } from '../run/finished-run.ts';
 
 export interface CheckFileOptions {

@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Workplace, workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
-import { programPath } from '../core/process/program-path.ts';
+import { programPath } from '../core/process/script-path.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 
 let place: Workplace;

@@ -2,8 +2,8 @@
 
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
-import { historyOfJepsen } from '../run/run-folder/jepsen-folder.ts';
+import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
+import { historyOfJepsen } from '../run/run-directory/jepsen-directory.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkHistoryFile } from './check-history-file.ts';
 
@@ -25,7 +25,7 @@ export async function checkRecording(
     (initial && 'initial') ??
     (nilReads && 'nil-reads');
   if (flag === undefined) {
-    const { checkRunFolder } = await import('./check-run-folder.ts');
+    const { checkRunFolder } = await import('./check-run-directory.ts');
     return checkRunFolder(path, options, listener);
   }
   throw new UsageError(`${path}: is a run directory, and --${flag} is only for history files`);

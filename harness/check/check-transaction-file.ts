@@ -20,7 +20,7 @@ import {
   violatingTransactions,
 } from '../../checkers/transactions/transactional.ts';
 import { UsageError } from '../core/errors.ts';
-import { inputName } from '../plan/input-name.ts';
+import { inputName } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';

@@ -6,8 +6,8 @@ import { RelevantMessages } from '../../reports/model/relevant-messages.ts';
 import { messagesFile } from '../environments/messages/message-journal.ts';
 import type { PassedMessage } from '../environments/messages/message-network.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { fileInFolder } from '../run/run-folder/file-in-folder.ts';
-import type { SeenMessage } from '../run/watched-nodes.ts';
+import { fileInFolder } from '../run/run-directory/file-in-directory.ts';
+import type { SeenMessage } from '../run/observers/watched-nodes.ts';
 import { readLogLines } from './read-log-lines.ts';
 
 const shownOfBody = 200;

@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { clockOf } from '../../reports/model/log-times.ts';
 import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { fileInFolder } from '../run/run-folder/file-in-folder.ts';
-import { readLeaders } from '../run/run-folder/read-leaders.ts';
+import { fileInFolder } from '../run/run-directory/file-in-directory.ts';
+import { readLeaders } from '../run/run-directory/read-leaders.ts';
 import { isSample, readStatusLines } from '../run/status/status-file.ts';
-import type { LeaderLine } from '../run/watch-leaders.ts';
-import type { NodeLog, WatchedNodes } from '../run/watched-nodes.ts';
+import type { LeaderLine } from '../run/observers/watch-leaders.ts';
+import type { NodeLog, WatchedNodes } from '../run/observers/watched-nodes.ts';
 import { readLogLines } from './read-log-lines.ts';
 import { readMessages } from './read-messages.ts';
 

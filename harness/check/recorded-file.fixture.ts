@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { checkOptionsOf } from '../cli/arguments/check-argument.ts';
 import { checkSyntax } from '../cli/arguments/check-arguments.ts';
-import { parseArgs } from '../plan/parse-args.ts';
+import { parseArgs } from '../plan/flags/parse-args.ts';
 import { checkRecording } from './check-recording.ts';
 
 /** Returns the path of the file, in a directory that is removed after the test. */

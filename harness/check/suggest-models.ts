@@ -11,7 +11,7 @@ import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
 import { type BuiltInChecker, objectCheckers, refusalsOf } from '../../checkers/registry.ts';
 import { operationNumber } from '../../reports/model/operation-numbers.ts';
-import { inputName } from '../plan/input-name.ts';
+import { inputName } from '../plan/flags/input-name.ts';
 
 /** Throws a HistoryFileError if a call, or the form of its result, is unknown to what checks the history. */
 export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {

@@ -3,7 +3,7 @@
 import { basename, dirname } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { openRunFolder } from '../run/run-folder/run-folder.ts';
+import { openRunFolder } from '../run/run-directory/run-directory.ts';
 
 /** Throws UsageError for names that are not a page's, because an existing file is replaced. */
 export function pageFile(path: string): string {

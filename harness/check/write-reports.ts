@@ -2,7 +2,7 @@
 
 import { renderAll } from '../../reports/registry.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import type { ReportFolder } from '../run/run-folder/run-folder.ts';
+import type { ReportFolder } from '../run/run-directory/run-directory.ts';
 import { readWatchedNodes } from './read-watched-nodes.ts';
 
 /** Resolves to the number of missing reports. `say` gets a line for each, and for parts that were left out. */

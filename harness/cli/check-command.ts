@@ -5,11 +5,11 @@ import { writeFile } from 'node:fs/promises';
 import type { CheckFileOptions } from '../check/check-file-options.ts';
 import { pageFile, writePage } from '../check/write-page.ts';
 import { UsageError } from '../core/errors.ts';
-import { standardStream } from '../plan/input-name.ts';
+import { standardStream } from '../plan/flags/input-name.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
-import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
+import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { checkOptionsOf, checkWithProgress } from './arguments/check-argument.ts';
 import type { CheckArguments } from './arguments/check-arguments.ts';
 

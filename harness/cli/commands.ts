@@ -1,8 +1,8 @@
 // Every command: its summary, its arguments, and its implementation, which is loaded on demand.
 
-import { choice, type Flags, list, showingDefault, text, toggle, type ValuesOf } from '../plan/flag.ts';
-import type { Syntax } from '../plan/parse-args.ts';
-import { runningOptions, testOptions, testSyntax } from '../plan/test-options.ts';
+import { choice, type Flags, list, showingDefault, text, toggle, type ValuesOf } from '../plan/flags/flag.ts';
+import type { Syntax } from '../plan/flags/parse-args.ts';
+import { runningOptions, testOptions, testSyntax } from '../plan/flags/test-options.ts';
 import { ciServers } from '../templates/ci-files.ts';
 import { type ClientLanguage, clientPrograms } from '../templates/clients.ts';
 import { type FirstObjectName, firstObjects } from '../templates/objects.ts';

@@ -1,6 +1,6 @@
 // `faultline completion`: the script that completes commands in a shell, and the words that it offers.
 
-import { flagNames } from '../plan/parse-args.ts';
+import { flagNames } from '../plan/flags/parse-args.ts';
 import type { Command, ListName } from './commands.ts';
 
 const script = `# Completion for bash and zsh. Add this line to ~/.bashrc or ~/.zshrc:

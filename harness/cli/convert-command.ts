@@ -8,7 +8,7 @@ import { withoutVersions } from '../../checkers/formats/rules/remove-versions.ts
 import { writeHistory } from '../../checkers/formats/write-history.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
 import { UsageError } from '../core/errors.ts';
-import { inputName, standardStream } from '../plan/input-name.ts';
+import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import type { ConvertArguments } from './arguments/check-arguments.ts';

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Engine } from '../../docker/engine/engine.ts';
 import { describeDocker } from '../../docker/engine.fixture.ts';
-import { programPath } from '../core/process/program-path.ts';
+import { programPath } from '../core/process/script-path.ts';
 import type { Diagnosis } from '../doctor/doctor.ts';
 import { type Workplace, workplace } from './end-to-end/compiled-tool.fixture.ts';
 

@@ -3,8 +3,8 @@
 import { explanationText } from '../../reports/model/verdict-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
-import { isRunFolder } from '../run/run-folder/is-run-folder.ts';
-import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
+import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { checkArgument } from './arguments/check-argument.ts';

@@ -4,7 +4,7 @@
 import { type FuzzPlan, type FuzzTarget, fuzz } from '../campaigns/fuzz/fuzz-loop.ts';
 import { findingLine, fuzzExitCode } from '../campaigns/fuzz/tally.ts';
 import { UsageError } from '../core/errors.ts';
-import { durationMs } from '../plan/duration.ts';
+import { durationMs } from '../plan/flags/duration.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { StatusLine } from '../terminal/status-line.ts';

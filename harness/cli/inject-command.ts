@@ -9,7 +9,7 @@ import { ledgerFile, unsettledEntries } from '../core/clean-up/ledger.ts';
 import type { Environment } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { injectFault } from '../environments/attach/inject-fault.ts';
-import { durationMs } from '../plan/duration.ts';
+import { durationMs } from '../plan/flags/duration.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { FaultOutcome } from '../run/nemesis/nemesis.ts';
 import { faultNeeds, minNodesOf, parseFaultNames } from '../run/nemesis/registry.ts';

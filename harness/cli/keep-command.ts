@@ -10,7 +10,7 @@ import {
   findingPath,
   findingsFolder,
   type NamedFinding,
-} from '../campaigns/gate/findings/findings-folder.ts';
+} from '../campaigns/gate/findings/findings-directory.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { TestRunner } from '../campaigns/runner/test-runner.ts';
@@ -20,15 +20,15 @@ import { isSameKind } from '../campaigns/why/same-kind.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
-import { toCommand } from '../plan/config-command.ts';
-import { integerInRange } from '../plan/flag-values.ts';
-import { configOfFinding, findingText, type KeptFinding, parseFinding } from '../plan/kept-finding.ts';
+import { toCommand } from '../plan/flags/config-command.ts';
+import { integerInRange } from '../plan/flags/flag-values.ts';
+import { configOfFinding, findingText, type KeptFinding, parseFinding } from '../plan/faults/saved-finding.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
-import { without, withoutSchedule } from '../plan/saved-config.ts';
-import { testOfRun } from '../plan/test-of-run.ts';
-import { defaults } from '../plan/test-options.ts';
+import { without, withoutSchedule } from '../plan/config/saved-config.ts';
+import { testOfRun } from '../plan/config/test-of-run.ts';
+import { defaults } from '../plan/flags/test-options.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { createSeriesFolder } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';

@@ -6,7 +6,7 @@ import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { closeGate } from '../campaigns/gate/run-gate.ts';
 import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
-import { createSeriesFolder } from '../run/run-folder/series-folder.ts';
+import { createSeriesFolder } from '../run/run-directory/series-directory.ts';
 import { print } from '../terminal/runnable-commands.ts';
 
 export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {

@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../core/errors.ts';
-import { parseArgs } from '../plan/parse-args.ts';
-import { testSyntax } from '../plan/test-options.ts';
+import { parseArgs } from '../plan/flags/parse-args.ts';
+import { testSyntax } from '../plan/flags/test-options.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { parse } from './parse.ts';
 

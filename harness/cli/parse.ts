@@ -2,7 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
-import { parseArgs } from '../plan/parse-args.ts';
+import { parseArgs } from '../plan/flags/parse-args.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { version } from '../run/version.ts';
 import { print } from '../terminal/runnable-commands.ts';

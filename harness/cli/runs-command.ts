@@ -5,7 +5,7 @@ import { textTable } from '../../reports/text/text-table.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { listResults } from '../campaigns/gate/gate-results.ts';
 import { UsageError } from '../core/errors.ts';
-import type { RunListing } from '../run/run-folder/list-runs.ts';
+import type { RunListing } from '../run/run-directory/list-runs.ts';
 import { print, runnable } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import type { RunsArguments } from './arguments/run-arguments.ts';

@@ -2,7 +2,7 @@
 
 import type { AddressInfo } from 'node:net';
 import { EnvironmentError } from '../core/errors.ts';
-import { integerInRange } from '../plan/flag-values.ts';
+import { integerInRange } from '../plan/flags/flag-values.ts';
 import { serveRuns } from '../serve/run-server.ts';
 import { eraseKeyPress } from '../terminal/terminal.ts';
 import type { ServeArguments } from './arguments/run-arguments.ts';

@@ -12,8 +12,8 @@ import { findingText, scenarioTrace } from '../campaigns/fuzz/trace/scenario-tra
 import { type Scenario, sizeOf } from '../campaigns/fuzz/trial/scenario.ts';
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import { UsageError } from '../core/errors.ts';
-import { durationMs } from '../plan/duration.ts';
-import { readSimulatedTest } from '../plan/test-of-run.ts';
+import { durationMs } from '../plan/flags/duration.ts';
+import { readSimulatedTest } from '../plan/config/test-of-run.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';

@@ -3,9 +3,9 @@
 import { basename, dirname } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
 import { flushOutput, serveTasks } from '../core/workers/serve-tasks.ts';
-import { parseArgs } from '../plan/parse-args.ts';
-import { testSyntax } from '../plan/test-options.ts';
-import { hasLoadedUserCode } from '../plan/user-file.ts';
+import { parseArgs } from '../plan/flags/parse-args.ts';
+import { testSyntax } from '../plan/flags/test-options.ts';
+import { hasLoadedUserCode } from '../plan/user-files/user-file.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { nodeComplaint, supportedNodes } from './node-version.ts';
-import { programPath } from './process/program-path.ts';
+import { programPath } from './process/script-path.ts';
 
 /** Run before the program: it sees this version, and no export that newer versions added. */
 const asOldNode = (version: string): readonly string[] => [

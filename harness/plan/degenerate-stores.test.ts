@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts';
-import { storeSystem } from '../../cluster/systems/custom-store/custom-store-system.ts';
+import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
 import { registerSystem } from '../../cluster/systems/register/register-system.ts';
 import { allWorkloads } from '../../workloads/registry.ts';
 import { Stream } from '../core/random.ts';

@@ -13,7 +13,7 @@ import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
 import { settings } from './settings/settings.ts';
-import type { TestConfig } from './test-config.ts';
+import type { TestConfig } from './config/test-config.ts';
 
 interface NamedEnvironment {
   readonly name: EnvironmentName;

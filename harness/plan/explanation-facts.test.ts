@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { checkExplanations } from '../../reports/fact-check/check-explanation.fixture.ts';
-import { withLeaders } from '../run/run-folder/read-leaders.ts';
+import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { runTest } from '../run/run-test.ts';
 import { planTest } from './plan-test.ts';
 

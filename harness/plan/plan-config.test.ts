@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../core/environment.ts';
-import { configFromArgv } from './config-command.ts';
+import { configFromArgv } from './flags/config-command.ts';
 import { planConfig } from './plan-config.ts';
 
 let folder = '';

@@ -2,16 +2,16 @@
 
 import { UsageError } from '../core/errors.ts';
 import type { TestPlan } from '../run/test-plan.ts';
-import { toCommand } from './config-command.ts';
-import { type FaultRecording, recordedSchedule, recordedScript } from './fault-recording.ts';
+import { toCommand } from './flags/config-command.ts';
+import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
 import { planTest } from './plan-test.ts';
-import { otherSystemWarnings, recordedFaults } from './recorded-faults.ts';
+import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
-import { toSavedConfig } from './saved-config.ts';
+import { toSavedConfig } from './config/saved-config.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
-import { isStoreFile, isSystemFile, systemFromFile } from './system-file.ts';
-import { type TestConfig, withDefaults } from './test-config.ts';
-import { workloadFromFile } from './workload-file.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from './user-files/system-file.ts';
+import { type TestConfig, withDefaults } from './config/test-config.ts';
+import { workloadFromFile } from './user-files/workload-file.ts';
 
 export interface PlannedTest {
   readonly plan: TestPlan;

@@ -15,16 +15,16 @@ import { splitTargets } from '../run/nemesis/fault-targets.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
-import { allowing } from './allow-findings.ts';
-import { concurrencyOf } from './concurrency.ts';
-import { costLimitsOf } from './cost-limits.ts';
-import { defaultFaultsOf } from './default-faults.ts';
+import { allowing } from './checks/allow-findings.ts';
+import { concurrencyOf } from './flags/concurrency.ts';
+import { costLimitsOf } from './checks/cost-limits.ts';
+import { defaultFaultsOf } from './faults/default-faults.ts';
 import { environmentOf, environments } from './environments.ts';
-import { maelstromProgram } from './maelstrom-program.ts';
+import { maelstromProgram } from './user-files/maelstrom-binary.ts';
 import { mutantAdvice } from './mutant-advice.ts';
-import { recoveryPlan } from './recovery-plan.ts';
+import { recoveryPlan } from './checks/recovery-plan.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
-import { requireLevel } from './require-level.ts';
+import { requireLevel } from './checks/require-level.ts';
 import { resolveSettings } from './system-settings.ts';
 import {
   nemesisIntervalMsOf,
@@ -33,9 +33,9 @@ import {
   type TestConfig,
   validateValues,
   withDefaults,
-} from './test-config.ts';
-import { versionPair } from './version-pair.ts';
-import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './workload-checker.ts';
+} from './config/test-config.ts';
+import { versionPair } from './faults/version-pair.ts';
+import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
 
 const SECOND = 1000;
 const CALM_MS = 5 * SECOND;

@@ -7,7 +7,7 @@ import type { System } from '../core/system.ts';
 import { faultNeeds, faultTraits, minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
 import type { Workload } from '../run/workload.ts';
 import { environments } from './environments.ts';
-import type { TestConfig } from './test-config.ts';
+import type { TestConfig } from './config/test-config.ts';
 
 interface Planned {
   readonly config: TestConfig;

@@ -12,7 +12,7 @@ import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
 import { runningEnvironments } from './settings/scopes.ts';
-import type { RunningCluster, TestConfig } from './test-config.ts';
+import type { RunningCluster, TestConfig } from './config/test-config.ts';
 
 export function isOfRunningNodes(environment: unknown): boolean {
   return typeof environment === 'string' && runningEnvironments.includes(environment);

@@ -3,7 +3,7 @@
 import { UsageError } from '../core/errors.ts';
 import type { SettingValue, SettingValues, System } from '../core/system.ts';
 import { unknownName } from '../core/unknown-name.ts';
-import { separated } from './flag-values.ts';
+import { separated } from './flags/flag-values.ts';
 
 /** Parses `name=value,name=value`; a setting that is not named has its first value. Throws UsageError. */
 export function resolveSettings(

@@ -11,7 +11,7 @@ import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
 import type { Fault } from './nemesis/nemesis.ts';
-import { ifStalled } from './progress-tracker.ts';
+import { ifStalled } from './liveness/progress-tracker.ts';
 import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
 

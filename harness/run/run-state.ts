@@ -6,22 +6,22 @@ import type { Op } from '../../checkers/history/operation.ts';
 import type { Environment, MessageCount, UnexpectedExit } from '../core/environment.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { EnvironmentError } from '../core/errors.ts';
-import { errorLine } from '../core/process/program-log.ts';
+import { errorLine } from '../core/process/process-log.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import type { Assertion } from './assertions/assertions.ts';
-import { ClientBugs } from './client-bugs.ts';
-import { conclude } from './conclude.ts';
-import { type FailFast, failFast } from './fail-fast.ts';
+import { ClientBugs } from './verdict/client-bugs.ts';
+import { conclude } from './verdict/conclude.ts';
+import { type FailFast, failFast } from './observers/fail-fast.ts';
 import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
-import type { ForbiddenLine } from './forbidden-lines.ts';
-import { quotesRepeatedLine } from './formation-failure.ts';
-import { overload, overloadNote } from './overload-note.ts';
-import { provenance } from './provenance.ts';
-import type { RunKeeper } from './run-folder/run-folder.ts';
+import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
+import { quotesRepeatedLine } from './failures/formation-failure.ts';
+import { overload, overloadNote } from './verdict/overload-note.ts';
+import { provenance } from './run-directory/provenance.ts';
+import type { RunKeeper } from './run-directory/run-directory.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
-import type { UncaughtErrors } from './uncaught-errors.ts';
+import type { UncaughtErrors } from './failures/uncaught-errors.ts';
 
 /** Matches problem messages that describe a timeout. */
 const isLate =

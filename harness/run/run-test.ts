@@ -3,19 +3,19 @@
 
 import { budget } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
-import { checkRun } from './check-run.ts';
-import { faultProblems } from './fault-problems.ts';
+import { checkRun } from './verdict/check-run.ts';
+import { faultProblems } from './verdict/fault-problems.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
-import { findForbiddenLines } from './forbidden-lines.ts';
-import { leaderNote } from './leader-note.ts';
+import { findForbiddenLines } from './verdict/forbidden-lines.ts';
+import { leaderNote } from './verdict/leader-note.ts';
 import { damagedNodes } from './nemesis/files/damaged-nodes.ts';
 import { recordHistory } from './record-history.ts';
-import { readLeaders } from './run-folder/read-leaders.ts';
-import { makeRunFolder, RunFolder, type RunKeeper } from './run-folder/run-folder.ts';
+import { readLeaders } from './run-directory/read-leaders.ts';
+import { makeRunFolder, RunFolder, type RunKeeper } from './run-directory/run-directory.ts';
 import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
 import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
-import { withoutTimings } from './without-timings.ts';
+import { withoutTimings } from './verdict/without-timings.ts';
 
 /** The time limit for checking an interrupted run. */
 const INTERRUPTED_CHECK_MS = 30_000;

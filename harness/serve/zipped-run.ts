@@ -3,7 +3,7 @@
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { Zip, ZipDeflate } from 'fflate';
-import type { FoundFile } from '../../reports/html/run-browser/folder-page.ts';
+import type { FoundFile } from '../../reports/html/run-browser/directory-page.ts';
 
 /** Larger files and archives need Zip64, which fflate does not write. The rest of the 4 GiB is for headers. */
 const maxBytes = 0.99 * 2 ** 32;

@@ -4,7 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { UsageError } from '../core/errors.ts';
-import { programPath } from '../core/process/program-path.ts';
+import { programPath } from '../core/process/script-path.ts';
 
 /** By the name for `faultline init`: the folder of the lab. */
 const folders = { 'mit-raft': 'raft', 'mit-kvraft': 'kvraft', 'mit-shardkv': 'shardkv' } as const;

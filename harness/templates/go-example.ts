@@ -1,7 +1,7 @@
 // A key-value server in Go on hashicorp/raft, and the file that connects it.
 
 import { readFileSync } from 'node:fs';
-import { programPath } from '../core/process/program-path.ts';
+import { programPath } from '../core/process/script-path.ts';
 
 export const goExample = 'hashicorp-raft';
 

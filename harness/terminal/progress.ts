@@ -3,7 +3,7 @@
 import { styleText } from 'node:util';
 import { isSimulated } from '../../reports/model/run-facts.ts';
 import { plural } from '../../reports/text/safe-text.ts';
-import { insidePlace } from '../environments/simulator/orders.ts';
+import { insidePlace } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { RunObserver } from '../run/test-plan.ts';
 import { RunStatus } from './run-status.ts';

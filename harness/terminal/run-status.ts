@@ -3,7 +3,7 @@
 import { groupedDigits } from '../../checkers/grouped-digits.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { PlanSummary } from '../run/finished-run.ts';
-import { OperationCounts } from '../run/operation-counts.ts';
+import { OperationCounts } from '../run/observers/operation-counts.ts';
 import type { Phase } from '../run/phases.ts';
 
 const stageLabels: Readonly<Record<string, string>> = {

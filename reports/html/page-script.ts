@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { programPath } from '../../harness/core/process/program-path.ts';
+import { programPath } from '../../harness/core/process/script-path.ts';
 import { packPage } from '../timeline/packed-page.ts';
 import type { RunView } from './run-view.ts';
 

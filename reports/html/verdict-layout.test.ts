@@ -5,7 +5,7 @@ import { budget, compose } from '../../checkers/checker.ts';
 import { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
-import { conclude } from '../../harness/run/conclude.ts';
+import { conclude } from '../../harness/run/verdict/conclude.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { describeInBrowser } from '../testdata/opened-page.ts';
 import { runOf, staleRun, validRun } from '../testdata/synthetic-run.ts';

@@ -3,7 +3,7 @@
 
 import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { LogLine } from '../../harness/run/watched-nodes.ts';
+import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 
 /** The offset of a node's clock, as clock faults read it. */
 export interface ClockSample {

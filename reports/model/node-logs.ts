@@ -2,8 +2,8 @@
 // any size need little memory.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { LeaderLine } from '../../harness/run/watch-leaders.ts';
-import type { LogLine } from '../../harness/run/watched-nodes.ts';
+import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
+import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 import { certainAt } from './describe-violation.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
 

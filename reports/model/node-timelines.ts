@@ -7,7 +7,7 @@ import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts'
 import type { History } from '../../checkers/history/history.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
-import type { LeaderLine } from '../../harness/run/watch-leaders.ts';
+import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
 
 export interface LeadSpan {
   /** 0 if the system has no terms. */

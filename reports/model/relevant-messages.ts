@@ -3,7 +3,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import type { SeenMessage } from '../../harness/run/watched-nodes.ts';
+import type { SeenMessage } from '../../harness/run/observers/watched-nodes.ts';
 
 const maxMessages = 60;
 /** Members that number messages, and hold no data. */

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { programPath } from '../../../harness/core/process/program-path.ts';
+import { programPath } from '../../../harness/core/process/script-path.ts';
 import { MemoryDisk } from '../storage/memory-disk.fixture.ts';
 import { PowerLossDisk } from './power-loss-disk.ts';
 

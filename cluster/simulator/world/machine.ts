@@ -3,10 +3,10 @@
 import type { NodeName, ProgramState } from '../../../harness/core/environment.ts';
 import type { Host, Timer } from '../../server/host.ts';
 import type { Replica } from '../../server/replica.ts';
-import { programDisk } from './disk/program-disk.ts';
+import { programDisk } from './disk/process-disk.ts';
 import type { VirtualDisk } from './disk/virtual-disk.ts';
-import { programNetwork } from './network/program-network.ts';
-import { ProgramRun, type RunEnd } from './program-run.ts';
+import { programNetwork } from './network/process-network.ts';
+import { ProgramRun, type RunEnd } from './process-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 import type { World } from './world.ts';
 

@@ -7,7 +7,7 @@ import { VirtualDisk } from './disk/virtual-disk.ts';
 import { Machine } from './machine.ts';
 import { VirtualNetwork } from './network/virtual-network.ts';
 import { calmProfile, type Profile } from './profile.ts';
-import { ProgramRun } from './program-run.ts';
+import { ProgramRun } from './process-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
 import { VirtualTime } from './virtual-time.ts';
 

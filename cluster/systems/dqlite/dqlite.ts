@@ -3,7 +3,7 @@
 
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import type { Store, StoreNode } from '../custom-store/custom-store.ts';
+import type { Store, StoreNode } from '../../adapter/adapter.ts';
 
 export function dqlite(): Store {
   return {

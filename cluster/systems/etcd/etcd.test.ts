@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StoreNode } from '../custom-store/custom-store.ts';
+import type { StoreNode } from '../../adapter/adapter.ts';
 import { etcd } from './etcd.ts';
 
 test.each([

@@ -1,7 +1,7 @@
 // Registers, sets, locks, transactions and the key-value API of etcd. Its JSON gateway has keys and values in base64, and leaves out what is empty or false.
 
 import { createHash } from 'node:crypto';
-import type { Store, StoreCall, StoreNode, StoreStatus } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall, StoreNode, StoreStatus } from '../../adapter/adapter.ts';
 
 export interface EtcdOptions {
   readonly name?: string;

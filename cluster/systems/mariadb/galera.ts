@@ -2,7 +2,7 @@
 // transaction changed the same rows first.
 
 import type { Socket } from 'node:net';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store } from '../../adapter/adapter.ts';
 import { mariadb, open, query } from './mariadb.ts';
 
 /** `strict`: reads wait until the server has caught up, and snapshots are protected on the same server as well. */

@@ -3,7 +3,7 @@
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store } from '../../adapter/adapter.ts';
 
 interface Transfer {
   readonly from: string;

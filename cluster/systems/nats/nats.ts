@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store, StoreCall } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall } from '../../adapter/adapter.ts';
 
 const bucket = 'KV_registers';
 const maxRecords = 20;

@@ -1,7 +1,7 @@
 // PostgreSQL with Patroni failover, which elects the primary through its own Raft log. Clients use only the primary.
 
 import type { Socket } from 'node:net';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store } from '../../adapter/adapter.ts';
 import { open, postgres, query, tables, withPrograms } from '../postgres/postgres.ts';
 
 interface Member {

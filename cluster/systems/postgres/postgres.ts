@@ -3,7 +3,7 @@
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store, StoreCall } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall } from '../../adapter/adapter.ts';
 
 // Debian and Ubuntu keep the server's programs out of the PATH, in a folder for each version. The newest is used.
 const findPrograms =

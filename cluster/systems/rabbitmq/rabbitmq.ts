@@ -1,7 +1,7 @@
 // Queues in RabbitMQ, through its management API, which waits for each message to be acknowledged. Mirrored queues lose
 // acknowledged messages when a partition heals. Quorum queues are replicated with Raft.
 
-import type { Store, StoreNode } from '../custom-store/custom-store.ts';
+import type { Store, StoreNode } from '../../adapter/adapter.ts';
 
 const server = '/usr/lib/rabbitmq/bin/rabbitmq-server';
 const authorization = `Basic ${Buffer.from('guest:guest').toString('base64')}`;

@@ -2,7 +2,7 @@
 // lost primary, whose last writes are lost.
 
 import type { Redis, RedisOptions } from 'ioredis';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store } from '../../adapter/adapter.ts';
 
 const primaryName = 'faultline';
 

@@ -1,7 +1,7 @@
 // Registers, sets and transactions in one Redis server, which syncs every write before it acknowledges it.
 
 import type { Redis } from 'ioredis';
-import type { Store } from '../custom-store/custom-store.ts';
+import type { Store } from '../../adapter/adapter.ts';
 
 /** `everysec` loses the writes of the last second in a power failure. */
 export function redis({ fsync = 'always' }: { readonly fsync?: 'always' | 'everysec' } = {}): Store<Redis> {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../../harness/core/environment.ts';
-import { programPath } from '../../../harness/core/process/program-path.ts';
+import { programPath } from '../../../harness/core/process/script-path.ts';
 import { mutants } from '../../mutants/catalogue.ts';
 import { type ProcessNode, processNodes } from '../../scenarios/process-node.fixture.ts';
 import { registerSystem } from './register-system.ts';

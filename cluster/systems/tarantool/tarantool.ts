@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store, StoreNode } from '../custom-store/custom-store.ts';
+import type { Store, StoreNode } from '../../adapter/adapter.ts';
 
 /** `sync`: a write is acknowledged once a majority has it. */
 export function tarantool({ sync = false } = {}): Store<Socket> {

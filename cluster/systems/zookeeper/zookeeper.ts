@@ -4,7 +4,7 @@
 
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import type { Store, StoreCall } from '../custom-store/custom-store.ts';
+import type { Store, StoreCall } from '../../adapter/adapter.ts';
 
 /** Without the second one, ZooKeeper ends without a reason. */
 const jars = '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar';

@@ -5,7 +5,7 @@ import { SkewedClock } from '../../../harness/core/clock-skew/skewed-clock.ts';
 import type { Command, NodeClock, NodeName } from '../../../harness/core/environment.ts';
 import { EnvironmentError, ImpossibleFaultError } from '../../../harness/core/errors.ts';
 import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
-import { clockBinaryInContainer } from '../../helper/protocol.ts';
+import { clockBinaryInContainer } from '../../../harness/network/helper/protocol.ts';
 import { FaketimeClock, faketimeEnvironment, faketimeLibrary, prepareClock } from './faketime-clock.ts';
 import { commandsIn, faketimeRefusal, reasonOutOfReach } from './faketime-reach.ts';
 

@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
-import { isRunFolder } from '../../run/run-folder/is-run-folder.ts';
+import { isRunFolder } from '../../run/run-directory/is-run-directory.ts';
 import { version } from '../../run/version.ts';
 import type { Finding, TrialResult } from './trial/run-trial.ts';
 import { type Scenario, scenarioShape } from './trial/scenario.ts';

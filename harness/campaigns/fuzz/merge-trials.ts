@@ -4,7 +4,7 @@ import { open } from 'node:fs/promises';
 import { parseJson } from '../../../checkers/json.ts';
 import { plural } from '../../../reports/text/safe-text.ts';
 import { UsageError } from '../../core/errors.ts';
-import { durationText } from '../../plan/duration.ts';
+import { durationText } from '../../plan/flags/duration.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { findingLine, fuzzExitCode, Tally, type TrialLine } from './tally.ts';
 

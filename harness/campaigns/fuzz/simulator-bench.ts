@@ -2,7 +2,7 @@
 // checks and a check of the history. Prints medians over trials of different seeds, after some that warm up the compiler.
 //   npm run bench:sim -- --runs 9 --warm-up 30
 
-import { programFlags, sayMisuse, wholeFlag } from '../../core/process/program-flags.ts';
+import { programFlags, sayMisuse, wholeFlag } from '../../core/process/script-flags.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';
 

@@ -3,9 +3,9 @@
 import { defaultOpsPerKey } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
-import { givenSettings } from '../../plan/test-config.ts';
-import { readSimulatedTest } from '../../plan/test-of-run.ts';
-import { readSavedRun } from '../../run/run-folder/read-run.ts';
+import { givenSettings } from '../../plan/config/test-config.ts';
+import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import type { SavedTrial } from './corpus.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';

@@ -4,11 +4,11 @@
 import { allWorkloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { refuseMisshapen, refuseUnknownRunning, testConfigShape } from '../../plan/config-shape.ts';
+import { refuseMisshapen, refuseUnknownRunning, testConfigShape } from '../../plan/config/config-shape.ts';
 import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import type { Kind } from '../../plan/settings/value-types.ts';
-import type { TestConfig } from '../../plan/test-config.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
 import { faultNames } from '../../run/nemesis/registry.ts';
 import type { ExpectedViolation, Policy } from './gate.ts';
 import { type Matrix, parseSeeds } from './matrix.ts';

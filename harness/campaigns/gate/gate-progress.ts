@@ -1,7 +1,7 @@
 // Prints a gate's progress to stderr: one line per test, plus a live status line on a terminal.
 
 import { plural } from '../../../reports/text/safe-text.ts';
-import { durationText } from '../../plan/duration.ts';
+import { durationText } from '../../plan/flags/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames, type TestOutcome } from './conclude-gate.ts';
 import { testName } from './reports/test-groups.ts';

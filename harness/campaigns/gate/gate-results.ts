@@ -11,9 +11,9 @@ import {
   newestFirst,
   type RunListing,
   unreadable,
-} from '../../run/run-folder/list-runs.ts';
+} from '../../run/run-directory/list-runs.ts';
 import { concludeGate, type GateVerdict, troubledTests } from './conclude-gate.ts';
-import { gateFile, readGate } from './gate-folder.ts';
+import { gateFile, readGate } from './gate-directory.ts';
 import { today } from './run-gate.ts';
 
 export function isGateFolder(path: string): boolean {

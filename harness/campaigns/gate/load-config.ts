@@ -4,8 +4,8 @@ import { existsSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
-import { jsonOf } from '../../plan/json-text.ts';
-import { defaultExportOf } from '../../plan/user-file.ts';
+import { jsonOf } from '../../plan/config/json-text.ts';
+import { defaultExportOf } from '../../plan/user-files/user-file.ts';
 import { type GateConfig, refuseMisshapenGate } from './gate-config.ts';
 
 const names = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `faultline.config.${extension}`);

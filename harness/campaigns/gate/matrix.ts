@@ -2,7 +2,7 @@
 // the second, so a gate that stops early still covers as many as possible.
 
 import { UsageError } from '../../core/errors.ts';
-import { flagsToArgv } from '../../plan/flag-values.ts';
+import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 
 /** Flags of `faultline test` by name, without dashes. */
 export type Flags = Readonly<Record<string, string | number | boolean>>;

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
 import { type Gate, gateFormat } from './gate.ts';
-import { gateFile, readGate } from './gate-folder.ts';
+import { gateFile, readGate } from './gate-directory.ts';
 
 /** CI servers nest each job's artifacts in extra directories. */
 const deepest = 5;

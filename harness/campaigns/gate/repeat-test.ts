@@ -3,17 +3,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
-import { toConfirmedArgv } from '../../plan/config-command.ts';
-import { integerInRange } from '../../plan/flag-values.ts';
+import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
+import { integerInRange } from '../../plan/flags/flag-values.ts';
 import type { PlannedTest } from '../../plan/plan-config.ts';
-import { parseSavedConfig, without } from '../../plan/saved-config.ts';
-import type { TestArguments } from '../../plan/test-options.ts';
+import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
+import type { TestArguments } from '../../plan/flags/test-options.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
-import { createSeriesFolder } from '../../run/run-folder/series-folder.ts';
+import { createSeriesFolder } from '../../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { type Gate, gateFormat } from './gate.ts';
-import { gateFile } from './gate-folder.ts';
+import { gateFile } from './gate-directory.ts';
 import { repetitionSummary, seedOfRound, testCaseWithSeed } from './repeated-test.ts';
 import { runGate } from './run-gate.ts';
 

@@ -4,7 +4,7 @@ import { type Attempt } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, shardOf, type TestOutcome, testOutcome } from './conclude-gate.ts';
 import type { Gate, TestResult } from './gate.ts';
-import { writeGate } from './gate-folder.ts';
+import { writeGate } from './gate-directory.ts';
 import { runTests, type Schedule } from './run-tests.ts';
 import { writeGateReports } from './write-gate-reports.ts';
 

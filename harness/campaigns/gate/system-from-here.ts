@@ -1,6 +1,6 @@
 import { relative, resolve } from 'node:path';
-import type { SavedConfig } from '../../plan/saved-config.ts';
-import { isSystemFile } from '../../plan/system-file.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
 
 /** Converts an adapter path that is relative to `folder` into one relative to `here`. */
 export function systemFromHere(system: string, folder: string, here = process.cwd()): string {

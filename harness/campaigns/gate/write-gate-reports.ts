@@ -2,7 +2,7 @@
 
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '../../run/run-folder/series-folder.ts';
+import { replaceFile } from '../../run/run-directory/series-directory.ts';
 import type { GateVerdict } from './conclude-gate.ts';
 import type { Gate } from './gate.ts';
 import { annotations } from './reports/annotations.ts';

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { pushTo } from '../../../checkers/push-to.ts';
 import { errorText } from '../../core/error-text.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { durationMs } from '../../plan/duration.ts';
+import { durationMs } from '../../plan/flags/duration.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { installPackage } from './install-package.ts';
 import { type Campaign, campaigns } from './known-bugs.ts';

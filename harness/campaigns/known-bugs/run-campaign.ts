@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import type { TrialLine } from '../fuzz/tally.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
 

@@ -4,7 +4,7 @@
 //   npm run bench:mutants -- --quick                   only the kept seeds; exit code 1 if a mutant is no longer caught
 //   npm run bench:mutants -- --record                  save the seeds that catch a mutant, for --quick
 
-import { sayMisuse } from '../../core/process/program-flags.ts';
+import { sayMisuse } from '../../core/process/script-flags.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { TrialRunner } from '../fuzz/trial/trial-runner.ts';
 import { mutantBoard } from './mutant-board.ts';

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { mutants } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
 import { UsageError } from '../../core/errors.ts';
-import { programFlags, wholeFlag } from '../../core/process/program-flags.ts';
+import { programFlags, wholeFlag } from '../../core/process/script-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 import { exitCodes } from '../../run/exit-codes.ts';

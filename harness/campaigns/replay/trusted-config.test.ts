@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { rememberStart } from '../../core/started-here.ts';
-import { toCommand } from '../../plan/config-command.ts';
-import type { SavedConfig } from '../../plan/saved-config.ts';
-import { identityOf, testOfRun } from '../../plan/test-of-run.ts';
+import { toCommand } from '../../plan/flags/config-command.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { identityOf, testOfRun } from '../../plan/config/test-of-run.ts';
 import { trustedConfig } from './trusted-config.ts';
 
 let folder = '';

@@ -1,11 +1,11 @@
 // The config of a saved run, for commands that run it again. The run directory may come from another machine.
 
 import { traitsOf } from '../../core/environment-traits.ts';
-import { toArgv } from '../../plan/config-command.ts';
-import { refuseForeignPlan } from '../../plan/refuse-foreign-plan.ts';
-import { type SavedConfig, without } from '../../plan/saved-config.ts';
+import { toArgv } from '../../plan/flags/config-command.ts';
+import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
+import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import { settings } from '../../plan/settings/settings.ts';
-import type { TestOfRun } from '../../plan/test-of-run.ts';
+import type { TestOfRun } from '../../plan/config/test-of-run.ts';
 import { refuseForeignStore } from '../simulation/store-of-run.ts';
 
 /** `allowedSystem`: the adapter that the user named. Throws UsageError for a foreign run that names other code or hosts. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';

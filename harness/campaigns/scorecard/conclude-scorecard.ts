@@ -2,7 +2,7 @@
 
 import { plural } from '../../../reports/text/safe-text.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { promises } from './promises/registry.ts';
+import { promises } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 
 export const standingWords: Readonly<Record<Standing, string>> = {

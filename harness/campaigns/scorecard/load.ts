@@ -9,7 +9,7 @@ import { phases as inTurn, once } from '../../run/generator/order.ts';
 import { fromFunction, none, repeat } from '../../run/generator/sources.ts';
 import { onClients, onNemesis, onThreads } from '../../run/generator/threads.ts';
 import { timeLimit } from '../../run/generator/timing.ts';
-import type { LeaderLine } from '../../run/watch-leaders.ts';
+import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
 import type { Workload } from '../../run/workload.ts';
 import { latencyOf } from './measured-values.ts';
 import type { Speed } from './scorecard.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type ScriptedOp, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { measureRounds } from './measure-rounds.ts';
-import { recovery } from './promises/recovery.ts';
+import { recovery } from './guarantees/recovery.ts';
 
 const seconds = (count: number) => Math.round(count * 1e9);
 const nemesis = (type: 'invoke' | 'info', f: string, time: number, value?: Json): ScriptedOp => ({

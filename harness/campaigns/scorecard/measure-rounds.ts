@@ -9,7 +9,7 @@ import { runFacts } from '../../../reports/model/run-facts.ts';
 import { wordsOf } from '../../../reports/text/evidence-text.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import type { FaultBand } from '../../run/nemesis/nemesis.ts';
-import type { LeaderLine } from '../../run/watch-leaders.ts';
+import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
 import { latencyOf, msOf } from './measured-values.ts';
 import type { Repair, Round, Speed } from './scorecard.ts';
 

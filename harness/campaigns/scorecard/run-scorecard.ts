@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
-import { replaceFile, replaceJson } from '../../run/run-folder/series-folder.ts';
+import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
 import { inOrder } from './experiment-order.ts';
-import { promises } from './promises/registry.ts';
+import { promises } from './guarantees/registry.ts';
 import { type ExperimentOptions, runExperiment } from './run-experiment.ts';
 import {
   type Experiment,

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import { calmProfile } from '../../../cluster/simulator/world/profile.ts';
-import { promises } from './promises/registry.ts';
+import { promises } from './guarantees/registry.ts';
 import { runExperiment } from './run-experiment.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 

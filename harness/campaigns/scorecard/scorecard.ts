@@ -1,6 +1,6 @@
 // A scorecard's data: the guarantees of a replicated system, the experiments that test them, and their results.
 
-import type { TestConfig } from '../../plan/test-config.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { FaultRound } from './fault-rounds.ts';
 import type { Load, LoadResult } from './load.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { inOrder } from './experiment-order.ts';
-import { promises } from './promises/registry.ts';
+import { promises } from './guarantees/registry.ts';
 import { planOf } from './run-experiment.ts';
 
 /** To start and end a cluster of containers and to check its history. */

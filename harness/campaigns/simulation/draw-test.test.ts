@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { configFromArgv } from '../../plan/config-command.ts';
+import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { drawTest } from './draw-test.ts';
 
 const search = {

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, statSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { replaceJson } from '../../run/run-folder/series-folder.ts';
+import { replaceJson } from '../../run/run-directory/series-directory.ts';
 
 const fileName = 'inputs.json';
 /** What an adapter or its programs may load from the adapter's directory. */

@@ -3,9 +3,9 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readMany } from '../../core/read-many.ts';
-import { configFromArgv, toCommand } from '../../plan/config-command.ts';
-import { testOfRun } from '../../plan/test-of-run.ts';
-import { readSavedPlan } from '../../run/run-folder/read-run.ts';
+import { configFromArgv, toCommand } from '../../plan/flags/config-command.ts';
+import { testOfRun } from '../../plan/config/test-of-run.ts';
+import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testWords } from './draw-test.ts';
 
 export interface SeededTest {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
-import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import { openRunFolder } from '../../run/run-directory/run-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';

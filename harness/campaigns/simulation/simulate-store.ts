@@ -11,14 +11,14 @@ import {
   type Simulation,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
-import { toArgv } from '../../plan/config-command.ts';
-import { parseSavedConfig } from '../../plan/saved-config.ts';
-import { isSystemFile } from '../../plan/system-file.ts';
-import { identityOf } from '../../plan/test-of-run.ts';
+import { toArgv } from '../../plan/flags/config-command.ts';
+import { parseSavedConfig } from '../../plan/config/saved-config.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { identityOf } from '../../plan/config/test-of-run.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
-import { provenance } from '../../run/provenance.ts';
-import { makeRunFolder } from '../../run/run-folder/run-folder.ts';
-import { replaceJson } from '../../run/run-folder/series-folder.ts';
+import { provenance } from '../../run/run-directory/provenance.ts';
+import { makeRunFolder } from '../../run/run-directory/run-directory.ts';
+import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
 import { rememberStore } from './store-of-run.ts';

@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
-import { isSystemFile } from '../../plan/system-file.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
 
 export function rememberStore(file: string): void {
   rememberStart(['simulated store', resolve(file)]);

@@ -7,11 +7,11 @@ import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
-import { configFromArgv } from '../../plan/config-command.ts';
-import { valuesToArgv } from '../../plan/flag-values.ts';
+import { configFromArgv } from '../../plan/flags/config-command.ts';
+import { valuesToArgv } from '../../plan/flags/flag-values.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { servedObjects } from '../../plan/refuse-impossible.ts';
-import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/system-file.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { resolveSettings } from '../../plan/system-settings.ts';
 import {
   faultNames,

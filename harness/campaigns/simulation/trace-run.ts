@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import { planConfig } from '../../plan/plan-config.ts';
-import { readSimulatedTest } from '../../plan/test-of-run.ts';
+import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { saveCalls } from './saved-calls.ts';
 import { simulateStore } from './simulate-store.ts';
 

@@ -4,7 +4,7 @@ import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
 import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
-import { withChanges } from '../../run/provenance.ts';
+import { withChanges } from '../../run/run-directory/provenance.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
 import { medianRange, type UsualSpread } from '../scorecard/spread.ts';
 import { type Measure, measures } from './measures.ts';

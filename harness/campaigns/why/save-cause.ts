@@ -3,9 +3,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
-import { findingText } from '../../plan/kept-finding.ts';
-import type { SavedConfig } from '../../plan/saved-config.ts';
-import { openRunFolder } from '../../run/run-folder/run-folder.ts';
+import { findingText } from '../../plan/faults/saved-finding.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { openRunFolder } from '../../run/run-directory/run-directory.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';

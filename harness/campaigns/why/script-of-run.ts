@@ -4,7 +4,7 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
-import { type FaultRecording, nemesisValues, type RecordedOperation } from '../../plan/fault-recording.ts';
+import { type FaultRecording, nemesisValues, type RecordedOperation } from '../../plan/faults/fault-recording.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { recordedCalls } from '../fuzz/shrink/recorded-scenario.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { FaultRecording } from '../../plan/fault-recording.ts';
+import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { neededFaults, shrinkFaults } from './shrink-faults.ts';
 
 const recording: FaultRecording = {

@@ -1,8 +1,8 @@
 // Finds fewer and shorter faults that still reproduce the violation. Starts with the fault that overlaps it most, and adds
 // more as needed.
 
-import { type FaultRecording, recordedInjections, withInjections } from '../../plan/fault-recording.ts';
-import { withoutIdleTime, withShorterFaults } from '../../plan/shorter-recording.ts';
+import { type FaultRecording, recordedInjections, withInjections } from '../../plan/faults/fault-recording.ts';
+import { withoutIdleTime, withShorterFaults } from '../../plan/faults/shorter-recording.ts';
 import { ddmin } from '../fuzz/shrink/ddmin.ts';
 
 /** Whether these faults reproduce the violation. */

@@ -13,10 +13,10 @@ import { hasVersions, requestedModel, startOf } from '../../check/requested-mode
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { durationMs } from '../../plan/duration.ts';
-import { separated } from '../../plan/flag-values.ts';
-import { inputName } from '../../plan/input-name.ts';
-import { requireLevel } from '../../plan/require-level.ts';
+import { durationMs } from '../../plan/flags/duration.ts';
+import { separated } from '../../plan/flags/flag-values.ts';
+import { inputName } from '../../plan/flags/input-name.ts';
+import { requireLevel } from '../../plan/checks/require-level.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import type { CheckerFlags } from './checker-flags.ts';
@@ -54,7 +54,7 @@ export async function checkWithProgress(
 /** Throws UsageError for errors that can be found before reading the history. */
 export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptions> {
   if (args.checker !== undefined) {
-    const { loadChecker } = await import('../../plan/custom-checker.ts');
+    const { loadChecker } = await import('../../plan/user-files/custom-checker.ts');
     await loadChecker(args.checker);
   }
   const budgets = budgetsOf(args);
@@ -93,7 +93,7 @@ export async function checkOptionsOf(args: CheckerFlags): Promise<CheckFileOptio
 }
 
 async function specOf(workload: string, allow: string | undefined): Promise<BuiltInChecker> {
-  const { workloadSpec } = await import('../../plan/workload-checker.ts');
+  const { workloadSpec } = await import('../../plan/checks/workload-checker.ts');
   return workloadSpec(workload, allow);
 }
 

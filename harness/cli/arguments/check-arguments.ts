@@ -1,9 +1,9 @@
 // The arguments of `check` and `convert`.
 
 import { writtenFormats } from '../../../checkers/formats/registry.ts';
-import { choice, list, needed, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
-import { testOptions } from '../../plan/test-options.ts';
+import { choice, list, needed, text, toggle } from '../../plan/flags/flag.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
+import { testOptions } from '../../plan/flags/test-options.ts';
 import { checkerFlags, readFlags } from './checker-flags.ts';
 
 export const checkSyntax = {

@@ -5,7 +5,7 @@ import { join, resolve, sep } from 'node:path';
 import { safeLine } from '../../../reports/text/safe-text.ts';
 import { gateResult, isGateFolder, latestResult } from '../../campaigns/gate/gate-results.ts';
 import { UsageError } from '../../core/errors.ts';
-import { defaults } from '../../plan/test-options.ts';
+import { defaults } from '../../plan/flags/test-options.ts';
 
 interface Choice {
   readonly run?: string | undefined;

@@ -3,9 +3,9 @@
 import { shardCount } from '../../../cluster/sharding/shards.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { needed, number, text, toggle } from '../../plan/flag.ts';
-import { integerInRange } from '../../plan/flag-values.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
+import { needed, number, text, toggle } from '../../plan/flags/flag.ts';
+import { integerInRange } from '../../plan/flags/flag-values.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 
 const faults = ['kill', 'pause', 'start', 'cut', 'heal'] as const;
 const clusterActions = ['up', 'status', 'add', 'remove', 'transfer', ...faults, 'down'] as const;

@@ -6,8 +6,8 @@ import { type FuzzPlan } from '../../campaigns/fuzz/fuzz-loop.ts';
 import { UsageError } from '../../core/errors.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import { jobsForAllCores, MAX_JOBS } from '../../core/workers/concurrently.ts';
-import { durationMs } from '../../plan/duration.ts';
-import { integerInRange } from '../../plan/flag-values.ts';
+import { durationMs } from '../../plan/flags/duration.ts';
+import { integerInRange } from '../../plan/flags/flag-values.ts';
 import type { FuzzArguments } from './fuzz-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 

@@ -3,12 +3,12 @@
 import { type Flags, type Matrix, parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { UsageError } from '../../core/errors.ts';
 import { MAX_JOBS } from '../../core/workers/concurrently.ts';
-import { durationMs } from '../../plan/duration.ts';
-import { list, number, type Flags as Options, text, toggle } from '../../plan/flag.ts';
-import { integerInRange, separated } from '../../plan/flag-values.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
+import { durationMs } from '../../plan/flags/duration.ts';
+import { list, number, type Flags as Options, text, toggle } from '../../plan/flags/flag.ts';
+import { integerInRange, separated } from '../../plan/flags/flag-values.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 import { settings } from '../../plan/settings/settings.ts';
-import { defaults, optionGroups, testOptions } from '../../plan/test-options.ts';
+import { defaults, optionGroups, testOptions } from '../../plan/flags/test-options.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 

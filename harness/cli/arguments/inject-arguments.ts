@@ -1,8 +1,8 @@
 // The arguments of `faultline inject`.
 
-import { list, needed, text } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
-import { runningOptions, testOptions } from '../../plan/test-options.ts';
+import { list, needed, text } from '../../plan/flags/flag.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
+import { runningOptions, testOptions } from '../../plan/flags/test-options.ts';
 
 export const injectSyntax = {
   name: 'inject',

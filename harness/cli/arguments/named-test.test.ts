@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
-import { parseArgs } from '../../plan/parse-args.ts';
+import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
-import { testSyntax } from '../../plan/test-options.ts';
+import { testSyntax } from '../../plan/flags/test-options.ts';
 import { resolveNamedTest } from './named-test.ts';
 
 const tests = {

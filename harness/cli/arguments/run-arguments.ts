@@ -1,8 +1,8 @@
 // The arguments of commands about existing runs.
 
-import { choice, needed, number, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
-import { defaults, testOptions } from '../../plan/test-options.ts';
+import { choice, needed, number, text, toggle } from '../../plan/flags/flag.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
+import { defaults, testOptions } from '../../plan/flags/test-options.ts';
 import { checkerFlags } from './checker-flags.ts';
 
 const positionals = {

@@ -1,8 +1,8 @@
 // The arguments of `faultline scorecard`.
 
-import { list, text, toggle } from '../../plan/flag.ts';
-import type { ArgumentsOf } from '../../plan/parse-args.ts';
-import { testOptions } from '../../plan/test-options.ts';
+import { list, text, toggle } from '../../plan/flags/flag.ts';
+import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
+import { testOptions } from '../../plan/flags/test-options.ts';
 
 export const scorecardSyntax = {
   name: 'scorecard',

@@ -11,7 +11,7 @@ import { registerSystem } from '../../../cluster/systems/register/register-syste
 import type { Environment, Node } from '../../core/environment.ts';
 import { EnvironmentError, UsageError } from '../../core/errors.ts';
 import { identityOf, type ProcessIdentity } from '../../core/process/os-process.ts';
-import { errorLine } from '../../core/process/program-log.ts';
+import { errorLine } from '../../core/process/process-log.ts';
 import type { System } from '../../core/system.ts';
 import { localEnvironment } from '../../environments/local/provider.ts';
 import { exitCodes } from '../../run/exit-codes.ts';

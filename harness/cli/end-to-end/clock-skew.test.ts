@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, processesIn, type Workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';

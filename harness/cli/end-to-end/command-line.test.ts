@@ -226,7 +226,7 @@ describe('check', () => {
 
   it('reads standard input and rejects flags without effect', async () => {
     const { execa } = await import('execa');
-    const { programPath } = await import('../../core/process/program-path.ts');
+    const { programPath } = await import('../../core/process/script-path.ts');
     const input = [edn('invoke', 0, 'write', '1'), edn('ok', 0, 'write', '1')].join('\n');
     const argv = [programPath('harness/cli/main.ts'), 'check', '-', '--model', 'register'];
     const { stdout, stderr, exitCode } = await execa(process.execPath, argv, { reject: false, input });
@@ -440,7 +440,7 @@ describe('the faultline process', () => {
     const thrower =
       'data:text/javascript,setInterval(() => { if (process.listenerCount("uncaughtException") > 0) throw new Error("a bug") }, 20)';
     const { execa } = await import('execa');
-    const { programPath } = await import('../../core/process/program-path.ts');
+    const { programPath } = await import('../../core/process/script-path.ts');
     const { exitCode, stderr } = await execa(
       process.execPath,
       [

@@ -7,7 +7,7 @@ import { simEnvironment } from '../../../cluster/simulator/simulated-environment
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
 import { planTest } from '../../plan/plan-test.ts';
-import type { TestConfig } from '../../plan/test-config.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { faultNames, faultNeeds, minNodesOf } from '../../run/nemesis/registry.ts';
 import { runTest } from '../../run/run-test.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Gate } from '../../campaigns/gate/gate.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { root } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';

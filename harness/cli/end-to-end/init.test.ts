@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { systemFromFile } from '../../plan/system-file.ts';
+import { systemFromFile } from '../../plan/user-files/system-file.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { firstObjects } from '../../templates/objects.ts';
 import { decided, type Workplace, workplace } from './compiled-tool.fixture.ts';

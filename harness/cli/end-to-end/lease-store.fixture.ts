@@ -2,7 +2,7 @@
 
 import { cp } from 'node:fs/promises';
 import { execa } from 'execa';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 export async function leaseStore(): Promise<Workplace> {

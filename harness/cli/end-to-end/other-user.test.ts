@@ -4,7 +4,7 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const otherUser = 65_534;

@@ -4,7 +4,7 @@ import { mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { latestRun, listRuns } from '../../run/run-folder/list-runs.ts';
+import { latestRun, listRuns } from '../../run/run-directory/list-runs.ts';
 import { type CommandFolder, commandFolder } from './tool-in-process.fixture.ts';
 
 let place: CommandFolder;

@@ -10,7 +10,7 @@ import type { Engine } from '../../../docker/engine/engine.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
 import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { keptTests } from '../../campaigns/simulation/kept-seeds.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -38,7 +38,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
   let place: Workplace;
   beforeAll(async () => {
     place = await workplace();
-    const program = new URL('../../../cluster/systems/custom-store/testdata/my-store.cjs', import.meta.url);
+    const program = new URL('../../../cluster/adapter/testdata/my-store.cjs', import.meta.url);
     await copyFile(fileURLToPath(program), join(place.path, 'program.cjs'));
     await writeFile(join(place.path, 'sound.mjs'), store(''));
     await writeFile(join(place.path, 'stale.mjs'), store('1'));

@@ -48,7 +48,7 @@ const run = (file: string, faults: string, ...more: readonly string[]) =>
 
 beforeAll(async () => {
   place = await workplace();
-  const program = new URL('../../../cluster/systems/custom-store/testdata/my-store.cjs', import.meta.url);
+  const program = new URL('../../../cluster/adapter/testdata/my-store.cjs', import.meta.url);
   await copyFile(fileURLToPath(program), join(place.path, 'program'));
   await chmod(join(place.path, 'program'), 0o755);
   await chmod(place.path, 0o755);

@@ -1,10 +1,10 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { parseArgs } from '../../plan/parse-args.ts';
+import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
-import { testSyntax } from '../../plan/test-options.ts';
+import { testSyntax } from '../../plan/flags/test-options.ts';
 import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
 import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';

@@ -1,7 +1,7 @@
 // What `--help` and `--help-all` print: the commands, or the examples and flags of one command.
 
 import { wrappedText } from '../../../reports/text/wrap-text.ts';
-import type { Flag, Flags } from '../../plan/flag.ts';
+import type { Flag, Flags } from '../../plan/flags/flag.ts';
 import { exitCodeMeanings } from '../../run/exit-codes.ts';
 import { runnable } from '../../terminal/runnable-commands.ts';
 import { helpWidth } from '../../terminal/terminal.ts';

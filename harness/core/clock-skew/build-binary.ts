@@ -3,7 +3,7 @@
 import { readdirSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { programPath } from '../process/program-path.ts';
+import { programPath } from '../process/script-path.ts';
 import { clockBinary } from './clock-binary.ts';
 
 const sources = programPath('../harness/core/clock-skew/native');

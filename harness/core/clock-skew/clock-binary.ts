@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { programPath } from '../process/program-path.ts';
+import { programPath } from '../process/script-path.ts';
 
 export const clockBinary: string = programPath('harness/core/clock-skew/faultline-clock');
 

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { identityOf, stateOf } from '../process/os-process.ts';
-import { programPath } from '../process/program-path.ts';
+import { programPath } from '../process/script-path.ts';
 import { spawnGroup } from '../process/spawn-group.ts';
 import { clockBinary, whyNoLocalSkew } from './clock-binary.ts';
 import { SkewedClock } from './skewed-clock.ts';

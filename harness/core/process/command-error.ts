@@ -2,7 +2,7 @@
 
 import type { NodeName } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
-import { errorLine } from './program-log.ts';
+import { errorLine } from './process-log.ts';
 
 /** `how`: such as `exit code 1`. */
 export function commandError(

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../process/program-path.ts';
+import { programPath } from '../process/script-path.ts';
 import { WorkerPool } from './worker-pool.ts';
 
 const source = `

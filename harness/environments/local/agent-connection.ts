@@ -3,8 +3,8 @@
 import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';
 import { eventually, killGroup, livingInGroup, type ProcessIdentity } from '../../core/process/os-process.ts';
-import { logTail } from '../../core/process/program-log.ts';
-import { joinedProgramPath } from '../../core/process/program-path.ts';
+import { logTail } from '../../core/process/process-log.ts';
+import { joinedProgramPath } from '../../core/process/script-path.ts';
 import { RequestChannel } from '../../core/process/request-channel.ts';
 import { type Ended, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import type { AgentProtocol, AskOf, ExitEvent, ReplyTo } from './agent-protocol.ts';

@@ -19,7 +19,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { diskTimeoutMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
 import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { joinedProgramPath } from '../../core/process/program-path.ts';
+import { joinedProgramPath } from '../../core/process/script-path.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import type { AgentConnection } from './agent-connection.ts';
 import type { Places } from './agent-protocol.ts';

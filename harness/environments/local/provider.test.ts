@@ -13,7 +13,7 @@ import { unsettledEntries } from '../../core/clean-up/ledger.ts';
 import type { Capability, Environment, Node, UnexpectedExit } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { identityOf, type ProcessIdentity, send, stateOf } from '../../core/process/os-process.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
 import { type LocalOptions, localEnvironment } from './provider.ts';
 

@@ -5,10 +5,10 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
-import { programPath } from '../../core/process/program-path.ts';
-import { replaceJson } from '../../run/run-folder/series-folder.ts';
-import { keptFolders, refuseLostFile } from './kept-folders.ts';
-import { insideVariable } from './orders.ts';
+import { programPath } from '../../core/process/script-path.ts';
+import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { keptFolders, refuseLostFile } from './kept-directories.ts';
+import { insideVariable } from './commands.ts';
 import { ensureSimulator } from './simulator-binary.ts';
 
 export interface Simulation {

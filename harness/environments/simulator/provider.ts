@@ -6,7 +6,7 @@ import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
-import { insidePlace, order } from './orders.ts';
+import { insidePlace, order } from './commands.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
 

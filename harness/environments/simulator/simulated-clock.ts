@@ -2,7 +2,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeClock, NodeName } from '../../core/environment.ts';
-import { order } from './orders.ts';
+import { order } from './commands.ts';
 
 /** The wall-clock time at which every simulation starts. Must match native/cluster/clock.h. */
 export const simulatedEpochMs = 1_700_000_000_000;

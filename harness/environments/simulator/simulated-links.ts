@@ -3,7 +3,7 @@
 import type { Evidence, Link, LinkRule, Net, NodeName } from '../../core/environment.ts';
 import { likelyLeaders, whyUnused } from '../../core/link-use.ts';
 import { linkName, linksOf, refusedLinks } from '../../core/links.ts';
-import { order } from './orders.ts';
+import { order } from './commands.ts';
 
 export function simulatedLinks(nodes: readonly NodeName[]): Net {
   const impose = (

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { UnexpectedExit } from '../../core/environment.ts';
-import { order } from './orders.ts';
+import { order } from './commands.ts';
 import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
 
-vi.mock('./orders.ts', () => ({ order: vi.fn(), randomBelow: () => 1 }));
+vi.mock('./commands.ts', () => ({ order: vi.fn(), randomBelow: () => 1 }));
 
 /** Kills a node whose process gets `signal` as soon as the kill is armed. */
 async function killInterruptedBy(signal: NodeJS.Signals) {

@@ -18,12 +18,12 @@ import type {
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { crashLog } from '../../core/process/program-log.ts';
-import { programPath } from '../../core/process/program-path.ts';
+import { crashLog } from '../../core/process/process-log.ts';
+import { programPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
-import { refuseLostProgram } from './kept-folders.ts';
-import { order, randomBelow } from './orders.ts';
+import { refuseLostProgram } from './kept-directories.ts';
+import { order, randomBelow } from './commands.ts';
 import { describeLosses } from './power-losses.ts';
 import { simulatedClock } from './simulated-clock.ts';
 

@@ -10,7 +10,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { environmentContract } from '../../core/environment.contract.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
 import { canSimulate, simulator } from './native/simulator.fixture.ts';
-import { insidePlace, insideVariable } from './orders.ts';
+import { insidePlace, insideVariable } from './commands.ts';
 import { linuxSimulator } from './provider.ts';
 
 const skips = {

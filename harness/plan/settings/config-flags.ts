@@ -1,9 +1,9 @@
 // Converts between a test config and the values of its flags.
 
 import { UsageError } from '../../core/errors.ts';
-import { durationMs } from '../duration.ts';
-import { givenSettings, nemesisIntervalMsOf, type TestConfig } from '../test-config.ts';
-import type { RunningFlags } from '../test-options.ts';
+import { durationMs } from '../flags/duration.ts';
+import { givenSettings, nemesisIntervalMsOf, type TestConfig } from '../config/test-config.ts';
+import type { RunningFlags } from '../flags/test-options.ts';
 import type { SettingTable } from './setting.ts';
 import { runningSettings, settings } from './settings.ts';
 import { duration } from './value-types.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { TestConfig } from '../test-config.ts';
+import type { TestConfig } from '../config/test-config.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './ignored-settings.ts';
 
 describe('settings about faults', () => {

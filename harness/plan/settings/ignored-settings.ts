@@ -3,9 +3,9 @@
 
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
-import { defaultFaultsOf } from '../default-faults.ts';
-import { durationText } from '../duration.ts';
-import { givenSettings, type TestConfig, withDefaults } from '../test-config.ts';
+import { defaultFaultsOf } from '../faults/default-faults.ts';
+import { durationText } from '../flags/duration.ts';
+import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
 import type { TestTraits } from './scopes.ts';
 
 /** One line for each setting that the test does not use. */

@@ -4,7 +4,7 @@
 import { shardCount } from '../../../cluster/sharding/shards.ts';
 import type { EnvironmentProvider } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
-import { requiredLevels } from '../require-level.ts';
+import { requiredLevels } from '../checks/require-level.ts';
 import * as scope from './scopes.ts';
 import type { SettingGroup, SettingTable } from './setting.ts';
 import * as type from './value-types.ts';

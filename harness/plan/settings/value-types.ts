@@ -3,9 +3,9 @@
 import { parseEngineHost } from '../../../docker/engine/engine-host.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
-import { durationMs } from '../duration.ts';
-import type { Flag } from '../flag.ts';
-import { integerInRange, separated } from '../flag-values.ts';
+import { durationMs } from '../flags/duration.ts';
+import type { Flag } from '../flags/flag.ts';
+import { integerInRange, separated } from '../flags/flag-values.ts';
 import { runningEnvironments } from './scopes.ts';
 
 /** A JavaScript type, as error messages name it. */

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
 import type { NodeStatus } from '../../core/system.ts';
-import { fileInFolder } from '../run-folder/file-in-folder.ts';
+import { fileInFolder } from '../run-directory/file-in-directory.ts';
 
 const fileName = 'status.jsonl';
 

@@ -1,6 +1,6 @@
 // The list of runs, filtered and sorted by the parameters of the page's address.
 
-import type { RunListing } from '../../../harness/run/run-folder/list-runs.ts';
+import type { RunListing } from '../../../harness/run/run-directory/list-runs.ts';
 import { sentenceParts } from '../../model/sentence-parts.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose } from '../escape.ts';

@@ -3,9 +3,9 @@ import { Stream } from '../../../../harness/core/random.ts';
 import type { Disk } from '../../../server/host.ts';
 import { seededDecisions } from '../decisions.ts';
 import { calmProfile } from '../profile.ts';
-import { ProgramRun } from '../program-run.ts';
+import { ProgramRun } from '../process-run.ts';
 import { VirtualTime } from '../virtual-time.ts';
-import { programDisk } from './program-disk.ts';
+import { programDisk } from './process-disk.ts';
 import { VirtualDisk } from './virtual-disk.ts';
 
 interface Room {

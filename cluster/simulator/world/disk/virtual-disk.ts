@@ -6,7 +6,7 @@ import type { DirectoryLock } from '../../../server/host.ts';
 import { StorageError } from '../../../server/storage/storage-error.ts';
 import { type Decider, type Decisions, decidersOf } from '../decisions.ts';
 import { type DiskProfile, heavyTailed } from '../profile.ts';
-import type { ProgramRun } from '../program-run.ts';
+import type { ProgramRun } from '../process-run.ts';
 import { VirtualFile } from './virtual-file.ts';
 
 /** A change of names in a directory. It is applied to the durable names when the directory is synced. */

@@ -6,7 +6,7 @@ import type {
   HttpResult,
 } from '../../../../harness/core/http-transport.ts';
 import type { HttpReply, HttpRequest, Listener } from '../../../server/host.ts';
-import type { ProgramRun } from '../program-run.ts';
+import type { ProgramRun } from '../process-run.ts';
 import { connectionError } from './network-error.ts';
 import type { Listening } from './virtual-network.ts';
 import type { End, EndEvents } from './virtual-stream.ts';

@@ -6,7 +6,7 @@ import type { HttpChannel } from '../../../../harness/core/http-transport.ts';
 import { checksum } from '../../../server/storage/checksum.ts';
 import type { Decisions } from '../decisions.ts';
 import type { NetworkProfile } from '../profile.ts';
-import { ProgramRun } from '../program-run.ts';
+import { ProgramRun } from '../process-run.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 import { type Adversary, Frame, type FrameObserver } from './frames.ts';
 import { connectionError } from './network-error.ts';

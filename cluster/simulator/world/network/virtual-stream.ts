@@ -1,7 +1,7 @@
 // A connection between two stations, represented by its two ends. Everything that an end sends arrives in order, after a delay.
 // While the link is cut or the machine is off, TCP sends it again until it arrives or the connection is given up.
 
-import type { ProgramRun } from '../program-run.ts';
+import type { ProgramRun } from '../process-run.ts';
 import type { Cancel, VirtualTime } from '../virtual-time.ts';
 import type { VirtualLink } from './virtual-link.ts';
 

@@ -8,7 +8,7 @@ import { ColumnTrace, type Row } from '../../../../cluster/simulator/trace/colum
 import { watchCuts } from '../../../../cluster/simulator/trace/watch-cuts.ts';
 import type { World } from '../../../../cluster/simulator/world/world.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
-import { errorLine } from '../../../core/process/program-log.ts';
+import { errorLine } from '../../../core/process/process-log.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { type Finding, runTrial } from '../trial/run-trial.ts';
 import { describeOperation } from './describe-calls.ts';

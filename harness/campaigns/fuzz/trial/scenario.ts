@@ -1,7 +1,7 @@
 // A trial in explicit form: every client call and nemesis step with its time and, if needed, every random choice of the
 // simulated world. The items are independent of each other, so that any of them can be removed.
 //
-// This is not a FaultRecording (harness/plan/fault-recording.ts). A scenario replaces all phases of a run and fixes the
+// This is not a FaultRecording (harness/plan/faults/fault-recording.ts). A scenario replaces all phases of a run and fixes the
 // register simulator's random choices, so it repeats exactly and can lose any single step. A recording replaces only the
 // phase with faults, keeps each fault together with its heal, and works in every environment.
 

@@ -1,7 +1,7 @@
 // Runs trials of the built-in register in warm worker processes. Unlike a test, a trial writes no run directory and no
 // reports, which would take longer than the trial itself.
 
-import { programPath } from '../../../core/process/program-path.ts';
+import { programPath } from '../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../core/workers/worker-pool.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { Scenario } from './scenario.ts';

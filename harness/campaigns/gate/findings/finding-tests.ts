@@ -2,14 +2,14 @@
 // run that a seed produces.
 
 import { dirname, relative } from 'node:path';
-import { toArgv } from '../../../plan/config-command.ts';
-import { configOfFinding } from '../../../plan/kept-finding.ts';
+import { toArgv } from '../../../plan/flags/config-command.ts';
+import { configOfFinding } from '../../../plan/faults/saved-finding.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
-import { without } from '../../../plan/saved-config.ts';
+import { without } from '../../../plan/config/saved-config.ts';
 import type { TestCase } from '../gate.ts';
 import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';
-import type { NamedFinding } from './findings-folder.ts';
+import type { NamedFinding } from './findings-directory.ts';
 
 /** Throws UsageError if the finding's test can no longer run. */
 export async function testsOfFinding({ name, path, finding }: NamedFinding): Promise<readonly TestCase[]> {

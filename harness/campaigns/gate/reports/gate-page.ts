@@ -10,7 +10,7 @@ import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
-import { durationText } from '../../../plan/duration.ts';
+import { durationText } from '../../../plan/flags/duration.ts';
 import {
   type GateVerdict,
   imagesOf,

@@ -1,4 +1,4 @@
-// An adapter for cluster/systems/custom-store/testdata/my-store.cjs.
+// An adapter for cluster/adapter/testdata/my-store.cjs.
 export default {
   name: 'my-store',
   // The program of one node and its arguments. Addresses are host:port.

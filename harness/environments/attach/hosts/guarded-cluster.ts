@@ -3,7 +3,7 @@
 
 import { hostname, userInfo } from 'node:os';
 import { resolve } from 'node:path';
-import { DockerNet } from '../../../../docker/links/docker-net.ts';
+import { DockerNet } from '../../../network/links/firewall-net.ts';
 import { Ledger, runMark } from '../../../core/clean-up/ledger.ts';
 import type { Capability, Environment, EnvironmentProvider, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';

@@ -1,6 +1,6 @@
 // Parses the facts that a host reports before a run changes anything, and rejects unsuitable hosts. Pure.
 
-import { canonical } from '../../../../docker/helper/address-family.ts';
+import { canonical } from '../../../network/firewall/address-family.ts';
 import type { Address, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import type { HostProgram } from './host-script.ts';

@@ -1,7 +1,7 @@
 // A node on another machine, set up by other tooling. Faults signal its process, and its configured commands restart it.
 
-import type { NetNode } from '../../../../docker/links/net-node.ts';
-import { parseState } from '../../../../docker/machines/program-states.ts';
+import type { NetNode } from '../../../network/links/net-node.ts';
+import { parseState } from '../../../core/process/process-states.ts';
 import type { Address, Node, NodeName, PortName, ProgramState, Signal } from '../../../core/environment.ts';
 import { eventually } from '../../../core/process/os-process.ts';
 import { RunningNode, type RunningNodeParts, stateAfter } from '../../../core/process/running-node.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Expectation } from '../../../../docker/links/link-evidence.ts';
+import type { Expectation } from '../../../network/links/link-evidence.ts';
 import { checkHostProbe, type HostProbe } from './probe-hosts.ts';
 
 const seen = (outcome: HostProbe['greeting']['outcome'], hit = 0, arrived = 0): HostProbe => ({

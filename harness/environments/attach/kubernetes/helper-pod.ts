@@ -3,7 +3,7 @@
 // container's first process.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { probePort } from '../../../../docker/helper/protocol.ts';
+import { probePort } from '../../../network/helper/protocol.ts';
 import { GuardedShell, type ShellEvents } from '../hosts/guarded-shell.ts';
 import { type HostRun, heldFolder, hostFunctions, readScript } from '../hosts/host-script.ts';
 import { explainKubectl, type KubectlSettings, kubectl, kubectlCommand } from './kubectl.ts';

@@ -10,7 +10,7 @@ import type { AgentProtocol, AskOf, Places } from '../agent-protocol.ts';
 import { directConnections } from './direct-connections.ts';
 import { FreePorts } from './free-ports.ts';
 import { createNetwork, type Network } from './network.ts';
-import { Programs } from './node-programs.ts';
+import { Programs } from './node-processes.ts';
 import { runCommand } from './run-command.ts';
 
 interface Cluster {

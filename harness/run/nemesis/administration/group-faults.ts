@@ -4,7 +4,7 @@
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { giveOrder, orderFault } from './order-fault.ts';
+import { giveOrder, orderFault } from './command-fault.ts';
 
 const traits = {
   ...commandTraits(({ shards }) => shards !== undefined, 'the built-in register with --groups 4'),

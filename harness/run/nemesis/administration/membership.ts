@@ -25,7 +25,7 @@ import {
 } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { type Orders, orderFault } from './order-fault.ts';
+import { type Orders, orderFault } from './command-fault.ts';
 
 const TIMEOUT_MS = 60_000;
 const SHRINK_MS = 15_000;

@@ -24,9 +24,9 @@ import {
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
-import { startProgram } from '../process/start-program.ts';
+import { startProgram } from '../process/start-process.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
-import { type Orders, orderFault } from './order-fault.ts';
+import { type Orders, orderFault } from './command-fault.ts';
 
 /** How long the node stays down while clients keep writing. */
 const DOWN_MS = 1_000;

@@ -4,7 +4,7 @@
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
-import { giveOrder, orderFault } from './order-fault.ts';
+import { giveOrder, orderFault } from './command-fault.ts';
 
 /** Calls: `{f: 'transfer-leader', value?: [to]}` and `{f: 'settle-leader'}`, which reports the leaders. */
 export const transfer: FaultType = orderFault(

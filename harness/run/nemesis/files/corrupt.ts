@@ -8,7 +8,7 @@ import { type Details, type FaultContext, reasonOf, runningNodes } from '../faul
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes, Postponed } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { startProgram } from '../process/start-program.ts';
+import { startProgram } from '../process/start-process.ts';
 import { cutEnd, type Damage, flipBit, putBack, undoDamage } from './damage.ts';
 import { matchesPattern } from './matches-pattern.ts';
 import { shellFiles } from './shell-files.ts';

@@ -6,7 +6,7 @@ import { anySystem } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { restartIfDead, startProgram } from '../process/start-program.ts';
+import { restartIfDead, startProgram } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
 import { verifyDisk, verifyShare } from './verify-machine.ts';
 

@@ -23,7 +23,7 @@ import { halves } from '../network/grudges.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
 import { crashAsItStarts } from './process-faults.ts';
-import { startProgram } from './start-program.ts';
+import { startProgram } from './start-process.ts';
 
 const [inject, repair] = ['crash-voter', 'end-crash-voter'] as const;
 

@@ -17,7 +17,7 @@ import type { Fault, FaultDescription, FaultOutcome } from '../nemesis.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
 import type { NodeAction } from './node-states.ts';
-import { joinRepairs, type ProgramActions, parseProgramTarget, programFault } from './program-fault.ts';
+import { joinRepairs, type ProgramActions, parseProgramTarget, programFault } from './named-process-fault.ts';
 
 export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly colour: string;

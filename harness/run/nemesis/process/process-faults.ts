@@ -7,7 +7,7 @@ import type { Details, FaultContext } from '../fault-context.ts';
 import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { nodeFault } from './node-fault.ts';
-import { startProgram } from './start-program.ts';
+import { startProgram } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
 
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */

@@ -18,7 +18,7 @@ import {
 } from '../fault-context.ts';
 import { type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { retrySkipped } from '../retry-skipped.ts';
-import { startProgram } from './start-program.ts';
+import { startProgram } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
 import { parseVersionPair, type VersionPair } from './version-pair.ts';
 

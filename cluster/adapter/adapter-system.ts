@@ -1,0 +1,193 @@
+// Builds a `System` from an adapter's functions.
+
+import { dirname, resolve } from 'node:path';
+import type { Node, NodeSoftware } from '../../harness/core/environment.ts';
+import { UsageError } from '../../harness/core/errors.ts';
+import type { System } from '../../harness/core/system.ts';
+import { realTime } from '../../harness/core/time/run-time.ts';
+import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
+import { withNodeNames } from './clients/answering-node.ts';
+import { describeResult } from './clients/call-results.ts';
+import { ClientPool, withClientProgram } from './clients/client-pool.ts';
+import type { Store, StoreNode } from './adapter.ts';
+import { openStoreClient } from './clients/adapter-client.ts';
+import { findApart } from './startup/find-apart.ts';
+import { followingClient } from './clients/follow-leader.ts';
+import { untilAborted } from './clients/fresh-signal.ts';
+import { storeAdministration } from './nodes/store-administration.ts';
+import { callsOf } from './clients/store-calls.ts';
+import { StoreCluster } from './startup/store-cluster.ts';
+import { systemFaults } from './nodes/store-faults.ts';
+import { actOnProgram } from './nodes/store-processes.ts';
+import { parseStatus } from './nodes/store-status.ts';
+import { validateStore } from './validate-adapter.ts';
+
+/** Turns an adapter into a `System`. `folder` is the directory with the store's binary and everything that it needs. */
+export function storeSystem<Connection = StoreNode>(given: Store<Connection>, folder?: string): System {
+  const problem = validateStore(given);
+  if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);
+  const pool = given.client && new ClientPool(given as unknown as Store);
+  const store: Store<Connection> = withNodeNames(
+    (pool === undefined ? given : withClientProgram(given as unknown as Store, pool)) as Store<Connection>,
+    () => cluster.nodes.map(viewOf),
+  );
+  const ports = ['client', 'peer', ...(store.ports ?? [])];
+  const objects = Object.entries(callsOf(store)).map(([object, calls]) => [
+    object,
+    // A `poll` reads the stream that `watch` returns.
+    Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
+  ]);
+  const cluster = new StoreCluster(store, ports);
+  const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
+  const seen = observations(store, cluster);
+
+  return {
+    name: store.name,
+    ports,
+    description: {},
+    ...seen,
+    ...(store.versions && {
+      releases: {
+        versions: store.versions,
+        canDowngrade: store.canDowngrade !== false,
+        of: (node) => cluster.versionOf(node),
+        choose: (node, version) => void cluster.versions.set(node, version),
+      },
+    }),
+    ...(store.settings && {
+      settings: {
+        choices: store.settings,
+        choose(values) {
+          cluster.settings = values;
+        },
+      },
+    }),
+    programs: {
+      names: () => cluster.programs,
+      act(node, program, action) {
+        if (action === 'start') cluster.countStart(node);
+        return actOnProgram(node, program, action);
+      },
+    },
+    assertionOutput: readAssertionOutput,
+    commandWords: () => [...cluster.commandWords],
+    ...storeAdministration(store, cluster, seen.leaders),
+    ...(store.usualPorts && { usualPorts: store.usualPorts }),
+    ...(store.usualFaults && { usualFaults: store.usualFaults }),
+    ...(folder === undefined ? {} : { folder }),
+    ...softwareOf(store, folder),
+    objects: Object.fromEntries(objects) as Record<string, string[]>,
+    setUp: (node, nodes) => cluster.setUp(node, nodes),
+    adopt(nodes) {
+      cluster.nodes = nodes;
+    },
+    start: (node, _, signal) => cluster.start(node, signal),
+    awaitReady: (node, signal, object) => cluster.awaitReady(node, signal, object),
+
+    async warnings([first, ...others], signal) {
+      if (first === undefined || others.length === 0) return [];
+      const nodes = [first, ...others].map(viewOf);
+      return [(await findApart(store, nodes, first.time ?? realTime, signal)) ?? []].flat();
+    },
+
+    ...(pool && {
+      startClients: (nodes, signal, object = 'register') =>
+        pool.start(nodes.map(viewOf), object, nodes[0]?.time ?? realTime, signal),
+    }),
+
+    async openClient(node, signal, object) {
+      const open = (at: StoreNode, late: AbortSignal) =>
+        openStoreClient(store, at, node.time ?? realTime, late, object);
+      if (store.clientsFollowLeader !== true) return open(viewOf(node), signal);
+      const others = cluster.nodes.filter((other) => other !== node);
+      return followingClient([node, ...others].map(viewOf), open);
+    },
+
+    ...(store.dataFiles && { dataFiles: store.dataFiles }),
+    ...(store.syncsLater && { syncsLater: true }),
+    async stop(node) {
+      await node.signal('SIGTERM');
+    },
+  };
+}
+
+/** The adapter's support for versions, logs, faults and leaders. */
+function observations<Connection>(
+  store: Store<Connection>,
+  cluster: StoreCluster<Connection>,
+): Pick<System, 'versions' | 'logs' | 'faults' | 'leaders' | 'status' | 'logEnds'> {
+  const viewOf = (node: Node) => cluster.viewOf(node);
+  return {
+    versions: async ([first]) => {
+      // Falls back on the versions of the Debian packages. Without either, nothing is recorded.
+      const argv = store.version ?? (store.packages && ['dpkg-query', '-W', ...store.packages]);
+      if (argv === undefined) return {};
+      const text = (await first?.run?.({ argv }).catch(() => undefined)) ?? '';
+      const line = text.split('\n').find((each) => /\d/.test(each));
+      return line === undefined ? {} : { [store.name]: line.trim().replaceAll(/\s+/g, ' ') };
+    },
+
+    logs: {
+      ...(store.neverLogged && { never: store.neverLogged.map(patternOf) }),
+      files: (node) => [
+        ...cluster.programs.map((name) => `${dirname(node.dataDirectory)}/${name}.log`),
+        ...(store.logFiles?.(viewOf(node)) ?? []),
+      ],
+    },
+
+    ...(store.faults && { faults: systemFaults(store.faults, viewOf) }),
+
+    ...(store.leads && {
+      leaders: async (nodes, signal) => {
+        const claims = nodes.map(
+          async (node) =>
+            (await untilAborted(signal, (fresh) => store.leads?.(viewOf(node), fresh))) === true,
+        );
+        const claimed = await Promise.allSettled(claims);
+        return nodes.flatMap(({ name }, i) => {
+          const claim = claimed[i];
+          return claim?.status === 'fulfilled' && claim.value ? [{ node: name, term: 0 }] : [];
+        });
+      },
+    }),
+
+    ...(store.status && {
+      status: async (node, signal) => {
+        const epoch = cluster.epochOf(node);
+        const result = await untilAborted(signal, (fresh) => store.status?.(viewOf(node), fresh));
+        if (cluster.epochOf(node) !== epoch) throw new Error(`${node.name} restarted during the call`);
+        return { ...epoch, ...parseStatus(result) };
+      },
+    }),
+
+    ...(store.logEnd && {
+      logEnds: async (node, signal) => {
+        const ends = [await untilAborted(signal, (fresh) => store.logEnd?.(viewOf(node), fresh))].flat();
+        if (ends.every((end) => Number.isFinite(end))) return ends as number[];
+        throw new UsageError(
+          `logEnd must return a number or a list of numbers; it returned ${describeResult(ends)}`,
+        );
+      },
+    }),
+  };
+}
+
+/** A string is matched literally. */
+function patternOf(line: string | RegExp): RegExp {
+  return typeof line === 'string'
+    ? new RegExp(line.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
+    : line;
+}
+
+function softwareOf(
+  { packages, dockerfile }: Pick<Store, 'packages' | 'dockerfile'>,
+  folder = '.',
+): { readonly software?: NodeSoftware } {
+  if (packages === undefined && dockerfile === undefined) return {};
+  return {
+    software: {
+      ...(packages && { packages }),
+      ...(dockerfile === undefined ? {} : { dockerfile: resolve(folder, dockerfile) }),
+    },
+  };
+}

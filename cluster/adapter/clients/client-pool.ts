@@ -1,0 +1,125 @@
+// The client processes of an adapter with `client`. Starting one costs more than hundreds of calls, so they are started before the
+// first operation and reused where possible.
+
+import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { ClientProgram, maxUnknownMs } from './client-process.ts';
+import type { Store, StoreCall, StoreNode } from '../adapter.ts';
+import { untilAborted } from './fresh-signal.ts';
+
+/** The assumed startup time until one has been measured. */
+const defaultStartupMs = 10_000;
+
+/** Calls without side effects. The protocol has no handshake, so only an answer shows that a process has started. */
+const probes: readonly StoreCall[] = [
+  { f: 'read', key: 'faultline-probe', value: undefined },
+  { f: 'get', key: 'faultline-probe', value: undefined },
+  { f: 'txn', key: '', value: [] },
+];
+
+/** Returns the adapter with functions that send each call to a client process. */
+export function withClientProgram(store: Store, pool = new ClientPool(store)): Store<ClientProgram> {
+  const functions = Object.entries(callNames(store)).map(([object, names]) => [
+    object,
+    Object.fromEntries(
+      names.map((f) => [f, (program: ClientProgram, call: StoreCall) => program.ask({ object, ...call })]),
+    ),
+  ]);
+  return Object.assign(Object.create(store) as Store<ClientProgram>, {
+    connect: (node: StoreNode) => pool.take(node),
+    disconnect: (program: ClientProgram) => pool.release(program),
+    answeredBy: (program: ClientProgram) => program.answeredBy,
+    objects: Object.fromEntries(functions),
+  });
+}
+
+function callNames({ objects }: Store): Readonly<Record<string, readonly string[]>> {
+  return (objects ?? { register: ['read', 'write'] }) as Readonly<Record<string, readonly string[]>>;
+}
+
+export class ClientPool {
+  readonly #store: Store;
+  /** Started ahead of the first operation, and not taken yet. */
+  readonly #ready = new Set<ClientProgram>();
+  /** Released after an unknown outcome, each with the timer that stops it. */
+  readonly #idle = new Map<ClientProgram, NodeJS.Timeout>();
+  /** The measured time from the start of a process to its first answer. */
+  #startupMs: number | undefined;
+  #hasExitHandler = false;
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  take(node: StoreNode): ClientProgram {
+    const argv = this.#store.client?.(node) ?? [];
+    const wanted = JSON.stringify(argv);
+    const program = [...this.#idle.keys(), ...this.#ready].find(
+      (each) =>
+        (this.#ready.has(each) ? each.isFree : each.isReusable) && JSON.stringify(each.argv) === wanted,
+    );
+    if (program === undefined) return this.#spawn(argv);
+    clearTimeout(this.#idle.get(program));
+    this.#idle.delete(program);
+    this.#ready.delete(program);
+    return program;
+  }
+
+  release(program: ClientProgram): void {
+    this.#startupMs ??= program.firstAnswerMs;
+    if (!program.isReusable) return program.close();
+    const stop = (): void => {
+      this.#idle.delete(program);
+      program.close();
+    };
+    this.#idle.set(program, setTimeout(stop, maxUnknownMs));
+    this.#stopAllAtExit();
+  }
+
+  /**
+   * Starts one process for each entry of `nodes`, and waits until they can take calls. Never rejects: a process that fails here is
+   * replaced, and its error appears in the history. Disposing of the result stops the processes that no client has taken.
+   */
+  async start(
+    nodes: readonly StoreNode[],
+    object: string,
+    time: RunTime,
+    signal: AbortSignal,
+  ): Promise<Disposable> {
+    const programs = nodes.map((node) => this.#spawn(this.#store.client?.(node) ?? []));
+    for (const program of programs) this.#ready.add(program);
+    this.#stopAllAtExit();
+    const probe = probes.find(({ f }) => callNames(this.#store)[object]?.includes(f));
+    if (probe === undefined) {
+      if (this.#startupMs !== undefined) await time.sleep(this.#maxStartupMs, signal).catch(() => {});
+    } else {
+      const deadline = AbortSignal.any([signal, time.timeout(defaultStartupMs + this.#maxStartupMs)]);
+      await Promise.allSettled(
+        programs.map((program) => untilAborted(deadline, () => program.ask({ object, ...probe }))),
+      );
+      const measured = programs.flatMap(({ firstAnswerMs }) => firstAnswerMs ?? []);
+      if (measured.length > 0) this.#startupMs = Math.max(...measured);
+    }
+    return {
+      [Symbol.dispose]: () => {
+        for (const program of programs) if (this.#ready.delete(program)) program.close();
+      },
+    };
+  }
+
+  /** A start takes longer while the test keeps the machine busy. */
+  get #maxStartupMs(): number {
+    return this.#startupMs === undefined ? defaultStartupMs : 2 * this.#startupMs;
+  }
+
+  #spawn(argv: readonly string[]): ClientProgram {
+    return new ClientProgram(argv, this.#maxStartupMs);
+  }
+
+  #stopAllAtExit(): void {
+    if (this.#hasExitHandler) return;
+    this.#hasExitHandler = true;
+    process.once('exit', () => {
+      for (const program of [...this.#idle.keys(), ...this.#ready]) program.close();
+    });
+  }
+}

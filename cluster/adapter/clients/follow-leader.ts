@@ -1,0 +1,74 @@
+// A client that retries at the leader when its own node definitely did not execute a call, as such stores' libraries do.
+
+import type { Call, Outcome } from '../../../checkers/history/operation.ts';
+import { errorText } from '../../../harness/core/error-text.ts';
+import type { Client } from '../../../harness/core/system.ts';
+import { failedOutcome } from '../../client/exchange.ts';
+import { findNode } from './answering-node.ts';
+import type { StoreNode } from '../adapter.ts';
+
+export type StoreOutcome = Outcome & {
+  /** The address of the leader, if the node that refused the call named it. */
+  readonly leader?: string;
+  /** The store executed the call and the answer is no, as when a lock is held. Another node would say the same. */
+  readonly isAnswer?: true;
+};
+
+type Open = (at: StoreNode, signal: AbortSignal) => Promise<Client>;
+
+/** Errors which mean that a call had no effect because of the node, rather than the call itself. */
+const ofNode: readonly string[] = ['refused', 'store-error', 'not-acknowledged', 'no-client'];
+
+/** Each call starts at `nodes[0]`, so that its answers are tested too, and reaches each node at most once. */
+export function followingClient(nodes: readonly StoreNode[], open: Open): Client {
+  const clients = new Map<StoreNode, Client>();
+  let lastLeader: StoreNode | undefined;
+  let closedStartupMs = 0;
+  /** Finding a node rebuilds the addresses of all nodes. */
+  const byAddress = new Map<string, StoreNode | undefined>();
+
+  function nodeAt(address: string): StoreNode | undefined {
+    if (byAddress.get(address) === undefined) byAddress.set(address, findNode(address, nodes));
+    return byAddress.get(address);
+  }
+
+  async function callAt(at: StoreNode, call: Call, signal: AbortSignal): Promise<StoreOutcome> {
+    let client = clients.get(at);
+    if (client === undefined) {
+      try {
+        client = await open(at, signal);
+      } catch (error) {
+        return failedOutcome(call, 'no-client', errorText(error), true);
+      }
+      clients.set(at, client);
+    }
+    const outcome = await client.invoke(call, signal);
+    if (client.isSpent === true || outcome.type === 'info') {
+      clients.delete(at);
+      closedStartupMs += client.startupMs?.() ?? 0;
+      void client.close();
+    }
+    return outcome;
+  }
+
+  return {
+    startupMs: () =>
+      [...clients.values()].reduce((sum, client) => sum + (client.startupMs?.() ?? 0), closedStartupMs),
+    async invoke(call, signal) {
+      const left = new Set(nodes);
+      for (let [at] = left; ; ) {
+        if (at === undefined) throw new Error('a client needs a node');
+        const { leader, isAnswer = false, ...outcome } = await callAt(at, call, signal);
+        left.delete(at);
+        const isElsewhere = !isAnswer && outcome.type === 'fail' && ofNode.includes(outcome.error.code);
+        if (outcome.type === 'ok') lastLeader = at;
+        if (!isElsewhere || left.size === 0 || signal.aborted) return { node: at.name, ...outcome };
+        const named = leader === undefined ? undefined : nodeAt(leader);
+        at = [named, lastLeader, ...left].find((node) => node !== undefined && left.has(node));
+      }
+    },
+    async close() {
+      await Promise.all([...clients.values()].map((client) => client.close()));
+    },
+  };
+}

@@ -1,0 +1,131 @@
+import { describe, expect, it } from 'vitest';
+import type { Node } from '../../../harness/core/environment.ts';
+import type { FaultContext } from '../../../harness/run/nemesis/fault-context.ts';
+import { makeFault } from '../../../harness/run/nemesis/registry.ts';
+import { FakeCluster, never } from '../../../harness/run/nemesis/testdata/fake-cluster.ts';
+import type { Store, StoreNode } from '../adapter.ts';
+import { storeAdministration } from './store-administration.ts';
+import { validateStore } from '../validate-adapter.ts';
+
+const small: Store = { name: 'small', start: () => ['store'], read: () => 0, write: () => 0 };
+
+/** A store with these functions on three nodes, of which the first leads. */
+function administered(functions: Partial<Store>) {
+  const cluster = new FakeCluster(3);
+  cluster.claims = [[{ node: 'n1', term: 1 }]];
+  for (const node of cluster.nodes) {
+    const time = Object.assign(cluster.timer, { timeout: () => never });
+    Object.assign(node, { time });
+  }
+  const context = cluster.context();
+  const { system, environment } = context;
+  const { administration } = storeAdministration(
+    { ...small, ...functions },
+    {
+      absences: new Map(),
+      nodes: environment.nodes,
+      viewOf: ({ name }: Node) => ({ name }) as StoreNode,
+      startAgain: (node) => node.start({ argv: [] }),
+    },
+    async (nodes, signal) => (await system.leaders?.(nodes, signal)) ?? [],
+  );
+  const own: FaultContext = { ...context, system: { ...system, ...(administration && { administration }) } };
+  return {
+    cluster,
+    invoke: (name: string, f: string) => makeFault(name, own).nemesis.invoke({ f }, never),
+    own,
+  };
+}
+
+describe('the administration of a store', () => {
+  it('removes a node and lets it join again, empty, also if the store refuses that at first', async () => {
+    const left: string[] = [];
+    const { own, cluster } = administered({
+      leave({ name }) {
+        left.push(name);
+        if (left.length < 3) throw new Error('unhealthy cluster');
+      },
+    });
+    const { nemesis } = makeFault('membership', own);
+    expect(await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { voters: ['n1', 'n3'] },
+    });
+    expect(left).toEqual(['n2', 'n2', 'n2']);
+    // As stores do whose members end when they are removed.
+    cluster.node('n2').program = 'dead';
+    expect(cluster.node('n2').excused).toBe(true);
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { voters: ['n1', 'n2', 'n3'] },
+    });
+    expect(cluster.activeFaults()).toEqual([]);
+  });
+
+  it('removes another node if leave declines the leader, and none if it declines all', async () => {
+    const some = administered({ leave: ({ name }) => (name === 'n3' ? undefined : 'declined') });
+    const { nemesis } = makeFault('membership', some.own);
+    expect(await nemesis.invoke({ f: 'shrink', value: 'primaries' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { targets: ['n3'] },
+    });
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ evidence: { targets: ['n3'] } });
+    expect(some.cluster.node('n1').excused).toBe(false);
+
+    const all = administered({ leave: () => 'declined' });
+    expect(await all.invoke('membership', 'shrink')).toMatchObject({ status: 'skipped' });
+    expect(all.cluster.activeFaults()).toEqual([]);
+  });
+
+  it('counts a removal only once the members have changed', async () => {
+    let members = ['n1', 'n2', 'n3'];
+    let polls = 0;
+    const { own } = administered({
+      leave: () => undefined,
+      members: () => {
+        if (++polls > 5) members = ['n1', 'n3'];
+        return members;
+      },
+    });
+    const shrink = { f: 'shrink', value: ['n2'] };
+    expect(await makeFault('membership', own).nemesis.invoke(shrink, never)).toMatchObject({
+      status: 'applied',
+    });
+    expect(polls).toBeGreaterThan(5);
+    const { own: stubborn } = administered({ leave: () => undefined, members: () => ['n1', 'n2', 'n3'] });
+    expect(await makeFault('membership', stubborn).nemesis.invoke(shrink, never)).toMatchObject({
+      status: 'skipped',
+      reason: 'timed out after 15 s: leave returned, but members still lists n2',
+    });
+  });
+
+  it('transfers leadership, which counts once another node is the leader', async () => {
+    const { cluster, invoke } = administered({
+      leads: () => true,
+      transferLeadership(leader, to) {
+        expect(leader.name).toBe('n1');
+        cluster.claims = [[], [{ node: to.name, term: 2 }]];
+      },
+    });
+    expect(await invoke('transfer', 'transfer-leader')).toMatchObject({ status: 'applied' });
+    const { invoke: inVain } = administered({ leads: () => true, transferLeadership: () => undefined });
+    expect(await inVain('transfer', 'transfer-leader')).toMatchObject({ status: 'skipped' });
+  });
+
+  it('takes snapshots, which count once the function has returned', async () => {
+    const taken: string[] = [];
+    const { invoke } = administered({ takeSnapshot: ({ name }) => taken.push(name) });
+    expect(await invoke('snapshot', 'install-snapshot')).toMatchObject({ status: 'applied' });
+    expect(taken).toHaveLength(2);
+    const { invoke: inVain } = administered({ takeSnapshot: () => Promise.reject(new Error('disk full')) });
+    expect(await inVain('snapshot', 'take-snapshot')).toMatchObject({ status: 'skipped' });
+  });
+
+  it.each<[Partial<Store>, string]>([
+    [{ rejoin: () => 0 }, 'defines rejoin, which also requires leave'],
+    [{ transferLeadership: () => 0 }, 'defines transferLeadership, which also requires leads'],
+    [{ leave: true as never }, 'has a leave that is not a function'],
+  ])('%o is refused', (functions, message) => {
+    expect(validateStore({ ...small, ...functions })).toBe(message);
+  });
+});

@@ -1,0 +1,68 @@
+// A node as an adapter's functions see it.
+
+import type { Address, Node } from '../../../harness/core/environment.ts';
+import { EnvironmentError } from '../../../harness/core/errors.ts';
+import type { StoreNode, StorePorts } from '../adapter.ts';
+
+export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version' | 'settings'> {
+  /** Whether a node has left the cluster. */
+  readonly isAbsent: (node: Node) => boolean;
+}
+
+export function storeNode(
+  node: Node,
+  nodes: readonly Node[],
+  ports: readonly string[],
+  { isAbsent, ...start }: StartFacts,
+): StoreNode {
+  const { host, port } = node.endpoint('client');
+  const isOther = ({ name }: { readonly name: string }) => name !== node.name;
+  return {
+    name: node.name,
+    node: node.name,
+    number: nodes.indexOf(node) + 1,
+    host,
+    port,
+    url: `http://${host}:${port}`,
+    ports: addresses(ports, (name) => node.endpoint(name)),
+    // Computed lazily, because a cluster that is already running does not provide these.
+    get listen() {
+      return addresses(ports, (name) => node.listen(name));
+    },
+    get advertise() {
+      return addresses(ports, (name) => node.peer(node.name, name));
+    },
+    get nodes() {
+      const members = nodes.filter((other) => other === node || !isAbsent(other));
+      return members.map(({ name }) => ({ ...addresses(ports, (port) => node.peer(name, port)), name }));
+    },
+    get peers() {
+      return this.nodes.filter(isOther);
+    },
+    reach(address) {
+      const known = nodes.flatMap((other) => ports.map((name) => ({ other, name })));
+      const found = known.find(({ other, name }) => textOf(node.peer(other.name, name)) === address);
+      if (found === undefined) throw new Error(`no node is listening on ${address}`);
+      const endpoint = found.other.endpoint(found.name);
+      return { ...endpoint, url: `http://${textOf(endpoint)}` };
+    },
+    data: node.dataDirectory,
+    ...start,
+    async run(argv, timeoutMs) {
+      if (node.run === undefined) {
+        throw new EnvironmentError(`${node.name}: this environment cannot run commands on the node`, {
+          node: node.name,
+        });
+      }
+      return node.run({ argv }, timeoutMs);
+    },
+  };
+}
+
+function addresses(ports: readonly string[], of: (port: string) => Address): StorePorts {
+  return Object.fromEntries(ports.map((name) => [name, textOf(of(name))])) as StorePorts;
+}
+
+function textOf({ host, port }: Address): string {
+  return `${host}:${port}`;
+}

@@ -1,0 +1,65 @@
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import type { Node } from '../../../harness/core/environment.ts';
+import { eventually, killWithVariable } from '../../../harness/core/process/os-process.ts';
+import { actOnProgram, commandOfAll } from './store-processes.ts';
+
+const variable = 'FAULTLINE_PROGRAMS_TEST';
+const timeoutMs = 60_000;
+
+let folder = '';
+let node: Node;
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'faultline-programs-'));
+  const run = async ({ argv: [file = '', ...args] }: { readonly argv: readonly string[] }) =>
+    (await execa(file, args, { cwd: folder })).stdout;
+  node = { run } as unknown as Node;
+});
+afterEach(async () => {
+  await killWithVariable(variable, folder, timeoutMs);
+  await rm(folder, { recursive: true, force: true });
+});
+
+function start(programs: Readonly<Record<string, readonly string[]>>) {
+  const [file = '', ...args] = commandOfAll(programs);
+  return execa(file, args, { cwd: folder, env: { [variable]: folder }, reject: false });
+}
+
+const log = (name: string) => readFile(join(folder, `${name}.log`), 'utf8').catch(() => '');
+const lines = async (name: string) => (await log(name)).split('\n').length - 1;
+const onLinux = it.skipIf(process.platform !== 'linux');
+const ticking = ['sh', '-c', 'echo "it\'s $1"; while :; do sleep 0.05; echo tick; done', 'sh', 'a b'];
+
+onLinux('one of several programs is killed, started, paused and resumed, and the others go on', async () => {
+  void start({ db: ticking, agent: ticking });
+  const grows = async (name: string) => {
+    const before = await lines(name);
+    return eventually(async () => (await lines(name)) > before + 1, timeoutMs);
+  };
+  expect(await grows('db')).toBe(true);
+  expect(await grows('agent')).toBe(true);
+  expect(await log('db')).toContain("it's a b\n");
+  for (const [harm, repair] of [
+    ['kill', 'start'],
+    ['pause', 'resume'],
+  ] as const) {
+    expect(await actOnProgram(node, 'agent', harm)).toBe(true);
+    const before = await lines('agent');
+    expect(await grows('db')).toBe(true);
+    expect(await lines('agent')).toBe(before);
+    if (harm === 'kill') expect(await actOnProgram(node, 'agent', 'pause')).toBe(false);
+    expect(await actOnProgram(node, 'agent', repair)).toBe(true);
+    expect(await grows('agent')).toBe(true);
+  }
+});
+
+onLinux('a process that crashes takes down the node, with the end of its log', async () => {
+  const { exitCode, stdout } = await start({ db: ticking, agent: ['sh', '-c', 'echo no disk; exit 3'] });
+  expect(stdout).toBe('agent exited with code 3:\nno disk');
+  expect(exitCode).toBe(3);
+  const before = await lines('db');
+  expect(await lines('db')).toBe(before);
+});

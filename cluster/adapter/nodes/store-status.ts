@@ -1,0 +1,42 @@
+// Validates what an adapter's `status` returns.
+
+import { UsageError } from '../../../harness/core/errors.ts';
+import { allowedInstead } from '../../../harness/core/nearest-word.ts';
+import type { NodeStatus } from '../../../harness/core/system.ts';
+import { describeResult } from '../clients/call-results.ts';
+
+type Reported = Omit<NodeStatus, 'generation' | 'incarnation'>;
+
+const numberFields = ['term', 'commitIndex', 'appliedIndex'];
+const fields = [...numberFields, 'role', 'hash', 'hashAt'];
+
+/** Numbers may be strings, as many JSON APIs send them. Throws UsageError. */
+export function parseStatus(result: unknown): Reported {
+  if (typeof result !== 'object' || result === null || Array.isArray(result) || result instanceof Response)
+    throw new UsageError(
+      `status must return an object such as { term: 2, role: 'leader' }; it returned ${describeResult(result)}`,
+    );
+  const entries = Object.entries(result).filter(([, value]) => value !== undefined && value !== null);
+  const status: Reported = Object.fromEntries(
+    entries.map(([name, value]) => [name, parseField(name, value)]),
+  );
+  if (status.hash === undefined) {
+    const { hashAt: _, ...others } = status;
+    return others;
+  }
+  const hashAt = status.hashAt ?? status.appliedIndex;
+  if (hashAt === undefined) throw new UsageError('status returned a hash without appliedIndex or hashAt');
+  return { ...status, hashAt: String(hashAt) };
+}
+
+function parseField(name: string, value: unknown): string | number {
+  if (!fields.includes(name))
+    throw new UsageError(`status returned the unknown field '${name}'; ${allowedInstead(name, fields)}`);
+  const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint';
+  const isNumber = numberFields.includes(name);
+  if (isScalar && !isNumber && (name !== 'role' || typeof value === 'string')) return String(value);
+  if (isScalar && isNumber && value !== '' && Number.isFinite(Number(value))) return Number(value);
+  throw new UsageError(
+    `status returned ${describeResult(value)} as ${name}; expected ${isNumber ? 'a number' : 'a string'}`,
+  );
+}

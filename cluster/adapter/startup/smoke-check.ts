@@ -1,0 +1,148 @@
+// Smoke-tests an adapter on a healthy cluster, so that a bug in it gives a clear error instead of a violation later.
+
+import type { Call } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { UsageError } from '../../../harness/core/errors.ts';
+import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
+import type { Store, StoreNode } from '../adapter.ts';
+import { detectUnawaited, type WatchedCall } from '../clients/detect-unawaited.ts';
+import { firstCalls } from './first-calls.ts';
+import { untilAborted } from '../clients/fresh-signal.ts';
+import { placeOfCall } from '../label-calls.ts';
+import { callsOf } from '../clients/store-calls.ts';
+import { CallError, isUserBug } from './until-done.ts';
+
+/** For stores that answer reads from replicas that lag. */
+const visibleMs = 5_000;
+const pollMs = 50;
+/** Limit for one call: a store may delay writes until it has elected a leader. */
+const callMs = 10_000;
+
+export interface EarlierTries {
+  /** One of them may have written its value. */
+  mayHaveWritten: boolean;
+}
+
+/** A single try. Throws CallError for errors of the functions, and UsageError for results that are impossible in an empty store. */
+export async function smokeCheck<Connection>(
+  store: Store<Connection>,
+  object: string,
+  at: StoreNode,
+  time: RunTime,
+  signal: AbortSignal,
+  tries: EarlierTries,
+): Promise<void> {
+  const key = `faultline-canary-${at.node}`;
+  const calls = callsOf(store)[object] ?? {};
+  const first = Object.hasOwn(firstCalls, object) ? firstCalls[object] : undefined;
+  let connection: Connection | undefined;
+  const within = async <T>(name: string, work: (fresh: AbortSignal) => T | Promise<T>): Promise<T> => {
+    const limit = time.timeout(callMs);
+    try {
+      return await untilAborted(AbortSignal.any([signal, limit]), work);
+    } catch (error) {
+      const hint = store.client === undefined ? '' : '; does the client process flush each reply?';
+      throw new CallError(
+        name,
+        limit.aborted ? new Error(`no result after ${callMs / 1000} s${hint}`) : error,
+      );
+    }
+  };
+  const call = ({ f, value }: Call, fresh: AbortSignal): unknown =>
+    calls[f]?.(connection as Connection, { f, key, value }, fresh);
+  const look = (one: Call) => within(one.f, async (fresh) => valueOf(await call(one, fresh), one.f).value);
+  const usageError = (what: string) => new UsageError(`${store.name}: ${what}`);
+  try {
+    connection = (
+      store.connect === undefined ? at : await within('connect', (fresh) => store.connect?.(at, fresh))
+    ) as Connection;
+    // A key-value store may have any subset of the calls.
+    if (first === undefined || [first.change, first.look].some((one) => one && !(one.f in calls))) return;
+    const { change, expected, shows, undo } = first;
+    if (first.look !== undefined) {
+      const before = await look(first.look);
+      if (!(first.isEmpty?.(before) ?? isEmpty(object, before)) && !tries.mayHaveWritten) {
+        throw usageError(`${at.node} ${notEmpty(first.look.f, key, before)}`);
+      }
+    }
+    tries.mayHaveWritten = true;
+    const { answer, isUnawaited } = await within(change.f, (fresh) =>
+      detectUnawaited(() => call(change, fresh)),
+    );
+    if (isUnawaited) throw usageError(unawaited(change.f));
+    const { value: told } = await within(change.f, () =>
+      change.value === undefined ? valueOf(answer, change.f) : valueOfReply(answer, change.f),
+    );
+    if (first.look === undefined) {
+      if (!shows(told))
+        throw usageError(`${change.f} returned ${describeResult(answer)}; it must return ${expected}`);
+      if (undo !== undefined) await within(undo.f, (fresh) => call(undo, fresh));
+      return;
+    }
+    const startedAt = performance.now();
+    for (let value = await look(first.look); !shows(value); value = await look(first.look)) {
+      if (performance.now() - startedAt > visibleMs) {
+        const { f } = first.look;
+        throw usageError(
+          `${at.node} acknowledged the ${change.f} of 1 to ${key}, but ${f} returns ` +
+            `${value === undefined ? 'nothing' : JSON.stringify(value)} ${visibleMs / 1000} s later, with no fault active: ` +
+            `either the adapter's ${f} or ${change.f} is wrong, or the store lost the ${change.f}; expected ${expected}`,
+        );
+      }
+      await time.sleep(pollMs, signal);
+    }
+    if (calls['cas'] !== undefined && object === 'register') {
+      const cas = (to: number) =>
+        within('cas', (fresh) => detectUnawaited(() => call({ f: 'cas', value: [1, to] }, fresh)));
+      // One that swaps, and one that does not.
+      const userError = (await findCasBug(cas, 2)) ?? (await findCasBug(cas, 3));
+      if (userError !== undefined)
+        throw usageError(`${userError} ${placeOfCall(store, object, 'cas')}`.trimEnd());
+    }
+  } finally {
+    await disconnect(store, connection, time);
+  }
+}
+
+function unawaited(f: string): string {
+  return `${f} returned before the store could have replied; \`await\` the call that sends the value`;
+}
+
+/** A store may reject a cas here, so only errors in the user's code are meaningful. */
+async function findCasBug(
+  cas: (to: number) => Promise<WatchedCall<unknown>>,
+  to: number,
+): Promise<string | undefined> {
+  try {
+    const { answer, isUnawaited } = await cas(to);
+    if (isUnawaited) return unawaited('cas');
+    return typeof answer === 'boolean'
+      ? undefined
+      : `cas returned ${describeResult(answer)}; it must return true (swapped) or false`;
+  } catch (error) {
+    return error instanceof CallError && isUserBug(error.cause) ? error.message : undefined;
+  }
+}
+
+/** Ignores errors and hangs, since the check is over. */
+async function disconnect<Connection>(
+  store: Store<Connection>,
+  connection: Connection | undefined,
+  time: RunTime,
+): Promise<void> {
+  if (connection === undefined || store.disconnect === undefined) return;
+  await untilAborted(time.timeout(callMs), () => store.disconnect?.(connection)).catch(() => {});
+}
+
+function isEmpty(object: string, value: Json | undefined): boolean {
+  if (value === undefined || object === 'register') return value === undefined;
+  return value === 0 || (Array.isArray(value) && value.length === 0);
+}
+
+function notEmpty(f: string, key: string, value: Json | undefined): string {
+  return (
+    `is not empty at the start: ${f} returns ${JSON.stringify(value)} for ${key}, which was never written. ` +
+    `${f} must return undefined or null for an absent key, and the store must keep its data in the \`data\` directory`
+  );
+}

@@ -1,0 +1,300 @@
+// Prepares and starts an adapter's nodes, and waits until they are ready.
+
+import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
+import type { Node } from '../../../harness/core/environment.ts';
+import { errorText } from '../../../harness/core/error-text.ts';
+import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
+import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
+import type { NodeStatus, SettingValues } from '../../../harness/core/system.ts';
+import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
+import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
+import { describeResult } from '../clients/call-results.ts';
+import type { Store, StoreNode } from '../adapter.ts';
+import { prepareNode } from './first-start.ts';
+import { untilAborted } from '../clients/fresh-signal.ts';
+import { smokeCheck } from './smoke-check.ts';
+import { type StartFacts, storeNode } from '../nodes/store-node.ts';
+import { commandOfAll, type StorePrograms } from '../nodes/store-processes.ts';
+import { CallError, untilDone } from './until-done.ts';
+
+const readyPollMs = 50;
+const preparationMs = 60_000;
+
+type Epoch = Pick<NodeStatus, 'generation' | 'incarnation'>;
+
+export class StoreCluster<Connection> {
+  nodes: readonly Node[] = [];
+  /** The nodes that are not, or may not be, cluster members. */
+  readonly absences = new Map<Node, 'left' | 'rejoining'>();
+  /** The version chosen for each node's next start. */
+  readonly versions = new Map<Node, string>();
+  /** The names of a node's processes, if it has several. */
+  programs: readonly string[] = [];
+  settings: SettingValues;
+  /** The executables and absolute paths in the commands so far. */
+  readonly commandWords = new Set<string>();
+  readonly #epochs = new WeakMap<Node, Epoch>();
+  readonly #store: Store<Connection>;
+  readonly #ports: readonly string[];
+  /** Nodes that have been ready before. After a restart, they only need to be listening. */
+  readonly #haveServed = new WeakSet<Node>();
+  /** Nodes that this run has wiped. Others may hold data from earlier runs. */
+  readonly #wereEmptied = new WeakSet<Node>();
+  readonly #haveStarted = new WeakSet<Node>();
+  #isPrepared: Promise<void> | undefined;
+  #leaderIsPrepared: Promise<void> | undefined;
+  #hasServed = false;
+
+  constructor(store: Store<Connection>, ports: readonly string[]) {
+    this.#store = store;
+    this.#ports = ports;
+    this.settings = Object.fromEntries(
+      Object.entries(store.settings ?? {}).map(([name, [first = '']]) => [name, first]),
+    );
+  }
+
+  versionOf(node: Node): string {
+    return this.versions.get(node) ?? this.#store.versions?.at(-1) ?? '';
+  }
+
+  epochOf(node: Node): Epoch {
+    return this.#epochs.get(node) ?? { generation: 0, incarnation: 0 };
+  }
+
+  /** Call this before one of the node's processes starts. */
+  countStart(node: Node, isWiped = false): void {
+    const { generation, incarnation } = this.epochOf(node);
+    const mayHaveLostData = isWiped || this.#store.syncsLater === true;
+    this.#epochs.set(node, {
+      generation: generation + Number(mayHaveLostData),
+      incarnation: incarnation + 1,
+    });
+  }
+
+  viewOf(node: Node, start: Partial<StartFacts> = {}): StoreNode {
+    return storeNode(node, this.nodes.length === 0 ? [node] : this.nodes, this.#ports, {
+      isNew: false,
+      rejoins: false,
+      version: this.versionOf(node),
+      settings: this.settings,
+      isAbsent: (other) => this.absences.has(other),
+      ...start,
+    });
+  }
+
+  async setUp(node: Node, nodes: readonly Node[]): Promise<void> {
+    bypassProxies(node.endpoint('client').host);
+    await node.wipe();
+    this.#wereEmptied.add(node);
+    this.#haveServed.delete(node);
+    this.#haveStarted.delete(node);
+    this.absences.delete(node);
+    this.versions.delete(node);
+    this.nodes = nodes;
+    this.#isPrepared = undefined;
+    this.#leaderIsPrepared = undefined;
+    this.#hasServed = false;
+  }
+
+  async start(node: Node, signal: AbortSignal = timeoutSignal(preparationMs)): Promise<void> {
+    // A node whose rejoin was interrupted is empty, and must not start a cluster of its own.
+    const rejoins = this.absences.get(node) === 'rejoining';
+    const view = this.viewOf(node, { isNew: !this.#haveStarted.has(node), rejoins });
+    if (view.isNew) {
+      const joins = this.#store.join !== undefined && view.number > 1;
+      if (joins) await (this.#isPrepared ??= this.#prepare(node, signal));
+      await prepareNode(this.#store, view, joins ? 'join' : 'setUp', signal);
+      this.#haveStarted.add(node);
+    }
+    await this.#startPrograms(node, view);
+  }
+
+  /** Prepares and starts a node that has left the cluster. Resolves when it serves. */
+  async startAgain(node: Node, signal: AbortSignal): Promise<void> {
+    this.#haveServed.delete(node);
+    const view = this.viewOf(node, { isNew: true, rejoins: true });
+    const step = this.#store.rejoin ? 'rejoin' : this.#store.join ? 'join' : 'setUp';
+    // The others may refuse it for a while.
+    const prepareAgain = async (fresh: AbortSignal) => {
+      await node.wipe();
+      await prepareNode(this.#store, view, step, fresh);
+    };
+    const time = node.time ?? realTime;
+    await untilDone(this.#store, time, signal, prepareAgain, preparationMs);
+    await this.#startPrograms(node, view);
+    if (this.#store.finishRejoin !== undefined) {
+      await awaitListening(node, time, signal);
+      await untilDone(this.#store, time, signal, async (fresh) => {
+        try {
+          await this.#store.finishRejoin?.(view, fresh);
+        } catch (error) {
+          throw new CallError('finishRejoin', error);
+        }
+      });
+    }
+    await this.awaitReady(node, signal);
+  }
+
+  async awaitReady(node: Node, signal: AbortSignal, object = 'register'): Promise<void> {
+    const store = this.#store;
+    const time = node.time ?? realTime;
+    await awaitListening(node, time, signal);
+    if (this.#haveServed.has(node)) return;
+    if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
+    if (store.prepareLeader !== undefined)
+      await (this.#leaderIsPrepared ??= this.#prepareLeader(time, signal));
+    const view = this.viewOf(node);
+    if (store.isComplete !== undefined) await untilDone(store, time, signal, isComplete(store, view));
+    const tries = { mayHaveWritten: !this.#wereEmptied.has(node) };
+    // In stores where only the leader takes writes, one node that serves is enough.
+    const check = async (fresh: AbortSignal) => {
+      if (!this.#hasServed) await smokeCheck(store, object, view, time, fresh, tries);
+      this.#hasServed = true;
+    };
+    // Its calls have their own timeouts.
+    await untilDone(store, time, signal, check, preparationMs);
+    this.#haveServed.add(node);
+  }
+
+  async #startPrograms(node: Node, view: StoreNode): Promise<void> {
+    const started = commandsOf(this.#store, view);
+    for (const argv of isCommand(started) ? [started] : Object.values(started)) {
+      const program = argv.find((word) => !isVariable(word));
+      const isInput = (word: string) =>
+        word === program || (word.startsWith('/') && !word.startsWith(view.data));
+      for (const word of argv.filter(isInput)) this.commandWords.add(word);
+    }
+    if (!isCommand(started)) this.programs = Object.keys(started);
+    this.countStart(node, view.isNew || view.rejoins);
+    const output = `${assertionVariable}=${assertionFile(node, this.epochOf(node).incarnation)}`;
+    await startProgram(this.#store, node, [
+      output,
+      ...(isCommand(started) ? started : commandOfAll(started)),
+    ]);
+  }
+
+  /** Resolves when the first node listens and `prepare` has returned. */
+  async #prepare(node: Node, signal: AbortSignal): Promise<void> {
+    const [first = node] = this.nodes;
+    const time = first.time ?? realTime;
+    await awaitListening(first, time, signal);
+    if (this.#store.prepare === undefined) return;
+    const view = this.viewOf(first);
+    await untilPrepared(this.#store, 'prepare', time, signal, () => Promise.resolve(view));
+  }
+
+  async #prepareLeader(time: RunTime, signal: AbortSignal): Promise<void> {
+    await untilPrepared(this.#store, 'prepareLeader', time, signal, async (fresh) => {
+      for (const node of this.nodes) {
+        const view = this.viewOf(node);
+        const leads = async () => this.#store.leads?.(view, fresh);
+        // Others may not serve yet.
+        if ((await leads().catch(() => false)) === true) return view;
+      }
+      throw new EnvironmentError('there is no leader yet: leads has not returned true for any node');
+    });
+  }
+}
+
+/** Throws EnvironmentError if the function reports that it can never succeed. */
+async function untilPrepared<Connection>(
+  store: Store<Connection>,
+  f: 'prepare' | 'prepareLeader',
+  time: RunTime,
+  signal: AbortSignal,
+  find: (fresh: AbortSignal) => Promise<StoreNode>,
+): Promise<void> {
+  let refusal: CallError | undefined;
+  await untilDone(store, time, signal, async (fresh) => {
+    const view = await find(fresh);
+    try {
+      await store[f]?.(view, fresh);
+    } catch (error) {
+      const failure = new CallError(f, error);
+      if (Object(error).definite !== true) throw failure;
+      refusal = failure;
+    }
+  });
+  if (refusal !== undefined) throw new EnvironmentError(refusal.message, { cause: refusal });
+}
+
+function isComplete<Connection>(store: Store<Connection>, view: StoreNode) {
+  return async (fresh: AbortSignal): Promise<void> => {
+    if (await store.isComplete?.(view, fresh)) return;
+    throw new EnvironmentError(
+      'isComplete has not returned true. Check that the nodes announce `advertise`, not `listen` (which is 0.0.0.0 in Docker)',
+    );
+  };
+}
+
+async function startProgram(
+  { packages }: Pick<Store, 'packages'>,
+  node: Node,
+  words: readonly string[],
+): Promise<void> {
+  const variables = words.slice(
+    0,
+    Math.max(
+      0,
+      words.findIndex((word) => !isVariable(word)),
+    ),
+  );
+  const env = Object.fromEntries(variables.map((word) => word.split(/=(.*)/s, 2)));
+  try {
+    await node.start({ argv: words.slice(variables.length), env });
+  } catch (error) {
+    if (packages === undefined || !errorText(error).includes('ENOENT')) throw error;
+    throw new EnvironmentError(
+      `${errorText(error)}. Install ${packages.join(' ')} on this machine, or use --env docker, which installs it for you`,
+      { node: node.name, cause: error },
+    );
+  }
+}
+
+/** Throws UsageError if `start` returned anything other than commands. */
+function commandsOf<Connection>(
+  store: Store<Connection>,
+  view: StoreNode,
+): readonly string[] | StorePrograms {
+  const started: unknown = store.start(view);
+  if (isCommand(started)) return started;
+  const programs = Array.isArray(started) ? {} : (Object(started) as Readonly<Record<string, unknown>>);
+  const names = Object.keys(programs);
+  const wrong = names.find((name) => !/^[\w-]+$/.test(name));
+  if (wrong !== undefined)
+    throw new UsageError(
+      `${store.name}: start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
+    );
+  if (names.length > 0 && Object.values(programs).every(isCommand)) return started as StorePrograms;
+  throw new UsageError(
+    `${store.name}: start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
+  );
+}
+
+function isVariable(word: string): boolean {
+  return /^\w+=/.test(word);
+}
+
+function isCommand(argv: unknown): argv is readonly string[] {
+  return Array.isArray(argv) && argv.length > 0 && argv.every((word) => typeof word === 'string');
+}
+
+async function awaitListening(node: Node, time: RunTime, signal: AbortSignal): Promise<void> {
+  const at = node.endpoint('client');
+  try {
+    while (!(await untilAborted(signal, (fresh) => acceptsConnections(at, fresh))))
+      await time.sleep(readyPollMs, signal);
+  } catch (error) {
+    const { host, port } = node.listen('client');
+    const usesIpv6 =
+      host === '127.0.0.1' &&
+      (await acceptsConnections({ host: '::1', port }, AbortSignal.timeout(1_000)).catch(() => false));
+    const hint = usesIpv6
+      ? `; the server is listening on [::1]:${port}, so bind it to ${host} instead of localhost`
+      : '';
+    throw new EnvironmentError(
+      `nothing is listening on ${host}:${port}, the address passed to start as listen.client${hint}`,
+      { cause: error },
+    );
+  }
+}

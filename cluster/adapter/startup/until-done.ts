@@ -1,0 +1,71 @@
+// Retries a step while a cluster starts, since a node that is not ready and an adapter bug look alike at first.
+
+import { basename } from 'node:path';
+import { placesOf } from '../../../harness/core/error-place.ts';
+import { errorText } from '../../../harness/core/error-text.ts';
+import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
+import type { RunTime } from '../../../harness/core/time/run-time.ts';
+import { ResultError } from '../clients/call-results.ts';
+import { ClientProgramError } from '../clients/client-process.ts';
+import { untilAborted } from '../clients/fresh-signal.ts';
+
+const pollMs = 50;
+/** A store may not answer while it elects a leader. */
+const stepMs = 5_000;
+/** An error in the adapter that persists this long is treated as a bug. */
+const adapterGraceMs = 3_000;
+const clientProcessGraceMs = 1_000;
+
+/** What a function of the store threw. */
+export class CallError extends Error {
+  constructor(f: string, cause: unknown) {
+    const place = isUserBug(cause) ? placesOf(cause)[0] : undefined;
+    const where = place === undefined ? '' : ` (${place.file}:${place.line})`;
+    const prefix = cause instanceof ResultError ? '' : `${f}: `;
+    super(`${prefix}${errorText(cause)}${where}`, { cause });
+  }
+}
+
+/** A bug in the adapter, with its line. `place`: the function that was called, such as `(my-store.mjs:5)`. */
+export function describeUserBug(f: string, error: unknown, place: string): string | undefined {
+  if (error instanceof ResultError) return `${errorText(error)} ${place}`.trimEnd();
+  const thrownAt = isUserBug(error) ? placesOf(error)[0] : undefined;
+  return thrownAt && `${f}: ${errorText(error)} (${basename(thrownAt.file)}:${thrownAt.line})`;
+}
+
+/**
+ * Retries until `step` returns anything but `false`. Throws UsageError for a persistent adapter bug, and EnvironmentError with
+ * the last error when the signal aborts.
+ */
+export async function untilDone(
+  store: { readonly name: string },
+  time: RunTime,
+  signal: AbortSignal,
+  step: (fresh: AbortSignal) => unknown,
+  timeoutMs = stepMs,
+): Promise<void> {
+  const startedAt = performance.now();
+  let last = 'no answer';
+  for (;;) {
+    const limit = time.timeout(timeoutMs);
+    try {
+      if ((await untilAborted(AbortSignal.any([signal, limit]), step)) !== false) return;
+    } catch (error) {
+      if (error instanceof UsageError) throw error;
+      // If the signal aborted, the error comes from the abort, not from the store.
+      if (!signal.aborted) last = limit.aborted ? `no result after ${timeoutMs / 1000} s` : errorText(error);
+      if (error instanceof CallError && isUserBug(error.cause)) {
+        const toleratedMs = error.cause instanceof ClientProgramError ? clientProcessGraceMs : adapterGraceMs;
+        if (performance.now() - startedAt > toleratedMs)
+          throw new UsageError(`${store.name}: ${error.message}`);
+      }
+    }
+    if (signal.aborted) throw new EnvironmentError(last);
+    await time.sleep(pollMs, signal);
+  }
+}
+
+/** `fetch` throws a TypeError with a cause if it gets no answer. */
+export function isUserBug(error: unknown): boolean {
+  return error instanceof ReferenceError || (error instanceof TypeError && error.cause === undefined);
+}

@@ -1,0 +1,73 @@
+// The network as one program sees it: byte streams, and an HTTP server for clients.
+
+import type { Connection, ConnectionEvents, HostNetwork } from '../../../server/host.ts';
+import type { ProgramRun } from '../process-run.ts';
+import { Frame, splitFrames } from './frames.ts';
+import { serveHttp } from './virtual-http.ts';
+import type { VirtualNetwork } from './virtual-network.ts';
+import type { End, EndEvents } from './virtual-stream.ts';
+
+/** Size of the operating system's send buffer. A writer only has to wait for bytes beyond it. */
+const socketBufferBytes = 128 * 1024;
+
+export function programNetwork(network: VirtualNetwork, name: string, programRun: ProgramRun): HostNetwork {
+  const connectionOf = (end: End<Frame>): Connection => ({
+    get backlog() {
+      return Math.max(0, end.bytesUnderWay - socketBufferBytes);
+    },
+    write: (bytes) => write(network, end, Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)),
+    destroy() {
+      if (programRun.isAlive) end.close('closed', 'closed');
+    },
+  });
+  const eventsOf = (events: ConnectionEvents): EndEvents<Frame> => ({
+    onMessage: ({ bytes }) => events.onData(bytes),
+    onClose: (reason) => events.onClose(reason),
+  });
+  return {
+    listen: (address, accept) =>
+      programRun.later(0, () => {
+        const ends = new Set<End<Frame>>();
+        const stop = network.listen<Frame>(name, address, {
+          programRun,
+          accept(end) {
+            ends.add(end);
+            return eventsOf(accept(connectionOf(end)));
+          },
+        });
+        return {
+          close() {
+            stop();
+            for (const end of ends) end.close('closed', 'ECONNRESET');
+            return programRun.later(0, () => {});
+          },
+        };
+      }),
+    connect: (address, events) =>
+      connectionOf(
+        network.dial(name, programRun, address, { ...eventsOf(events), onOpen: () => events.onOpen() }),
+      ),
+    serve: (address, { maxBodyBytes }, handler) =>
+      programRun.later(0, () =>
+        serveHttp(programRun, maxBodyBytes, handler, (listening) => network.listen(name, address, listening)),
+      ),
+  };
+}
+
+/** If the sender ends meanwhile, the remaining frames are left out. */
+function write(network: VirtualNetwork, end: End<Frame>, written: Buffer): void {
+  const { out, programRun } = end;
+  for (const bytes of splitFrames(written)) {
+    if (end.isClosed || !programRun.isAlive) return;
+    const frame = new Frame(out.frames, bytes);
+    out.frames += 1;
+    const verdict = network.adversary?.(out, frame) ?? 'pass';
+    const { isInOrder, lateUs } =
+      verdict === 'pass'
+        ? out.fate(frame)
+        : { isInOrder: false, lateUs: verdict === 'drop' ? undefined : verdict.delayUs };
+    if (isInOrder) end.send(frame, bytes.length);
+    if (lateUs !== undefined) end.sendLate(frame, bytes.length, lateUs);
+    network.tell(out, frame, 'sent');
+  }
+}

@@ -1,0 +1,65 @@
+// A gate's directory: gate.json, one directory per test, and the reports.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { UsageError } from '../../core/errors.ts';
+import { jsonOf, shaped } from '../../plan/config/json-text.ts';
+import { conclusions } from '../../run/exit-codes.ts';
+import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { type Gate, gateFormat } from './gate.ts';
+
+export const gateFile = 'gate.json';
+
+const texts = v.array(v.string());
+
+/** The members that reports and commands use. A test's name is also the name of its directory. */
+const gateSchema = v.looseObject({
+  format: v.literal(gateFormat),
+  startedAt: v.string(),
+  policy: v.looseObject({}),
+  cells: v.array(
+    v.looseObject({
+      name: v.pipe(v.string(), v.regex(/^(?!\.+$)[\w.-]+$/)),
+      workload: v.string(),
+      system: v.string(),
+      environment: v.string(),
+      faults: texts,
+      upgrade: v.exactOptional(v.object({ from: v.string(), to: v.string() })),
+      seed: v.number(),
+      words: texts,
+    }),
+  ),
+  results: v.record(
+    v.string(),
+    v.looseObject({
+      attempts: v.array(
+        v.looseObject({
+          conclusion: v.picklist(conclusions),
+          sentence: v.string(),
+          ms: v.number(),
+          folder: v.exactOptional(v.string()),
+          violations: v.array(v.looseObject({ sentence: v.string() })),
+        }),
+      ),
+    }),
+  ),
+});
+
+export function writeGate(folder: string, gate: Gate): void {
+  replaceJson(join(folder, gateFile), gate);
+}
+
+/** Throws UsageError if the folder has no gate. */
+export async function readGate(folder: string): Promise<Gate> {
+  const path = join(folder, gateFile);
+  const text = await readFile(path, 'utf8').catch(({ code, message }: NodeJS.ErrnoException) => {
+    const isNone = code === 'ENOENT';
+    throw new UsageError(
+      isNone ? `${folder}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
+    );
+  });
+  const gate = jsonOf(text, path);
+  shaped(gate, gateSchema, path);
+  return gate as Gate;
+}

@@ -1,0 +1,147 @@
+// Checks a run directory again, with all of the run's checkers.
+
+import type { Checker } from '../../checkers/checker.ts';
+import { linearizable } from '../../checkers/linearizability/linearizable.ts';
+import { modelNamed } from '../../checkers/objects/registry.ts';
+import { builtInChecker, type CheckerSpec } from '../../checkers/registry.ts';
+import { sentenceParts } from '../../reports/model/sentence-parts.ts';
+import { defined } from '../core/defined.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { allowing } from '../plan/checks/allow-findings.ts';
+import { customChecker } from '../plan/user-files/custom-checker.ts';
+import { requireLevel } from '../plan/checks/require-level.ts';
+import {
+  checkerCommand,
+  placeholderChecker,
+  type UnavailableChecker,
+  unavailableCheckerOf,
+  whyNotChecked,
+  withOtherChecks,
+} from '../plan/checks/unavailable-checker.ts';
+import { checkRun } from '../run/verdict/check-run.ts';
+import { conclude } from '../run/verdict/conclude.ts';
+import { faultProblems } from '../run/verdict/fault-problems.ts';
+import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.ts';
+import { readSavedRun, type SavedRun } from '../run/run-directory/read-run.ts';
+import { countInvocations } from '../run/run-state.ts';
+import { readStatusLines } from '../run/status/status-file.ts';
+import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
+import { checkerFlags } from './check-loaded-history.ts';
+import { modelOf, requestedModel } from './requested-model.ts';
+import { reportSearchOptions } from './unused-options.ts';
+
+export async function checkRunFolder(
+  path: string,
+  options: CheckFileOptions,
+  listener: CheckListener,
+): Promise<TestRun> {
+  const saved = await readSavedRun(path);
+  const { history, forbiddenLines, messageCounts, notes, measures } = saved;
+  const checker = requiredChecker(saved.plan, options);
+  const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
+  const own = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
+  const result = await checkRun(
+    history,
+    {
+      ...(await checkersOf(own, plan, options, listener)),
+      model: options.model ?? plan.model,
+      isPartial: saved.partial,
+      allow: options.allow,
+      required: plan.required,
+      isOnceEnough: plan.isOnceEnough,
+      faults: plan.faults,
+      exits: saved.unexpectedExits,
+      ...defined({ forbiddenLines, messageCounts, costLimits: plan.costLimits }),
+      statusLines: await readStatusLines(path),
+      assertions: saved.assertions,
+      nodes: plan.nodes.length,
+    },
+    budgetOf(options, listener),
+  );
+  const problems = problemsOf(saved);
+  const flags = checkerFlags(options.model, options);
+  const operations = countInvocations(history);
+  const { partial, interrupted, cutOff, endedEarly } = saved;
+  const verdict = conclude({
+    result,
+    problems,
+    interrupted,
+    partial,
+    cutOff,
+    ...(endedEarly === undefined ? {} : { endedEarly }),
+    // A history that violated the run's guarantee may satisfy a different one.
+    ...(flags.length > 0 && own === undefined ? {} : violationOf(saved)),
+    operations,
+    plan,
+    repetition: repetitionOf(shellWords(['faultline', 'check', path, ...flags]), options),
+  });
+  // An unknown verdict already mentions this.
+  if (own !== undefined && verdict.conclusion === 'violation') {
+    const remedy = own.file === undefined ? '' : `; to run it: ${checkerCommand(path, own.file)}`;
+    listener.note(`${whyNotChecked(own)}${remedy}`);
+  }
+  return {
+    plan,
+    history,
+    result,
+    verdict: own === undefined ? verdict : withOtherChecks(verdict, path, plan.model, own),
+    problems,
+    stages: saved.stages,
+    ...defined({ notes, measures, messageCounts }),
+    startedAt: saved.startedAt,
+    ...defined({ madeAt: saved.madeAt }),
+    versions: saved.versions,
+  };
+}
+
+/** The run's checker, adjusted for what the options require or allow. Throws UsageError. */
+function requiredChecker(
+  { checker }: PlanSummary,
+  { model, checker: file, consistency, allow, transactions }: CheckFileOptions,
+): CheckerSpec | undefined {
+  if (transactions === true && checker?.checker !== 'transactions') return { checker: 'transactions' };
+  const spec = consistency === undefined ? checker : requireLevel(checker, consistency);
+  // Another model or checker has no kinds of findings.
+  return allow === undefined
+    ? spec
+    : allowing(model === undefined && file === undefined ? spec : undefined, allow);
+}
+
+/** The run's checker. If it cannot be rebuilt, returns a placeholder that says so, and the run's model. */
+async function checkersOf(
+  own: UnavailableChecker | undefined,
+  { model: planned, checker: spec }: PlanSummary,
+  options: CheckFileOptions,
+  listener: CheckListener,
+): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
+  const { model: requested, checker: file, algorithm, threads } = options;
+  const search = { algorithm, threads, orders: listener.orders };
+  const saved = own === undefined && requested === undefined ? spec : undefined;
+  const used = file === undefined ? (options.spec ?? saved) : ({ checker: 'custom', file } as const);
+  if (used !== undefined && used.checker !== 'linearizable') {
+    reportSearchOptions(used, options, listener);
+    return { checker: used.checker === 'custom' ? customChecker(used.file) : builtInChecker(used, search) };
+  }
+  const name = requested ?? planned;
+  if (own !== undefined && requested === undefined && modelNamed(name) === undefined)
+    return { checker: placeholderChecker(own, 'crashes, coverage') };
+  const model = requested === undefined ? modelOf(planned) : await requestedModel(requested);
+  const checker = linearizable({ ...search, model: model.make() });
+  if (own === undefined) return { checker };
+  const checked = `linearizability (model ${name}), crashes, coverage`;
+  return { checker: placeholderChecker(own, checked), besides: [checker] };
+}
+
+/** The violation found at the end of the run, without the verdict's first word and circumstances. */
+function violationOf({ violation }: Pick<SavedRun, 'violation'>): { readonly violation?: string } {
+  if (violation === undefined) return {};
+  const { claim, joint, story } = sentenceParts(violation);
+  return { violation: claim + joint + story };
+}
+
+/** The recorded problems, plus fault problems that only the history shows if the run was cut off. */
+function problemsOf({ problems, history }: SavedRun): readonly HarnessProblem[] {
+  const noted = new Set(problems.map(({ stage, message }) => `${stage}: ${message}`));
+  const others = faultProblems(history).filter(({ stage, message }) => !noted.has(`${stage}: ${message}`));
+  return [...problems, ...others];
+}

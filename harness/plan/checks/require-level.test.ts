@@ -1,0 +1,42 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { runTest } from '../../run/run-test.ts';
+import { planTest } from '../plan-test.ts';
+import { requireLevel } from './require-level.ts';
+
+it('checks the workload by the guarantee, also when its run directory is read again', async () => {
+  const out = await mkdtemp(join(tmpdir(), 'faultline-level-'));
+  try {
+    const plan = planTest({
+      workload: 'set',
+      consistency: 'causal',
+      environment: 'sim',
+      nemesis: ['none'],
+      timeLimitMs: 1000,
+      seed: 1,
+      out,
+    });
+    const { run, folder } = await runTest(plan);
+    const { plan: saved } = await readSavedRun(folder.path ?? '');
+    expect(run.verdict.sentence).toContain('causal consistency holds');
+    expect(saved.checker).toEqual({ checker: 'consistency', model: 'set', level: 'causal' });
+  } finally {
+    await rm(out, { recursive: true });
+  }
+});
+
+it.each([
+  [
+    { checker: 'linearizable', model: 'queue' },
+    'causal',
+    'is only for transactions and the models register, ',
+  ],
+  [{ checker: 'counter' }, 'causal', 'is only for transactions and the models'],
+  [{ checker: 'set', model: 'set' }, 'serializable', 'serializable is for transactions; allowed for a set: '],
+  [{ checker: 'transactions' }, 'monotonic-reads', 'monotonic-reads is for registers, sets and lists; '],
+] as const)('refuses %j with %s', (spec, level, message) => {
+  expect(() => requireLevel(spec, level)).toThrow(message);
+});

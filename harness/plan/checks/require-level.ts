@@ -1,0 +1,48 @@
+// `--consistency`: the required isolation level for transactions, or the consistency model that replaces linearizability
+// for registers, sets and lists.
+
+import { convergedObjects } from '../../../checkers/consistency/converged-objects.ts';
+import {
+  guarantees,
+  type RequiredGuarantee,
+  requiredGuarantees,
+} from '../../../checkers/consistency/guarantees.ts';
+import { supportedModels } from '../../../checkers/consistency/object-kind.ts';
+import type { BuiltInChecker, CheckerSpec } from '../../../checkers/registry.ts';
+import { type Level, levels } from '../../../checkers/transactions/levels.ts';
+import { UsageError } from '../../core/errors.ts';
+import { unknownName } from '../../core/unknown-name.ts';
+
+export type RequiredLevel = Level | RequiredGuarantee;
+export const requiredLevels: readonly RequiredLevel[] = [...new Set([...levels, ...requiredGuarantees])];
+
+/** Throws UsageError for an unknown level, and for one that the objects of the checker do not have. */
+export function requireLevel(spec: CheckerSpec | undefined, level: RequiredLevel): BuiltInChecker {
+  if (!requiredLevels.includes(level)) throw unknownName('--consistency', level, requiredLevels);
+  if (spec?.checker === 'transactions') {
+    if (isIn(levels, level)) return { ...spec, level };
+    throw new UsageError(
+      `--consistency: ${level} is for registers, sets and lists; allowed for transactions: ${levels.join(', ')}`,
+    );
+  }
+  const model = spec !== undefined && 'model' in spec ? spec.model : undefined;
+  if (level === 'eventual') {
+    if (model !== undefined && Object.hasOwn(convergedObjects, model))
+      return { checker: 'consistency', model, level };
+    throw new UsageError(
+      `--consistency: eventual is for a ${Object.keys(convergedObjects).join(' and a ')}${model === undefined ? '' : `, not for a ${model}`}`,
+    );
+  }
+  if (model === undefined || !supportedModels.includes(model))
+    throw new UsageError(
+      `--consistency is only for transactions and the models ${supportedModels.join(', ')}${model === undefined ? '' : `, not ${model}`}`,
+    );
+  if (isIn(guarantees, level)) return { checker: 'consistency', model, level };
+  throw new UsageError(
+    `--consistency: ${level} is for transactions; allowed for a ${model}: ${guarantees.join(', ')}`,
+  );
+}
+
+function isIn<Name extends string>(names: readonly Name[], name: string): name is Name {
+  return (names as readonly string[]).includes(name);
+}

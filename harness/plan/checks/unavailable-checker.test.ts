@@ -1,0 +1,131 @@
+// Tests rechecks of runs whose custom checker is not available: they are never valid, and a recorded violation never becomes
+// a pass.
+
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import type { Checker, Validity } from '../../../checkers/checker.ts';
+import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
+import { casRegister } from '../../../checkers/objects/register/cas-register-model.ts';
+import type { CheckerSpec } from '../../../checkers/registry.ts';
+import { checkRecording } from '../../check/check-recording.ts';
+import { writeReports } from '../../check/write-reports.ts';
+import { run } from '../../library.ts';
+import type { TestRun } from '../../run/finished-run.ts';
+import { limit } from '../../run/generator/order.ts';
+import { fromFunction } from '../../run/generator/sources.ts';
+import { onClients } from '../../run/generator/threads.ts';
+import { delay } from '../../run/generator/timing.ts';
+import { openRunFolder } from '../../run/run-directory/run-directory.ts';
+
+let out: string;
+
+beforeAll(async () => {
+  out = await mkdtemp(join(tmpdir(), 'faultline-own-checker-'));
+});
+afterAll(() => rm(out, { recursive: true, force: true }));
+
+const noLostWrites = (validity: Validity): Checker => ({
+  name: 'no-lost-writes',
+  check: async () => ({ validity, summary: validity === 'invalid' ? 'write 7 was lost' : 'all were there' }),
+});
+
+/** The folder of a short simulated run on one key. */
+async function made(checker: Checker | CheckerSpec, model = 'cas-register'): Promise<string> {
+  const calls = fromFunction((n) =>
+    n % 2 === 0 ? { f: 'write', key: 'k', value: n } : { f: 'read', key: 'k' },
+  );
+  const generator = onClients(delay(20)(limit(40)(calls)));
+  const { folder } = await run({
+    workload: { name: 'mine', generator, checker, required: ['read', 'write'], model },
+    environment: 'sim',
+    nodes: 1,
+    nemesis: ['none'],
+    timeLimitMs: 2_000,
+    seed: 1,
+    out,
+  });
+  return folder;
+}
+
+function checked(folder: string): Promise<TestRun> {
+  return checkRecording(folder, { read: {}, timeMs: 60_000, memoryBytes: 2 ** 28 }, { note: () => {} });
+}
+
+async function edit(file: string, change: (text: string) => string): Promise<void> {
+  await writeFile(file, change(await readFile(file, 'utf8')));
+}
+
+describe('a run with a checker that cannot be rebuilt', () => {
+  it.each([
+    [
+      'invalid',
+      'UNKNOWN: the run found a violation that this check does not confirm: write 7 was lost; ',
+      '',
+    ],
+    ['valid', 'UNKNOWN: ', ' (it reported "valid: all were there")'],
+  ] as const)(
+    'that returned %s is unknown, also after its reports are regenerated',
+    async (validity, start, said) => {
+      const folder = await made(noLostWrites(validity));
+      for (let round = 0; round < 2; round++) {
+        const again = await checked(folder);
+        expect(again.verdict).toMatchObject({
+          conclusion: 'unknown',
+          sentence: expect.stringContaining(
+            `${start}the custom checker "no-lost-writes" was not run again, because it is part of the program that created ` +
+              `the run${said}; checked again: linearizability (model cas-register), crashes, coverage`,
+          ),
+          advice: [
+            `checking the history alone (faultline check ${folder}/history.jsonl --model cas-register)`,
+          ],
+        });
+        await writeReports(again, openRunFolder(folder), () => {});
+      }
+    },
+  );
+
+  it('is a violation if an available checker finds one', async () => {
+    const folder = await made(noLostWrites('valid'));
+    await edit(join(folder, 'history.jsonl'), (text) =>
+      text.replace(/("type":"ok".*"f":"read".*"value":)\d+/u, '$1999'),
+    );
+    const { verdict } = await checked(folder);
+    expect([verdict.conclusion, verdict.sentence]).toEqual(['violation', expect.stringContaining('999')]);
+  });
+});
+
+describe('a run with built-in checkers', () => {
+  it('is valid again, even if its run.json does not name the checker', async () => {
+    const folder = await made(linearizable({ model: casRegister() }));
+    expect((await checked(folder)).verdict.conclusion).toBe('valid');
+    await edit(join(folder, 'run.json'), (text) => text.replace('"checker": "linearizable",', ''));
+    expect((await checked(folder)).verdict.conclusion).toBe('valid');
+  });
+});
+
+it('a checker from a file is run again unless the file has changed', async () => {
+  const file = join(out, 'my-checker.mjs');
+  await writeFile(
+    file,
+    "export default { check: async () => ({ validity: 'invalid', summary: 'seen by mine' }) };",
+  );
+  const folder = await made({ checker: 'custom', file });
+  expect((await checked(folder)).verdict.sentence).toContain('seen by mine');
+  // The same folder on a machine where no run has used this file.
+  vi.stubEnv('XDG_STATE_HOME', join(out, 'another-machine'));
+  expect((await checked(folder)).verdict).toMatchObject({
+    conclusion: 'unknown',
+    sentence: expect.stringContaining(`no run on this machine has used ${file}`),
+    advice: expect.arrayContaining([
+      `running the custom checker (faultline check ${folder} --checker ${file})`,
+    ]),
+  });
+  vi.unstubAllEnvs();
+  await edit(file, (text) => `${text}// changed`);
+  expect((await checked(folder)).verdict).toMatchObject({
+    conclusion: 'unknown',
+    sentence: expect.stringContaining(`${file} has changed since`),
+  });
+});

@@ -1,0 +1,113 @@
+// Rebuilds a run's checker from its saved data. A custom checker that only the original code can create is not rebuilt. In
+// that case the recorded result is kept, and the run is never reported as valid without it.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Checker, CheckResult } from '../../../checkers/checker.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { modelNamed } from '../../../checkers/objects/registry.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
+import type { Verdict } from '../../run/finished-run.ts';
+import type { SavedRun } from '../../run/run-directory/read-run.ts';
+import { whyNotRunAgain } from '../user-files/custom-checker.ts';
+
+export interface UnavailableChecker {
+  readonly name: string;
+  /** Absent: it has no file. */
+  readonly file?: string;
+  /** Why the file is not run. */
+  readonly refusal?: string;
+  /** Its result at the end of the run, from results.json. */
+  readonly said?: RecordedResult;
+}
+
+type RecordedResult = Pick<CheckResult, 'validity' | 'summary'> & { readonly [member: string]: Json };
+
+/** Undefined if the run's checker can be rebuilt. */
+export async function unavailableCheckerOf(
+  folder: string,
+  { checker, plan }: Pick<SavedRun, 'checker' | 'plan'>,
+): Promise<UnavailableChecker | undefined> {
+  const [recordedName, said] = await recordedPart(folder);
+  // Runs of earlier versions name their checker in results.json only.
+  const name = checker ?? recordedName ?? 'linearizable';
+  const spec = plan.checker;
+  if (spec?.checker === 'custom' && name === spec.checker) {
+    const refusal = whyNotRunAgain(spec);
+    return refusal === undefined
+      ? undefined
+      : { name, file: spec.file, refusal, ...(said === undefined ? {} : { said }) };
+  }
+  if (spec !== undefined && spec.checker !== 'linearizable' && name === spec.checker) return undefined;
+  const model = member(said?.['details'], 'model') ?? plan.model;
+  const isKnown = name === 'linearizable' && model === plan.model && modelNamed(plan.model) !== undefined;
+  return isKnown ? undefined : { name, ...(said === undefined ? {} : { said }) };
+}
+
+export function whyNotChecked({ name, refusal }: UnavailableChecker): string {
+  const why = refusal ?? 'it is part of the program that created the run';
+  return `the custom checker "${name}" was not run again, because ${why}`;
+}
+
+/** A placeholder with an unknown verdict. `checked` names the checks that were repeated. */
+export function placeholderChecker(own: UnavailableChecker, checked: string): Checker {
+  const { name, said } = own;
+  // A recorded violation is in the verdict anyway.
+  const isTold = said === undefined || said.validity === 'invalid';
+  const then = isTold ? '' : ` (it reported "${said.validity}: ${said.summary}")`;
+  return {
+    name: name === 'linearizable' ? 'own checker' : name,
+    check: async () => ({
+      validity: 'unknown',
+      summary: `${whyNotChecked(own)}${then}; checked again: ${checked}`,
+      ...(said === undefined ? {} : { details: { recorded: said } }),
+    }),
+  };
+}
+
+/** The verdict with the commands that run the code of its checker, and that check the history by a model. */
+export function withOtherChecks(
+  verdict: Verdict,
+  folder: string,
+  planned: string,
+  { file }: UnavailableChecker,
+): Verdict {
+  if (verdict.conclusion !== 'unknown') return verdict;
+  const model = modelNamed(planned) === undefined ? 'MODEL' : planned;
+  const command = shellWords(['faultline', 'check', join(folder, 'history.jsonl'), '--model', model]);
+  return {
+    ...verdict,
+    advice: [
+      ...(verdict.advice ?? []),
+      ...(file === undefined ? [] : [`running the custom checker (${checkerCommand(folder, file)})`]),
+      `checking the history alone (${command})`,
+    ],
+  };
+}
+
+export function checkerCommand(folder: string, file: string): string {
+  return shellWords(['faultline', 'check', folder, '--checker', file]);
+}
+
+/** The first part belongs to the workload's checker. */
+async function recordedPart(folder: string): Promise<readonly [name?: string, said?: RecordedResult]> {
+  try {
+    const results = JSON.parse(await readFile(join(folder, 'results.json'), 'utf8')) as Json;
+    const parts = Object.entries(member(member(results, 'result'), 'parts') ?? {}) as [string, Json][];
+    const [first] = parts;
+    if (first === undefined) return [];
+    // Reports written since keep it here.
+    const said = member(member(first[1], 'details'), 'recorded') ?? first[1];
+    const isResult =
+      typeof member(said, 'validity') === 'string' && typeof member(said, 'summary') === 'string';
+    return isResult ? [first[0], said as RecordedResult] : [first[0]];
+  } catch {
+    // Missing or damaged: the reports can be written again.
+    return [];
+  }
+}
+
+function member(value: Json | undefined, name: string): Json | undefined {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
+  return (value as { readonly [member: string]: Json | undefined })[name];
+}

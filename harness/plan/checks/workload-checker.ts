@@ -1,0 +1,56 @@
+// The checker of a workload, and the data from which a later check builds it again.
+
+import type { Checker } from '../../../checkers/checker.ts';
+import { models } from '../../../checkers/objects/registry.ts';
+import type { LiveChecker } from '../../../checkers/online/live-checker.ts';
+import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
+import { type BuiltInChecker, builtInChecker, type CheckerSpec } from '../../../checkers/registry.ts';
+import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
+import { UsageError } from '../../core/errors.ts';
+import { entryNamed } from '../../core/unknown-name.ts';
+import type { Workload } from '../../run/workload.ts';
+import { allowing } from './allow-findings.ts';
+import { customChecker, pinned } from '../user-files/custom-checker.ts';
+import { separated } from '../flags/flag-values.ts';
+
+/** Undefined if the checker is an object, which only the code that created it can rebuild. Throws UsageError. */
+export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {
+  if ('check' in checker) return undefined;
+  return checker.checker === 'custom' ? pinned(checker) : checker;
+}
+
+/** Throws UsageError for a model that does not exist. */
+export function checkerOf({ name, checker }: Workload, spec: CheckerSpec | undefined): Checker {
+  if ('check' in checker) return checker;
+  if (spec?.checker === 'custom') return customChecker(spec.file);
+  return (spec && builtInChecker(spec)) ?? refuseModel(`the workload ${name}`, modelOfSpec(spec));
+}
+
+/** The checker of a workload by name, with what it should allow. Throws UsageError. */
+export function workloadSpec(name: string, allow: string | undefined): BuiltInChecker {
+  const spec = checkerSpecOf(entryNamed('--workload', name, allWorkloads).make(smallestSize));
+  return allowing(spec, allow === undefined ? undefined : separated(allow)) as BuiltInChecker;
+}
+
+/** Checks during the run. Throws UsageError if the checker of the workload needs the whole history. */
+export function liveCheckerOf({ name, model = '' }: Workload, spec: CheckerSpec | undefined): LiveChecker {
+  const found = makeLiveChecker(spec ?? { checker: 'linearizable', model });
+  if (found !== undefined) return found;
+  if (spec === undefined || spec.checker === 'linearizable')
+    return refuseModel(`--fail-fast: the workload ${name}`, modelOfSpec(spec) ?? model);
+  throw new UsageError(`--fail-fast: the checker of the workload ${name} needs the whole history`);
+}
+
+/** What reports name as the model of the run. */
+export function modelText({ model, checker }: Workload, spec: CheckerSpec | undefined): string {
+  return model ?? modelOfSpec(spec) ?? ('check' in checker ? checker.name : checker.checker);
+}
+
+function modelOfSpec(spec: CheckerSpec | undefined): string | undefined {
+  return spec !== undefined && 'model' in spec ? spec.model : undefined;
+}
+
+function refuseModel(what: string, name: string | undefined): never {
+  const allowed = models.map((entry) => entry.name).join(', ');
+  throw new UsageError(`${what} names the model "${name ?? ''}", which does not exist; allowed: ${allowed}`);
+}

@@ -1,0 +1,71 @@
+// The test that a saved run ran.
+
+import { traitsOf } from '../../core/environment-traits.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { configFromArgv, splitCommand, toArgv } from '../flags/config-command.ts';
+import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
+import { settings } from '../settings/settings.ts';
+
+export interface TestOfRun {
+  /** Untrusted: a run directory can come from another machine. */
+  readonly config: SavedConfig;
+  /** What `rememberStart` was given when the test ran. */
+  readonly identity: readonly string[];
+}
+
+/** Identifies a test regardless of its seed. */
+export function identityOf(config: SavedConfig): readonly string[] {
+  return toArgv(without(config, 'seed'));
+}
+
+/** Throws UsageError for a run whose test was not saved, or is invalid. */
+export function testOfRun(folder: string, plan: Pick<PlanSummary, 'config' | 'command' | 'seed'>): TestOfRun {
+  const argv = splitCommand(plan.command);
+  if (plan.config === undefined) refuseUnsavedTest(folder, argv, plan.seed);
+  try {
+    if (plan.config !== undefined) {
+      const config = parseSavedConfig(plan.config);
+      return { config, identity: identityOf(config) };
+    }
+    // Older versions saved only the command, as it was typed.
+    const identity = argv.filter((arg, i) => !/^--seed(?:=|$)/.test(arg) && argv[i - 1] !== '--seed');
+    return { config: configFromArgv(argv), identity };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    throw new UsageError(`${folder}: the test in its run.json is invalid: ${error.message}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Throws UsageError unless the run can be repeated exactly. */
+export async function readSimulatedTest(folder: string): Promise<TestOfRun> {
+  const plan = await readSavedPlan(folder);
+  if (!traitsOf(plan.environment).isDeterministic)
+    throw new UsageError(
+      `${folder}: used --env ${plan.environment}, which is not deterministic; only --env sim can be replayed`,
+    );
+  const test = testOfRun(folder, plan);
+  // In an edited run.json, the test can disagree with the summary.
+  const { environment = settings.environment.default } = test.config;
+  if (traitsOf(environment).isDeterministic) return test;
+  throw new UsageError(`${folder}: its command has --env ${environment}; only --env sim can be replayed`);
+}
+
+function refuseUnsavedTest(folder: string, [name, workload]: readonly string[], seed: number): void {
+  // Library runs of early versions have a command without a workload.
+  if (name === undefined || (workload === '--seed' && name === 'test'))
+    throw new UsageError(
+      `${folder}: was created through the library, with a test that could not be saved as data; rerun your program with seed ${seed}`,
+    );
+  if (name === 'fuzz' || name === 'replay')
+    throw new UsageError(
+      `${folder}: was created from a fuzz trial; pass the trial file from the corpus instead`,
+    );
+  if (name !== 'test')
+    throw new UsageError(
+      `${folder}: was not created by "faultline test", so it cannot be repeated; "faultline explain ${folder}" shows its violation`,
+    );
+}

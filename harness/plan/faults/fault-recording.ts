@@ -1,0 +1,159 @@
+// A run's faults as a timed list of calls. Another run can replay all or some of them.
+
+import type { History } from '../../../checkers/history/history.ts';
+import type { Call } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { type OpGenerator, pipe } from '../../run/generator/generator.ts';
+import { phases } from '../../run/generator/order.ts';
+import { script } from '../../run/generator/script.ts';
+import { sequence } from '../../run/generator/sources.ts';
+import { sleep, timeLimit } from '../../run/generator/timing.ts';
+import type { FaultBand } from '../../run/nemesis/nemesis.ts';
+import { faultBands } from '../../run/nemesis/registry.ts';
+
+export interface FaultRecording {
+  readonly nodes: readonly string[];
+  /** As for `--nemesis`: their names, `upgrade` with its versions. */
+  readonly faults: readonly string[];
+  /** The run's seed, which also decides amounts such as the size of a clock jump. */
+  readonly seed: number;
+  /** The duration of the fault phase. */
+  readonly lengthMs: number;
+  /** In order of time. */
+  readonly calls: readonly RecordedCall[];
+  /**
+   * Set for a saved finding, whose faults are as short as possible. Each function then only has to succeed once, at any
+   * time.
+   */
+  readonly isFinding?: true;
+  /** Scripted client operations that replace the workload's. */
+  readonly operations?: readonly RecordedOperation[];
+}
+
+export interface RecordedOperation extends Call {
+  /** Relative to the start of the fault phase. */
+  readonly atMs: number;
+  /** The client thread, which determines the node. */
+  readonly thread: number;
+}
+
+export interface RecordedCall {
+  /** Relative to the start of the fault phase. */
+  readonly atMs: number;
+  readonly tookMs: number;
+  readonly f: string;
+  readonly value?: Json;
+}
+
+/** The calls that had an effect, on the nodes that were chosen. */
+export function faultRecording(plan: PlanSummary, history: History): FaultRecording {
+  const calls: RecordedCall[] = [];
+  let isMain = false;
+  let [start, end, begun] = [0, 0, 0];
+  for (let index = 0; index < history.length; index++) {
+    const time = history.time(index);
+    if (isMain) end = time;
+    if (!history.isNemesis(index)) continue;
+    const [f, value] = [history.f(index), history.value(index)];
+    if (history.type(index) === 'invoke') {
+      begun = time;
+      if (f !== 'phase') continue;
+      isMain = value === 'main';
+      if (isMain) start = time;
+    } else if (isMain && f !== 'phase') {
+      const { status, evidence } = value as { status?: string; evidence?: Readonly<Record<string, Json>> };
+      if (status === 'skipped') continue;
+      const targets = evidence?.['grudge'] ?? evidence?.['targets'];
+      const program = evidence?.['program'];
+      const chosen = targets === undefined || program === undefined ? targets : { targets, program };
+      calls.push({
+        atMs: (begun - start) / nanosPerMs,
+        tookMs: (time - begun) / nanosPerMs,
+        f,
+        ...(chosen === undefined ? {} : { value: chosen }),
+      });
+    }
+  }
+  return {
+    nodes: plan.nodes,
+    faults: nemesisValues(plan),
+    seed: plan.seed,
+    lengthMs: Math.max(0, end - start) / nanosPerMs,
+    calls,
+  };
+}
+
+export function nemesisValues({ faults, upgrade }: Pick<PlanSummary, 'faults' | 'upgrade'>): string[] {
+  const versions = upgrade === undefined ? '' : `:${upgrade.from}..${upgrade.to}`;
+  return faults.map(({ name }) => (name === 'upgrade' ? `${name}${versions}` : name));
+}
+
+export function recordedBands({ faults }: Pick<FaultRecording, 'faults'>): readonly FaultBand[] {
+  return faultBands(faults.map(nameOf));
+}
+
+const nameOf = (word: string): string => word.replace(/:.*/s, '');
+
+/** The same calls with the same pauses between them. */
+export function recordedSchedule({ calls, lengthMs }: FaultRecording): OpGenerator {
+  let ended = 0;
+  const steps = calls.flatMap(({ atMs, tookMs, f, value }) => {
+    const pause = sleep(Math.max(0, atMs - ended));
+    ended = atMs + tookMs;
+    return [pause, sequence([value === undefined ? { f } : { f, value }])];
+  });
+  return phases(...steps, sleep(Math.max(0, lengthMs - ended)));
+}
+
+/** Calls delayed by more than this are skipped, which happens when their client's earlier calls got no reply. */
+const lateMs = 1_000;
+
+/** The recorded calls of faults and clients, and nothing else; undefined without recorded operations. */
+export function recordedScript({ calls, operations }: FaultRecording): OpGenerator | undefined {
+  if (operations === undefined) return undefined;
+  const at = (ms: number): number => Math.round(Math.max(0, ms) * nanosPerMs);
+  const lastMs = Math.max(...[...calls, ...operations].map(({ atMs }) => atMs));
+  const scripted = script([
+    ...calls.map(({ atMs, f, value }) => ({
+      time: at(atMs),
+      thread: 'nemesis' as const,
+      call: { f, ...(value !== undefined && { value }) },
+    })),
+    ...operations.map(({ atMs, thread, ...call }) => ({ time: at(atMs), thread, call })),
+  ]);
+  return pipe(scripted, timeLimit(lastMs + lateMs));
+}
+
+/** Each injection with its heals, in chronological order. */
+export function recordedInjections({ faults, calls }: FaultRecording): readonly (readonly RecordedCall[])[] {
+  const injections: RecordedCall[][] = [];
+  const latest = new Map<string, RecordedCall[]>();
+  const bands = recordedBands({ faults });
+  for (const call of calls) {
+    const repaired = bands.find(({ to }) => to.includes(call.f));
+    const open = repaired && latest.get(repaired.name);
+    if (open !== undefined) {
+      open.push(call);
+      continue;
+    }
+    const injection = [call];
+    injections.push(injection);
+    const injected = bands.find(({ from }) => from.includes(call.f));
+    if (injected !== undefined) latest.set(injected.name, injection);
+  }
+  return injections;
+}
+
+/** Keeps only these injections, with their original timing. */
+export function withInjections(
+  recording: FaultRecording,
+  injections: readonly (readonly RecordedCall[])[],
+): FaultRecording {
+  const calls = injections.flat().sort((a, b) => a.atMs - b.atMs);
+  const used = recordedBands(recording)
+    .filter(({ from, to }) => calls.some(({ f }) => from.includes(f) || to.includes(f)))
+    .map(({ name }) => name);
+  return { ...recording, calls, faults: recording.faults.filter((word) => used.includes(nameOf(word))) };
+}

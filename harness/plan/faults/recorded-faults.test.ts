@@ -1,0 +1,119 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { History, type NewOp } from '../../../checkers/history/history.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { faultBands } from '../../run/nemesis/registry.ts';
+import { faultRecording, recordedInjections, withInjections } from './fault-recording.ts';
+import { aimedAtRoles } from './fault-roles.ts';
+import { faultFileText, otherSystemWarnings, recordedFaults } from './recorded-faults.ts';
+
+const ms = 1_000_000;
+const nemesis = (time: number, type: 'invoke' | 'info', f: string, value?: NewOp['value']): NewOp => ({
+  process: 'nemesis',
+  time: time * ms,
+  type,
+  f,
+  ...(value === undefined ? {} : { value }),
+});
+const grudge = { n1: ['n2'], n2: ['n1'] };
+const events = [
+  nemesis(1000, 'invoke', 'phase', 'main'),
+  nemesis(1001, 'info', 'phase', { status: 'applied', evidence: {} }),
+  nemesis(1100, 'invoke', 'start-partition', 'leader'),
+  nemesis(1150, 'info', 'start-partition', { status: 'applied', evidence: { grudge, links: {} } }),
+  nemesis(1200, 'invoke', 'pause', 'one'),
+  nemesis(1210, 'info', 'pause', { status: 'skipped', evidence: { targets: ['n1'] } }),
+  nemesis(1220, 'invoke', 'kill', 'one'),
+  nemesis(1230, 'info', 'kill', { status: 'applied', evidence: { targets: ['n2'] } }),
+  nemesis(1250, 'invoke', 'stop-partition'),
+  nemesis(1260, 'info', 'stop-partition', { status: 'applied', evidence: { links: {} } }),
+];
+const recovery = [
+  nemesis(1300, 'invoke', 'phase', 'recovery'),
+  nemesis(1301, 'info', 'phase', { status: 'applied', evidence: {} }),
+  nemesis(1302, 'invoke', 'start', 'all'),
+  nemesis(1303, 'info', 'start', { status: 'applied', evidence: { targets: ['n2'] } }),
+];
+const plan = {
+  nodes: ['n1', 'n2'],
+  seed: 7,
+  faults: faultBands(['partition', 'pause', 'kill']),
+} as unknown as PlanSummary;
+const start = { atMs: 100, tookMs: 50, f: 'start-partition', value: grudge };
+const kill = { atMs: 220, tookMs: 10, f: 'kill', value: ['n2'] };
+const stop = { atMs: 250, tookMs: 10, f: 'stop-partition' };
+
+test('the calls that had an effect, on the nodes that were chosen, until the heal', () => {
+  expect(faultRecording(plan, History.of([...events, ...recovery]))).toEqual({
+    nodes: ['n1', 'n2'],
+    faults: ['partition', 'pause', 'kill'],
+    seed: 7,
+    lengthMs: 300,
+    calls: [start, kill, stop],
+  });
+});
+
+test('one of several programs, and the versions of an upgrade', () => {
+  const evidence = { program: 'agent', targets: ['n2'] };
+  const own = { ...plan, faults: faultBands(['kill', 'upgrade']), upgrade: { from: '1.4', to: '2.0' } };
+  const recording = faultRecording(
+    own,
+    History.of([
+      ...events.slice(0, 2),
+      nemesis(1220, 'invoke', 'kill', { targets: 'one', program: 'agent' }),
+      nemesis(1230, 'info', 'kill', { status: 'applied', evidence }),
+      nemesis(1240, 'invoke', 'upgrade'),
+      nemesis(1250, 'info', 'upgrade', { status: 'applied', evidence: { targets: ['n1'] } }),
+    ]),
+  );
+  expect(recording.faults).toEqual(['kill', 'upgrade:1.4..2.0']);
+  expect(recording.calls.map(({ value }) => value)).toEqual([{ targets: ['n2'], program: 'agent' }, ['n1']]);
+  expect(withInjections(recording, [recording.calls.slice(1)]).faults).toEqual(['upgrade:1.4..2.0']);
+  expect(aimedAtRoles(recording, () => ['n2']).calls[0]?.value).toEqual({
+    targets: 'primaries',
+    program: 'agent',
+  });
+});
+
+test('a run that ended early lasts until its last operation', () => {
+  const read: NewOp = { process: 0, time: 1900 * ms, type: 'invoke', f: 'read' };
+  expect(faultRecording(plan, History.of([...events, read])).lengthMs).toBe(900);
+});
+
+test('removes an injection together with its heal, and keeps the timing of the others', () => {
+  const recording = faultRecording(plan, History.of([...events, ...recovery]));
+  const injections = recordedInjections(recording);
+  expect(injections).toEqual([[start, stop], [kill]]);
+  expect(withInjections(recording, injections.slice(1))).toEqual({
+    ...recording,
+    faults: ['kill'],
+    calls: [kill],
+  });
+});
+
+test('a fault schedule survives a round trip, and errors in it are reported', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'faultline-'));
+  try {
+    const path = join(folder, 'faults.json');
+    const recording = faultRecording(plan, History.of([...events, ...recovery]));
+    await writeFile(path, faultFileText(recording));
+    expect((await recordedFaults(path)).recording).toEqual(recording);
+    await writeFile(path, faultFileText({ ...recording, isFinding: true }));
+    expect((await recordedFaults(path)).recording).toEqual({ ...recording, isFinding: true });
+    await writeFile(path, faultFileText({ ...recording, lengthMs: -1 }));
+    await expect(recordedFaults(path)).rejects.toThrow(/^--faults \S+: lengthMs: /);
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});
+
+test('warns if the faults were recorded on another system or mutant', () => {
+  const register = { ...plan, system: { name: 'register' } };
+  expect(otherSystemWarnings({ ...register, mutant: 'stale-read' }, register)).toEqual([
+    '--faults: the faults were recorded on register with the mutant stale-read, but this run tests register',
+  ]);
+  expect(otherSystemWarnings({ ...plan, system: { name: 'etcd' } }, register)).toHaveLength(1);
+  expect(otherSystemWarnings(register, register)).toEqual([]);
+});

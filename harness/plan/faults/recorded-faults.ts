@@ -1,0 +1,74 @@
+// Reads the faults that `--faults` replays from a run directory, a kept finding, or a file that --shrink has written.
+
+import { readFile, stat } from 'node:fs/promises';
+import * as v from 'valibot';
+import type { Json } from '../../../checkers/json.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { PlanSummary } from '../../run/finished-run.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { type FaultRecording, faultRecording } from './fault-recording.ts';
+import { jsonOf, shaped } from '../config/json-text.ts';
+import { callsShape, milliseconds, nonNegativeInteger, parseFinding, recordingOf } from './saved-finding.ts';
+
+const fileShape = v.strictObject({
+  format: v.literal(1),
+  nodes: v.array(v.string()),
+  faults: v.array(v.string()),
+  seed: nonNegativeInteger,
+  lengthMs: milliseconds,
+  calls: callsShape,
+  isFinding: v.exactOptional(v.literal(true)),
+  operations: v.exactOptional(
+    v.array(
+      v.strictObject({
+        atMs: milliseconds,
+        thread: nonNegativeInteger,
+        f: v.string(),
+        key: v.exactOptional(v.string()),
+        value: v.exactOptional(v.custom<Json>(() => true)),
+      }),
+    ),
+  ),
+});
+
+interface RecordedFaults {
+  readonly recording: FaultRecording;
+  /** The plan of the run that recorded them; absent for a file. */
+  readonly plan?: PlanSummary;
+}
+
+/** Throws UsageError for a path without faults. */
+export async function recordedFaults(path: string): Promise<RecordedFaults> {
+  const found = await stat(path).catch(() => undefined);
+  if (found === undefined)
+    throw new UsageError(
+      `--faults ${path}: does not exist; give a run directory, a finding or a faults.json`,
+    );
+  if (found.isFile()) return { recording: await readFaultFile(path) };
+  const { plan, history } = await readSavedRun(path);
+  const recording = faultRecording(plan, history);
+  if (recording.calls.length > 0) return { recording, plan };
+  throw new UsageError(`--faults ${path}: no fault took effect in this run`);
+}
+
+/** `--faults` does not take the system from the run, and a valid result for another system is easily misread as a fix. */
+export function otherSystemWarnings(recorded: PlanSummary, planned: PlanSummary): readonly string[] {
+  const [then, now] = [recorded, planned].map(
+    ({ system, mutant }) => `${system.name}${mutant === undefined ? '' : ` with the mutant ${mutant}`}`,
+  );
+  return then === now ? [] : [`--faults: the faults were recorded on ${then}, but this run tests ${now}`];
+}
+
+async function readFaultFile(path: string): Promise<FaultRecording> {
+  const text = await readFile(path, 'utf8');
+  const place = `--faults ${path}`;
+  const json = jsonOf(text, place);
+  if (Object(json).violation !== undefined) return recordingOf(parseFinding(text, place));
+  const { format: _format, ...recording } = shaped(json, fileShape, place);
+  return recording;
+}
+
+/** The text of a file that can be read again. */
+export function faultFileText(recording: FaultRecording): string {
+  return `${JSON.stringify({ format: 1, ...recording }, null, 2)}\n`;
+}

@@ -1,0 +1,82 @@
+// A saved finding: a small file in the user's repository, which a gate reruns. It holds the test, the timed faults, the
+// seed and a description of the violation.
+
+import * as v from 'valibot';
+import type { Json } from '../../../checkers/json.ts';
+import { UsageError } from '../../core/errors.ts';
+import { configFromArgv, splitCommand } from '../flags/config-command.ts';
+import type { FaultRecording } from './fault-recording.ts';
+import { jsonOf, shaped } from '../config/json-text.ts';
+import type { SavedConfig } from '../config/saved-config.ts';
+
+/** Increased when a member changes its meaning or is removed. Every version reads the formats before it. */
+export const findingFormat = 1;
+
+export const milliseconds = v.pipe(v.number(), v.minValue(0));
+export const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const text = v.pipe(v.string(), v.nonEmpty());
+
+/** The fault calls, timed from the start of the fault phase. */
+export const callsShape = v.array(
+  v.strictObject({
+    atMs: milliseconds,
+    tookMs: v.optional(milliseconds, 0),
+    f: text,
+    value: v.exactOptional(v.custom<Json>(() => true)),
+  }),
+);
+
+const shape = v.strictObject({
+  format: v.literal(findingFormat),
+  /** The violation, described as steps to reproduce it. */
+  violation: text,
+  /** Its kinds, as in `results.json`. */
+  kinds: v.pipe(v.array(text), v.minLength(1)),
+  /** The last day on which the test failed, such as 2027-03-12. */
+  failedOn: v.pipe(v.string(), v.isoDate()),
+  /** The command without faults and seed. Paths are relative to the parent of the findings directory. */
+  test: v.pipe(v.string(), v.startsWith('faultline test ')),
+  /** The seed of the first try. Later tries count up from it. */
+  seed: nonNegativeInteger,
+  /** Enough tries to reproduce the violation reliably for as long as the bug exists. */
+  tries: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(1000)),
+  nodes: v.array(text),
+  faults: v.array(text),
+  /** How long operations run with these faults. */
+  lengthMs: milliseconds,
+  calls: callsShape,
+});
+
+export type KeptFinding = v.InferOutput<typeof shape>;
+
+/** Throws UsageError that names the file and the member. */
+export function parseFinding(content: string, path: string): KeptFinding {
+  const json = jsonOf(content, path);
+  const format = Object(json).format as unknown;
+  if (typeof format === 'number' && format > findingFormat)
+    throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
+  return shaped(json, shape, path);
+}
+
+/** The test without its faults and seed. Throws UsageError. */
+export function configOfFinding({ test }: KeptFinding): SavedConfig {
+  return configFromArgv(splitCommand(test));
+}
+
+/** Formats a finding with one line per member and one per fault call. */
+export function findingText({ calls, ...members }: KeptFinding): string {
+  const lines = Object.entries(members).map(
+    ([name, value]) => `  ${JSON.stringify(name)}: ${inLine(value)},`,
+  );
+  const rows = calls.map((call) => `    ${inLine(call)}`).join(',\n');
+  return `{\n${lines.join('\n')}\n  "calls": [${rows === '' ? '' : `\n${rows}\n  `}]\n}\n`;
+}
+
+function inLine(value: unknown): string {
+  return JSON.stringify(value, null, 1).replaceAll(/\n\s*/g, ' ');
+}
+
+/** For `--faults`. */
+export function recordingOf({ nodes, faults, seed, lengthMs, calls }: KeptFinding): FaultRecording {
+  return { nodes, faults, seed, lengthMs, calls, isFinding: true };
+}

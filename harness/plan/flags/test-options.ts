@@ -1,0 +1,124 @@
+// The flags of `faultline test`: one for each setting, and those that control the command instead of describing the test.
+
+import { type Flag, type Flags, needed, number, text, toggle, type ValuesOf } from './flag.ts';
+import type { ArgumentsOf } from './parse-args.ts';
+import type { Setting, SettingGroup, SettingTable, ValueOf } from '../settings/setting.ts';
+import { defaultNemesis, runningSettings, settingGroups, settings } from '../settings/settings.ts';
+
+export const defaults = { nemesis: defaultNemesis.join(','), out: settings.out.default } as const;
+
+interface FlagValueTypes {
+  readonly switch: boolean;
+  readonly number: number | undefined;
+  readonly text: string | undefined;
+}
+
+type FlagsOf<Table extends SettingTable> = {
+  readonly [Name in keyof Table as Table[Name]['flag']]: Flag<
+    FlagValueTypes[Table[Name]['type']['flagKind']]
+  >;
+};
+
+/** The default as the help and the manual show it. */
+export function defaultText(setting: Setting): string | undefined {
+  return setting.default === undefined ? setting.defaultText : setting.type.format(setting.default);
+}
+
+/** The flag has no default value, so that a config holds only what the user chose. */
+function flagOf(setting: Setting): Flag {
+  const { help, alias, type } = setting;
+  const { flagKind: kind, choices } = type;
+  const shownDefault = defaultText(setting);
+  return {
+    kind,
+    placeholder: type.placeholder,
+    describe: `${help}${choices ? `: ${choices.join(', ')}` : ''}${shownDefault ? ` [default: ${shownDefault}]` : ''}`,
+    default: kind === 'switch' ? false : undefined,
+    ...(choices && { choices }),
+    ...(alias !== undefined && { alias }),
+  };
+}
+
+function flagsOf<Table extends SettingTable>(table: Table): FlagsOf<Table> {
+  return Object.fromEntries(Object.values(table).map((row) => [row.flag, flagOf(row)])) as FlagsOf<Table>;
+}
+
+const runningControls = {
+  yes: toggle('inject faults into a running cluster without asking'),
+  'dry-run': toggle('show what would change in a running cluster, without changing it'),
+};
+
+const rerunControls = {
+  repeat: number(
+    'run the test N times and count the violations; with --shrink, the attempts per schedule (3 by default)',
+  ),
+  shrink: { ...toggle('with --faults: remove the faults that the violation does not need'), alias: 'thin' },
+};
+
+const outputControls = { json: toggle('print the results as JSON on stdout') };
+
+const controlGroups: Readonly<Record<string, Flags>> = {
+  'Running cluster': runningControls,
+  Reruns: rerunControls,
+  'Checking and output': outputControls,
+} satisfies Partial<Record<SettingGroup, Flags>>;
+
+/** Keyed by the section titles of the help. */
+export const optionGroups: Readonly<Record<string, Flags>> = Object.fromEntries(
+  Object.entries(settingGroups).map(([title, table]) => [
+    title,
+    { ...flagsOf(table), ...controlGroups[title] },
+  ]),
+);
+
+const settingFlags = flagsOf(settings);
+const runningFlags = flagsOf(runningSettings);
+
+export const testOptions = {
+  ...settingFlags,
+  ...runningFlags,
+  ...runningControls,
+  ...rerunControls,
+  ...outputControls,
+  // Other commands share these two, and read their values directly.
+  out: text(settings.out.help, defaults.out),
+  consistency: settingFlags.consistency as Flag<ValueOf<typeof settings.consistency> | undefined>,
+};
+
+const { checkTimeoutMs, checkMemoryMiB } = settings;
+
+/** For commands that check a recorded history. */
+export const checkOptions = {
+  allow: settingFlags.allow,
+  'time-budget': {
+    ...settingFlags['time-budget'],
+    default: checkTimeoutMs.type.format(checkTimeoutMs.default),
+  },
+  'memory-budget': { ...settingFlags['memory-budget'], default: checkMemoryMiB.default as number },
+};
+
+export type RunningFlags = Partial<ValuesOf<typeof runningFlags>>;
+
+const { 'client-port': _clientPort, ...locationFlags } = runningFlags;
+
+/** For commands that act on a running cluster without clients. */
+export const runningOptions = {
+  nodes: text('comma-separated names of the nodes'),
+  ...locationFlags,
+  'base-image': settingFlags['base-image'],
+};
+
+export const testSyntax = {
+  name: 'test',
+  about: 'run a workload under faults and check the history',
+  positionals: {
+    workload: needed(
+      'a workload (see "faultline list workloads"), a workload file, or a test from the config file',
+      'the workload is missing; try "faultline test register", or see "faultline list workloads"',
+    ),
+  },
+  flags: testOptions,
+  groups: optionGroups,
+};
+
+export type TestArguments = ArgumentsOf<typeof testSyntax>;

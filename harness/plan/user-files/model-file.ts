@@ -1,0 +1,80 @@
+// A model from a user's JavaScript file, for `--model ./FILE`.
+
+import { createRequire, register } from 'node:module';
+import { basename, extname, resolve } from 'node:path';
+import { canonicalJson, type Json } from '../../../checkers/json.ts';
+import type { Model } from '../../../checkers/model.ts';
+import type { ModelEntry } from '../../../checkers/objects/registry.ts';
+import { InitialValueError } from '../../../checkers/objects/unsupported-input.ts';
+import { errorText } from '../../core/error-text.ts';
+import { UsageError } from '../../core/errors.ts';
+import { defaultExportOf } from './user-file.ts';
+
+/** The default export is a model, or a function from the initial value to a model. Throws UsageError. */
+export async function modelFromFile(path: string): Promise<ModelEntry> {
+  provideFaultline(resolve(path));
+  const exported = await defaultExportOf(path, '--model');
+  const make = (initial?: Json): Model<unknown> => {
+    if (typeof exported === 'function' && (initial === undefined || exported.length > 0)) {
+      return withDefaults(path, callFactory(path, exported as (initial?: Json) => unknown, initial));
+    }
+    if (initial === undefined) return withDefaults(path, exported);
+    throw new InitialValueError(
+      `${path} has its own init; export a function (initial) => model to receive the value`,
+    );
+  };
+  const model = make();
+  const makeFromUnknown = model.fromAnyState?.bind(model);
+  return { name: path, description: model.name, make, ...(makeFromUnknown && { makeFromUnknown }) };
+}
+
+function callFactory(path: string, factory: (initial?: Json) => unknown, initial: Json | undefined): unknown {
+  try {
+    return factory(initial);
+  } catch (error) {
+    throw new UsageError(`--model ${path}: its function threw: ${errorText(error)}`, { cause: error });
+  }
+}
+
+function withDefaults(path: string, exported: unknown): Model<unknown> {
+  const model = Object(exported) as Partial<Model<unknown>>;
+  if (typeof model.init !== 'function' || typeof model.step !== 'function') {
+    throw new UsageError(
+      `--model ${path}: its default export must be an object with the functions init() and step(state, call, result)`,
+    );
+  }
+  const describe = (state: unknown): string =>
+    state === undefined ? 'absent' : canonicalJson(state as Json);
+  const defaults = {
+    name: basename(path, extname(path)),
+    keyed: true,
+    key: describe,
+    describe,
+    isObserver: () => false,
+  };
+  const missing = Object.entries(defaults).filter(([name]) => !(name in model));
+  // A copy would lose the methods of a class.
+  return missing.length === 0
+    ? (model as Model<unknown>)
+    : Object.assign(Object.create(model), Object.fromEntries(missing));
+}
+
+/** Runs in a separate thread. A package may import itself by name. */
+const hooks = `
+let parentURL;
+export function initialize(url) { parentURL = url; }
+export function resolve(specifier, context, next) {
+  return next(specifier, /^faultline(?:\\/|$)/.test(specifier) ? { ...context, parentURL } : context);
+}`;
+
+let isProvided = false;
+
+/** Lets a file import from 'faultline' outside a project that has it installed. */
+function provideFaultline(path: string): void {
+  try {
+    if (!isProvided) createRequire(path).resolve('faultline');
+  } catch {
+    register(`data:text/javascript,${encodeURIComponent(hooks)}`, import.meta.url, { data: import.meta.url });
+    isProvided = true;
+  }
+}

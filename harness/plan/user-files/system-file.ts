@@ -1,0 +1,49 @@
+// A system under test from a user's file: its default export is a store, or a whole System.
+
+import { realpath } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { Store } from '../../../cluster/adapter/adapter.ts';
+import { storeSystem } from '../../../cluster/adapter/adapter-system.ts';
+import { labelCalls } from '../../../cluster/adapter/label-calls.ts';
+import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { System } from '../../core/system.ts';
+import { isOfRunningNodes } from '../running-cluster.ts';
+import { defaultExportOf } from './user-file.ts';
+
+/** Names of built-in systems have neither a path nor an extension. */
+export function isSystemFile(name: string | undefined): name is string {
+  return name !== undefined && (/[/\\]/.test(name) || /\.[cm]?[jt]s$/.test(name));
+}
+
+/** Whether the file exports an adapter rather than a whole System. Throws UsageError if it cannot be loaded. */
+export async function isStoreFile(name: string | undefined): Promise<boolean> {
+  return isSystemFile(name) && !isWholeSystem(await defaultExportOf(name, '--system'));
+}
+
+/**
+ * `changes` override the adapter's members. Throws UsageError if the file exports no system, or if the system cannot run.
+ */
+export async function systemFromFile(
+  path: string,
+  environment: string,
+  changes: Pick<Store, 'clientsFollowLeader'> = {},
+): Promise<System> {
+  const exported = await defaultExportOf(path, '--system');
+  if (isWholeSystem(exported)) return exported;
+  const store = isOfRunningNodes(environment) ? withoutStart(exported) : exported;
+  const problem = validateStore(store);
+  if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
+  // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
+  const file = await realpath(path);
+  return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file));
+}
+
+/** Nodes that are already running need only the adapter's client functions. */
+function withoutStart(exported: unknown): unknown {
+  return { start: () => [], ...(exported as Partial<Store>) };
+}
+
+function isWholeSystem(exported: unknown): exported is System {
+  return typeof (Object(exported) as { openClient?: unknown }).openClient === 'function';
+}

@@ -1,0 +1,59 @@
+// JavaScript and TypeScript files that users write for the command line: systems and checkers.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { placesOf } from '../../core/error-place.ts';
+import { errorText } from '../../core/error-text.ts';
+import { UsageError } from '../../core/errors.ts';
+import { prepareTypeScript } from './load-typescript.ts';
+
+let hasLoaded = false;
+
+/** Whether this process has run code from a user's file. */
+export function hasLoadedUserCode(): boolean {
+  return hasLoaded;
+}
+
+/** `flag` names the file's purpose in messages. Throws UsageError with the line of the error where there is one. */
+export async function defaultExportOf(path: string, flag: string): Promise<unknown> {
+  if (!existsSync(path)) throw new UsageError(`${flag} ${path}: does not exist`);
+  hasLoaded = true;
+  if (isTypeScript(path)) prepareTypeScript(resolve(path), flag);
+  try {
+    return ((await import(pathToFileURL(resolve(path)).href)) as { default?: unknown }).default;
+  } catch (error) {
+    throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
+  }
+}
+
+/** The reason, with the line where it is known. */
+function whyNotLoaded(path: string, error: unknown): string {
+  const { code, name } = Object(error) as NodeJS.ErrnoException;
+  if (code === 'ERR_UNKNOWN_FILE_EXTENSION')
+    return `: Node ${process.versions.node} cannot load it; use a JavaScript file with the extension .mjs`;
+  const line =
+    error instanceof SyntaxError
+      ? syntaxErrorLine(path, error)
+      : placesOf(error).find(({ file }) => file === resolve(path))?.line;
+  const place = line === undefined ? '' : `:${line}`;
+  const message = errorText(error).split('\n')[0];
+  // From a function of this package that the file calls, such as defineConfig.
+  return name === 'UsageError' ? `${place}: ${message}` : `${place}: cannot be loaded: ${name}: ${message}`;
+}
+
+/** Undefined: the error is in a file that this one imports. */
+function syntaxErrorLine(path: string, { stack = '' }: SyntaxError): number | undefined {
+  const place = /^(.*):(\d+)$/m.exec(isTypeScript(path) ? stack : checkedByNode(path));
+  return place === null || place[1] !== resolve(path) ? undefined : Number(place[2]);
+}
+
+/** Node reports the line of a syntax error in JavaScript only on stderr. It cannot check TypeScript. */
+function checkedByNode(path: string): string {
+  return spawnSync(process.execPath, ['--check', resolve(path)], { encoding: 'utf8' }).stderr;
+}
+
+function isTypeScript(path: string): boolean {
+  return /\.m?ts$/.test(path);
+}

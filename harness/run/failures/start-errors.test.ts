@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import type { Node } from '../../core/environment.ts';
+import { startError } from './start-errors.ts';
+
+const node = {
+  argv: ['sh', '-c', 'exec python3 /opt/store/server.py --config /etc/store.conf --data /run/n1/data/db'],
+  dataDirectory: '/run/n1/data',
+  listen: () => ({ host: '127.0.0.1', port: 7001 }),
+} as unknown as Node;
+
+const errorOf = (code: number | null, lastWords: string) =>
+  startError({ node: 'n1', code, signal: null, lastWords }, ['client'], node)?.message;
+
+test.each([
+  [127, 'sh: 1: exec: ./server: not found', /could not be started \(exit code 127\): .*not found/],
+  [126, 'sh: 1: exec: ./server: Permission denied', /could not be started \(exit code 126\)/],
+  [127, 'env: ‘python4’: No such file or directory', /python4/],
+  [2, "python3: can't open file '/opt/store/server.py': [Errno 2] No such file or directory", /server\.py/],
+  [1, 'open /etc/store.conf: permission denied', /store\.conf/],
+  [1, 'Error: listen EADDRINUSE: address already in use 127.0.0.1:7001', /was using port 7001/],
+])('exit code %i after "%s" is not a crash', (code, words, message) => {
+  expect(errorOf(code, words)).toMatch(message);
+});
+
+test.each([
+  [1, 'panic: index out of range'],
+  [1, 'open /run/n1/data/db/000001.log: no such file or directory'],
+  [1, 'open /var/lib/other: no such file or directory'],
+  [null, ''],
+])('exit code %s after "%s" is a finding', (code, words) => {
+  expect(errorOf(code, words)).toBeUndefined();
+});

@@ -1,0 +1,67 @@
+// Node processes that could not start. These are failures of the machine or the command line, not of the store.
+
+import type { Node, UnexpectedExit } from '../../core/environment.ts';
+import { EnvironmentError } from '../../core/errors.ts';
+import { errorExcerpt, errorLine, logStart, saysPortIsTaken } from '../../core/process/process-log.ts';
+
+/** The exit codes that a shell, `env` and the dynamic loader use for "not executable" and "not found". */
+const notRun: readonly (number | null)[] = [126, 127];
+const cannotOpen = /no such file|cannot find|can'?t open|cannot open|unable to access|permission denied/i;
+
+/** Undefined if the process did start, in which case its exit is a crash. */
+export function startError(
+  exit: UnexpectedExit,
+  ports: readonly string[],
+  node: Node | undefined,
+): EnvironmentError | undefined {
+  const { node: name, code, lastWords } = exit;
+  if (saysPortIsTaken(lastWords)) return portIsTaken(exit, ports, node);
+  const words = errorLine(lastWords);
+  if (!notRun.includes(code) && !(cannotOpen.test(words) && namesProgram(words, node))) return undefined;
+  return new EnvironmentError(
+    `its process could not be started (exit code ${code})${words === '' ? '' : `: ${words}`}`,
+    { node: name },
+  );
+}
+
+/** Whether an interpreter's error names a file on its command line. The store's data files are the store's own concern. */
+function namesProgram(words: string, node: Node | undefined): boolean {
+  const files = (node?.argv ?? []).flatMap((word) => word.split(/\s+/)).filter((word) => /[/\\]/.test(word));
+  return files.some((file) => !file.includes(node?.dataDirectory ?? '') && words.includes(file));
+}
+
+function portIsTaken(
+  { node: name, lastWords }: UnexpectedExit,
+  ports: readonly string[],
+  node: Node | undefined,
+): EnvironmentError {
+  const given = ports.flatMap((port) => node?.listen(port).port ?? []);
+  const taken = given.find((port) => new RegExp(`\\b${port}\\b`).test(lastWords));
+  const words = errorLine(lastWords);
+  return new EnvironmentError(
+    taken === undefined
+      ? `its process exited because a port was in use: ${words}. Check that it listens only on the ports it was given (${given.join(', ')})`
+      : `its process exited because another process or connection was using port ${taken}: ${words}. Run the test again`,
+    { node: name },
+  );
+}
+
+export function neverServed(
+  { node, code, signal, lastWords }: UnexpectedExit,
+  logFile: string | undefined,
+): EnvironmentError {
+  const start = logFile === undefined ? '' : logStart(logFile);
+  const log = start.length > lastWords.length ? start : lastWords;
+  const words = errorLine(log);
+  const excerpt = errorExcerpt(log);
+  const hint = code === 0 ? '. If it daemonizes, run it in the foreground' : '';
+  return new EnvironmentError(
+    `it exited during startup with ${signal ?? `exit code ${code}`}${words === '' ? '' : `: ${words}`}${hint}${seeLog(logFile)}`,
+    // A single line is in the message.
+    { node, ...(excerpt.length > 1 && { log: excerpt }) },
+  );
+}
+
+export function seeLog(file: string | undefined): string {
+  return file === undefined ? '' : `; see ${file}`;
+}

@@ -1,0 +1,90 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Call } from '../../../checkers/history/operation.ts';
+import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
+import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
+import { kindsOfRun } from '../../campaigns/why/finding-of-run.ts';
+import { checkRunFolder } from '../../check/check-run-directory.ts';
+import type { System } from '../../core/system.ts';
+import { planTest } from '../../plan/plan-test.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
+import { runTest } from '../run-test.ts';
+
+/** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */
+function stalling(refuses: (call: Call, node: string) => boolean, outageMs = Infinity): System {
+  const system = registerSystem();
+  let calls = 0;
+  let stalledAt = Infinity;
+  return {
+    ...system,
+    async openClient(node, ...rest) {
+      const client = await system.openClient(node, ...rest);
+      return {
+        close: () => client.close(),
+        async invoke(call, signal) {
+          const ms = (node.time?.now() ?? 0) / 1e6;
+          if (++calls === 100) stalledAt = ms;
+          const isRefused = ms >= stalledAt && ms - stalledAt < outageMs && refuses(call, node.name);
+          return isRefused ? { type: 'fail', error: { code: 'refused' } } : client.invoke(call, signal);
+        },
+      };
+    },
+  };
+}
+
+const writes = ({ f }: Call) => f !== 'read';
+
+async function runOn(system: System, config: Partial<TestConfig> = {}) {
+  const out = await mkdtemp(join(tmpdir(), 'faultline-liveness-'));
+  onTestFinished(() => rm(out, { recursive: true, force: true }));
+  const size = {
+    nodes: 3,
+    rate: 50,
+    timeLimitMs: 4000,
+    recoveryTimeoutMs: 10_000,
+    nemesis: [],
+    seed: 1,
+    out,
+  };
+  return runTest(planTest({ workload: 'register', environment: 'sim', system, ...size, ...config }));
+}
+
+it('a cluster that stops committing is a violation, although it answers reads', async () => {
+  const { run, folder } = await runOn(stalling(writes));
+  expect(run.verdict.sentence).toMatch(
+    /^INVALID: did not recover: \d+ writes attempted in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
+  );
+  expect(kindsOfRun(run)).toEqual(['liveness']);
+  const again = (allow: string[]) =>
+    checkRunFolder(
+      folder.path,
+      { read: {}, allow, timeMs: 60_000, memoryBytes: 2 ** 30 },
+      { note: () => {} },
+    );
+  expect((await again([])).verdict.conclusion).toBe('violation');
+  expect((await again(['liveness'])).verdict.conclusion).toBe('unknown');
+});
+
+it('a slow recovery is valid', async () => {
+  const { run } = await runOn(stalling(writes, 8000));
+  expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+});
+
+it.each<[string, Partial<TestConfig>]>([
+  ['--allow liveness accepts it', { allow: ['liveness'] }],
+  ['not required to recover from the clock fault', { nemesis: ['clock'] }],
+  ['in real time', { environment: { ...simEnvironment({ seed: 1 }), name: 'real' } }],
+  ['no write was attempted on n1, n3', { concurrency: 2 }],
+])('the verdict is unknown: %s', async (excuse, config) => {
+  const { verdict } = (await runOn(stalling(writes), config)).run;
+  expect(verdict.sentence).toMatch(/^UNKNOWN: did not recover: /);
+  expect(verdict.sentence).toContain(excuse);
+  expect(verdict.advice).toContainEqual(expect.stringContaining('--recovery-timeout'));
+});
+
+it('one node that accepts writes is enough', async () => {
+  const { run } = await runOn(stalling((_, node) => node !== 'n2'));
+  expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+});

@@ -1,0 +1,80 @@
+// Tracks whether a cluster makes progress after its faults were healed. Progress is a successful write: a cluster that can no longer
+// commit often still answers reads.
+
+import type { Op, Process } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { type OpGenerator, type Wrapper, wrapper } from '../generator/generator.ts';
+
+export interface Progress {
+  /** Whether a write succeeded before the faults were healed. A store that never worked has nothing to recover. */
+  readonly hadWorked: boolean;
+  /** Absent until all faults are healed. */
+  readonly healedAt?: number;
+  readonly hasRecovered: boolean;
+  /** The number of client calls in progress. */
+  readonly openCalls: number;
+  /** The number of writes that were invoked after the heal. */
+  readonly attempts: number;
+  /** The processes with such a write in progress. */
+  readonly writers: readonly Process[];
+  /** By node, since the heal: `write` once a write has failed there, else `read` if its latest read failed. */
+  readonly failures: { readonly [node: string]: 'write' | 'read' | undefined };
+}
+
+export const noProgress: Progress = {
+  hadWorked: false,
+  hasRecovered: false,
+  openCalls: 0,
+  attempts: 0,
+  writers: [],
+  failures: {},
+};
+
+/** `writes`: the functions whose success counts as progress. */
+export function trackProgress(progress: Progress, op: Op, writes: readonly string[]): Progress {
+  if (progress.hasRecovered) return progress;
+  const { type, process, node = '' } = op;
+  // The nemesis waits for a leader as soon as it has healed all faults.
+  if (process === 'nemesis')
+    return op.f === 'await-leader' && type === 'invoke' ? { ...progress, healedAt: op.time } : progress;
+  const { healedAt, writers, failures } = progress;
+  const isWrite = writes.includes(op.f) && !isReadOnlyTransaction(op);
+  if (type === 'invoke') {
+    const opened = { ...progress, openCalls: progress.openCalls + 1 };
+    if (healedAt === undefined || !isWrite) return opened;
+    return { ...opened, attempts: progress.attempts + 1, writers: [...writers, process] };
+  }
+  const closed = { ...progress, openCalls: progress.openCalls - 1 };
+  if (healedAt === undefined)
+    return { ...closed, hadWorked: progress.hadWorked || (isWrite && type === 'ok') };
+  const isAttempt = writers.includes(process);
+  const failure = isAttempt || failures[node] === 'write' ? 'write' : type === 'ok' ? undefined : 'read';
+  return {
+    ...closed,
+    hasRecovered: isAttempt && type === 'ok',
+    writers: writers.filter((writer) => writer !== process),
+    failures: { ...failures, [node]: failure },
+  };
+}
+
+function isReadOnlyTransaction({ f, value }: Op): boolean {
+  const isRead = (microOp: Json): boolean => Array.isArray(microOp) && microOp[0] === 'r';
+  return f === 'txn' && Array.isArray(value) && value.every(isRead);
+}
+
+/** Whether clients are trying, and no write has succeeded since the heal. */
+export function isStalled({ hadWorked, hasRecovered, attempts, openCalls }: Progress): boolean {
+  return hadWorked && !hasRecovered && attempts + openCalls > 0;
+}
+
+/** Continues with `next` if the cluster is stalled when the wrapped generator ends. Needs the events of all threads. */
+export function ifStalled(writes: readonly string[], next: OpGenerator): Wrapper {
+  return wrapper(noProgress, {
+    next(self, context) {
+      const step = self.inner.next(context);
+      return step.kind === 'exhausted' && isStalled(self.state) ? next.next(context) : self.pass(step);
+    },
+    update: (self, context, event) =>
+      self.around(self.inner.update(context, event), trackProgress(self.state, event, writes)),
+  });
+}

@@ -1,0 +1,78 @@
+// Live counts for a run in progress, from its operations as they are recorded.
+
+import type { Op } from '../../../checkers/history/operation.ts';
+import type { Json } from '../../../checkers/json.ts';
+import type { FaultBand, FaultOutcome } from '../nemesis/nemesis.ts';
+
+const shownSeconds = 120;
+const shownCalls = 8;
+
+export class OperationCounts {
+  operations = 0;
+  readonly ended = { ok: 0, fail: 0, info: 0 };
+  /** The run's own time at its latest operation. */
+  seconds = 0;
+  /** The latest calls of the nemesis with their times, newest first. */
+  readonly calls: string[] = [];
+  readonly #bands: readonly FaultBand[];
+  readonly #endedIn = new Map<number, number>();
+  /** Maps each active fault to its targets. */
+  readonly #inForce = new Map<string, string>();
+
+  constructor(bands: readonly FaultBand[]) {
+    this.#bands = bands;
+  }
+
+  /** Returns what a completed call of the nemesis did; undefined for other operations. */
+  add(op: Op): string | undefined {
+    this.seconds = Math.max(this.seconds, op.time / 1e9);
+    if (op.process === 'nemesis') return this.#addNemesis(op);
+    if (op.type === 'invoke') {
+      this.operations++;
+      return undefined;
+    }
+    this.ended[op.type]++;
+    const second = Math.floor(op.time / 1e9);
+    this.#endedIn.set(second, (this.#endedIn.get(second) ?? 0) + 1);
+    this.#endedIn.delete(second - shownSeconds - 1);
+    return undefined;
+  }
+
+  #addNemesis({ f, type, value, time }: Op): string | undefined {
+    // Only the invocation has the name of the phase.
+    if ((f === 'phase') !== (type === 'invoke')) return undefined;
+    const { status, subject } =
+      f === 'phase'
+        ? { status: 'applied', subject: typeof value === 'string' ? value : '' }
+        : outcomeOf(value);
+    for (const { name, from, to } of this.#bands) {
+      if (from.includes(f) && status === 'applied') this.#inForce.set(name, subject);
+      if (to.includes(f) && status !== 'failed') this.#inForce.delete(name);
+    }
+    const text = [f, status === 'applied' ? '' : status, subject].filter((word) => word !== '').join(' ');
+    this.calls.unshift(`${(time / 1e9).toFixed(1)} s  ${text}`);
+    this.calls.length = Math.min(this.calls.length, shownCalls);
+    return text;
+  }
+
+  get rates(): readonly number[] {
+    const last = Math.floor(this.seconds);
+    const first = Math.max(0, last - shownSeconds + 1);
+    return Array.from({ length: last - first + 1 }, (_, i) => this.#endedIn.get(first + i) ?? 0);
+  }
+
+  get faults(): readonly string[] {
+    return [...this.#inForce].map((words) => words.join(' ').trim());
+  }
+}
+
+/** The status of a fault, and in a few words what it hit or why not. */
+function outcomeOf(value: Json | undefined): { readonly status: string; readonly subject: string } {
+  const { status = '', reason, evidence } = Object(value) as Partial<FaultOutcome>;
+  const { unused, shape, targets } = evidence ?? {};
+  if (reason !== undefined) return { status, subject: `(${reason})` };
+  if (unused !== undefined)
+    return { status, subject: `with no effect (${typeof unused === 'string' ? unused : 'unused'})` };
+  const words = [shape, ...(Array.isArray(targets) ? (targets as readonly Json[]) : [])];
+  return { status, subject: words.filter((word) => typeof word === 'string').join(' ') };
+}

@@ -1,0 +1,110 @@
+// Records which nodes claim to lead during a run, for reports and never for a verdict. Each node is asked twice a second, unless the
+// environment sees the claims itself.
+// leaders.jsonl in the run directory has a line for each change, with its wall-clock time and
+// its time in the history, so that logs of nodes can be aligned with the history.
+
+import { setMaxListeners } from 'node:events';
+import { appendFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Environment, Node } from '../../core/environment.ts';
+import type { System } from '../../core/system.ts';
+import { type Clock, type Timer, withTimeout } from '../../core/time/clock.ts';
+
+const EVERY_MS = 500;
+const ASKING_MS = 1_000;
+/** A line at least this often: the wall clock may be corrected during a long run. */
+const BEAT_MS = 10_000;
+
+export const leadersFile = 'leaders.jsonl';
+
+/** A line of leaders.jsonl. Without a node it only relates the two clocks. */
+export interface LeaderLine {
+  /** Nanoseconds since the start of the history. */
+  readonly time: number;
+  /** Milliseconds since 1970, by the controller's clock. */
+  readonly wallMs: number;
+  readonly node?: string;
+  /** The term of the claim; absent: the claim ended, or the node does not answer. */
+  readonly term?: number;
+}
+
+interface WatchOptions {
+  readonly system: Pick<System, 'leaders'>;
+  readonly nodes: readonly Node[];
+  /** The history's clock. */
+  readonly clock: Clock;
+  readonly timer: Timer;
+  readonly wallMs: () => number;
+  readonly write: (line: LeaderLine) => void;
+  /**
+   * Provided by environments that observe claims directly. Nodes are then not polled, and a single line relates the clocks.
+   */
+  readonly watchClaims?: Environment['watchClaims'];
+}
+
+/** Starts at once. Nodes are asked independently of each other. `stop` resolves when no request is left, and never rejects. */
+export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
+  const { system, nodes, clock, timer, wallMs, write, watchClaims } = options;
+  const end = new AbortController();
+  // One listener for each node is expected.
+  setMaxListeners(0, end.signal);
+  const tell = (what: Pick<LeaderLine, 'node' | 'term'>): void =>
+    write({ time: clock.now(), wallMs: wallMs(), ...what });
+  const tellClaim = (node: string, term: number | undefined): void =>
+    tell({ node, ...(term === undefined ? {} : { term }) });
+
+  if (watchClaims !== undefined) {
+    tell({});
+    const stop = watchClaims(tellClaim);
+    return { stop: async () => stop() };
+  }
+
+  async function watch(node: Node): Promise<void> {
+    let known: number | undefined;
+    while (!end.signal.aborted) {
+      const term = await claimOf(node);
+      if (end.signal.aborted) return;
+      if (term !== known) tellClaim(node.name, term);
+      known = term;
+      await timer.sleep(EVERY_MS, end.signal);
+    }
+  }
+
+  async function claimOf(node: Node): Promise<number | undefined> {
+    try {
+      const ask = async (late: AbortSignal) => (await system.leaders?.([node], late)) ?? [];
+      return (await withTimeout(timer, ASKING_MS, ask, end.signal))?.[0]?.term;
+    } catch {
+      return undefined;
+    }
+  }
+
+  async function beat(): Promise<void> {
+    while (!end.signal.aborted) {
+      tell({});
+      await timer.sleep(BEAT_MS, end.signal);
+    }
+  }
+
+  const loops = [beat(), ...(system.leaders === undefined ? [] : nodes.map(watch))];
+  return {
+    async stop() {
+      end.abort();
+      await Promise.all(loops);
+    },
+  };
+}
+
+/** Appends lines to the folder's leaders.jsonl. After the first failure `onError` is called and nothing more is written. */
+export function leaderLines(folder: string, onError: (reason: string) => void): (line: LeaderLine) => void {
+  let broken = false;
+  return (line) => {
+    if (broken) return;
+    try {
+      appendFileSync(join(folder, leadersFile), `${JSON.stringify(line)}\n`);
+    } catch (error) {
+      broken = true;
+      onError(`cannot write ${leadersFile}: ${(error as Error).message}`);
+    }
+  };
+}

@@ -1,0 +1,42 @@
+// Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
+
+import type { StatusSample } from '../status/status-file.ts';
+import type { LeaderLine } from './watch-leaders.ts';
+
+export interface WatchedNodes {
+  /** In order of time; empty where the nodes were not asked. */
+  readonly leaders: readonly LeaderLine[];
+  readonly logs: readonly NodeLog[];
+  /** In order of time; absent if the system has no `status`. */
+  readonly statuses?: readonly StatusSample[];
+  /** The messages that concern the first violation, in order of their arrival or loss. */
+  readonly messages?: readonly SeenMessage[];
+}
+
+/** A message between nodes, or to a service. Times are nanoseconds since the start of the history. */
+export interface SeenMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly time: number;
+  /** Absent: it was lost. */
+  readonly arrived?: number;
+  readonly text: string;
+}
+
+/** Parts of a node's log, in its order. */
+export interface NodeLog {
+  readonly node: string;
+  /** Below the run directory. */
+  readonly file: string;
+  readonly lines: readonly LogLine[];
+  /** Lines of the chosen parts that were left out because there were too many. */
+  readonly leftOut: number;
+}
+
+export interface LogLine {
+  /** Nanoseconds since the start of the history, corrected for any known clock skew. */
+  readonly time: number;
+  /** The assumed offset of the node's clock, in milliseconds ahead; absent: none. */
+  readonly skewMs?: number;
+  readonly text: string;
+}

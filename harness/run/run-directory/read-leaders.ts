@@ -1,0 +1,44 @@
+// Reads which nodes claimed to lead, from the file that the run's leader watch writes.
+
+import { readFile } from 'node:fs/promises';
+import * as v from 'valibot';
+import type { TestRun } from '../finished-run.ts';
+import { type LeaderLine, leadersFile } from '../observers/watch-leaders.ts';
+import { fileInFolder } from './file-in-directory.ts';
+
+const lineSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({
+    time: v.number(),
+    wallMs: v.number(),
+    node: v.exactOptional(v.string()),
+    term: v.exactOptional(v.number()),
+  }),
+);
+
+/** Adds the leadership claims that the explanation of a violation refers to. */
+export async function withLeaders(run: TestRun, folder: string): Promise<TestRun> {
+  if (run.result.validity !== 'invalid') return run;
+  return { ...run, watched: { leaders: await readLeaders(folder), logs: [] } };
+}
+
+/** Runs of earlier versions have no such file; the last line may be cut off. */
+export async function readLeaders(
+  folder: string,
+  say: (text: string) => void = () => {},
+): Promise<LeaderLine[]> {
+  const text = await readFile(await fileInFolder(folder, leadersFile), 'utf8').catch(
+    (error: NodeJS.ErrnoException) => {
+      if (error.code !== 'ENOENT') say(`${leadersFile} cannot be read: ${error.message}`);
+      return '';
+    },
+  );
+  const lines = text.split('\n');
+  return lines.flatMap((line, i) => {
+    const parsed = v.safeParse(lineSchema, line);
+    if (parsed.success) return [parsed.output];
+    if (i < lines.length - 1) say(`${leadersFile}:${i + 1}: skipped an unrecognized line`);
+    return [];
+  });
+}

@@ -1,0 +1,145 @@
+// Reads a run from its folder, so that it can be checked again.
+
+import { existsSync } from 'node:fs';
+import { readFile, stat } from 'node:fs/promises';
+import * as v from 'valibot';
+import { requiredGuarantees } from '../../../checkers/consistency/guarantees.ts';
+import { type LoadedHistory, readHistoryFile } from '../../../checkers/formats/read-history-file.ts';
+import { History } from '../../../checkers/history/history.ts';
+import { objectCheckers } from '../../../checkers/registry.ts';
+import { levels } from '../../../checkers/transactions/levels.ts';
+import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { Assertion } from '../assertions/assertions.ts';
+import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
+import type { ForbiddenLine } from '../verdict/forbidden-lines.ts';
+import { fileInFolder } from './file-in-directory.ts';
+
+const bandSchema = v.object({
+  name: v.string(),
+  from: v.array(v.string()),
+  to: v.array(v.string()),
+  colour: v.string(),
+});
+
+const planSchema = v.looseObject({
+  name: v.string(),
+  workload: v.string(),
+  model: v.string(),
+  required: v.array(v.string()),
+  environment: v.string(),
+  system: v.looseObject({ name: v.string() }),
+  nodes: v.array(v.string()),
+  concurrency: v.number(),
+  rate: v.number(),
+  timeLimitMs: v.number(),
+  opTimeoutMs: v.number(),
+  seed: v.number(),
+  faults: v.array(bandSchema),
+  upgrade: v.exactOptional(v.object({ from: v.string(), to: v.string() })),
+  command: v.string(),
+  mutant: v.optional(v.string()),
+  checker: v.optional(
+    v.variant('checker', [
+      v.object({ checker: v.literal('linearizable'), model: v.string() }),
+      v.object({
+        checker: v.picklist(objectCheckers),
+        allow: v.exactOptional(v.array(v.string())),
+        model: v.exactOptional(v.string()),
+      }),
+      v.object({
+        checker: v.literal('consistency'),
+        model: v.string(),
+        level: v.picklist(requiredGuarantees),
+      }),
+      v.object({ checker: v.literal('transactions'), level: v.exactOptional(v.picklist(levels)) }),
+      v.object({ checker: v.literal('custom'), file: v.string(), sha256: v.optional(v.string()) }),
+    ]),
+  ),
+});
+
+/** What this or an earlier version has written. */
+const listOf = <T>() => v.custom<readonly T[]>(Array.isArray);
+
+const runSchema = v.object({
+  format: v.literal(1),
+  plan: planSchema,
+  startedAt: v.string(),
+  madeAt: v.exactOptional(v.string()),
+  versions: v.record(v.string(), v.string()),
+  /** Missing if the run was killed. */
+  completed: v.optional(v.boolean()),
+  /** The user stopped the run. */
+  interrupted: v.optional(v.boolean()),
+  /** The violation for which --fail-fast ended the run. */
+  endedEarly: v.exactOptional(v.string()),
+  verdict: v.optional(v.looseObject({ conclusion: v.string(), sentence: v.optional(v.string()) })),
+  /** The workload's checker. Earlier versions have it only in the results. */
+  checker: v.exactOptional(v.string()),
+  unexpectedExits: v.optional(listOf<UnexpectedExit>(), []),
+  /** Absent if the system declares no forbidden log lines. */
+  forbiddenLines: v.exactOptional(listOf<ForbiddenLine>()),
+  assertions: v.exactOptional(listOf<Assertion>()),
+  messageCounts: v.exactOptional(listOf<MessageCount>()),
+  stages: v.optional(listOf<StageTiming>(), []),
+  problems: v.optional(listOf<HarnessProblem>(), []),
+  notes: v.exactOptional(listOf<string>()),
+  measures: v.exactOptional(v.custom<HarnessMeasures>((given) => typeof given === 'object')),
+});
+
+/** Reads only the plan. Throws UsageError if this is not a run directory. */
+export async function readSavedPlan(path: string): Promise<PlanSummary> {
+  return (await readRunJson(path)).plan as unknown as PlanSummary;
+}
+
+/** Reads only the assertions. Throws UsageError if this is not a run directory. */
+export async function readSavedAssertions(path: string): Promise<readonly Assertion[]> {
+  return (await readRunJson(path)).assertions ?? [];
+}
+
+export type SavedRun = Awaited<ReturnType<typeof readSavedRun>>;
+
+/** Throws UsageError if this is not a run directory, HistoryFileError if its history is malformed. */
+export async function readSavedRun(path: string) {
+  const { verdict, completed, interrupted, ...run } = await readRunJson(path);
+  const { history, truncated } = await readRecorded(await fileInFolder(path, 'history.jsonl'));
+  return {
+    ...run,
+    plan: run.plan as unknown as PlanSummary,
+    /** The sentence of the verdict, if that was a violation. */
+    violation: verdict?.conclusion === 'violation' ? (verdict.sentence ?? '') : undefined,
+    history,
+    /** The run did not complete, or the last line of its history is incomplete. */
+    partial: completed !== true || truncated !== undefined,
+    /** The user stopped the run. It was checked nevertheless. Earlier versions recorded it only in the verdict. */
+    interrupted: interrupted ?? verdict?.conclusion === 'interrupted',
+    /** The run was not checked: it is still in progress, or its controller was killed. */
+    cutOff: completed !== true && verdict === undefined,
+  };
+}
+
+/** An empty file is valid here: the run failed before its first operation. */
+async function readRecorded(file: string): Promise<Pick<LoadedHistory, 'history' | 'truncated'>> {
+  const found = await stat(file).catch(() => undefined);
+  return found?.size === 0 ? { history: History.of([]) } : readHistoryFile(file, { strict: true });
+}
+
+async function readRunJson(folder: string): Promise<v.InferOutput<typeof runSchema>> {
+  const file = await fileInFolder(folder, 'run.json');
+  const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT')
+      throw new UsageError(`${folder}: its run.json cannot be read (${error.code})`);
+    const found = existsSync(folder) ? 'has no run.json, so it is not a run directory' : 'does not exist';
+    throw new UsageError(`${folder}: ${found}; give a run directory or a history file`);
+  });
+  let json: unknown;
+  try {
+    json = JSON.parse(text);
+  } catch (error) {
+    throw new UsageError(`${file}: invalid JSON: ${(error as Error).message}`);
+  }
+  const parsed = v.safeParse(runSchema, json);
+  if (parsed.success) return parsed.output;
+  const issue = parsed.issues[0];
+  throw new UsageError(`${file}: ${v.getDotPath(issue) ?? 'the file'}: ${issue.message}`);
+}

@@ -1,0 +1,87 @@
+// Combines all of a run's checkers. Used both at the end of a run and when a saved run is checked again.
+
+import { type Budget, type Checker, type CheckResult, compose } from '../../../checkers/checker.ts';
+import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
+import { coverage } from '../../../checkers/coverage.ts';
+import { liveness, livenessResult } from '../../../checkers/faults/liveness.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { stats } from '../../../checkers/stats.ts';
+import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
+import { errorLine } from '../../core/process/process-log.ts';
+import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
+import { type CostLimits, withCosts } from './costs.ts';
+import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
+import type { FaultBand } from '../nemesis/nemesis.ts';
+import { invariantChecker, invariants } from '../status/invariants.ts';
+import type { StatusLine } from '../status/status-file.ts';
+
+export interface RunChecks {
+  readonly checker: Checker;
+  /** Additional checkers, reported after the main one. */
+  readonly besides?: readonly Checker[];
+  /** The name of the objects' model, or of a checker that has none. */
+  readonly model: string;
+  readonly isPartial: boolean;
+  /** Kinds of findings that are accepted in addition to those that the run accepted. */
+  readonly allow?: readonly string[] | undefined;
+  /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
+  readonly isBrief?: boolean;
+  readonly required: readonly string[];
+  readonly isOnceEnough?: boolean | undefined;
+  readonly faults: readonly FaultBand[];
+  readonly exits: readonly UnexpectedExit[];
+  /** Absent if the system declares no forbidden log lines. */
+  readonly forbiddenLines?: readonly ForbiddenLine[];
+  /** Absent if the system has no `status`. */
+  readonly statusLines?: readonly StatusLine[] | undefined;
+  /** Absent if the store wrote none. */
+  readonly assertions?: readonly Assertion[] | undefined;
+  /** Absent if the environment saw no messages. */
+  readonly messageCounts?: readonly MessageCount[];
+  readonly costLimits?: CostLimits;
+  /** The size of the cluster, if there was one. */
+  readonly nodes?: number;
+}
+
+/** The checks that every run gets. They must not overwrite a user's checker with the same name. */
+const standardParts = ['crashes', liveness, 'logs', invariants, assertionsPart, 'stats', 'coverage', 'costs'];
+
+function partName({ name }: Checker): string {
+  return standardParts.includes(name) ? `custom ${name}` : name;
+}
+
+export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
+  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = checks;
+  const stall = livenessResult(history, checks.allow?.includes(liveness) === true);
+  const checked = await compose({
+    ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
+    crashes: crashes(exits),
+    ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
+    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines) }),
+    ...(statusLines && { [invariants]: invariantChecker(statusLines) }),
+    ...(assertions && { [assertionsPart]: assertionChecker(assertions) }),
+    stats: stats(),
+    coverage: coverage(checks),
+  }).check(history, budget);
+  const result = withCosts(checked, history, checks);
+  return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
+}
+
+/** A crash is a violation. */
+function crashes(exits: readonly UnexpectedExit[]): Checker {
+  return {
+    name: 'crashes',
+    check: async () => {
+      const first = exits[0];
+      if (first === undefined) return { validity: 'valid', summary: 'no unexpected crashes' };
+      const how = first.signal === null ? `exit code ${first.code}` : first.signal;
+      const words = errorLine(first.lastWords);
+      const more = exits.length > 1 ? ` (${exits.length} crashes in total)` : '';
+      return {
+        validity: 'invalid',
+        summary: `${first.node} crashed with ${how}${more}${words === '' ? '' : `: ${words.slice(0, 300)}`}`,
+        details: exits.map((exit) => ({ ...exit })),
+      };
+    },
+  };
+}

@@ -1,0 +1,58 @@
+// What a run cost is part of its result, and more than the limit is a violation.
+
+import { expect, it } from 'vitest';
+import { done, fail, invoke, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
+import { type CostLimits, withCosts } from './costs.ts';
+
+const history = scripted(
+  ...done(0, 'add', 1),
+  ...done(1, 'add', 2),
+  ...done(0, 'read'),
+  invoke(1, 'read'),
+  fail(1, 'read'),
+);
+const sent = { from: 'n0', to: 'n1', type: 'gossip', count: 6, duringFaults: 0 };
+
+function costs(costLimits?: CostLimits, hasMessages = true, details: object = {}) {
+  const checked = { validity: 'valid', summary: 'kept', details: { ...details } } as const;
+  const result = { validity: 'valid', summary: 'kept', parts: { set: checked } } as const;
+  const messageCounts = hasMessages ? { messageCounts: [sent] } : {};
+  return withCosts(result, history, { faults: [], ...messageCounts, ...(costLimits && { costLimits }) });
+}
+
+it('counts messages for each operation, and its latency', () => {
+  expect(costs().parts?.['costs']).toMatchObject({
+    validity: 'valid',
+    details: { messagesPerOperation: 1.5, medianMs: 1, highestMs: 1, failed: 0.25 },
+  });
+  expect(costs(undefined, false).parts).not.toHaveProperty('costs');
+});
+
+it.each<[CostLimits, string]>([
+  [{ messages: 1.5, medianMs: 1, highestMs: 1, failed: 0.25 }, 'valid'],
+  [{ messages: 1.4 }, 'invalid'],
+  [{ highestMs: 0.5 }, 'invalid'],
+  [{ failed: 0 }, 'invalid'],
+])('compares them with %o', (limits, validity) => {
+  expect(costs(limits).validity).toBe(validity);
+});
+
+it('measures how long an element took to reach all nodes, if known', () => {
+  const untilVisibleMs = { count: 2, p50: 300, max: 700 };
+  expect(costs({ highestMs: 600 }, true, { untilVisibleMs }).summary).toContain(
+    '700 ms, above the limit of 600 ms',
+  );
+});
+
+it('does not pass a limit that was not measured', () => {
+  expect(costs({ messages: 30 }, false).validity).toBe('unknown');
+});
+
+it('gives no latency for elements that never reached all nodes, and passes no limit on it', () => {
+  const details = { untilVisibleMs: { count: 0, p50: 0, max: 0 }, unpropagated: 2 };
+  const { summary, details: measured } = costs({}, true, details).parts?.['costs'] ?? {};
+  expect(summary).toContain('elements missing from a final read: 2');
+  expect(summary).not.toContain('latency');
+  expect(measured).not.toHaveProperty('highestMs');
+  expect(costs({ highestMs: 600 }, true, details).validity).toBe('unknown');
+});

@@ -1,0 +1,134 @@
+// Measures a run's messages per operation and propagation latency, and compares them with the configured thresholds.
+
+import { type CheckResult, join } from '../../../checkers/checker.ts';
+import { type FaultBandLike, faultSpans } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { quantiles } from '../../../checkers/quantiles.ts';
+import type { MessageCount } from '../../core/environment.ts';
+
+export interface CostLimits {
+  /** Messages between nodes, per operation. */
+  readonly messages?: number;
+  readonly medianMs?: number;
+  readonly highestMs?: number;
+  /** The fraction of operations that did not succeed. */
+  readonly failed?: number;
+}
+
+interface Costed {
+  readonly faults: readonly FaultBandLike[];
+  readonly messageCounts?: readonly MessageCount[];
+  readonly costLimits?: CostLimits;
+}
+
+interface Latency {
+  /** Absent if no element reached all nodes. */
+  readonly medianMs?: number;
+  readonly highestMs?: number;
+  readonly to: '' | ' to all nodes';
+  /** The number of elements that are missing from a final read, and so have no latency. */
+  readonly unpropagated: number;
+}
+
+/** Adds a `costs` part if messages were counted or a threshold was set. */
+export function withCosts(result: CheckResult, history: History, costed: Costed): CheckResult {
+  const { messageCounts, costLimits = {} } = costed;
+  if (messageCounts === undefined && Object.keys(costLimits).length === 0) return result;
+  return join({ ...result.parts, costs: costsOf(result, history, costed) });
+}
+
+function costsOf(result: CheckResult, history: History, costed: Costed): CheckResult {
+  const { faults, messageCounts, costLimits = {} } = costed;
+  const operations = countOperations(history, faults);
+  if (operations.all === 0) return { validity: 'unknown', summary: 'there are no operations to measure' };
+  const latency = elementLatency(result) ?? operationLatency(history);
+  const sent = messageCounts?.reduce((sum, { count }) => sum + count, 0);
+  const sentDuringFaults = messageCounts?.reduce((sum, { duringFaults }) => sum + duringFaults, 0) ?? 0;
+  const messages = sent === undefined ? undefined : sent / operations.all;
+  const failed = 1 - operations.ok / operations.all;
+  const found: readonly Cost[] = [
+    ['messages per operation', messages, costLimits.messages, plain],
+    [`median latency${latency.to}`, latency.medianMs, costLimits.medianMs, inMs],
+    [`max latency${latency.to}`, latency.highestMs, costLimits.highestMs, inMs],
+    ['unsuccessful operations', failed, costLimits.failed, percent],
+  ];
+  const details = {
+    ...(messages !== undefined && { messagesPerOperation: rounded(messages) }),
+    ...(messages !== undefined &&
+      operations.duringFaults > 0 && {
+        messagesPerOperationDuringFaults: rounded(sentDuringFaults / operations.duringFaults),
+      }),
+    ...(latency.medianMs !== undefined && { medianMs: latency.medianMs }),
+    ...(latency.highestMs !== undefined && { highestMs: latency.highestMs }),
+    failed: rounded(failed),
+  };
+  if (costLimits.messages !== undefined && messages === undefined) {
+    const summary =
+      'messages are not counted in this environment, so messages per operation cannot be checked';
+    return { validity: 'unknown', summary, details };
+  }
+  const tooHigh = found.flatMap(([name, value = 0, limit = Infinity, unit]) =>
+    value > limit ? `${name} is ${unit(value)}, above the limit of ${unit(limit)}` : [],
+  );
+  if (tooHigh.length > 0)
+    return { validity: 'invalid', summary: `threshold exceeded: ${tooHigh.join('; ')}`, details };
+  const missing =
+    latency.unpropagated === 0 ? [] : [`elements missing from a final read: ${latency.unpropagated}`];
+  if (missing.length > 0 && (costLimits.medianMs ?? costLimits.highestMs) !== undefined)
+    return {
+      validity: 'unknown',
+      summary: `the latency limit cannot be checked (${missing.join()})`,
+      details,
+    };
+  const texts = found.flatMap(([name, value, , unit]) =>
+    value === undefined ? [] : `${name}: ${unit(value)}`,
+  );
+  return { validity: 'valid', summary: [...texts, ...missing].join(', '), details };
+}
+
+type Unit = (value: number) => string;
+type Cost = readonly [name: string, value: number | undefined, limit: number | undefined, unit: Unit];
+const plain: Unit = (value) => String(rounded(value));
+const inMs: Unit = (value) => `${rounded(value)} ms`;
+const percent: Unit = (value) => `${rounded(100 * value)} %`;
+
+function rounded(value: number): number {
+  return Math.round(value * 100) / 100;
+}
+
+/** The time from an element's acknowledgment until every read includes it. */
+function elementLatency({ parts = {} }: CheckResult): Latency | undefined {
+  for (const { details } of Object.values(parts)) {
+    const { count, p50, max } = Object(Object(details).untilVisibleMs) as Partial<Record<string, number>>;
+    const { unpropagated = 0 } = Object(details) as { readonly unpropagated?: number };
+    if (count !== undefined && count > 0 && p50 !== undefined && max !== undefined)
+      return { medianMs: p50, highestMs: max, to: ' to all nodes', unpropagated };
+    if (unpropagated > 0) return { to: ' to all nodes', unpropagated };
+  }
+  return undefined;
+}
+
+function operationLatency(history: History): Latency {
+  const latencies: number[] = [];
+  for (let index = 0; index < history.length; index++) {
+    const invocation = history.partner(index);
+    if (history.type(index) === 'ok' && !history.isNemesis(index))
+      latencies.push((history.time(index) - history.time(invocation)) / 1e6);
+  }
+  const [medianMs = 0, highestMs = 0] = latencies.length === 0 ? [] : quantiles(latencies, [0.5, 1]);
+  return { medianMs: rounded(medianMs), highestMs: rounded(highestMs), to: '', unpropagated: 0 };
+}
+
+function countOperations(history: History, faults: readonly FaultBandLike[]) {
+  const spans = faultSpans(history, faults);
+  const counts = { all: 0, ok: 0, duringFaults: 0 };
+  for (let index = 0; index < history.length; index++) {
+    if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;
+    counts.all++;
+    const completion = history.partner(index);
+    if (completion !== -1 && history.type(completion) === 'ok') counts.ok++;
+    const time = history.time(index);
+    if (spans.some(({ from, to }) => time >= from && time <= to)) counts.duringFaults++;
+  }
+  return counts;
+}

@@ -1,0 +1,35 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { budget } from '../../../checkers/checker.ts';
+import { History } from '../../../checkers/history/history.ts';
+import { findForbiddenLines, forbiddenLineChecker } from './forbidden-lines.ts';
+
+it('finds lines that must never be logged, with the lines around them', async () => {
+  const folder = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
+  try {
+    const lines = Array.from({ length: 40 }, (_, i) => (i === 20 ? 'panic: index 3' : `line ${i + 1}`));
+    await mkdir(join(folder, 'nodes/n1/data'), { recursive: true });
+    await mkdir(join(folder, 'nodes/n2'), { recursive: true });
+    await writeFile(join(folder, 'nodes/n1/log.txt'), 'all is well\n');
+    await writeFile(join(folder, 'nodes/n2/log.txt'), lines.join('\n'));
+    const found = await findForbiddenLines(folder, ['n1', 'n2', 'n3'], [/^panic:/g]);
+    expect(found).toEqual([
+      {
+        node: 'n2',
+        file: 'nodes/n2/log.txt',
+        line: 21,
+        text: 'panic: index 3',
+        context: lines.slice(17, 33),
+      },
+    ]);
+    const result = await forbiddenLineChecker(found).check(History.of([]), budget({}));
+    expect(result).toMatchObject({
+      validity: 'invalid',
+      summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',
+    });
+  } finally {
+    await rm(folder, { recursive: true });
+  }
+});

@@ -1,0 +1,26 @@
+// Adds a note if faults hit the leader but never caused a failover, which a longer fault might have.
+
+import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import type { PlanSummary } from '../finished-run.ts';
+import { faultTraits } from '../nemesis/registry.ts';
+import { liveClaims } from '../run-directory/live-leaders.ts';
+import type { LeaderLine } from '../observers/watch-leaders.ts';
+
+/** Undefined if leadership changed, no leader was observed, or no fault hit a leader. */
+export function leaderNote(
+  { nodes, faults }: Pick<PlanSummary, 'nodes' | 'faults'>,
+  history: History,
+  lines: readonly LeaderLine[],
+): string | undefined {
+  if (nodes.length < 2 || liveClaims(lines).changes !== 1) return undefined;
+  const leader = lines.find(({ term }) => term !== undefined)?.node ?? '';
+  const bands = faults.filter(({ name }) => faultTraits(name).effect !== 'other');
+  const hits = faultSpans(history, bands).filter(({ outcome }) => {
+    const { targets } = outcome.evidence;
+    return !Array.isArray(targets) || targets.includes(leader);
+  });
+  if (hits.length === 0) return undefined;
+  const longest = hits.reduce((max, { from, to }) => Math.max(max, to - from), 0) / 1e9;
+  return `the leader never changed, although faults hit ${leader} for up to ${longest.toFixed(1)} s; if failover takes longer than that, raise --nemesis-interval (which lengthens faults) and --time-limit`;
+}
