@@ -24,11 +24,11 @@ function check(required: string[], faults: FaultBandLike[], ...ops: ScriptedOp[]
 const read = done(0, 'read', 1);
 const failedRead = [invoke(0, 'read'), fail(0, 'read')];
 const cut = fault('cut', 'applied');
-const mend = fault('mend', 'applied');
+const heal = fault('mend', 'applied');
 
 describe('coverage', () => {
   it('is valid when the function succeeded before, during and after the fault', async () => {
-    const result = await check(['read'], [partition], read, cut, read, mend, read);
+    const result = await check(['read'], [partition], read, cut, read, heal, read);
     expect(result).toMatchObject({
       validity: 'valid',
       summary: 'read succeeded before, during and after faults; applied: partition (1)',
@@ -37,9 +37,9 @@ describe('coverage', () => {
   });
 
   it.each([
-    ['before the first fault', [failedRead, cut, read, mend, read]],
-    ['while a fault was active', [read, cut, failedRead, mend, read]],
-    ['after a fault was healed', [read, cut, read, mend, failedRead]],
+    ['before the first fault', [failedRead, cut, read, heal, read]],
+    ['while a fault was active', [read, cut, failedRead, heal, read]],
+    ['after a fault was healed', [read, cut, read, heal, failedRead]],
     ['after a fault was healed', [read, cut, read, fault('mend', 'failed'), read]],
   ])('is unknown when no operation succeeded %s', async (when, ops) => {
     expect(await check(['read'], [partition], ...ops)).toMatchObject({
@@ -49,7 +49,7 @@ describe('coverage', () => {
   });
 
   it('is unknown when the cluster never serves again', async () => {
-    const again = [read, cut, read, mend];
+    const again = [read, cut, read, heal];
     const dead = await check(['read'], [partition], ...again, ...again, failedRead);
     expect(dead).toMatchObject({
       validity: 'unknown',
@@ -61,17 +61,17 @@ describe('coverage', () => {
 
   it('is unknown when one of several functions is not covered, and names it', async () => {
     const both = [...read, ...done(1, 'cas', [1, 2])];
-    expect(await check(['read', 'cas'], [partition], both, cut, read, mend, both)).toMatchObject({
+    expect(await check(['read', 'cas'], [partition], both, cut, read, heal, both)).toMatchObject({
       validity: 'unknown',
       summary: 'no cas succeeded while a fault was active',
     });
-    expect(await check(['read', 'cas'], [partition], read, cut, read, mend, read)).toMatchObject({
+    expect(await check(['read', 'cas'], [partition], read, cut, read, heal, read)).toMatchObject({
       summary: 'no cas succeeded',
     });
   });
 
   it.each(['skipped', 'failed'] as const)('a fault that was %s does not count', async (status) => {
-    const result = await check(['read'], [partition], read, fault('cut', status), read, mend, read);
+    const result = await check(['read'], [partition], read, fault('cut', status), read, heal, read);
     expect(result.validity).toBe('unknown');
     expect(result.summary).toMatch(/^partition was never applied in the main phase \(. skipped, . failed\)$/);
   });
@@ -80,7 +80,7 @@ describe('coverage', () => {
     const [start, end] = cut as [ScriptedOp, ScriptedOp];
     const unused = 'n1 and n2 were not using the links between them';
     const idle = [start, { ...end, value: { status: 'applied', evidence: { unused } } }];
-    const result = await check(['read'], [partition], read, idle, read, mend, read);
+    const result = await check(['read'], [partition], read, idle, read, heal, read);
     expect(result).toMatchObject({
       validity: 'unknown',
       summary: `partition had no effect: ${unused}`,
@@ -88,21 +88,21 @@ describe('coverage', () => {
       lacks: [{ of: 'links', name: 'partition' }],
     });
     // One fault with an effect is enough.
-    const both = await check(['read'], [partition], read, idle, read, mend, cut, read, mend, read);
+    const both = await check(['read'], [partition], read, idle, read, heal, cut, read, heal, read);
     expect(both).toMatchObject({ validity: 'valid', details: { faults: { partition: { applied: 1 } } } });
   });
 
   it('every requested fault must take effect, and others do not count', async () => {
-    expect(await check(['read'], [partition, kill], read, cut, read, mend, read)).toMatchObject({
+    expect(await check(['read'], [partition, kill], read, cut, read, heal, read)).toMatchObject({
       validity: 'unknown',
       summary: 'kill was never attempted in the main phase',
     });
-    expect(await check(['read'], [kill], read, cut, read, mend, read)).toMatchObject({ validity: 'unknown' });
+    expect(await check(['read'], [kill], read, cut, read, heal, read)).toMatchObject({ validity: 'unknown' });
   });
 
   it('an operation invoked while a fault begins or ends is neither before, during nor after', async () => {
     const [start, applied] = cut as [ScriptedOp, ScriptedOp];
-    const [healing, healed] = mend as [ScriptedOp, ScriptedOp];
+    const [healing, healed] = heal as [ScriptedOp, ScriptedOp];
     const result = await check(['read'], [partition], [start], read, [applied, healing], read, [healed]);
     expect(result.details).toMatchObject({ ok: { read: { before: 0, during: 0, after: 0 } } });
   });
@@ -114,7 +114,7 @@ describe('coverage', () => {
       read,
       cut,
       [invoke(1, 'read')],
-      mend,
+      heal,
       [ok(1, 'read')],
       read,
     );
@@ -122,7 +122,7 @@ describe('coverage', () => {
   });
 
   it('nothing counts as after while one of two faults is active', async () => {
-    const faults = [cut, fault('kill', 'applied'), read, mend, read];
+    const faults = [cut, fault('kill', 'applied'), read, heal, read];
     expect((await check(['read'], [partition, kill], read, ...faults)).details).toMatchObject({
       ok: { read: { before: 1, during: 2, after: 0 } },
     });
@@ -143,7 +143,7 @@ describe('coverage', () => {
   });
 
   it('a fault counts only in the main phase', async () => {
-    const late = [phase('warm-up'), phase('main'), read, phase('recovery'), cut, read, mend, read];
+    const late = [phase('warm-up'), phase('main'), read, phase('recovery'), cut, read, heal, read];
     expect(await check(['read'], [partition], ...late)).toMatchObject({
       validity: 'unknown',
       summary: 'partition was never attempted in the main phase',
@@ -158,7 +158,7 @@ describe('coverage', () => {
       cut,
       read,
       phase('recovery'),
-      mend,
+      heal,
       read,
       phase('final'),
     ];
@@ -166,7 +166,7 @@ describe('coverage', () => {
   });
 
   it('operations of the set-up and of the final phase do not count', async () => {
-    const emptyMain = [phase('main'), failedRead, cut, failedRead, mend, failedRead];
+    const emptyMain = [phase('main'), failedRead, cut, failedRead, heal, failedRead];
     const result = await check(
       ['read'],
       [partition],
@@ -178,7 +178,7 @@ describe('coverage', () => {
       read,
     );
     expect(result).toMatchObject({ validity: 'unknown', summary: 'no operation succeeded' });
-    const noneAfter = [phase('warm-up'), read, phase('main'), cut, read, mend, phase('final'), read];
+    const noneAfter = [phase('warm-up'), read, phase('main'), cut, read, heal, phase('final'), read];
     expect(await check(['read'], [partition], ...noneAfter)).toMatchObject({
       validity: 'unknown',
       summary: 'no read succeeded after a fault was healed',
@@ -222,12 +222,12 @@ describe('coverage', () => {
 
   it('an empty history, or one with only nemesis ops, is unknown', async () => {
     expect((await check([], [])).validity).toBe('unknown');
-    expect((await check([], [partition], cut, mend)).validity).toBe('unknown');
+    expect((await check([], [partition], cut, heal)).validity).toBe('unknown');
   });
 
   it('ok operations during faults are counted for each f', async () => {
     const write = done(1, 'write', 1);
-    const result = await check(['read'], [partition], read, cut, read, read, write, failedRead, mend, read);
+    const result = await check(['read'], [partition], read, cut, read, read, write, failedRead, heal, read);
     expect(result.details).toMatchObject({ ok: { read: { during: 2 }, write: { during: 1 } } });
   });
 });

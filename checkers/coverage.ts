@@ -8,13 +8,13 @@ import {
   type FaultSpan,
   faultCalls,
   faultSpans,
-  isJsonObject,
   type Phase,
   phases,
   whyWithoutEffect,
 } from './faults/fault-spans.ts';
 import type { History } from './history/history.ts';
 import type { Json } from './json.ts';
+import { isJsonObject } from './json.ts';
 
 interface CoverageOptions {
   /** Functions that must succeed. */

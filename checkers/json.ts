@@ -83,3 +83,7 @@ export function sameValue(a: Json | undefined, b: Json | undefined): boolean {
 function isComposite(value: Json | undefined): value is Exclude<Json, null | boolean | number | string> {
   return typeof value === 'object' && value !== null;
 }
+
+export function isJsonObject(value: Json | undefined): value is { readonly [member: string]: Json } {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

@@ -9,7 +9,7 @@ import type { Explanation, ExplanationInput } from './linearizability/explain/ex
 import type { Partition } from './linearizability/partition.ts';
 import type { Done, Model } from './model.ts';
 
-/** The kind of an object: a queue, a set, a lock. Each folder below `objects/` defines one. */
+/** The kind of an object: a queue, a set, a lock. Each directory below `objects/` defines one. */
 export interface ObjectType {
   /** The initial content, in the form that the library's models accept. Absent: empty. */
   readonly initial?: Json | undefined;

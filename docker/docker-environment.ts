@@ -3,10 +3,10 @@
 import type { Ledger } from '../harness/core/clean-up/ledger.ts';
 import type { Capability, Environment } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
+import type { FirewallNet } from '../harness/network/links/firewall-net.ts';
 import type { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
 import type { Reaper } from './engine/reaper-connection.ts';
-import type { DockerNet } from '../harness/network/links/firewall-net.ts';
 import type { Helper } from './links/helper-container.ts';
 import { removeFromEngines } from './remove-from-engines.ts';
 
@@ -36,7 +36,7 @@ export class DockerEnvironment implements Environment {
   nodes: readonly DockerNode[] = [];
   helpers: readonly Helper[] = [];
   readonly #parts: DockerParts;
-  #net: DockerNet | undefined;
+  #net: FirewallNet | undefined;
   #isEnding = false;
   #isKept = false;
   #isLost = false;
@@ -47,12 +47,12 @@ export class DockerEnvironment implements Environment {
     this.versions = parts.versions;
   }
 
-  get net(): DockerNet {
+  get net(): FirewallNet {
     if (this.#net === undefined) throw new EnvironmentError('the network is not up yet');
     return this.#net;
   }
 
-  set net(net: DockerNet) {
+  set net(net: FirewallNet) {
     this.#net = net;
   }
 

@@ -11,22 +11,22 @@ import type {
   NodeClock,
   NodeName,
   PortName,
-  ProgramState,
+  ProcessState,
   Signal,
   UnexpectedExit,
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
+import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
 import { quoted, type Shell } from '../harness/core/process/shell.ts';
 import type { Attached } from './engine/attach-stream.ts';
 import { type ClockRequest, type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
 import { dataDirectory, dataMount, type Machine, outOfMemoryKills } from './machines/machine.ts';
-import { MachineShell, type ProgramEnd } from './machines/machine-shell.ts';
+import { MachineShell, type ProcessExit } from './machines/machine-shell.ts';
 import { nodeDisk } from './machines/node-disk.ts';
-import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 
 interface DockerNodeParts {
   readonly name: NodeName;
@@ -39,7 +39,7 @@ interface DockerNodeParts {
   readonly ports: ReadonlyMap<PortName, { readonly inside: number; readonly published: Address }>;
   /** The address at which this node's process reaches another node. */
   readonly addressOf: (node: NodeName) => string;
-  /** The node's folder in the run directory. */
+  /** The node's directory in the run directory. */
   readonly directory: string;
   readonly limits: SignalLimits;
   /** The disk is small and not shared, so it can be filled. */
@@ -62,7 +62,7 @@ interface Program {
 /** The log and the exit status arrive through different pipes, so the last lines of the log may come later. */
 const lastWordsMs = 100;
 const lossMs = 2_000;
-const programsRoot = '/opt/faultline/dist';
+const bundlesRoot = '/opt/faultline/dist';
 
 export class DockerNode implements Node {
   readonly name: NodeName;
@@ -113,7 +113,7 @@ export class DockerNode implements Node {
   }
 
   argvOf(source: string): readonly string[] {
-    return ['node', `${programsRoot}/${source.replace(/\.ts$/, '.js')}`];
+    return ['node', `${bundlesRoot}/${source.replace(/\.ts$/, '.js')}`];
   }
 
   async wipe(): Promise<void> {
@@ -169,7 +169,7 @@ export class DockerNode implements Node {
     if (isEnd) await program.ended;
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     const shell = this.#shell;
     const program = this.#program;
     if (shell === undefined || program === undefined) return 'dead';
@@ -262,7 +262,7 @@ export class DockerNode implements Node {
       this.#log.write(chunk);
       this.#lastWords = (this.#lastWords + chunk.toString('utf8')).slice(-crashReportBytes);
     });
-    const shell = new MachineShell(this.name, attached, (end) => void this.#programEnded(end));
+    const shell = new MachineShell(this.name, attached, (end) => void this.#processExited(end));
     this.#shell = shell;
     void this.#awaitEnd(attached, shell);
     const made = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
@@ -311,7 +311,7 @@ export class DockerNode implements Node {
     });
   }
 
-  async #programEnded({ pid, code, signal }: ProgramEnd): Promise<void> {
+  async #processExited({ pid, code, signal }: ProcessExit): Promise<void> {
     const program = this.#program;
     if (program?.pid !== pid) return;
     this.#program = undefined;

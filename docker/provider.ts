@@ -17,6 +17,8 @@ import type {
 import { errorText } from '../harness/core/error-text.ts';
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
+import { awaitReachable } from '../harness/network/links/client-probe.ts';
+import { FirewallNet } from '../harness/network/links/firewall-net.ts';
 import { DockerEnvironment, type UsedEngine } from './docker-environment.ts';
 import { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
@@ -25,14 +27,12 @@ import { keepLabel, nodeLabel, ownerLabel, roleLabel, runLabel } from './engine/
 import { undoOf } from './engine/leftovers.ts';
 import { makeNetwork } from './engine/make-network.ts';
 import { limitedMiB, makeVolume } from './engine/make-volume.ts';
-import { folderOnEngine } from './engine/own-container.ts';
+import { directoryOnEngine } from './engine/own-container.ts';
 import { currentOwner } from './engine/owner.ts';
 import { startReaper } from './engine/reaper-connection.ts';
 import { copyImage } from './images/copy-image.ts';
 import { ensureImage } from './images/image.ts';
 import type { Software } from './images/image-inputs.ts';
-import { awaitReachable } from '../harness/network/links/client-probe.ts';
-import { DockerNet } from '../harness/network/links/firewall-net.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
 import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
@@ -104,7 +104,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   refuseImpossibleClock(wanted, engines);
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
-  const folder = wanted.folder === undefined ? undefined : mountOf(wanted.folder, engine);
+  const mount = wanted.folder === undefined ? undefined : mountOf(wanted.folder, engine);
   const directory = resolve(wanted.directory);
   await mkdir(join(directory, 'nodes'), { recursive: true });
   const stopwatch = new Stopwatch();
@@ -168,7 +168,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     );
     stopwatch.lap('helpers');
     throwIfAborted(signal);
-    environment.net = new DockerNet({
+    environment.net = new FirewallNet({
       nodes: nodes.map((name, index) => {
         const { addresses, connection, clientProbe } = helpers[index] as Helper;
         return { name, addresses, helper: connection, clientProbe };
@@ -181,7 +181,7 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       disks,
       inside,
       image: nodeImage.name,
-      ...(folder === undefined ? {} : { folder }),
+      ...(mount === undefined ? {} : { mount }),
       namesHosts: others.length > 0,
     });
     stopwatch.lap('nodes');
@@ -303,12 +303,12 @@ interface NodeParts {
   /** The numbers of the ports inside the containers. */
   readonly inside: ReadonlyMap<PortName, number>;
   readonly image: string;
-  readonly folder?: { readonly source: string; readonly target: string };
+  readonly mount?: { readonly source: string; readonly target: string };
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
 }
 
-function startNodes(parts: Parts, { helpers, disks, inside, image, folder, namesHosts }: NodeParts) {
+function startNodes(parts: Parts, { helpers, disks, inside, image, mount, namesHosts }: NodeParts) {
   const { wanted, options, engineOf, labelled, prefix, directory } = parts;
   const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
@@ -325,7 +325,7 @@ function startNodes(parts: Parts, { helpers, disks, inside, image, folder, names
           image,
           helper: helper.container,
           volume: volumeOf(parts, name),
-          ...(folder === undefined ? {} : { folder }),
+          ...(mount === undefined ? {} : { mount }),
           labels: labelled('node', name),
           hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
           ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
@@ -343,11 +343,11 @@ function startNodes(parts: Parts, { helpers, disks, inside, image, folder, names
   );
 }
 
-/** The folder has the same path on the nodes as here. */
-function mountOf(folder: string, { ownContainer }: Engine): { source: string; target: string } {
+/** The directory has the same path on the nodes as here. */
+function mountOf(directory: string, { ownContainer }: Engine): { source: string; target: string } {
   return {
-    source: ownContainer === undefined ? folder : folderOnEngine(folder, ownContainer),
-    target: folder,
+    source: ownContainer === undefined ? directory : directoryOnEngine(directory, ownContainer),
+    target: directory,
   };
 }
 

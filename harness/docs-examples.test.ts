@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { programPath } from './core/process/script-path.ts';
+import { scriptPath } from './core/process/script-path.ts';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 
 const pages = readPages();
@@ -16,25 +16,25 @@ const files = pages.flatMap(({ blocks }) =>
   blocks.flatMap(({ file, text }) => (file === undefined ? [] : [{ file, text }])),
 );
 
-let folder = '';
+let directory = '';
 let outputs: Promise<readonly string[]>;
 let complaints: Promise<string>;
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-docs-'));
-  await mkdir(join(folder, 'node_modules'));
-  await symlink(root, join(folder, 'node_modules/faultline'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-docs-'));
+  await mkdir(join(directory, 'node_modules'));
+  await symlink(root, join(directory, 'node_modules/faultline'));
   for (const name of ['ioredis', 'vitest']) {
-    await symlink(join(root, 'node_modules', name), join(folder, 'node_modules', name));
+    await symlink(join(root, 'node_modules', name), join(directory, 'node_modules', name));
   }
   expect(new Set(files.map(({ file }) => file)).size, 'each file of an example has its own name').toBe(
     files.length,
   );
-  for (const { file, text } of files) await writeFile(join(folder, file), text);
+  for (const { file, text } of files) await writeFile(join(directory, file), text);
   outputs = runPrograms();
   complaints = compile();
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
+afterAll(() => rm(directory, { recursive: true, force: true }));
 
 it.each(programs.map(({ command, output }, at) => ({ command, output, at })))(
   '$command',
@@ -46,7 +46,7 @@ it('programs and stores have the types of the package', async () => {
 });
 
 it('a register answers as its page says', async () => {
-  const cluster = execa('node', [programPath('harness/cli/main.ts'), 'cluster', 'up', '--nodes', '1']);
+  const cluster = execa('node', [scriptPath('harness/cli/main.ts'), 'cluster', 'up', '--nodes', '1']);
   let url = '';
   for await (const line of cluster) {
     url ||= /http:\S+/.exec(line)?.[0] ?? '';
@@ -63,14 +63,14 @@ it('a register answers as its page says', async () => {
 /** What each prints on stdout. All run in one process, since loading the package takes longer than they do. */
 async function runPrograms(): Promise<readonly string[]> {
   const script = `
-    const { parse } = await import(${JSON.stringify(programPath('harness/cli/parse.ts'))});
+    const { parse } = await import(${JSON.stringify(scriptPath('harness/cli/parse.ts'))});
     for (const command of ${JSON.stringify(programs.map(({ command }) => command.replace('npx ', '')))}) {
       const [program, ...words] = command.split(/\\s+/);
       await (program === 'node' ? import('./' + words[0]) : parse(words));
       console.log('---');
     }`;
   const words = ['--input-type=module', '--eval', script];
-  const { stdout } = await execa('node', words, { cwd: folder, reject: false });
+  const { stdout } = await execa('node', words, { cwd: directory, reject: false });
   return stdout.split(/^---\n/m);
 }
 
@@ -87,7 +87,7 @@ async function compile(): Promise<string> {
     join(root, 'node_modules/@types'),
     ...files.map(({ file }) => file).filter((file) => file.endsWith('.mjs')),
   ];
-  return (await execa('node', words, { cwd: folder, reject: false })).stdout;
+  return (await execa('node', words, { cwd: directory, reject: false })).stdout;
 }
 
 /** `…` in a document stands for any text, and so does what follows its last line. */

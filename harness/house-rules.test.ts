@@ -7,9 +7,9 @@ import ts from 'typescript';
 import { describe, expect, it } from 'vitest';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
-const folders = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
+const directories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
 
-/** From below. Imports go down; folders on one floor do not know each other. */
+/** From below. Imports go down; directories on one floor do not know each other. */
 const floors = [
   ['cluster/raft/'],
   ['checkers/'],
@@ -27,8 +27,8 @@ const floors = [
   ['harness/'],
 ];
 
-function sources(folder: string): string[] {
-  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+function sources(directory: string): string[] {
+  return readdirSync(join(root, directory), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name.endsWith('.ts') && !entry.parentPath.includes('testdata'))
     .map((entry) => relative(root, join(entry.parentPath, entry.name)));
 }
@@ -41,17 +41,19 @@ function importsOf(file: string): string[] {
   return [...found].map((match) => posix.normalize(posix.join(dirname(file), match[1] ?? match[2] ?? '')));
 }
 
-function floorOf(file: string): { height: number; folder: string } {
-  const height = floors.findIndex((folders) => folders.some((folder) => file.startsWith(folder)));
-  return { height, folder: floors[height]?.find((folder) => file.startsWith(folder)) ?? '' };
+function floorOf(file: string): { height: number; directory: string } {
+  const height = floors.findIndex((directories) =>
+    directories.some((directory) => file.startsWith(directory)),
+  );
+  return { height, directory: floors[height]?.find((directory) => file.startsWith(directory)) ?? '' };
 }
 
 function goesDown(file: string, target: string): boolean {
   const [from, to] = [floorOf(file), floorOf(target)];
-  return to.folder === from.folder || to.height < from.height;
+  return to.directory === from.directory || to.height < from.height;
 }
 
-const all = folders.flatMap(sources);
+const all = directories.flatMap(sources);
 const production = all.filter((file) => !/\.(test|contract|fixture)\.ts$/.test(file));
 
 /** With the line at which they begin. */
@@ -67,11 +69,11 @@ function functionsAbove(lines: number, file: string, text: string): string[] {
   return visit(source);
 }
 
-/** The folders that reach themselves through `edges`. */
+/** The directories that reach themselves through `edges`. */
 function onCycles(edges: readonly (readonly [from: string, to: string])[]): string[] {
   return [...new Set(edges.map(([from]) => from))].filter((start) => {
     const reached = new Set(edges.filter(([from]) => from === start).map(([, to]) => to));
-    for (const folder of reached) for (const [from, to] of edges) if (from === folder) reached.add(to);
+    for (const directory of reached) for (const [from, to] of edges) if (from === directory) reached.add(to);
     return reached.has(start);
   });
 }
@@ -98,7 +100,7 @@ describe('house rules', () => {
     expect(goesDown(file, target)).toBe(false);
   });
 
-  it('the folders of harness/campaigns do not import each other in cycles', () => {
+  it('the directories of harness/campaigns do not import each other in cycles', () => {
     const campaignOf = (file: string) => /^harness\/campaigns\/([^/]+)\//.exec(file)?.[1];
     const edges = production.flatMap((file) => {
       const from = campaignOf(file);

@@ -16,14 +16,14 @@ import { writeReports } from './check/write-reports.ts';
 import type { Environment } from './core/environment.ts';
 import { rememberStart } from './core/started-here.ts';
 import { refuseUnknownOptions, refuseUnknownSettings } from './plan/config/config-shape.ts';
-import { planConfig } from './plan/plan-config.ts';
 import { toSavedConfig } from './plan/config/saved-config.ts';
 import type { TestConfig } from './plan/config/test-config.ts';
 import { identityOf } from './plan/config/test-of-run.ts';
+import { planConfig } from './plan/plan-config.ts';
+import { survivingErrors } from './run/failures/uncaught-errors.ts';
 import type { TestRun } from './run/finished-run.ts';
 import type { RunOptions } from './run/run-state.ts';
 import { runTest } from './run/run-test.ts';
-import { survivingErrors } from './run/failures/uncaught-errors.ts';
 import { progress } from './terminal/progress.ts';
 
 export { parseHistory } from '../checkers/formats/read-history-file.ts';
@@ -79,8 +79,8 @@ export async function run(
   };
   return survivingErrors({ hasUserCode: true, abandon: () => environment?.abandon() }, async (uncaught) => {
     const runOptions = { ...options, ...(observer && { observer }), onEnvironment, uncaught };
-    const { run, folder } = await runTest(plan, runOptions).finally(() => display?.end());
-    await writeReports(run, folder, (text) => observer?.note?.(text));
-    return { run, folder: folder.path };
+    const { run, directory } = await runTest(plan, runOptions).finally(() => display?.end());
+    await writeReports(run, directory, (text) => observer?.note?.(text));
+    return { run, folder: directory.path };
   });
 }

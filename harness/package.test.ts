@@ -1,4 +1,4 @@
-// The package as a stranger gets it: packed, unpacked into an empty folder beside the packages that it declares, run and imported there.
+// The package as a stranger gets it: packed, unpacked into an empty directory beside the packages that it declares, run and imported there.
 
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
@@ -20,14 +20,14 @@ interface Manifest {
 }
 
 describe('the packed package', () => {
-  let folder: string;
+  let directory: string;
   let manifest: Manifest;
 
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'faultline-package-'));
+    directory = await mkdtemp(join(tmpdir(), 'faultline-package-'));
     const { stdout } = await execa(
       'npm',
-      ['pack', '--json', '--ignore-scripts', '--pack-destination', folder],
+      ['pack', '--json', '--ignore-scripts', '--pack-destination', directory],
       { cwd: root },
     );
     const packed = JSON.parse(stdout) as { filename: string; files: { path: string }[] }[];
@@ -47,33 +47,33 @@ describe('the packed package', () => {
     expect(files.filter((file) => /\.test\.|testdata|^harness\/(?!templates\/)|^\.ci/.test(file))).toEqual(
       [],
     );
-    await writeFile(join(folder, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
-    const installed = join(folder, 'node_modules/faultline');
+    await writeFile(join(directory, 'package.json'), '{"name":"stranger","private":true,"type":"module"}');
+    const installed = join(directory, 'node_modules/faultline');
     await mkdir(installed, { recursive: true });
     await execa('tar', ['-xzf', packed[0]?.filename ?? '', '-C', installed, '--strip-components=1'], {
-      cwd: folder,
+      cwd: directory,
     });
     manifest = JSON.parse(await readFile(join(installed, 'package.json'), 'utf8')) as Manifest;
     for (const name of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
-      const link = join(folder, 'node_modules', name);
+      const link = join(directory, 'node_modules', name);
       await mkdir(dirname(link), { recursive: true });
       await symlink(join(root, 'node_modules', name), link);
     }
   });
 
-  afterAll(() => rm(folder, { recursive: true, force: true }));
+  afterAll(() => rm(directory, { recursive: true, force: true }));
 
   it('has a command that runs', async () => {
-    const program = join(folder, 'node_modules/faultline', manifest.bin.faultline);
+    const program = join(directory, 'node_modules/faultline', manifest.bin.faultline);
     expect(await readFile(program, 'utf8')).toMatch(/^#!\/usr\/bin\/env node\n/);
-    const { stdout } = await execa('node', [program, 'list'], { cwd: folder });
+    const { stdout } = await execa('node', [program, 'list'], { cwd: directory });
     expect(stdout).toContain('stale-read');
     expect(stdout).toContain('register');
   });
 
   it('has a library entry that checks a history', async () => {
     await writeFile(
-      join(folder, 'check.js'),
+      join(directory, 'check.js'),
       `import { budget, casRegister, check, History } from 'faultline';
        const ops = [
          { time: 0, type: 'invoke', process: 0, f: 'write', key: 'k', value: 1 },
@@ -84,13 +84,13 @@ describe('the packed package', () => {
        const result = await check(History.of(ops), casRegister(), budget({ timeMs: 10_000 }));
        process.stdout.write(result.validity);`,
     );
-    const { stdout } = await execa('node', ['check.js'], { cwd: folder });
+    const { stdout } = await execa('node', ['check.js'], { cwd: directory });
     expect(stdout).toBe('invalid');
   });
 
   it('has an entry that checks without a dependency, and loads little', async () => {
     await writeFile(
-      join(folder, 'loaded.js'),
+      join(directory, 'loaded.js'),
       `import { writeSync } from 'node:fs';
        import { register } from 'node:module';
        const hook = \`import { writeSync } from 'node:fs';
@@ -104,7 +104,7 @@ describe('the packed package', () => {
        const ops = [{ time: 0, type: 'invoke', process: 0, f: 'write', key: 'k', value: 1 }, { time: 1, type: 'ok', process: 0, f: 'write', key: 'k', value: 1 }];
        assertLinearizable(await check(History.of(ops), model(), budget({ timeMs: 10_000 })));`,
     );
-    const { stdout } = await execa('node', ['loaded.js'], { cwd: folder });
+    const { stdout } = await execa('node', ['loaded.js'], { cwd: directory });
     const [entry = ''] = stdout.split('---');
     const modules = entry.split('\n').filter((url) => url.startsWith('file:'));
     expect(modules.filter((url) => !url.includes('/node_modules/faultline/dist/'))).toEqual([]);
@@ -117,7 +117,7 @@ describe('the packed package', () => {
 
   it('has models that worker threads can make again', async () => {
     await writeFile(
-      join(folder, 'models.js'),
+      join(directory, 'models.js'),
       `import * as checker from 'faultline/checker';
        for (const name of ['casRegister', 'counter', 'fencedLock', 'list', 'mapModel', 'mutex', 'queue', 'register', 'set', 'stack']) {
          const { module, make } = checker[name]().type.source;
@@ -125,7 +125,7 @@ describe('the packed package', () => {
          if (again?.name !== checker[name]().name) process.stdout.write(name + ': ' + make.name + ' is not in ' + module);
        }`,
     );
-    expect((await execa('node', ['models.js'], { cwd: folder })).stdout).toBe('');
+    expect((await execa('node', ['models.js'], { cwd: directory })).stdout).toBe('');
   });
 
   it("has types: a stranger's strict program compiles, and a wrong one does not", async () => {
@@ -133,8 +133,8 @@ describe('the packed package', () => {
       import { defineConfig, run, type TestConfig } from 'faultline';
       const config: TestConfig = defineConfig({ workload: 'register', nodes: 3, nemesis: ['partition'], timeLimitMs: 1000, rate: ${rate} });
       export const started = () => run(config);`;
-    await writeFile(join(folder, 'good.ts'), program('100'));
-    await writeFile(join(folder, 'bad.ts'), program("'fast'"));
+    await writeFile(join(directory, 'good.ts'), program('100'));
+    await writeFile(join(directory, 'bad.ts'), program("'fast'"));
     const compile = (file: string) =>
       execa(
         'node',
@@ -153,7 +153,7 @@ describe('the packed package', () => {
           join(root, 'node_modules/@types'),
           file,
         ],
-        { cwd: folder, reject: false },
+        { cwd: directory, reject: false },
       );
     const [good, bad] = await Promise.all([compile('good.ts'), compile('bad.ts')]);
     expect(good.stdout).toBe('');

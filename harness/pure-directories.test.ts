@@ -1,4 +1,4 @@
-// Folders that reach clocks, timers, randomness, sockets and files through an interface only, so that the simulator can run
+// Directories that reach clocks, timers, randomness, sockets and files through an interface only, so that the simulator can run
 // them and repeat a run.
 
 import { readdirSync, readFileSync } from 'node:fs';
@@ -13,24 +13,24 @@ const anyEffect = /\b(Promise|async|await|queueMicrotask|require)\b|\bimport\(/;
 /** Their last bits differ between machines. */
 const inexactMath = /Math\.(log|exp|pow|sin|cos|tan|cbrt|sqrt|hypot)\w*\(/;
 
-interface PureFolder {
-  readonly folder: string;
+interface PureDirectory {
+  readonly directory: string;
   readonly forbidden: readonly RegExp[];
   /** Files that implement the interface to the real world. */
   readonly except?: readonly string[];
   readonly mayUseFiles?: readonly string[];
 }
 
-const pureFolders: readonly PureFolder[] = [
-  { folder: 'cluster/raft', forbidden: [timeAndChance, anyEffect] },
-  { folder: 'cluster/register', forbidden: [timeAndChance, anyEffect] },
+const pureDirectories: readonly PureDirectory[] = [
+  { directory: 'cluster/raft', forbidden: [timeAndChance, anyEffect] },
+  { directory: 'cluster/register', forbidden: [timeAndChance, anyEffect] },
   {
-    folder: 'cluster/server',
+    directory: 'cluster/server',
     forbidden: [timeAndChance],
     except: ['cluster/server/real-host/', 'cluster/server/main.ts'],
   },
   {
-    folder: 'cluster/simulator',
+    directory: 'cluster/simulator',
     forbidden: [timeAndChance, inexactMath],
     // They take turns with the real event loop, and do not read its time.
     except: ['cluster/simulator/world/event-loop.ts', 'cluster/simulator/simulated-time.ts'],
@@ -39,9 +39,9 @@ const pureFolders: readonly PureFolder[] = [
 ];
 const pureModules = new Set(['node:path', 'node:util', 'node:zlib']);
 
-describe.each(pureFolders)('$folder', ({ folder, forbidden, except = [], mayUseFiles = [] }) => {
-  const sources = readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .map((name) => `${folder}/${name}`)
+describe.each(pureDirectories)('$directory', ({ directory, forbidden, except = [], mayUseFiles = [] }) => {
+  const sources = readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' })
+    .map((name) => `${directory}/${name}`)
     .filter(
       (path) => /(?<!\.test|\.fixture)\.ts$/.test(path) && !except.some((part) => path.startsWith(part)),
     );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../checkers/json.ts';
-import { planTest } from '../harness/plan/plan-test.ts';
 import type { TestConfig } from '../harness/plan/config/test-config.ts';
+import { planTest } from '../harness/plan/plan-test.ts';
 import { pipe } from '../harness/run/generator/generator.ts';
 import { limit } from '../harness/run/generator/order.ts';
 import { simulate } from '../harness/run/generator/simulate.ts';

@@ -6,7 +6,7 @@ import { isFinalTimeout } from '../faults/final-timeout.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import type { Json } from '../json.ts';
-import { counted, valueText } from '../linearizability/explain/describe-operation.ts';
+import { valueText } from '../linearizability/explain/describe-operation.ts';
 import { actor, confirmed } from '../linearizability/explain/explanation.ts';
 import { amountOf, counterCalls, countRead } from '../objects/counter/amount.ts';
 import {
@@ -19,12 +19,13 @@ import {
 import { registerKey } from '../objects/register/register-model.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
 import { followElements, setElements } from '../objects/set/set-elements.ts';
+import { plural } from '../plural.ts';
 import { faultIsOpen } from './last-fault.ts';
 
 function promise(total: Total): string {
   const silent = total('silentNodes');
   if (silent === 0) return 'all nodes converged on everything that was added';
-  return `the final reads agree on everything that was added, but ${counted(silent, 'node')} did not answer any`;
+  return `the final reads agree on everything that was added, but ${plural(silent, 'node')} did not answer any`;
 }
 
 /** By the model of the objects. */

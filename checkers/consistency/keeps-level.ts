@@ -4,9 +4,9 @@ import type { Budget, Checker, CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
 import { isLinearizable } from '../linearizability/check.ts';
-import { counted } from '../linearizability/explain/describe-operation.ts';
 import { objectChecker } from '../objects/object-checker.ts';
 import { modelNamed } from '../objects/registry.ts';
+import { plural } from '../plural.ts';
 import { checkGuarantees } from './check-guarantees.ts';
 import { convergedObjects } from './converged-objects.ts';
 import { explainBroken } from './explain-broken.ts';
@@ -78,7 +78,7 @@ function checkLevel(
   if (found === 'holds') {
     return {
       validity: 'valid',
-      summary: `${guaranteeNames[level]} holds: ${counted(size, 'operation')} checked`,
+      summary: `${guaranteeNames[level]} holds: ${plural(size, 'operation')} checked`,
       details,
     };
   }

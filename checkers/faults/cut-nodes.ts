@@ -1,7 +1,7 @@
 // Determines which nodes a partition separates, from the active grudge.
 
 import type { Json } from '../json.ts';
-import { isJsonObject } from './fault-spans.ts';
+import { isJsonObject } from '../json.ts';
 
 interface CutNode {
   readonly node: string;

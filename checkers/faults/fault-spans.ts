@@ -3,6 +3,7 @@
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
+import { isJsonObject } from '../json.ts';
 
 /** A fault's calls, and its color in reports. */
 export interface FaultBandLike {
@@ -133,14 +134,8 @@ function outcomeOf(value: Json | undefined): FaultOutcomeLike | undefined {
   return {
     status,
     ...(typeof reason === 'string' ? { reason } : {}),
-    evidence: isJsonObject(evidence) ? (evidence as { readonly [subject: string]: Json }) : {},
+    evidence: isJsonObject(evidence) ? evidence : {},
   };
-}
-
-export function isJsonObject(
-  value: Json | undefined,
-): value is { readonly [member: string]: Json | undefined } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 type PhaseName = 'warm-up' | 'main' | 'recovery' | 'final';

@@ -2,7 +2,7 @@
 
 import type { CheckResult } from '../checker.ts';
 import type { History } from '../history/history.ts';
-import { counted } from '../linearizability/explain/describe-operation.ts';
+import { plural } from '../plural.ts';
 import { faultCalls } from './fault-spans.ts';
 
 /** The name of this check, and of its kind of violation in `--allow` and in gates. */
@@ -34,7 +34,7 @@ export function livenessResult(history: History, isAllowed: boolean): CheckResul
   const logged = Object.entries(lastLines).flatMap(([node, lines]) =>
     lines.slice(-1).map((line) => `; ${node} last logged: ${line}`),
   );
-  const stall = `did not recover: ${counted(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after all faults were healed, and none succeeded`;
+  const stall = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after all faults were healed, and none succeeded`;
   if (excuse === undefined) return { validity: 'invalid', summary: stall + logged.join(''), details };
   const summary = `${stall} (not a violation, because ${excuse})${logged.join('')}`;
   return { validity: 'unknown', summary, details, lacks: [{ of: 'recovery' }] };

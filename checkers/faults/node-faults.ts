@@ -2,14 +2,9 @@
 
 import type { History } from '../history/history.ts';
 import type { Json } from '../json.ts';
+import { isJsonObject } from '../json.ts';
 import { cutOf } from './cut-nodes.ts';
-import {
-  type FaultBandLike,
-  type FaultCall,
-  faultCalls,
-  isJsonObject,
-  whyWithoutEffect,
-} from './fault-spans.ts';
+import { type FaultBandLike, type FaultCall, faultCalls, whyWithoutEffect } from './fault-spans.ts';
 
 /**
  * `dead`, `paused`: the state of its program. `cut-off`: the node and those that it can reach are not a majority. `links`: some

@@ -26,16 +26,16 @@ function complaint(text: string): string {
   throw new Error('it was not refused');
 }
 
-let folder: string;
+let directory: string;
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'history-file-'));
+  directory = mkdtempSync(join(tmpdir(), 'history-file-'));
 });
 afterAll(() => {
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 function file(name: string, content: string | Uint8Array): string {
-  const path = join(folder, name);
+  const path = join(directory, name);
   writeFileSync(path, content);
   return path;
 }
@@ -176,12 +176,12 @@ describe('a damaged history of a run is rejected with the file, the line, what w
   });
 
   it('a missing file, a directory, and an invalid name', async () => {
-    const missing = join(folder, 'missing');
+    const missing = join(directory, 'missing');
     await expect(readHistoryFile(missing)).rejects.toThrow(
       `${missing}: no such file; expected a history in JSON Lines or one of Jepsen's formats`,
     );
-    await expect(readHistoryFile(folder)).rejects.toThrow(
-      `${folder}: is a directory; expected a history in JSON Lines or one of Jepsen's formats`,
+    await expect(readHistoryFile(directory)).rejects.toThrow(
+      `${directory}: is a directory; expected a history in JSON Lines or one of Jepsen's formats`,
     );
     await expect(readHistoryFile('a\0b')).rejects.toThrow(HistoryFileError);
   });

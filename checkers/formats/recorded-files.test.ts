@@ -9,8 +9,8 @@ import { check } from '../linearizability/check.ts';
 import { modelNamed } from '../objects/registry.ts';
 import { readHistoryFile } from './read-history-file.ts';
 
-const folder = fileURLToPath(new URL('../../../shared/histories/porcupine/', import.meta.url));
-const present = existsSync(`${folder}expected.csv`);
+const directory = fileURLToPath(new URL('../../../shared/histories/porcupine/', import.meta.url));
+const present = existsSync(`${directory}expected.csv`);
 const title =
   'every recorded file is read, with the number of operations and the verdict that are known for it';
 
@@ -18,11 +18,11 @@ it.skipIf(!present)(
   present ? title : `${title} (SKIPPED: ../shared/histories is not here)`,
   { timeout: 240_000 },
   async () => {
-    const rows = readFileSync(`${folder}expected.csv`, 'utf8').trim().split('\n').slice(1);
+    const rows = readFileSync(`${directory}expected.csv`, 'utf8').trim().split('\n').slice(1);
     const wrong: string[] = [];
     for (const row of rows) {
       const [file = '', format, model = '', operations, , , expected] = row.split(',');
-      const loaded = await readHistoryFile(`${folder}${file}`);
+      const loaded = await readHistoryFile(`${directory}${file}`);
       const known = modelNamed(model);
       if (known === undefined) throw new Error(`no model ${model}`);
       const { validity } = await check(loaded.history, known.make(), budget({ timeMs: 60_000 }));

@@ -9,8 +9,8 @@ import type { Json } from '../json.ts';
 import { casRegister, strictCasRegister } from '../objects/register/cas-register-model.ts';
 import { check } from './check.ts';
 
-const folder = new URL('../../../shared/histories/porcupine/', import.meta.url);
-const present = existsSync(new URL('expected.csv', folder));
+const directory = new URL('../../../shared/histories/porcupine/', import.meta.url);
+const present = existsSync(new URL('expected.csv', directory));
 
 /**
  * Parses lines `INFO  jepsen.util - PROCESS :TYPE :F VALUE` of Jepsen logs. A failed cas does not report the value it
@@ -45,14 +45,14 @@ const title = 'recorded etcd registers get the verdicts that are known for them'
 const skipped = `${title} (SKIPPED: ../shared/histories is not here)`;
 
 it.skipIf(!present)(present ? title : skipped, { timeout: 60_000 }, async () => {
-  const rows = readFileSync(new URL('expected.csv', folder), 'utf8').trim().split('\n').slice(1);
+  const rows = readFileSync(new URL('expected.csv', directory), 'utf8').trim().split('\n').slice(1);
   const expected = new Map(
     rows.map((row) => row.split(',')).map((cells) => [cells[0] as string, cells.at(-1) as string]),
   );
   const wrong: string[] = [];
   let checked = 0;
-  for (const file of readdirSync(new URL('etcd/', folder)).sort()) {
-    const history = parseLog(readFileSync(new URL(`etcd/${file}`, folder), 'utf8'));
+  for (const file of readdirSync(new URL('etcd/', directory)).sort()) {
+    const history = parseLog(readFileSync(new URL(`etcd/${file}`, directory), 'utf8'));
     const verdict = expected.get(`etcd/${file}`) === 'linearizable' ? 'valid' : 'invalid';
     for (const model of [casRegister(), strictCasRegister()]) {
       const { validity } = await check(history, model, budget({ timeMs: 10_000 }));

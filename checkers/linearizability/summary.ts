@@ -11,8 +11,9 @@ import {
 } from '../checker.ts';
 import type { Counterexample } from '../counterexample.ts';
 import type { Json } from '../json.ts';
+import { plural } from '../plural.ts';
 import type { SubhistoryResult } from './check-subhistory.ts';
-import { counted, list } from './explain/describe-operation.ts';
+import { list } from './explain/describe-operation.ts';
 import type { Partition } from './partition.ts';
 import type { Subhistory } from './subhistory.ts';
 
@@ -54,8 +55,8 @@ function sentence(validity: Validity, checked: Checked): string {
   switch (validity) {
     case 'valid': {
       const isKeyed = verdicts.some(({ subhistory }) => subhistory.key !== undefined);
-      const keys = isKeyed ? `${counted(verdicts.length, 'key')}, ` : '';
-      return `linearizable: ${keys}${counted(operations, 'operation')} checked`;
+      const keys = isKeyed ? `${plural(verdicts.length, 'key')}, ` : '';
+      return `linearizable: ${keys}${plural(operations, 'operation')} checked`;
     }
     case 'unknown':
       return succeeded || verdicts.some(({ decision }) => decision.validity === 'unknown')
@@ -65,8 +66,8 @@ function sentence(validity: Validity, checked: Checked): string {
       const [first] = counterexamples;
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;
       const more = [
-        ...(bad.length > 1 ? [`${counted(bad.length - 1, 'more key')} with violations`] : []),
-        ...(open > 0 ? [`${counted(open, 'key')} undecided`] : []),
+        ...(bad.length > 1 ? [`${plural(bad.length - 1, 'more key')} with violations`] : []),
+        ...(open > 0 ? [`${plural(open, 'key')} undecided`] : []),
       ];
       const others = more.length === 0 ? '' : ` (and ${list(more)})`;
       return `${first?.sentence ?? 'not linearizable'}${others}`;
@@ -90,7 +91,7 @@ function undecided(verdicts: readonly KeyVerdict[], budget: Budget): string {
   }
   const decided = verdicts.filter(({ decision }) => decision.validity === 'valid').length;
   const rest =
-    decided === 0 ? '' : `; ${counted(decided, 'other key')} ${decided === 1 ? 'is' : 'are'} linearizable`;
+    decided === 0 ? '' : `; ${plural(decided, 'other key')} ${decided === 1 ? 'is' : 'are'} linearizable`;
   return `${list(clauses)}${rest}`;
 }
 

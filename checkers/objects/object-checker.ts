@@ -8,14 +8,9 @@ import { groupedDigits } from '../grouped-digits.ts';
 import type { History } from '../history/history.ts';
 import type { Operation } from '../history/operation.ts';
 import { type Json, sameValue } from '../json.ts';
-import {
-  list,
-  observation,
-  counted as operationCount,
-  seconds,
-  valueText,
-} from '../linearizability/explain/describe-operation.ts';
+import { list, observation, seconds, valueText } from '../linearizability/explain/describe-operation.ts';
 import { failedOperation, spanOf } from '../linearizability/explain/explanation.ts';
+import { plural } from '../plural.ts';
 import { quantiles } from '../quantiles.ts';
 import { type Refuses, refusedOperation } from './refused-operation.ts';
 
@@ -221,9 +216,9 @@ function resultOf(
 function extentOf(all: readonly Analysed[]): string {
   const checked = all.flatMap(({ object, undecided }) => (undecided === undefined ? [object] : []));
   const reasons = all.flatMap(({ undecided }) => undecided ?? []);
-  const extent = `${operationCount(countCalls(checked), 'operation')} checked`;
+  const extent = `${plural(countCalls(checked), 'operation')} checked`;
   if (reasons.length === 0) return extent;
-  return `${extent}; not checked: ${operationCount(reasons.length, 'key')} on which ${[...new Set(reasons)].join(' or ')}`;
+  return `${extent}; not checked: ${plural(reasons.length, 'key')} on which ${[...new Set(reasons)].join(' or ')}`;
 }
 
 function inMilliseconds(nanos: readonly number[]): { readonly [quantile: string]: number } {

@@ -9,8 +9,8 @@ import type { Level } from './levels.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import { checkTransactions } from './transactional.ts';
 
-const folder = new URL('../../../shared/histories/transactions/', import.meta.url);
-const present = existsSync(new URL('expected.csv', folder));
+const directory = new URL('../../../shared/histories/transactions/', import.meta.url);
+const present = existsSync(new URL('expected.csv', directory));
 const title = 'has the known verdicts';
 
 /** The fields of a line, without the quotes around those that contain commas. */
@@ -35,7 +35,7 @@ const columns: Readonly<Record<string, RegExp>> = {
 };
 
 function expectedVerdicts(kind: string): Expected[] {
-  const [head = [], ...rows] = readFileSync(new URL('expected.csv', folder), 'utf8')
+  const [head = [], ...rows] = readFileSync(new URL('expected.csv', directory), 'utf8')
     .trim()
     .split('\n')
     .map(fieldsOf);
@@ -59,7 +59,7 @@ it.runIf(present).each(['append', 'register'])(`${title}: %s`, async (kind) => {
   const expected = expectedVerdicts(kind);
   expect(expected.length).toBeGreaterThan(50);
   for (const { file, levels } of expected) {
-    const { history } = await readFileForConversion(fileURLToPath(new URL(file, folder)));
+    const { history } = await readFileForConversion(fileURLToPath(new URL(file, directory)));
     const { verdicts } = checkTransactions(tableOfHistory(history));
     const found = Object.fromEntries(
       Object.keys(levels).map((level) => [level, verdicts.get(level as Level)]),

@@ -6,29 +6,29 @@ import { UsageError } from '../../harness/core/errors.ts';
 import type { System } from '../../harness/core/system.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
-import { withNodeNames } from './clients/answering-node.ts';
-import { describeResult } from './clients/call-results.ts';
-import { ClientPool, withClientProgram } from './clients/client-pool.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
-import { findApart } from './startup/find-apart.ts';
+import { withNodeNames } from './clients/answering-node.ts';
+import { describeResult } from './clients/call-results.ts';
+import { ClientPool, withClientProcess } from './clients/client-pool.ts';
 import { followingClient } from './clients/follow-leader.ts';
 import { untilAborted } from './clients/fresh-signal.ts';
-import { storeAdministration } from './nodes/store-administration.ts';
 import { callsOf } from './clients/store-calls.ts';
-import { StoreCluster } from './startup/store-cluster.ts';
+import { storeAdministration } from './nodes/store-administration.ts';
 import { systemFaults } from './nodes/store-faults.ts';
-import { actOnProgram } from './nodes/store-processes.ts';
+import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
+import { findApart } from './startup/find-apart.ts';
+import { StoreCluster } from './startup/store-cluster.ts';
 import { validateStore } from './validate-adapter.ts';
 
 /** Turns an adapter into a `System`. `folder` is the directory with the store's binary and everything that it needs. */
-export function storeSystem<Connection = StoreNode>(given: Store<Connection>, folder?: string): System {
+export function storeSystem<Connection = StoreNode>(given: Store<Connection>, directory?: string): System {
   const problem = validateStore(given);
   if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);
   const pool = given.client && new ClientPool(given as unknown as Store);
   const store: Store<Connection> = withNodeNames(
-    (pool === undefined ? given : withClientProgram(given as unknown as Store, pool)) as Store<Connection>,
+    (pool === undefined ? given : withClientProcess(given as unknown as Store, pool)) as Store<Connection>,
     () => cluster.nodes.map(viewOf),
   );
   const ports = ['client', 'peer', ...(store.ports ?? [])];
@@ -66,7 +66,7 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
       names: () => cluster.programs,
       act(node, program, action) {
         if (action === 'start') cluster.countStart(node);
-        return actOnProgram(node, program, action);
+        return actOnProcess(node, program, action);
       },
     },
     assertionOutput: readAssertionOutput,
@@ -74,8 +74,8 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, fo
     ...storeAdministration(store, cluster, seen.leaders),
     ...(store.usualPorts && { usualPorts: store.usualPorts }),
     ...(store.usualFaults && { usualFaults: store.usualFaults }),
-    ...(folder === undefined ? {} : { folder }),
-    ...softwareOf(store, folder),
+    ...(directory === undefined ? {} : { folder: directory }),
+    ...softwareOf(store, directory),
     objects: Object.fromEntries(objects) as Record<string, string[]>,
     setUp: (node, nodes) => cluster.setUp(node, nodes),
     adopt(nodes) {
@@ -181,13 +181,13 @@ function patternOf(line: string | RegExp): RegExp {
 
 function softwareOf(
   { packages, dockerfile }: Pick<Store, 'packages' | 'dockerfile'>,
-  folder = '.',
+  directory = '.',
 ): { readonly software?: NodeSoftware } {
   if (packages === undefined && dockerfile === undefined) return {};
   return {
     software: {
       ...(packages && { packages }),
-      ...(dockerfile === undefined ? {} : { dockerfile: resolve(folder, dockerfile) }),
+      ...(dockerfile === undefined ? {} : { dockerfile: resolve(directory, dockerfile) }),
     },
   };
 }

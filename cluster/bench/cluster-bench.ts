@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { programFlags, sayMisuse, wholeFlag } from '../../harness/core/process/script-flags.ts';
+import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../harness/core/process/script-flags.ts';
 import { type Load, type LoadResult, mixes, runLoad } from './load.ts';
 import { etcd, ours, startCluster } from './measured-cluster.ts';
 
@@ -28,8 +28,8 @@ for (const [signal, exitCode] of Object.entries({ SIGINT: 130, SIGTERM: 143 })) 
   });
 }
 
-await sayMisuse(async () => {
-  const values = programFlags(process.argv.slice(2), flags);
+await reportUsageErrors(async () => {
+  const values = parseScriptFlags(process.argv.slice(2), flags);
   const connections = values.connections.split(',').map((each) => wholeFlag('connections', each));
   const turns = wholeFlag('turns', values.turns);
   const measureMs = 1_000 * wholeFlag('seconds', values.seconds);

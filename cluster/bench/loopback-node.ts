@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Command, Node, NodeName, PortName, Signal } from '../../harness/core/environment.ts';
 import { identityOf, livingInGroup, type ProcessIdentity } from '../../harness/core/process/os-process.ts';
-import { joinedProgramPath } from '../../harness/core/process/script-path.ts';
+import { bundledScriptPath } from '../../harness/core/process/script-path.ts';
 
 const loopback = '127.0.0.1';
 
@@ -37,7 +37,7 @@ export class LoopbackNode implements Node {
   excuseExits(): void {}
 
   argvOf(source: string): readonly string[] {
-    return [process.execPath, joinedProgramPath(source)];
+    return [process.execPath, bundledScriptPath(source)];
   }
 
   listen(port: string): Address {

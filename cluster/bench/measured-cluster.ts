@@ -51,9 +51,9 @@ interface MeasuredCluster extends AsyncDisposable {
 /** Three nodes with a leader. */
 export async function startCluster(dialect: Dialect, directory: string): Promise<MeasuredCluster> {
   const system = dialect.system();
-  const folder = join(directory, dialect.name);
-  await mkdir(folder, { recursive: true });
-  const nodes = await loopbackNodes(['n1', 'n2', 'n3'], system.ports, folder);
+  const dataDirectory = join(directory, dialect.name);
+  await mkdir(dataDirectory, { recursive: true });
+  const nodes = await loopbackNodes(['n1', 'n2', 'n3'], system.ports, dataDirectory);
   const stop = async (): Promise<void> => {
     await Promise.all(nodes.map((node) => node.signal('SIGKILL')));
   };

@@ -2,10 +2,10 @@
 // info (unknown). Pure.
 
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
-import { canonicalJson, type Json } from '../../checkers/json.ts';
+import { canonicalJson, isJsonObject, type Json } from '../../checkers/json.ts';
 import { type ErrorCode, errorKinds, isDefinite } from '../server/client-errors.ts';
 import type { Consistency } from '../server/request.ts';
-import { isObject, type JsonObject, parseObject } from './json-object.ts';
+import { type JsonObject, parseObject } from './json-object.ts';
 import { onlyReads, transactionBody, transactionOutcome } from './transaction-call.ts';
 
 export interface ApiRequest {
@@ -89,7 +89,7 @@ function success(call: Call, reply: JsonObject): Outcome | undefined {
       return reply['written'] === true ? { type: 'ok' } : undefined;
     case 'cas': {
       if (reply['swapped'] === true) return { type: 'ok' };
-      const found = isObject(reply['found']) ? foundOf(reply['found']) : undefined;
+      const found = isJsonObject(reply['found']) ? foundOf(reply['found']) : undefined;
       if (reply['swapped'] !== false || found === undefined) return undefined;
       return casMismatch(found);
     }
@@ -118,7 +118,7 @@ function foundOf(object: JsonObject): { readonly value?: Json } | undefined {
 /** Definite only if both the server and the table of errors say so. */
 function refusal(call: Call, reply: JsonObject): Outcome | undefined {
   const error = reply['error'];
-  if (!isObject(error)) return undefined;
+  if (!isJsonObject(error)) return undefined;
   const { code, message, definite } = error;
   if (typeof code !== 'string' || typeof message !== 'string') return undefined;
   return failedOutcome(call, code, message, definite === true && isDefinite(code));

@@ -4,7 +4,8 @@
 
 import type { Call, Outcome } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
-import { isObject, type JsonObject } from './json-object.ts';
+import { isJsonObject } from '../../checkers/json.ts';
+import { type JsonObject } from './json-object.ts';
 
 const operations: Readonly<Record<string, (key: string, value: Json | undefined) => JsonObject>> = {
   r: (key) => ({ op: 'read', key }),
@@ -15,7 +16,7 @@ const operations: Readonly<Record<string, (key: string, value: Json | undefined)
 
 /** The body of the request. Throws TypeError if the value is no transaction. */
 export function transactionBody(value: Json | undefined): Json {
-  if (isObject(value)) return value;
+  if (isJsonObject(value)) return value;
   if (!Array.isArray(value)) throw new TypeError('a txn needs a list of micro-operations, or a transaction');
   return { then: value.map(operationOf) };
 }
@@ -33,7 +34,8 @@ function operationOf(micro: Json): JsonObject {
 export function transactionOutcome({ value }: Call, { branch, results }: JsonObject): Outcome | undefined {
   if ((branch !== 'then' && branch !== 'else') || !Array.isArray(results)) return undefined;
   if (!Array.isArray(value)) return { type: 'ok', value: { branch, results } };
-  if (results.length !== value.length || !results.every((result: Json) => isObject(result))) return undefined;
+  if (results.length !== value.length || !results.every((result: Json) => isJsonObject(result)))
+    return undefined;
   const read = (micro: readonly Json[], { value: found = null }: JsonObject): Json =>
     micro[0] === 'r' ? ['r', micro[1] ?? null, found] : micro;
   return {

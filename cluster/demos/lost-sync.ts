@@ -38,9 +38,9 @@ export const lostSync: Demo = {
 
 /** A power loss discards all unsynced data. Seeded decisions would keep a random part of it. */
 function worstLosses(): Decisions {
-  const usual = seededDecisions(Stream.of(1));
+  const defaults = seededDecisions(Stream.of(1));
   return {
     at: (place) =>
-      place.endsWith('/power-loss') ? { isOdd: () => false, amount: () => 0 } : usual.at(place),
+      place.endsWith('/power-loss') ? { isOdd: () => false, amount: () => 0 } : defaults.at(place),
   };
 }

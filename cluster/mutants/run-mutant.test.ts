@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../harness/core/errors.ts';
+import type { ProcessWorld } from '../server/host-process.ts';
 import type { NodeOptions } from '../server/options.ts';
-import type { ProgramWorld } from '../server/host-process.ts';
 import { mutantPermission, runMutant } from './run-mutant.ts';
 
 const minimal = ['--id=n1', '--cluster=c', '--listen-client=h:1', '--listen-peer=h:2', '--data=/data'];
@@ -15,7 +15,7 @@ async function started(args: readonly string[], isAllowed = true) {
     exit: (_code: number, words?: string) => {
       lastWords = words;
     },
-  } as unknown as ProgramWorld;
+  } as unknown as ProcessWorld;
   await runMutant([...minimal, ...args], isAllowed ? { [mutantPermission]: '1' } : {}, world, (parsed) => {
     options = parsed;
     throw new UsageError('enough');

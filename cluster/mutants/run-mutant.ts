@@ -1,8 +1,8 @@
 // The node program with the flag `--mutant NAME`, which replaces rules of the node.
 
 import { UsageError } from '../../harness/core/errors.ts';
+import { type ProcessWorld, runNode } from '../server/host-process.ts';
 import type { NodeOptions } from '../server/options.ts';
-import { type ProgramWorld, runNode } from '../server/host-process.ts';
 import { mutantNamed, mutants } from './catalogue.ts';
 import type { Mutant } from './mutant.ts';
 
@@ -13,7 +13,7 @@ export const mutantPermission = 'FAULTLINE_ALLOW_MUTANT';
 export function runMutant(
   args: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
-  world: ProgramWorld,
+  world: ProcessWorld,
   adjust: (options: NodeOptions) => NodeOptions = (options) => options,
 ): ReturnType<typeof runNode> {
   const at = args.findIndex((arg) => /^--mutant(=|$)/.test(arg));

@@ -2,10 +2,10 @@
 
 import type { NodeId, Snapshot } from '../raft/messages.ts';
 import type { Host, HttpReply, HttpRequest, Listener } from '../server/host.ts';
+import type { StartOptions } from '../server/host-process.ts';
 import { formatReply, parseHttpRequest } from '../server/http/api.ts';
 import { maxBodyBytes } from '../server/http/request-body.ts';
 import { Transport } from '../server/peers/transport.ts';
-import type { StartOptions } from '../server/host-process.ts';
 import { errorReply, isAdmin } from '../server/request.ts';
 import { Requests } from '../server/requests.ts';
 import { correctServerRules } from '../server/server-rules.ts';

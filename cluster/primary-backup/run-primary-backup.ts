@@ -1,6 +1,6 @@
 // The node program with the flag `--primary-backup`.
 
-import { type ProgramWorld, runServer } from '../server/host-process.ts';
+import { type ProcessWorld, runServer } from '../server/host-process.ts';
 import { PrimaryBackupServer } from './primary-backup-server.ts';
 
 /** Replaces consensus by state transfer. */
@@ -8,7 +8,7 @@ export const primaryBackupFlag = '--primary-backup';
 
 export function runPrimaryBackup(
   args: readonly string[],
-  world: ProgramWorld,
+  world: ProcessWorld,
 ): Promise<PrimaryBackupServer | undefined> {
   const others = args.filter((arg) => arg !== primaryBackupFlag);
   return runServer(others, world, (host, options) => PrimaryBackupServer.start(host, options));

@@ -28,24 +28,24 @@ const archives = {
 };
 
 let cluster: ProcessNodes | undefined;
-let folder: string | undefined;
+let directory: string | undefined;
 afterEach(async () => {
   await cluster?.cleanUp();
-  if (folder !== undefined) await rm(folder, { recursive: true, force: true });
+  if (directory !== undefined) await rm(directory, { recursive: true, force: true });
 });
 
 test.each([2, 4] as const)('every node serves data of format %i and accepts new writes', async (format) => {
   const stored = archives[format];
   const archive = fileURLToPath(new URL(`testdata/register-format-${format}.tar.gz`, import.meta.url));
-  folder = await mkdtemp(join(tmpdir(), 'faultline-stored-'));
-  execFileSync('tar', ['-xzf', archive, '-C', folder]);
+  directory = await mkdtemp(join(tmpdir(), 'faultline-stored-'));
+  execFileSync('tar', ['-xzf', archive, '-C', directory]);
   cluster = await processNodes(members, ['client', 'peer']);
   const voters = cluster.nodes.slice(0, 3);
   const system = registerSystem({ voters: voters.map(({ name }) => name) });
   for (const node of voters) {
     await mkdir(dirname(node.dataDirectory), { recursive: true });
     await rm(node.dataDirectory, { recursive: true, force: true });
-    await rename(join(folder, node.name, 'data'), node.dataDirectory);
+    await rename(join(directory, node.name, 'data'), node.dataDirectory);
     await system.start(node, cluster.nodes);
   }
   const signal = AbortSignal.timeout(60_000);

@@ -13,7 +13,7 @@ import { correctServerRules } from './server-rules.ts';
 import { StorageError } from './storage/storage-error.ts';
 
 /** What the operating system provides besides the host. */
-export interface ProgramWorld {
+export interface ProcessWorld {
   readonly host: Host;
   /** Ends the program at once. */
   exit(code: number, lastWords?: string): void;
@@ -24,7 +24,7 @@ export interface ProgramWorld {
 /** `adjust` sets options that have no flag. */
 export function runNode(
   args: readonly string[],
-  world: ProgramWorld,
+  world: ProcessWorld,
   adjust: (options: NodeOptions) => NodeOptions = (options) => options,
 ): Promise<Server | ShardedNode | undefined> {
   return runServer(
@@ -44,7 +44,7 @@ export type StartOptions = NodeOptions & { readonly onFatal: (error: unknown) =>
 /** Resolves with what `start` gives when the node is ready, or with `undefined` if the node has ended. */
 export async function runServer<S extends { stop(): Promise<void> }>(
   args: readonly string[],
-  world: ProgramWorld,
+  world: ProcessWorld,
   start: (host: Host, options: StartOptions) => Promise<S>,
   adjust: (options: NodeOptions) => NodeOptions = (options) => options,
 ): Promise<S | undefined> {

@@ -1,5 +1,5 @@
 // The interface between the node program and the outside world: time, randomness, disk and network. The same program runs
-// on the real host and on a simulated one, so the code in this folder must not bypass it.
+// on the real host and on a simulated one, so the code in this directory must not bypass it.
 
 import type { Address } from '../../harness/core/environment.ts';
 

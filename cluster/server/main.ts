@@ -1,6 +1,6 @@
 // The node's process entry point: arguments, signals, exit code and stderr.
 
-import { fatalLine, type ProgramWorld, runNode } from './host-process.ts';
+import { fatalLine, type ProcessWorld, runNode } from './host-process.ts';
 import { realHost } from './real-host/real-host.ts';
 
 function exit(code: number, lastWords?: string): never {
@@ -10,7 +10,7 @@ function exit(code: number, lastWords?: string): never {
 
 process.on('uncaughtException', (error) => exit(1, fatalLine(error)));
 const args = process.argv.slice(2);
-const world: ProgramWorld = {
+const world: ProcessWorld = {
   host: realHost,
   exit,
   onTerminate(end) {

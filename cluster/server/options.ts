@@ -2,7 +2,7 @@
 
 import type { Address } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import { programFlags } from '../../harness/core/process/script-flags.ts';
+import { parseScriptFlags } from '../../harness/core/process/script-flags.ts';
 import { defaultLimits } from '../raft/limits.ts';
 import type { Rules } from '../raft/rules.ts';
 import { shardCount } from '../sharding/shards.ts';
@@ -53,7 +53,7 @@ type Flag = keyof typeof flags;
 
 /** Throws UsageError. */
 export function parseNodeOptions(args: readonly string[]): NodeOptions {
-  const values = programFlags(args, flags);
+  const values = parseScriptFlags(args, flags);
   const required = (flag: Exclude<Flag, 'peer' | 'require-data' | 'power-loss'>): string => {
     const value = values[flag];
     if (value === undefined || value === '') throw new UsageError(`--${flag} is missing`);

@@ -4,7 +4,7 @@
 import type { ContractRequest } from '../../harness/core/environment.contract.ts';
 import type { Address, Node } from '../../harness/core/environment.ts';
 import type { Host } from '../server/host.ts';
-import type { Program, ProgramContext } from './world/machine.ts';
+import type { ProcessContext, Program } from './world/machine.ts';
 
 export interface ContractConfig {
   readonly node: string;
@@ -44,7 +44,7 @@ export const contractNode = ([json = '']: readonly string[]): Program => {
 
 class Talk {
   readonly #config: ContractConfig;
-  readonly #context: ProgramContext;
+  readonly #context: ProcessContext;
   readonly #host: Host;
   readonly #heard: Said[] = [];
   readonly #answers: Said[] = [];
@@ -52,7 +52,7 @@ class Talk {
   readonly #ways = new Map<string, Way>();
   #opened = 0;
 
-  constructor(config: ContractConfig, context: ProgramContext) {
+  constructor(config: ContractConfig, context: ProcessContext) {
     this.#config = config;
     this.#context = context;
     this.#host = context.host;

@@ -11,7 +11,7 @@ import { runMutant } from '../mutants/run-mutant.ts';
 import { primaryBackupFlag, runPrimaryBackup } from '../primary-backup/run-primary-backup.ts';
 import { watchClaims } from './simulated-leaders.ts';
 import { SimNet } from './simulated-net.ts';
-import { type ProgramMaker, SimNode } from './simulated-node.ts';
+import { type ProcessFactory, SimNode } from './simulated-node.ts';
 import { simTime } from './simulated-time.ts';
 import type { Decisions } from './world/decisions.ts';
 import type { Machine } from './world/machine.ts';
@@ -30,10 +30,10 @@ export interface SimOptions {
   /** Called with the world before anything runs in it. */
   readonly onWorld?: (world: World) => void;
   /** The executables that nodes can start, by source path. Default: the register server. */
-  readonly programs?: Readonly<Record<string, ProgramMaker>>;
+  readonly programs?: Readonly<Record<string, ProcessFactory>>;
 }
 
-const registerNode: ProgramMaker = (args, environment) => async (context) => {
+const registerNode: ProcessFactory = (args, environment) => async (context) => {
   const server = args.includes(primaryBackupFlag)
     ? await runPrimaryBackup(args, context)
     : await runMutant(args, environment, context);
@@ -116,9 +116,9 @@ class SimEnvironment implements Environment {
 
 /** Writes the machine's log to a file as it is produced, with the time of the machine's own wall clock. */
 function logFileOf(machine: Machine, directory: string): string {
-  const folder = join(directory, 'nodes', machine.name);
-  mkdirSync(folder, { recursive: true });
-  const path = join(folder, 'log.txt');
+  const nodeDirectory = join(directory, 'nodes', machine.name);
+  mkdirSync(nodeDirectory, { recursive: true });
+  const path = join(nodeDirectory, 'log.txt');
   appendFileSync(path, '');
   machine.onLog = ({ text }) => {
     appendFileSync(path, `${new Date(machine.clock.wallMs()).toISOString()} ${text}\n`);

@@ -6,7 +6,7 @@ import type {
   Node,
   NodeName,
   PortName,
-  ProgramState,
+  ProcessState,
   Signal,
 } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
@@ -18,7 +18,7 @@ import type { Machine, Program } from './world/machine.ts';
 import type { World } from './world/world.ts';
 
 /** Creates a program from its arguments and its environment. */
-export type ProgramMaker = (
+export type ProcessFactory = (
   args: readonly string[],
   environment: Readonly<Record<string, string>>,
 ) => Program;
@@ -29,7 +29,7 @@ interface SimNodeParts {
   readonly time: RunTime;
   readonly http: HttpTransport;
   /** By the path of their source, as for `programPath`. */
-  readonly programs: Readonly<Record<string, ProgramMaker>>;
+  readonly programs: Readonly<Record<string, ProcessFactory>>;
   readonly logFiles: readonly string[];
 }
 
@@ -139,7 +139,7 @@ export class SimNode implements Node {
     }
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     return this.#machine.state();
   }
 

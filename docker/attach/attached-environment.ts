@@ -6,10 +6,10 @@ import type { Capability, Environment, NodeName } from '../../harness/core/envir
 import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { all } from '../../harness/core/settle-all.ts';
+import { FirewallNet } from '../../harness/network/links/firewall-net.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nodeLabel, roleLabel } from '../engine/labels.ts';
 import type { Reaper } from '../engine/reaper-connection.ts';
-import { DockerNet } from '../../harness/network/links/firewall-net.ts';
 import { AttachedNode, type AttachedNodeParts } from './attached-node.ts';
 import { type ContainerEvent, watchContainers } from './container-events.ts';
 import { JoinedHelper } from './joined-helper.ts';
@@ -46,7 +46,7 @@ export class AttachedEnvironment implements Environment {
   readonly versions: Readonly<Record<string, string>>;
   /** Empty until the helpers have joined all containers. */
   nodes: readonly AttachedNode[] = [];
-  net = new DockerNet({ nodes: [] });
+  net = new FirewallNet({ nodes: [] });
   readonly #parts: AttachedParts;
   #unwatch = () => {};
   #isEnding = false;
@@ -60,7 +60,7 @@ export class AttachedEnvironment implements Environment {
 
   async join(targets: readonly Target[], options: JoinOptions): Promise<void> {
     this.nodes = await all(targets, (target) => this.#join(target, options));
-    this.net = new DockerNet({ nodes: this.nodes });
+    this.net = new FirewallNet({ nodes: this.nodes });
     this.#unwatch = await watchContainers(
       this.#parts.engine,
       targets.map(({ id }) => id),
@@ -124,8 +124,8 @@ export class AttachedEnvironment implements Environment {
   async #handle({ id, what, exitCode }: ContainerEvent): Promise<void> {
     const node = this.nodes.find(({ target }) => target.id === id);
     if (node === undefined) return;
-    if (what === 'die') node.hasEnded(exitCode, () => this.#lastWords(id));
-    else if (what === 'start') await node.hasStarted();
+    if (what === 'die') node.onExit(exitCode, () => this.#lastWords(id));
+    else if (what === 'start') await node.onStart();
     else this.#isLost(`the container ${node.target.container} was removed`);
   }
 

@@ -7,15 +7,15 @@ import type {
   NodeClock,
   NodeName,
   PortName,
-  ProgramState,
+  ProcessState,
   Signal,
 } from '../../harness/core/environment.ts';
 import { eventually } from '../../harness/core/process/os-process.ts';
+import { parseState } from '../../harness/core/process/process-states.ts';
 import { RunningNode, type RunningNodeParts, stateAfter } from '../../harness/core/process/running-node.ts';
+import type { NetNode } from '../../harness/network/links/net-node.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
-import type { NetNode } from '../../harness/network/links/net-node.ts';
-import { parseState } from '../../harness/core/process/process-states.ts';
 import type { JoinedHelper } from './joined-helper.ts';
 import { addressesOn, refuseEnds, refusePauses, type Target, targetOf } from './target.ts';
 import { startTarget, type TargetChange, thawTarget } from './target-changes.ts';
@@ -103,7 +103,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     if (this.#isOff) throw this.error(`cannot send ${signal}: its process is not running`);
     if (this.#isFrozen) await this.freezer.thaw();
     const isEnd = stateAfter[signal] === 'dead';
-    if (isEnd) await this.#beforeItsEnd();
+    if (isEnd) await this.#prepareKill();
     if (signal === 'SIGSTOP') refusePauses([this.#target]);
     const { ends } = this;
     if (signal === 'SIGTERM' && (await this.#stop())) return;
@@ -121,7 +121,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     );
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     await this.#joining;
     if (this.#isOff) return 'dead';
     if (this.#isFrozen) return 'paused';
@@ -135,7 +135,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   /** Unlike after a kill, the container stays down until it is powered on. */
   readonly power = {
     off: async () => {
-      await this.#beforeItsEnd();
+      await this.#prepareKill();
       const { ends } = this;
       await this.#parts.engine.attempt(`kill the container ${this.#target.container}`, (docker) =>
         docker.getContainer(this.#target.id).kill(),
@@ -190,7 +190,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   }
 
   /** Called when the engine reports that the container has exited. */
-  hasEnded(code: number, lastWords: () => Promise<string | undefined>): void {
+  onExit(code: number, lastWords: () => Promise<string | undefined>): void {
     this.#isOff = true;
     this.#ends++;
     if (this.#isReleased) return;
@@ -198,7 +198,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
   }
 
   /** Called when the engine reports that the container has started, whether or not this run started it. */
-  async hasStarted(): Promise<void> {
+  async onStart(): Promise<void> {
     if (this.#isReleased) return;
     const joined = this.#joining.then(() => this.#join());
     this.#joining = joined.catch(() => undefined);
@@ -245,7 +245,7 @@ export class AttachedNode extends RunningNode implements Node, NetNode {
     return false;
   }
 
-  async #beforeItsEnd(): Promise<void> {
+  async #prepareKill(): Promise<void> {
     refuseEnds([this.#parts.target]);
     await this.#record('ended');
     this.endIsExpected = true;

@@ -35,11 +35,11 @@ export async function clusterContainers(
   return new Set(found.map(({ Id }) => Id));
 }
 
-/** Docker Compose labels containers with their project and its folder. */
+/** Docker Compose labels containers with their project and its directory. */
 function projectLabel({ composeFile, project = process.env['COMPOSE_PROJECT_NAME'] }: ClusterPlace): string {
   if (project !== undefined) return `${composeLabel}.project=${project}`;
-  const folder = composeFile === undefined ? process.cwd() : dirname(resolve(composeFile));
-  return `${composeLabel}.project.working_dir=${folder}`;
+  const directory = composeFile === undefined ? process.cwd() : dirname(resolve(composeFile));
+  return `${composeLabel}.project.working_dir=${directory}`;
 }
 
 function serviceNames(labels: Readonly<Record<string, string>>): readonly string[] {

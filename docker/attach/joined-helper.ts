@@ -3,13 +3,13 @@
 // namespace, which the helper joins again. The helper's container name acts as a lock that reserves the target for one run.
 
 import { EnvironmentError } from '../../harness/core/errors.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
+import type { Hello } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
 import { type Engine, statusOf } from '../engine/engine.ts';
 import { ownerLabel } from '../engine/labels.ts';
 import { describeOwner } from '../engine/owner.ts';
 import { cgroupMount } from '../helper/container-processes.ts';
-import type { Hello } from '../../harness/network/helper/protocol.ts';
-import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { helperSettings } from '../links/helper-container.ts';
 import { copyClockBinary } from '../machines/clock/clock-in-container.ts';
 import { addressesOn, type Target } from './target.ts';

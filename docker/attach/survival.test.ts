@@ -24,7 +24,7 @@ const mounted = (Type: string, more: object) => ({ Type, Destination: '/var/lib/
 test.each([
   ['a usual container', {}],
   [
-    'temporary folders in memory',
+    'temporary directories in memory',
     { host: inTmp, args: ['--pidfile=/run/db.pid', '--socket', '/tmp/db.sock'] },
   ],
   ['data in a volume', { mounts: [mounted('volume', { Name: 'disk' })] }],

@@ -29,8 +29,9 @@ export function whyNotEnded(
   if (facts.HostConfig.AutoRemove === true) return 'the engine removes a --rm container when it exits';
   const manager = managerOf(facts);
   if (manager !== undefined) return `${manager} replaces containers that exit`;
-  const folder = dataInMemory(facts, memoryVolumes);
-  if (folder !== undefined) return `${folder} is in memory (tmpfs) and is lost when the container exits`;
+  const directory = dataInMemory(facts, memoryVolumes);
+  if (directory !== undefined)
+    return `${directory} is in memory (tmpfs) and is lost when the container exits`;
   if (guests.length > 0)
     return `its network or PID namespace is shared with ${guests.join(', ')}, which would lose it`;
   return undefined;
@@ -60,7 +61,7 @@ function dataInMemory(
   const mounted = (Mounts ?? []).filter(
     ({ Type, Name = '' }) => Type === 'tmpfs' || memoryVolumes.includes(Name),
   );
-  const folders = [
+  const directories = [
     ...Object.keys((HostConfig.Tmpfs as object | undefined) ?? {}),
     ...(HostConfig.Mounts ?? []).filter(({ Type }) => Type === 'tmpfs').map(({ Target }) => Target),
     ...mounted.map(({ Destination }) => Destination),
@@ -69,8 +70,9 @@ function dataInMemory(
   const named = [Path, ...(Args ?? []), ...(Config.Env ?? [])]
     .filter((word) => !noData.test(word))
     .flatMap((word) => word.split(/[\s=:,;'"]+/));
-  return folders.find(
-    (folder) =>
-      !temporary.test(folder) || named.some((path) => path === folder || path.startsWith(`${folder}/`)),
+  return directories.find(
+    (directory) =>
+      !temporary.test(directory) ||
+      named.some((path) => path === directory || path.startsWith(`${directory}/`)),
   );
 }

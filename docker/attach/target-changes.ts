@@ -9,7 +9,7 @@ import { execShell } from '../engine/exec-shell.ts';
 import { ownerLabel, runLabel } from '../engine/labels.ts';
 import { engineOf } from '../engine/leftovers.ts';
 import { awaitReaper, currentOwner } from '../engine/owner.ts';
-import { clockFolder } from '../helper/container-processes.ts';
+import { clockDirectory } from '../helper/container-processes.ts';
 import { removeClock } from '../machines/clock/faketime-clock.ts';
 import { heldRun } from './engine-records.ts';
 import { endHelper, helperName, JoinedHelper } from './joined-helper.ts';
@@ -38,16 +38,16 @@ export const changeWords: Readonly<Record<TargetChange, string>> = {
 };
 
 /** Describes how a change is undone, as a phrase that follows "would". */
-export function repairOf(undo: ForeignUndo): string {
+export function healOf(undo: ForeignUndo): string {
   const { id, container, patchesClock } = details(undo);
   const clock = patchesClock ? ', reset the clock' : '';
-  const repairs: Readonly<Record<string, string>> = {
+  const heals: Readonly<Record<string, string>> = {
     'docker:joined': `remove ${helperName({ id })} and its firewall rules${clock}, and resume what it paused in`,
     'docker:ended': 'start',
     'docker:frozen': 'unpause',
     'docker:clock': 'reset the clock in',
   };
-  return `${repairs[undo.kind] ?? undo.kind} ${container}`;
+  return `${heals[undo.kind] ?? undo.kind} ${container}`;
 }
 
 export function undoOfChange(
@@ -122,7 +122,7 @@ const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Prom
     // The files disappear when the container exits.
     if (facts?.State.Running !== true) return false;
     if (facts.State.Paused) await thawTarget(engine, { id, container });
-    return removeClock(execShell(engine, { id, container }), clockFolder);
+    return removeClock(execShell(engine, { id, container }), clockDirectory);
   },
 };
 

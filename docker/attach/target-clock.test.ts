@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from 'vitest';
 import { execShell } from '../engine/exec-shell.ts';
 import { describeDocker } from '../engine.fixture.ts';
-import { clockFolder } from '../helper/container-processes.ts';
+import { clockDirectory } from '../helper/container-processes.ts';
 import { ensureImage } from '../images/image.ts';
 import { removeClock } from '../machines/clock/faketime-clock.ts';
 import { targetOf } from './target.ts';
@@ -66,7 +66,7 @@ await describeDocker('the clock of a running container', (engine) => {
     expect(await clock.offsetMs()).toEqual(near(-3_600_000));
     expect(await aheadMs('date +%s')).toEqual(near(0));
     await clock.setRate(2);
-    expect(await removeClock(shell, clockFolder)).toBe(true);
+    expect(await removeClock(shell, clockDirectory)).toBe(true);
     expect(await aheadMs('cat /tmp/seen')).toEqual(near(0));
     expect((await shell.run('ls /dev/shm; grep -l perl /proc/[0-9]*/comm')).stdout).not.toMatch(
       /faultline|comm[^]*comm/,

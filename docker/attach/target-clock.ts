@@ -7,7 +7,7 @@ import { EnvironmentError } from '../../harness/core/errors.ts';
 import { eventually } from '../../harness/core/process/os-process.ts';
 import type { Engine } from '../engine/engine.ts';
 import { execShell } from '../engine/exec-shell.ts';
-import { clockFolder } from '../helper/container-processes.ts';
+import { clockDirectory } from '../helper/container-processes.ts';
 import { whyNoClockBinary } from '../machines/clock/clock-in-container.ts';
 import { FaketimeClock, prepareClock } from '../machines/clock/faketime-clock.ts';
 import { reasonOutOfReach } from '../machines/clock/faketime-reach.ts';
@@ -16,7 +16,7 @@ import type { Target } from './target.ts';
 
 /** The environment variables that the container needs besides LD_PRELOAD. */
 const neededVariables = {
-  FAKETIME_TIMESTAMP_FILE: `${clockFolder}/control`,
+  FAKETIME_TIMESTAMP_FILE: `${clockDirectory}/control`,
   FAKETIME_NO_CACHE: '1',
   FAKETIME_DONT_FAKE_MONOTONIC: '1',
 };
@@ -24,7 +24,7 @@ const neededVariables = {
 const endReportMs = 2_000;
 const attachTimeoutMs = 20_000;
 
-const options = { monotonic: false, directory: clockFolder };
+const options = { monotonic: false, directory: clockDirectory };
 
 /** How the clock of a container is changed: by the libfaketime that it has loaded, or by patching its processes. */
 export type ClockMethod = 'libfaketime' | 'patch';

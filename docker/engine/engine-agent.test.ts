@@ -8,22 +8,22 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Engine } from './engine.ts';
 import { type FakeEngine, fakeEngine } from './fake-engine.fixture.ts';
 
-let folder: string;
+let directory: string;
 let fake: FakeEngine;
 let socket: string;
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'faultline-ssh-'));
+  directory = mkdtempSync(join(tmpdir(), 'faultline-ssh-'));
   fake = await fakeEngine();
   socket = fake.host.replace('unix://', '');
-  vi.stubEnv('DOCKER_CONFIG', folder);
+  vi.stubEnv('DOCKER_CONFIG', directory);
   vi.stubEnv('DOCKER_TLS_VERIFY', '');
 });
 
 afterEach(async () => {
   vi.unstubAllEnvs();
   await fake[Symbol.asyncDispose]();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 it('is reached at an IPv6 address', async () => {
@@ -57,9 +57,9 @@ function addSsh(): void {
 *' -l me -p 2222 -- devbox docker system dial-stdio') exec '${process.execPath}' -e '${dial}' ;;
 esac
 echo "unexpected: $*" >&2; exit 1`;
-  writeFileSync(join(folder, 'ssh'), `#!/bin/sh\n${script}\n`);
-  chmodSync(join(folder, 'ssh'), 0o755);
-  vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
+  writeFileSync(join(directory, 'ssh'), `#!/bin/sh\n${script}\n`);
+  chmodSync(join(directory, 'ssh'), 0o755);
+  vi.stubEnv('PATH', `${directory}${delimiter}${process.env['PATH']}`);
 }
 
 it("is reached over ssh, with its ports on the host's real name", async () => {

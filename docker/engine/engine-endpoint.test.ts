@@ -7,19 +7,19 @@ import { EnvironmentError } from '../../harness/core/errors.ts';
 import { type EngineEndpoint, endpointText, engineEndpoint } from './engine-endpoint.ts';
 import { engineHostText, parseEngineHost } from './engine-host.ts';
 
-let folder: string;
+let directory: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'faultline-docker-config-'));
+  directory = mkdtempSync(join(tmpdir(), 'faultline-docker-config-'));
 });
 
 afterEach(() => {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 function write(path: string, content: unknown): void {
-  mkdirSync(join(folder, path, '..'), { recursive: true });
-  writeFileSync(join(folder, path), typeof content === 'string' ? content : JSON.stringify(content));
+  mkdirSync(join(directory, path, '..'), { recursive: true });
+  writeFileSync(join(directory, path), typeof content === 'string' ? content : JSON.stringify(content));
 }
 
 function writeContext(name: string, endpoint: object, tls: readonly string[] = []): void {
@@ -29,7 +29,7 @@ function writeContext(name: string, endpoint: object, tls: readonly string[] = [
 }
 
 const find = (variables: Record<string, string> = {}): EngineEndpoint =>
-  engineEndpoint({ DOCKER_CONFIG: folder, ...variables });
+  engineEndpoint({ DOCKER_CONFIG: directory, ...variables });
 
 describe('the address of an engine', () => {
   it.each([
@@ -76,7 +76,7 @@ describe('the choice of an engine', () => {
     expect(find()).toMatchObject({ host: { kind: 'socket' }, chosenBy: 'default' });
     write('config.json', { currentContext: 'saved', auths: {}, HttpHeaders: { a: 'b' } });
     expect(endpointText(find())).toBe('unix:///saved.sock');
-    expect(find().chosenBy).toBe(`the current context "saved" of ${folder}/config.json`);
+    expect(find().chosenBy).toBe(`the current context "saved" of ${directory}/config.json`);
     expect(endpointText(find({ DOCKER_CONTEXT: 'named' }))).toBe('tcp://[::1]:99');
     expect(find({ DOCKER_CONTEXT: 'default' }).chosenBy).toBe('default');
     const both = find({ DOCKER_CONTEXT: 'named', DOCKER_HOST: 'unix:///host.sock' });
@@ -118,7 +118,7 @@ describe('encryption', () => {
 
   it.each(['1', '0', 'false', 'yes'])('is on with DOCKER_TLS_VERIFY=%s', (value) => {
     write('certificates/ca.pem', 'ca');
-    const certificates = { DOCKER_CERT_PATH: join(folder, 'certificates') };
+    const certificates = { DOCKER_CERT_PATH: join(directory, 'certificates') };
     const given = { DOCKER_HOST: 'tcp://host:1', DOCKER_TLS_VERIFY: value };
     expect(find({ ...given, ...certificates }).tls).toEqual({ verify: true, ca: Buffer.from('ca') });
     expect(() => find(given)).toThrow(

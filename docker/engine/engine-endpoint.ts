@@ -82,7 +82,7 @@ const metaSchema = v.object({
   }),
 });
 
-/** The folder of a context is named by the digest of the context's name. */
+/** The directory of a context is named by the digest of the context's name. */
 function byContext(name: string, chosenBy: string, { directory }: DockerConfig): EngineEndpoint {
   const id = createHash('sha256').update(name).digest('hex');
   const file = join(directory, 'contexts/meta', id, 'meta.json');

@@ -40,8 +40,8 @@ export const healthy: FakeAnswer = (request) => {
 
 /** A string body is sent unchanged, other values as JSON. */
 export async function fakeEngine(answer: FakeAnswer = healthy): Promise<FakeEngine> {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-engine-'));
-  const socket = join(folder, 'engine.sock');
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-engine-'));
+  const socket = join(directory, 'engine.sock');
   const requests: string[] = [];
   const received: ReceivedRequest[] = [];
   const server = createServer((request: IncomingMessage, response: ServerResponse) => {
@@ -65,7 +65,7 @@ export async function fakeEngine(answer: FakeAnswer = healthy): Promise<FakeEngi
     async [Symbol.asyncDispose]() {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     },
   };
 }

@@ -1,5 +1,6 @@
 // Finds what runs have created on an engine, by its labels, and removes it.
 
+import { plural } from '../../checkers/plural.ts';
 import type { ForeignUndo } from '../../harness/core/clean-up/ledger.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { Engine, statusOf } from './engine.ts';
@@ -43,15 +44,15 @@ export interface Removed {
 
 export function describeRemoved({ containers, networks, volumes }: Removed): string | undefined {
   const parts = [
-    counted(containers, 'container'),
-    counted(networks, 'network'),
-    counted(volumes, 'volume'),
+    countIfAny(containers, 'container'),
+    countIfAny(networks, 'network'),
+    countIfAny(volumes, 'volume'),
   ].filter((part) => part !== '');
   return parts.length === 0 ? undefined : parts.join(', ');
 }
 
-function counted(count: number, what: string): string {
-  return count === 0 ? '' : `${count} ${what}${count === 1 ? '' : 's'}`;
+function countIfAny(count: number, what: string): string {
+  return count === 0 ? '' : plural(count, what);
 }
 
 /** Removes everything that has the run's label. Throws EnvironmentError if containers are left. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { EnvironmentError } from '../../harness/core/errors.ts';
-import { containerIdOf, folderOnEngine } from './own-container.ts';
+import { containerIdOf, directoryOnEngine } from './own-container.ts';
 
 const id = '0f1e2d3c4b5a69788796a5b4c3d2e1f00f1e2d3c4b5a69788796a5b4c3d2e1f0';
 
@@ -29,7 +29,7 @@ describe('the container of a process', () => {
   });
 });
 
-describe('a folder of the container', () => {
+describe('a directory of the container', () => {
   const own = {
     id,
     networkOf: id,
@@ -40,15 +40,15 @@ describe('a folder of the container', () => {
   };
 
   it('is translated by the nearest mount', () => {
-    expect(folderOnEngine('/srv', own)).toBe('/home/me/project');
-    expect(folderOnEngine('/srv/stores/a', own)).toBe('/home/me/project/stores/a');
-    expect(folderOnEngine('/srv/cache/b', own)).toBe('/var/lib/docker/volumes/cache/_data/b');
+    expect(directoryOnEngine('/srv', own)).toBe('/home/me/project');
+    expect(directoryOnEngine('/srv/stores/a', own)).toBe('/home/me/project/stores/a');
+    expect(directoryOnEngine('/srv/cache/b', own)).toBe('/var/lib/docker/volumes/cache/_data/b');
   });
 
   it('that is not mounted is refused', () => {
-    for (const folder of ['/workshop', '/']) {
-      expect(() => folderOnEngine(folder, own), folder).toThrow(EnvironmentError);
-      expect(() => folderOnEngine(folder, own)).toThrow(
+    for (const directory of ['/workshop', '/']) {
+      expect(() => directoryOnEngine(directory, own), directory).toThrow(EnvironmentError);
+      expect(() => directoryOnEngine(directory, own)).toThrow(
         /^the nodes need the directory .*, which exists only inside this container.*docker run -v.*$/,
       );
     }

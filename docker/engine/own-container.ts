@@ -31,28 +31,28 @@ export async function findOwnContainer(docker: Dockerode): Promise<OwnContainer 
   return mode === 'host' ? undefined : { id, networkOf, mounts };
 }
 
-/** Reads /proc/self/mountinfo: the engine mounts these files from the folder of the container. */
+/** Reads /proc/self/mountinfo: the engine mounts these files from the directory of the container. */
 export function containerIdOf(mountTable: string): string | undefined {
   return /\/(?:overlay-)?containers\/([0-9a-f]{64})\/\S* \/etc\/(?:hostname|hosts|resolv\.conf) /.exec(
     mountTable,
   )?.[1];
 }
 
-/** The path of a folder of this container on the engine's machine. Throws EnvironmentError if the folder is not mounted. */
-export function folderOnEngine(folder: string, { mounts }: OwnContainer): string {
+/** The path of a directory of this container on the engine's machine. Throws EnvironmentError if the directory is not mounted. */
+export function directoryOnEngine(directory: string, { mounts }: OwnContainer): string {
   const holding = mounts
-    .filter(({ destination }) => isWithin(folder, destination))
+    .filter(({ destination }) => isWithin(directory, destination))
     .toSorted((a, b) => b.destination.length - a.destination.length)[0];
   if (holding === undefined) {
     throw new EnvironmentError(
-      `the nodes need the directory ${folder}, which exists only inside this container; start this container with a bind mount (docker run -v DIR:DIR …) and keep the file there`,
+      `the nodes need the directory ${directory}, which exists only inside this container; start this container with a bind mount (docker run -v DIR:DIR …) and keep the file there`,
     );
   }
-  return join(holding.source, relative(holding.destination, folder));
+  return join(holding.source, relative(holding.destination, directory));
 }
 
-function isWithin(path: string, folder: string): boolean {
-  const way = relative(folder, path);
+function isWithin(path: string, directory: string): boolean {
+  const way = relative(directory, path);
   return !way.startsWith('..') && !isAbsolute(way);
 }
 

@@ -1,7 +1,7 @@
 // Starts the reaper (reaper/main.ts), a process that undoes what the run has done on the engine if the controller is killed.
 
 import type { ProcessIdentity } from '../../harness/core/process/os-process.ts';
-import { programPath } from '../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../harness/core/process/script-path.ts';
 import { spawnGroup } from '../../harness/core/process/spawn-group.ts';
 
 interface ReaperJob {
@@ -25,7 +25,7 @@ export interface Reaper {
 
 export async function startReaper({ engine, ...job }: ReaperJob): Promise<Reaper> {
   const { identity, child, ended } = await spawnGroup({
-    argv: [process.execPath, programPath('docker/reaper/main.ts'), JSON.stringify(job)],
+    argv: [process.execPath, scriptPath('docker/reaper/main.ts'), JSON.stringify(job)],
     env: engine,
     workingDirectory: job.directory,
     logFile: job.logFile,

@@ -11,13 +11,13 @@ import { Engine } from './engine.ts';
 import { fakeEngine, healthy } from './fake-engine.fixture.ts';
 import { registryLogin } from './registry-login.ts';
 
-let folder: string;
+let directory: string;
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'faultline-docker-config-'));
-  vi.stubEnv('DOCKER_CONFIG', folder);
-  vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
+  directory = mkdtempSync(join(tmpdir(), 'faultline-docker-config-'));
+  vi.stubEnv('DOCKER_CONFIG', directory);
+  vi.stubEnv('PATH', `${directory}${delimiter}${process.env['PATH']}`);
   vi.stubEnv('FAULTLINE_BASE_IMAGE', '');
   for (const name of ['HTTP_PROXY', 'HTTPS_PROXY', 'NO_PROXY', 'ALL_PROXY', 'FTP_PROXY']) {
     vi.stubEnv(name, '');
@@ -27,17 +27,17 @@ beforeEach(() => {
 
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 function configure(config: object): ReturnType<typeof readDockerConfig> {
-  writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
+  writeFileSync(join(directory, 'config.json'), JSON.stringify(config));
   return readDockerConfig();
 }
 
 /** `script` receives the registry on standard input. */
 function addHelper(name: string, script: string): void {
-  const file = join(folder, `docker-credential-${name}`);
+  const file = join(directory, `docker-credential-${name}`);
   writeFileSync(file, `#!/bin/sh\n${script}\n`);
   chmodSync(file, 0o755);
 }

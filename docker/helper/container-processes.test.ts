@@ -4,30 +4,30 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { ContainerProcesses, clockFolder } from './container-processes.ts';
+import { ContainerProcesses, clockDirectory } from './container-processes.ts';
 
 const id = 'b'.repeat(64);
-let folder: string;
+let directory: string;
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'faultline-processes-'));
+  directory = mkdtempSync(join(tmpdir(), 'faultline-processes-'));
 });
 
 afterEach(() => {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 function processWith(pid: number, state: string, cgroup: string): void {
-  mkdirSync(join(folder, 'proc', String(pid)), { recursive: true });
-  writeFileSync(join(folder, 'proc', String(pid), 'stat'), `${pid} (a) b) ${state} 1 1`);
-  writeFileSync(join(folder, 'proc', String(pid), 'cgroup'), cgroup);
+  mkdirSync(join(directory, 'proc', String(pid)), { recursive: true });
+  writeFileSync(join(directory, 'proc', String(pid), 'stat'), `${pid} (a) b) ${state} 1 1`);
+  writeFileSync(join(directory, 'proc', String(pid), 'cgroup'), cgroup);
 }
 
 const of = (pid: number, quota?: { quotaUs: number; periodUs: number }) =>
   new ContainerProcesses(
     { id, pid, ...(quota === undefined ? {} : { quota }) },
-    join(folder, 'proc'),
-    join(folder, 'cgroup'),
+    join(directory, 'proc'),
+    join(directory, 'cgroup'),
   );
 
 test("finds the container's live processes by cgroup, excluding the fake clock's", () => {
@@ -36,7 +36,7 @@ test("finds the container's live processes by cgroup, excluding the fake clock's
   processWith(12, 'Z', `0::/system.slice/docker-${id}.scope\n`);
   processWith(13, 'R', `0::/system.slice/docker-${'c'.repeat(64)}.scope\n`);
   processWith(14, 'S', `0::/system.slice/docker-${id}.scope\n`);
-  writeFileSync(join(folder, 'proc/14/cmdline'), `perl\0-e\0…\0${clockFolder}\0`);
+  writeFileSync(join(directory, 'proc/14/cmdline'), `perl\0-e\0…\0${clockDirectory}\0`);
   expect(of(10).states()).toBe('ST');
 });
 
@@ -70,12 +70,12 @@ test.each([
 ])('the CPU limit is set and restored, with cgroup v$version', ({ cgroup, files }) => {
   processWith(10, 'S', cgroup);
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(join(folder, 'cgroup', file, '..'), { recursive: true });
-    writeFileSync(join(folder, 'cgroup', file), text);
+    mkdirSync(join(directory, 'cgroup', file, '..'), { recursive: true });
+    writeFileSync(join(directory, 'cgroup', file), text);
   }
   const processes = of(10, { quotaUs: 50_000, periodUs: 100_000 });
   expect(processes.limitCpu(20_000)).toEqual({ quotaUs: 20_000, periodUs: 100_000 });
   processes.release();
   const [file = ''] = Object.keys(files);
-  expect(readFileSync(join(folder, 'cgroup', file), 'utf8')).toMatch(/^50000/);
+  expect(readFileSync(join(directory, 'cgroup', file), 'utf8')).toMatch(/^50000/);
 });

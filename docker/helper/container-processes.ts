@@ -20,7 +20,7 @@ export const cgroupMount = '/run/cgroup';
 /**
  * The fake clock's directory in a container. Processes that mention it belong to the clock, not to the system under test.
  */
-export const clockFolder = '/dev/shm/faultline';
+export const clockDirectory = '/dev/shm/faultline';
 
 const unlimited: CpuQuota = { quotaUs: -1, periodUs: 100_000 };
 
@@ -29,7 +29,7 @@ export class ContainerProcesses {
   readonly #root: string;
   readonly #cgroups: string;
 
-  /** `root` and `cgroups` replace the folders of the kernel in tests. */
+  /** `root` and `cgroups` replace the directories of the kernel in tests. */
   constructor(container: ContainerFacts, root = '/proc', cgroups = cgroupMount) {
     this.#container = container;
     this.#root = root;
@@ -80,7 +80,7 @@ export class ContainerProcesses {
     return readdirSync(this.#root).flatMap((name) => {
       const stat = this.#read(name, 'stat');
       if (stat === undefined || !this.#read(name, 'cgroup')?.includes(this.#container.id)) return [];
-      if (this.#read(name, 'cmdline')?.includes(clockFolder)) return [];
+      if (this.#read(name, 'cmdline')?.includes(clockDirectory)) return [];
       const row = rowOfStat(Number(name), stat);
       return isAlive(row) ? [row] : [];
     });
@@ -106,8 +106,8 @@ interface CpuFiles {
   write(quota: CpuQuota): void;
 }
 
-function filesOfV1(folder: string): CpuFiles {
-  const [quota, period] = [join(folder, 'cpu.cfs_quota_us'), join(folder, 'cpu.cfs_period_us')];
+function filesOfV1(directory: string): CpuFiles {
+  const [quota, period] = [join(directory, 'cpu.cfs_quota_us'), join(directory, 'cpu.cfs_period_us')];
   return {
     read: () => ({
       quotaUs: Number(readFileSync(quota, 'utf8')),
@@ -120,8 +120,8 @@ function filesOfV1(folder: string): CpuFiles {
   };
 }
 
-function filesOfV2(folder: string): CpuFiles {
-  const file = join(folder, 'cpu.max');
+function filesOfV2(directory: string): CpuFiles {
+  const file = join(directory, 'cpu.max');
   return {
     read() {
       const [quota = '', period] = readFileSync(file, 'utf8').trim().split(' ');

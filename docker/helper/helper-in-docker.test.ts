@@ -6,9 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import type { Grudge } from '../../harness/core/environment.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { startAttached } from '../engine/attach-stream.ts';
 import { describeDocker } from '../engine.fixture.ts';
-import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { runIn, type TestMachine, type TestNet, testNet } from './net-in-docker.fixture.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));

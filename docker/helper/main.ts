@@ -4,8 +4,8 @@
 import { createInterface } from 'node:readline';
 import { replyTo } from '../../harness/core/process/request-channel.ts';
 import { watchHeartbeat } from '../../harness/network/helper/heartbeat.ts';
-import { NodeHelper } from './node-helper.ts';
 import type { Ask } from '../../harness/network/helper/protocol.ts';
+import { NodeHelper } from './node-helper.ts';
 
 const helper = new NodeHelper();
 

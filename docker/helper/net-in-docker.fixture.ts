@@ -3,13 +3,13 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
+import { probePort } from '../../harness/network/helper/protocol.ts';
+import { FirewallNet } from '../../harness/network/links/firewall-net.ts';
 import { type Attached, createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { ensureImage } from '../images/image.ts';
-import { DockerNet } from '../../harness/network/links/firewall-net.ts';
-import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 import { helperSettings } from '../links/helper-container.ts';
-import { probePort } from '../../harness/network/helper/protocol.ts';
 
 export type Happening = Readonly<Record<string, unknown>>;
 
@@ -27,7 +27,7 @@ export interface TestMachine {
 
 export interface TestNet extends AsyncDisposable {
   readonly machines: readonly TestMachine[];
-  readonly net: DockerNet;
+  readonly net: FirewallNet;
   readonly lost: readonly string[];
   /** A helper container that is neither attached nor started. */
   createHelper(name: string, address: number): Promise<HelperPlace>;
@@ -82,7 +82,7 @@ export async function testNet(engine: Engine, names: readonly string[]): Promise
       }),
     );
     const machines = await Promise.all(names.map((name, i) => startMachine(shared, name, i + 11)));
-    const net = new DockerNet({
+    const net = new FirewallNet({
       nodes: machines.map(({ name, addresses, connection, clientPort }) => ({
         name,
         addresses,

@@ -4,13 +4,13 @@ import { existsSync, readdirSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { all, inTurn } from '../../harness/core/settle-all.ts';
 import { families } from '../../harness/network/firewall/address-family.ts';
-import { ContainerClock } from './container-clock.ts';
-import { ContainerProcesses } from './container-processes.ts';
 import { Firewalls } from '../../harness/network/firewall/firewalls.ts';
 import { abilities } from '../../harness/network/firewall/network-capabilities.ts';
 import { type NetworkInterface, notOwnNamespace } from '../../harness/network/firewall/own-namespace.ts';
-import { Prober } from './prober.ts';
 import type { Ask, AskOf, Hello } from '../../harness/network/helper/protocol.ts';
+import { ContainerClock } from './container-clock.ts';
+import { ContainerProcesses } from './container-processes.ts';
+import { Prober } from './prober.ts';
 import { Shaper, tryQueues } from './shaper.ts';
 
 interface Tools {

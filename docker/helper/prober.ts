@@ -8,7 +8,6 @@ import { connect, createServer, isIPv4, type Server } from 'node:net';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Family, families } from '../../harness/network/firewall/address-family.ts';
-import { Arrivals } from './arrivals.ts';
 import type { OwnAddresses } from '../../harness/network/firewall/own-namespace.ts';
 import {
   type Arrival,
@@ -18,6 +17,7 @@ import {
   probePort,
   type Received,
 } from '../../harness/network/helper/protocol.ts';
+import { Arrivals } from './arrivals.ts';
 import { monotonicMs, readToken, tokenText } from './token.ts';
 
 /** If a helper does not receive its own token within this time, silence proves nothing. */

@@ -1,9 +1,9 @@
 // The queue for the outgoing packets of a node. It is replaced only if the rules have changed, since a replaced queue loses its packets.
 
 import type { Tried, TriedQueues } from '../../harness/network/firewall/network-capabilities.ts';
-import type { Rules } from '../../harness/network/helper/protocol.ts';
 import { runCommand } from '../../harness/network/firewall/run-command.ts';
 import { rootHandle, shapingBatch } from '../../harness/network/firewall/shaping-rules.ts';
+import type { Rules } from '../../harness/network/helper/protocol.ts';
 
 export class Shaper {
   readonly #device: string;

@@ -9,7 +9,7 @@ import { errorOf, type ProgressEvent } from './build-progress.ts';
 import { besideDist } from './image-inputs.ts';
 
 const baseVariable = 'FAULTLINE_BASE_IMAGE';
-const homemadeBase = 'faultline-base:debian';
+const localBaseImage = 'faultline-base:debian';
 
 /** Enough for an image of Node on a slow connection. */
 const pullTimeoutMs = 10 * 60_000;
@@ -32,10 +32,10 @@ export async function ensureBase(
   const present = await imageOnEngine(engine, name);
   if (present !== undefined) return present;
   // A locally built base image suggests that no registry is reachable, so do not wait for one at every start.
-  const homemade = chosen === undefined ? await imageOnEngine(engine, homemadeBase) : undefined;
-  if (homemade !== undefined) {
-    note(`using the base image ${homemadeBase}, because ${name} is not on this engine`);
-    return homemade;
+  const localImage = chosen === undefined ? await imageOnEngine(engine, localBaseImage) : undefined;
+  if (localImage !== undefined) {
+    note(`using the base image ${localBaseImage}, because ${name} is not on this engine`);
+    return localImage;
   }
   note(`pulling the base image ${name}`);
   const reason = await pull(engine, name, signal);
@@ -54,7 +54,7 @@ export async function baseToPull(
   byDefault: string,
 ): Promise<string | undefined> {
   const chosen = asked ?? process.env[baseVariable] ?? '';
-  const candidates = chosen === '' ? [byDefault, homemadeBase] : [chosen];
+  const candidates = chosen === '' ? [byDefault, localBaseImage] : [chosen];
   const found = await Promise.all(candidates.map((name) => imageOnEngine(engine, name)));
   return found.some((image) => image !== undefined) ? undefined : candidates[0];
 }
@@ -70,7 +70,8 @@ interface BaseOptions {
 export function baseAdvice(chosen?: string): string {
   const script = relative(process.cwd(), besideDist('docker/base-from-debian.sh'));
   const path = script.startsWith('../../') ? besideDist('docker/base-from-debian.sh') : script;
-  const use = chosen === undefined || chosen === homemadeBase ? '' : `, then ${baseVariable}=${homemadeBase}`;
+  const use =
+    chosen === undefined || chosen === localBaseImage ? '' : `, then ${baseVariable}=${localBaseImage}`;
   return `without a registry, build one from Debian packages: bash ${path}${use}`;
 }
 

@@ -6,7 +6,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
 import type { NodeSoftware } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
-import { programPath } from '../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../harness/core/process/script-path.ts';
 import { type PackedFile, tarball } from './tarball.ts';
 
 /** A node's software: the built-in servers, or a system under test. */
@@ -27,7 +27,7 @@ export interface ImageInputs extends BuildInputs {
 export async function imageInputs(software: Software): Promise<ImageInputs> {
   if (software === 'register') {
     const dockerfile = await readFile(besideDist('docker/Dockerfile'), 'utf8');
-    return { dockerfile, defaultBase: baseOf(dockerfile), files: await programFiles() };
+    return { dockerfile, defaultBase: baseOf(dockerfile), files: await binaryFiles() };
   }
   const { packages = [] } = software;
   const wrong = packages.find((name) => !/^[a-z0-9][a-z0-9+.-]+$/.test(name));
@@ -76,15 +76,15 @@ export function contextOf(inputs: BuildInputs): Buffer {
 
 /** The path of a file beside `dist/`, in the repository or in the installed package. */
 export function besideDist(path: string): string {
-  return programPath(`../${path}`);
+  return scriptPath(`../${path}`);
 }
 
-async function programFiles(): Promise<ImageInputs['files']> {
-  const folder = programPath('programs');
-  const found = await readdir(folder, { recursive: true, withFileTypes: true });
+async function binaryFiles(): Promise<ImageInputs['files']> {
+  const directory = scriptPath('programs');
+  const found = await readdir(directory, { recursive: true, withFileTypes: true });
   const paths = found.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
   const files = paths.sort().map(async (path) => ({
-    path: `program/dist/${relative(folder, path).split(sep).join('/')}`,
+    path: `program/dist/${relative(directory, path).split(sep).join('/')}`,
     content: await readFile(path),
   }));
   const manifest = { path: 'program/package.json', content: Buffer.from('{"type":"module"}\n') };

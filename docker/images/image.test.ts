@@ -108,9 +108,9 @@ await describeDocker('an image on a real engine', (engine) => {
     // This image is kept, since other tests may be using it.
     await ensureImage(engine, { software: 'register', note, signal });
     // Like official images of Node, with another user that has the same id.
-    const usual = await usualBase(engine);
+    const defaults = await defaultBase(engine);
     await buildFrom(
-      `FROM ${usual}\nRUN groupadd -g 1000 node && useradd -u 1000 -g node -m -s /bin/bash node\n`,
+      `FROM ${defaults}\nRUN groupadd -g 1000 node && useradd -u 1000 -g node -m -s /bin/bash node\n`,
       base,
     );
   }, 900_000);
@@ -137,7 +137,7 @@ await describeDocker('an image on a real engine', (engine) => {
     expect(inspected.Config.Labels[inputsLabel]).toBe(first.digestOfInputs);
   }, 300_000);
 
-  it('has a user that owns its folders, and a working program', async () => {
+  it('has a user that owns its directories, and a working program', async () => {
     const { id } = await ensureImage(engine, { software: 'register', note, signal });
     const said = await runIn(
       id,
@@ -164,7 +164,7 @@ await describeDocker('an image on a real engine', (engine) => {
   it('cannot be built on a base without Node', async () => {
     const bare = 'faultline-test-base:bare';
     made.add(bare);
-    await buildFrom(`FROM ${await usualBase(engine)}\nENV PATH=/usr/sbin:/usr/bin:/sbin:/bin\n`, bare);
+    await buildFrom(`FROM ${await defaultBase(engine)}\nENV PATH=/usr/sbin:/usr/bin:/sbin:/bin\n`, bare);
     await expect(ensureImage(engine, { software: 'register', base: bare, note, signal })).rejects.toThrow(
       /step 4 of \d+ .* failed: the base image has no node in its PATH$/,
     );
@@ -172,7 +172,7 @@ await describeDocker('an image on a real engine', (engine) => {
 });
 
 /** The base of the image under test. */
-async function usualBase(engine: Engine): Promise<string> {
+async function defaultBase(engine: Engine): Promise<string> {
   const { defaultBase } = await imageInputs('register');
   return (await ensureBase(engine, { byDefault: defaultBase, note, signal })).name;
 }

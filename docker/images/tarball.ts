@@ -20,7 +20,7 @@ export function tarball(files: readonly PackedFile[]): Buffer {
   return Buffer.concat([...parts, Buffer.alloc(2 * blockBytes)]);
 }
 
-/** The header of a file that all users may read. Folders are created when the archive is unpacked. */
+/** The header of a file that all users may read. Directories are created when the archive is unpacked. */
 function header(path: string, bytes: number, isExecutable: boolean): Buffer {
   const { name, prefix } = split(path);
   const block = Buffer.alloc(blockBytes);

@@ -4,11 +4,11 @@
 import { createWriteStream } from 'node:fs';
 import type { Address } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
+import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
+import { probePort } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
-import { probePort } from '../../harness/network/helper/protocol.ts';
 import { dataMount } from '../machines/machine.ts';
-import { HelperConnection } from '../../harness/network/helper/helper-connection.ts';
 
 interface HelperOptions {
   readonly container: string;

@@ -24,7 +24,7 @@ interface LossyDiskOptions {
   readonly sizeMiB?: number | undefined;
 }
 
-const folder = '/mnt';
+const directory = '/mnt';
 
 /** Throws EnvironmentError if the engine's machine does not allow it. */
 export async function startLossyDisk(
@@ -56,10 +56,10 @@ export async function startLossyDisk(
     if (status !== 0) throw new EnvironmentError(`${container}: ${stdout.trim()}`);
     return stdout.trim();
   };
-  const device = await run(makeLossyDisk('/disk/image', folder, sizeMiB));
+  const device = await run(makeLossyDisk('/disk/image', directory, sizeMiB));
   return {
     device,
-    losePower: async () => void (await run(losePower(folder))),
+    losePower: async () => void (await run(losePower(directory))),
     keep: () => shell.keep(),
   };
 }

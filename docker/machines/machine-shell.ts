@@ -7,7 +7,7 @@ import { ShellCommands } from '../../harness/core/process/shell-commands.ts';
 import type { Attached } from '../engine/attach-stream.ts';
 
 /** How a program ended. One of `code` and `signal` is null. */
-export interface ProgramEnd {
+export interface ProcessExit {
   readonly pid: number;
   readonly code: number | null;
   readonly signal: string | null;
@@ -20,7 +20,7 @@ export class MachineShell implements Shell {
   readonly #commands: ShellCommands;
 
   /** `name` is the node's name, for messages. */
-  constructor(name: string, attached: Attached, onProgramEnd: (end: ProgramEnd) => void) {
+  constructor(name: string, attached: Attached, onProcessExit: (end: ProcessExit) => void) {
     this.#attached = attached;
     this.#commands = new ShellCommands(
       (reason) => new EnvironmentError(`${name}: ${reason}`, { node: name }),
@@ -31,7 +31,7 @@ export class MachineShell implements Shell {
       if (this.#commands.receive(line)) return;
       const [, pid, status] = /^ended (\d+) (\d+)$/.exec(line) ?? [];
       // Later than what follows `start`, whose answer may have come with this line.
-      if (pid !== undefined) setImmediate(() => onProgramEnd(programEnd(Number(pid), Number(status))));
+      if (pid !== undefined) setImmediate(() => onProcessExit(programEnd(Number(pid), Number(status))));
     });
     void attached.closed.then(() => this.#commands.end('its container is gone'));
   }
@@ -72,7 +72,7 @@ const signals = new Map([
 ]);
 
 /** A shell reports a signal as 128 plus its number. We assume that processes do not exit with such codes themselves. */
-function programEnd(pid: number, status: number): ProgramEnd {
+function programEnd(pid: number, status: number): ProcessExit {
   const signal = signals.get(status - 128);
   return signal === undefined ? { pid, code: status, signal: null } : { pid, code: null, signal };
 }

@@ -17,8 +17,8 @@ export interface MachineParts {
   /** The container whose network this one shares. */
   readonly helper: string;
   readonly volume: string;
-  /** A folder of the engine's machine that is mounted read-only. */
-  readonly folder?: { readonly source: string; readonly target: string };
+  /** A directory of the engine's machine that is mounted read-only. */
+  readonly mount?: { readonly source: string; readonly target: string };
   readonly labels: Readonly<Record<string, string>>;
   /** The kernel kills processes that use more memory. */
   readonly memoryBytes?: number;
@@ -27,7 +27,7 @@ export interface MachineParts {
 
 /** The mount point of the volume in every machine. */
 export const dataMount = '/data';
-/** The program's folder on the volume. Faults use other files beside it. */
+/** The program's directory on the volume. Faults use other files beside it. */
 export const dataDirectory = `${dataMount}/node`;
 
 const user = '1000:1000';
@@ -43,7 +43,7 @@ export class Machine {
 
   /** Creates the container without starting it. */
   async create(): Promise<void> {
-    const { engine, container, image, helper, volume, folder, labels, memoryBytes } = this.#parts;
+    const { engine, container, image, helper, volume, mount, labels, memoryBytes } = this.#parts;
     await createAttachable(engine, {
       name: container,
       Image: image,
@@ -56,14 +56,14 @@ export class Machine {
         // An init process of the engine reaps orphans of the node's program.
         Init: true,
         CapDrop: ['ALL'],
-        // With SELinux a container may not read the user's folder. Relabelling would change the user's files, so the container runs
+        // With SELinux a container may not read the user's directory. Relabelling would change the user's files, so the container runs
         // without a label instead. Hosts without SELinux ignore the option.
-        SecurityOpt: ['no-new-privileges', ...(folder === undefined ? [] : ['label=disable'])],
+        SecurityOpt: ['no-new-privileges', ...(mount === undefined ? [] : ['label=disable'])],
         Mounts: [
           { Type: 'volume', Source: volume, Target: dataMount, ReadOnly: this.#isReadOnly },
-          ...(folder === undefined
+          ...(mount === undefined
             ? []
-            : [{ Type: 'bind' as const, Source: folder.source, Target: folder.target, ReadOnly: true }]),
+            : [{ Type: 'bind' as const, Source: mount.source, Target: mount.target, ReadOnly: true }]),
         ],
         ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
       },

@@ -7,7 +7,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { storeSystem } from '../../cluster/adapter/adapter-system.ts';
-import { programFlags, sayMisuse, wholeFlag } from '../core/process/script-flags.ts';
+import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../core/process/script-flags.ts';
 import { planTest } from '../plan/plan-test.ts';
 import { runTest } from '../run/run-test.ts';
 
@@ -81,8 +81,8 @@ async function checkingShare(workload: string, out: string): Promise<number> {
   return ((user + system) * 1_000) / (ops.at(-1)?.time ?? Number.NaN);
 }
 
-await sayMisuse(async () => {
-  const values = programFlags(process.argv.slice(2), flags);
+await reportUsageErrors(async () => {
+  const values = parseScriptFlags(process.argv.slice(2), flags);
   const [runs, seconds] = [wholeFlag('runs', values.runs), wholeFlag('seconds', values.seconds)];
   const concurrency = wholeFlag('concurrency', values.concurrency);
   const out = await mkdtemp(join(tmpdir(), 'faultline-bench-'));

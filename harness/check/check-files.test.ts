@@ -6,7 +6,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Workplace, workplace } from '../cli/end-to-end/compiled-tool.fixture.ts';
-import { programPath } from '../core/process/script-path.ts';
+import { scriptPath } from '../core/process/script-path.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 
 let place: Workplace;
@@ -112,7 +112,7 @@ describe('of many files', () => {
     // written at once.
     await writeFile(join(place.path, 'long.jsonl'), history(99_999, 100_000));
     const argv = [
-      programPath('harness/cli/main.ts'),
+      scriptPath('harness/cli/main.ts'),
       'check',
       'long.jsonl',
       'again.jsonl',

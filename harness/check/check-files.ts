@@ -4,7 +4,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { heapLimitBytes } from '../../checkers/budget/heap-limit.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
-import { programPath } from '../core/process/script-path.ts';
+import { scriptPath } from '../core/process/script-path.ts';
 import { jobsForAllCores, mapConcurrently } from '../core/workers/concurrently.ts';
 import { type WorkerCrash, WorkerPool } from '../core/workers/worker-pool.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
@@ -76,7 +76,7 @@ async function* inOrder(
   }
   // The memory budget is shared.
   const share = { ...options, memoryBytes: options.memoryBytes / count };
-  await using pool = new WorkerPool<CheckTask, FileVerdict>(programPath('bundle/check-worker.js'));
+  await using pool = new WorkerPool<CheckTask, FileVerdict>(scriptPath('bundle/check-worker.js'));
   yield* mapConcurrently(paths, count, async (path): Promise<[string, FileVerdict]> => {
     // Workers have no standard input.
     if (path === standardStream) return [path, await checkFile(path, share, json)];

@@ -25,8 +25,8 @@ import {
   type ObjectChecker,
 } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
-import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
+import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
@@ -131,7 +131,9 @@ async function checkRecorded(
   reportSearchOptions(used, requested, listener);
   reportReadOptions(used, requested, hasReads(named.history), listener);
   if (checkedBy === undefined) {
-    const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(requested.checker ?? '');
+    const checker = (await import('../plan/user-files/custom-checker.ts')).customChecker(
+      requested.checker ?? '',
+    );
     return checkLoadedHistory(path, named, checker, checker.name, requested, listener);
   }
   const object = objectOf(checkedBy);

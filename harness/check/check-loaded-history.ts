@@ -9,9 +9,9 @@ import { stats } from '../../checkers/stats.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { valuesToArgv } from '../plan/flags/flag-values.ts';
 import { standardStream } from '../plan/flags/input-name.ts';
-import { conclude } from '../run/verdict/conclude.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import { countInvocations } from '../run/run-state.ts';
+import { conclude } from '../run/verdict/conclude.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
 
 const transactionChecker: TransactionChecker['checker'] = 'transactions';

@@ -2,7 +2,7 @@
 
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
+import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
 import { historyOfJepsen } from '../run/run-directory/jepsen-directory.ts';
 import type { CheckFileOptions, CheckListener } from './check-file-options.ts';
 import { checkHistoryFile } from './check-history-file.ts';
@@ -13,7 +13,7 @@ export async function checkRecording(
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
-  if (!(await isRunFolder(path))) {
+  if (!(await isRunDirectory(path))) {
     if (options.allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
     const file = historyOfJepsen(path);
     if (file?.endsWith('.jepsen') === false) listener.note(`is a Jepsen store directory; checking ${file}`);
@@ -25,8 +25,8 @@ export async function checkRecording(
     (initial && 'initial') ??
     (nilReads && 'nil-reads');
   if (flag === undefined) {
-    const { checkRunFolder } = await import('./check-run-directory.ts');
-    return checkRunFolder(path, options, listener);
+    const { checkRunDirectory } = await import('./check-run-directory.ts');
+    return checkRunDirectory(path, options, listener);
   }
   throw new UsageError(`${path}: is a run directory, and --${flag} is only for history files`);
 }

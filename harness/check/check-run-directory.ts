@@ -8,7 +8,6 @@ import { sentenceParts } from '../../reports/model/sentence-parts.ts';
 import { defined } from '../core/defined.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { allowing } from '../plan/checks/allow-findings.ts';
-import { customChecker } from '../plan/user-files/custom-checker.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
 import {
   checkerCommand,
@@ -18,19 +17,20 @@ import {
   whyNotChecked,
   withOtherChecks,
 } from '../plan/checks/unavailable-checker.ts';
-import { checkRun } from '../run/verdict/check-run.ts';
-import { conclude } from '../run/verdict/conclude.ts';
-import { faultProblems } from '../run/verdict/fault-problems.ts';
+import { customChecker } from '../plan/user-files/custom-checker.ts';
 import type { HarnessProblem, PlanSummary, TestRun } from '../run/finished-run.ts';
 import { readSavedRun, type SavedRun } from '../run/run-directory/read-run.ts';
 import { countInvocations } from '../run/run-state.ts';
 import { readStatusLines } from '../run/status/status-file.ts';
+import { checkRun } from '../run/verdict/check-run.ts';
+import { conclude } from '../run/verdict/conclude.ts';
+import { faultProblems } from '../run/verdict/fault-problems.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } from './check-file-options.ts';
 import { checkerFlags } from './check-loaded-history.ts';
 import { modelOf, requestedModel } from './requested-model.ts';
 import { reportSearchOptions } from './unused-options.ts';
 
-export async function checkRunFolder(
+export async function checkRunDirectory(
   path: string,
   options: CheckFileOptions,
   listener: CheckListener,

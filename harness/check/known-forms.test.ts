@@ -8,11 +8,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ObjectCheckerName } from '../../checkers/registry.ts';
 import { checkRecording } from './check-recording.ts';
 
-let folder = '';
+let directory = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-forms-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-forms-'));
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 /** `0 add 1 => 1` is a call of process 0 and its completion, in EDN. `=> fail 1` and `=> info 1` have another type. */
 function ednOf(calls: readonly string[]): string {
@@ -31,7 +31,7 @@ type Check = `model ${string}` | `workload ${ObjectCheckerName}`;
 
 /** The verdict with its sentence, or why the file is refused. */
 async function checked(text: string, check: Check): Promise<string> {
-  const path = join(folder, 'h');
+  const path = join(directory, 'h');
   await writeFile(path, text);
   const [kind, name = ''] = check.split(' ');
   const by = kind === 'model' ? { model: name } : { spec: { checker: name as ObjectCheckerName } };

@@ -6,9 +6,9 @@ import { watchLogs } from '../run/observers/watch-logs.ts';
 import { type ArrivedLine, readLogLines } from './read-log-lines.ts';
 
 test('each line of a log has the time of its arrival', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-logs-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const log = join(folder, 'log.txt');
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-logs-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const log = join(directory, 'log.txt');
   const linesOfLog = async () => {
     const lines: ArrivedLine[] = [];
     for await (const line of readLogLines(log)) lines.push(line);

@@ -6,8 +6,8 @@ import { RelevantMessages } from '../../reports/model/relevant-messages.ts';
 import { messagesFile } from '../environments/messages/message-journal.ts';
 import type { PassedMessage } from '../environments/messages/message-network.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { fileInFolder } from '../run/run-directory/file-in-directory.ts';
 import type { SeenMessage } from '../run/observers/watched-nodes.ts';
+import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
 import { readLogLines } from './read-log-lines.ts';
 
 const shownOfBody = 200;
@@ -15,10 +15,10 @@ const shownOfBody = 200;
 /** `beganMs`: the start of the history, in milliseconds since 1970. */
 export async function readMessages(
   run: TestRun,
-  folder: string,
+  directory: string,
   beganMs: number,
 ): Promise<readonly SeenMessage[]> {
-  const file = await fileInFolder(folder, messagesFile);
+  const file = await fileInDirectory(directory, messagesFile);
   const relevant = new RelevantMessages(run);
   if (relevant.isFull || !existsSync(file)) return [];
   const timeOf = (ms: number): number => (ms - beganMs) * 1e6;

@@ -6,13 +6,13 @@ import { second } from '../../reports/testdata/synthetic-ops.ts';
 import { staleRun } from '../../reports/testdata/synthetic-run.ts';
 import { readWatchedNodes } from './read-watched-nodes.ts';
 
-let folder: string;
+let directory: string;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-watched-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-watched-'));
 });
 
-afterEach(() => rm(folder, { recursive: true, force: true }));
+afterEach(() => rm(directory, { recursive: true, force: true }));
 
 const began = Date.parse('2026-03-14T09:27:00.000Z');
 
@@ -20,15 +20,18 @@ it('reads the leaders and the log lines around the violation', async () => {
   const run = staleRun({ operations: 60 });
   const from = run.result.counterexamples?.[0]?.from ?? 0;
   await writeFile(
-    join(folder, 'leaders.jsonl'),
+    join(directory, 'leaders.jsonl'),
     `{"time":${second},"wallMs":${began + 1000},"node":"n3","term":4}\n{"time":5,"wall`,
   );
-  await mkdir(join(folder, 'nodes/n3/data'), { recursive: true });
+  await mkdir(join(directory, 'nodes/n3/data'), { recursive: true });
   const stamp = new Date(began + from / 1e6).toISOString();
-  await writeFile(join(folder, 'nodes/n3/log.txt'), `${stamp} steps down\n2026-03-14T10:00:00.000Z later\n`);
-  await writeFile(join(folder, 'nodes/n3/data/log-1.seg'), 'no log');
+  await writeFile(
+    join(directory, 'nodes/n3/log.txt'),
+    `${stamp} steps down\n2026-03-14T10:00:00.000Z later\n`,
+  );
+  await writeFile(join(directory, 'nodes/n3/data/log-1.seg'), 'no log');
   const notes: string[] = [];
-  const watched = await readWatchedNodes(run, folder, (text) => notes.push(text));
+  const watched = await readWatchedNodes(run, directory, (text) => notes.push(text));
   expect(watched.leaders).toEqual([{ time: second, wallMs: began + 1000, node: 'n3', term: 4 }]);
   expect(watched.logs).toEqual([
     {
@@ -44,9 +47,12 @@ it('reads the leaders and the log lines around the violation', async () => {
 it('accepts earlier runs without these files, and reports an invalid line', async () => {
   const run = staleRun({ operations: 60 });
   const notes: string[] = [];
-  expect(await readWatchedNodes(run, folder, (text) => notes.push(text))).toEqual({ leaders: [], logs: [] });
+  expect(await readWatchedNodes(run, directory, (text) => notes.push(text))).toEqual({
+    leaders: [],
+    logs: [],
+  });
   expect(notes).toEqual([]);
-  await writeFile(join(folder, 'leaders.jsonl'), 'rubbish\n');
-  await readWatchedNodes(run, folder, (text) => notes.push(text));
+  await writeFile(join(directory, 'leaders.jsonl'), 'rubbish\n');
+  await readWatchedNodes(run, directory, (text) => notes.push(text));
   expect(notes).toEqual(['leaders.jsonl:1: skipped an unrecognized line']);
 });

@@ -6,25 +6,25 @@ import { join } from 'node:path';
 import { clockOf } from '../../reports/model/log-times.ts';
 import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { fileInFolder } from '../run/run-directory/file-in-directory.ts';
-import { readLeaders } from '../run/run-directory/read-leaders.ts';
-import { isSample, readStatusLines } from '../run/status/status-file.ts';
 import type { LeaderLine } from '../run/observers/watch-leaders.ts';
 import type { NodeLog, WatchedNodes } from '../run/observers/watched-nodes.ts';
+import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
+import { readLeaders } from '../run/run-directory/read-leaders.ts';
+import { isSample, readStatusLines } from '../run/status/status-file.ts';
 import { readLogLines } from './read-log-lines.ts';
 import { readMessages } from './read-messages.ts';
 
 export async function readWatchedNodes(
   run: TestRun,
-  folder: string,
+  directory: string,
   say: (text: string) => void,
 ): Promise<WatchedNodes> {
-  const leaders = await readLeaders(folder, say);
+  const leaders = await readLeaders(directory, say);
   try {
     const began = historyBegan(run, leaders);
-    const messages = began === undefined ? [] : await readMessages(run, folder, began.ms);
-    const logs = await readLogs(run, leaders, folder);
-    const statuses = (await readStatusLines(folder))?.filter(isSample);
+    const messages = began === undefined ? [] : await readMessages(run, directory, began.ms);
+    const logs = await readLogs(run, leaders, directory);
+    const statuses = (await readStatusLines(directory))?.filter(isSample);
     return { leaders, logs, ...(statuses && { statuses }), ...(messages.length > 0 && { messages }) };
   } catch (error) {
     say(`the node logs cannot be read: ${(error as Error).message}`);
@@ -33,24 +33,25 @@ export async function readWatchedNodes(
 }
 
 /** Line by line: a log may be larger than memory. */
-async function readLogs(run: TestRun, leaders: readonly LeaderLine[], folder: string): Promise<NodeLog[]> {
+async function readLogs(run: TestRun, leaders: readonly LeaderLine[], directory: string): Promise<NodeLog[]> {
   const windows = logWindows(run);
   const began = historyBegan(run, leaders);
   if (windows.length === 0 || began === undefined) return [];
   const logs: NodeLog[] = [];
   for (const node of run.plan.nodes) {
-    for (const file of await logFiles(folder, node)) {
+    for (const file of await logFiles(directory, node)) {
       const parts = new LogParts({ windows, clock: clockOf(run, node), beganMs: began.ms });
-      for await (const { text, arrivedMs } of readLogLines(join(folder, file))) parts.offer(text, arrivedMs);
+      for await (const { text, arrivedMs } of readLogLines(join(directory, file)))
+        parts.offer(text, arrivedMs);
       logs.push({ node, file, ...parts.end() });
     }
   }
   return logs;
 }
 
-/** Files directly in the node's folder; its data are in folders below. */
-async function logFiles(folder: string, node: string): Promise<string[]> {
-  const place = await fileInFolder(folder, join('nodes', node));
+/** Files directly in the node's directory; its data are in directories below. */
+async function logFiles(directory: string, node: string): Promise<string[]> {
+  const place = await fileInDirectory(directory, join('nodes', node));
   const entries = await readdir(place, { withFileTypes: true }).catch(() => []);
   const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
   return names.map(({ name }) => `nodes/${node}/${name}`).sort();

@@ -20,7 +20,9 @@ export function isModelFile(name: string): boolean {
 
 /** The model that `--model` names. This may run a file, so the name must come from the user. Throws UsageError. */
 export async function requestedModel(name: string): Promise<ModelEntry> {
-  return isModelFile(name) ? (await import('../plan/user-files/model-file.ts')).modelFromFile(name) : modelOf(name);
+  return isModelFile(name)
+    ? (await import('../plan/user-files/model-file.ts')).modelFromFile(name)
+    : modelOf(name);
 }
 
 /** The model with the requested initial value. Throws UsageError where it cannot start from it. */

@@ -3,7 +3,7 @@
 import { basename, dirname } from 'node:path';
 import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { openRunFolder } from '../run/run-directory/run-directory.ts';
+import { openRunDirectory } from '../run/run-directory/run-directory.ts';
 
 /** Throws UsageError for names that are not a page's, because an existing file is replaced. */
 export function pageFile(path: string): string {
@@ -19,7 +19,7 @@ export async function writePage(run: TestRun, path: string): Promise<void> {
   const [page] = htmlReport.render(run);
   if (page === undefined) return;
   try {
-    await openRunFolder(dirname(path)).write(basename(path), page.content);
+    await openRunDirectory(dirname(path)).write(basename(path), page.content);
   } catch (error) {
     throw new UsageError(`--report: ${path} cannot be written (${(error as Error).message})`);
   }

@@ -8,7 +8,7 @@ import { UsageError } from '../core/errors.ts';
 import { standardStream } from '../plan/flags/input-name.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
+import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
 import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { checkOptionsOf, checkWithProgress } from './arguments/check-argument.ts';
 import type { CheckArguments } from './arguments/check-arguments.ts';
@@ -31,9 +31,9 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
     const { checkFiles } = await import('../check/check-files.ts');
     return checkFiles(args.paths, options, args.json);
   }
-  const folder = (await isRunFolder(only)) ? only : undefined;
+  const directory = (await isRunDirectory(only)) ? only : undefined;
   const page = args.report === undefined ? undefined : pageFile(args.report);
-  if (page !== undefined && folder !== undefined)
+  if (page !== undefined && directory !== undefined)
     throw new UsageError(`--report is only for history files; for a run, use: faultline report ${only}`);
   const run = await checkedWithOrders(only, options, args.orders);
   // The verdict is printed even if the page cannot be written.
@@ -42,7 +42,7 @@ export async function checkCommand(args: CheckArguments): Promise<number> {
     process.stdout.write(resultsJson(run));
   } else {
     const { printVerdict } = await import('../terminal/print-verdict.ts');
-    printVerdict(folder === undefined ? run : await withLeaders(run, folder), { folder });
+    printVerdict(directory === undefined ? run : await withLeaders(run, directory), { directory });
   }
   if (page !== undefined) {
     await writePage(run, page);

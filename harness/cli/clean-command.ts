@@ -46,7 +46,7 @@ export async function cleanCommand(options: CleanOptions): Promise<number> {
   return isDirty ? exitCodes.harnessFailure : exitCodes.valid;
 }
 
-/** A line for each thing that was or could not be removed, and one for all skipped folders. */
+/** A line for each thing that was or could not be removed, and one for all skipped directories. */
 export function cleanedLines({ runs }: CleanReport, dryRun = false): string[] {
   const skipped = runs.filter(({ state }) => state === 'skipped');
   const [first] = skipped;

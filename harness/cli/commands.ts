@@ -4,7 +4,7 @@ import { choice, type Flags, list, showingDefault, text, toggle, type ValuesOf }
 import type { Syntax } from '../plan/flags/parse-args.ts';
 import { runningOptions, testOptions, testSyntax } from '../plan/flags/test-options.ts';
 import { ciServers } from '../templates/ci-files.ts';
-import { type ClientLanguage, clientPrograms } from '../templates/clients.ts';
+import { type ClientLanguage, clientProcesses } from '../templates/clients.ts';
 import { type FirstObjectName, firstObjects } from '../templates/objects.ts';
 import { checkSyntax, convertSyntax } from './arguments/check-arguments.ts';
 import { clusterSyntax } from './arguments/cluster-arguments.ts';
@@ -59,7 +59,7 @@ export const initSyntax = {
       'register',
     ),
     language: showingDefault(
-      choice('client language', Object.keys(clientPrograms) as ClientLanguage[]),
+      choice('client language', Object.keys(clientProcesses) as ClientLanguage[]),
       'javascript',
     ),
     ci: choice('write a CI workflow (and no adapter, unless --object or --language is given)', ciServers),

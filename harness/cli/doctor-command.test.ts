@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Engine } from '../../docker/engine/engine.ts';
 import { describeDocker } from '../../docker/engine.fixture.ts';
-import { programPath } from '../core/process/script-path.ts';
+import { scriptPath } from '../core/process/script-path.ts';
 import type { Diagnosis } from '../doctor/doctor.ts';
 import { type Workplace, workplace } from './end-to-end/compiled-tool.fixture.ts';
 
@@ -18,7 +18,7 @@ beforeEach(async () => {
 afterEach(() => place[Symbol.asyncDispose]());
 
 function doctor(env: Readonly<Record<string, string>>, ...flags: readonly string[]) {
-  return execa(process.execPath, [programPath('harness/cli/main.ts'), 'doctor', ...flags], {
+  return execa(process.execPath, [scriptPath('harness/cli/main.ts'), 'doctor', ...flags], {
     reject: false,
     cwd: place.path,
     env: { ...env },

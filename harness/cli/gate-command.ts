@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
 import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
-import { findingsFolder, readFindings } from '../campaigns/gate/findings/findings-directory.ts';
+import { findingsDirectory, readFindings } from '../campaigns/gate/findings/findings-directory.ts';
 import { type Gate, gateFormat, type Policy } from '../campaigns/gate/gate.ts';
 import { matrixOf, policyOf, refuseWrongImage } from '../campaigns/gate/gate-config.ts';
 import { gateFile, readGate } from '../campaigns/gate/gate-directory.ts';
@@ -25,7 +25,7 @@ import { unknownName } from '../core/unknown-name.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
-import { createSeriesFolder, latestSeries } from '../run/run-directory/series-directory.ts';
+import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import {
@@ -40,15 +40,15 @@ import {
 
 export async function gateCommand(args: GateArguments): Promise<number> {
   const settings = gateSettings(args);
-  const { gate, folder } = args.resume ? await earlierGate(args) : await plannedGate(args, settings);
-  if (folder === undefined) {
+  const { gate, directory } = args.resume ? await earlierGate(args) : await plannedGate(args, settings);
+  if (directory === undefined) {
     const tests = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
     print(tests.map(commandOf).join('\n'));
     return exitCodes.valid;
   }
   const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
   const next = shellWords(['faultline', 'gate', '--resume', ...elsewhere]);
-  const progress = gateProgress(shardOf(gate).length, folder);
+  const progress = gateProgress(shardOf(gate).length, directory);
   const interruption = onInterrupt(
     (text) => progress.say(text),
     () => {},
@@ -56,7 +56,7 @@ export async function gateCommand(args: GateArguments): Promise<number> {
   );
   let verdict: GateVerdict;
   try {
-    verdict = await runGate(gate, folder, {
+    verdict = await runGate(gate, directory, {
       ...settings,
       signal: interruption.signal,
       onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
@@ -65,8 +65,8 @@ export async function gateCommand(args: GateArguments): Promise<number> {
     progress.end();
     interruption.release();
   }
-  if (args.json) process.stdout.write(readFileSync(join(folder, gateFile)));
-  else print(`${gateText(verdict, folder)}${interruption.by() === undefined ? '' : `\nNext:   ${next}`}`);
+  if (args.json) process.stdout.write(readFileSync(join(directory, gateFile)));
+  else print(`${gateText(verdict, directory)}${interruption.by() === undefined ? '' : `\nNext:   ${next}`}`);
   for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);
   return exitCodeOf(verdict.conclusion, interruption.by());
 }
@@ -74,11 +74,11 @@ export async function gateCommand(args: GateArguments): Promise<number> {
 interface PlannedGate {
   readonly gate: Gate;
   /** Undefined for --dry-run. */
-  readonly folder: string | undefined;
+  readonly directory: string | undefined;
 }
 
 async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<PlannedGate> {
-  const findings = await readFindings(findingsFolder(process.cwd()));
+  const findings = await readFindings(findingsDirectory(process.cwd()));
   const { matrices, policy: configured } = await matricesOf(args, findings.length > 0);
   const { image } = args;
   if (image !== undefined) refuseWrongImage('--image', image);
@@ -106,9 +106,9 @@ async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings)
     ...(shard === undefined ? {} : { shard }),
     results: {},
   };
-  if (args['dry-run']) return { gate, folder: undefined };
+  if (args['dry-run']) return { gate, directory: undefined };
   rememberStart(['plan', tests]);
-  return { gate, folder: await createSeriesFolder(args.out, 'gate', startedAt) };
+  return { gate, directory: await createSeriesDirectory(args.out, 'gate', startedAt) };
 }
 
 /** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */
@@ -153,9 +153,9 @@ async function matricesOf(
 
 async function earlierGate(args: GateArguments): Promise<PlannedGate> {
   refuseReplanning(args);
-  const folder = await latestSeries(args.out, 'gate');
-  const gate = await readGate(folder);
+  const directory = await latestSeries(args.out, 'gate');
+  const gate = await readGate(directory);
   const commands = gate.cells.map(({ words }) => words);
-  await refuseForeignPlan({ folder, plan: gate.cells, commands, system: args.system });
-  return { gate, folder: args['dry-run'] ? undefined : folder };
+  await refuseForeignPlan({ directory, plan: gate.cells, commands, system: args.system });
+  return { gate, directory: args['dry-run'] ? undefined : directory };
 }

@@ -3,8 +3,8 @@
 
 import { errorText } from '../core/error-text.ts';
 import { UsageError } from '../core/errors.ts';
-import { endRunOn, repairsOn } from '../environments/attach/hosts/look-at-host.ts';
-import { healPod, repairsOfPod } from '../environments/attach/kubernetes/helper-pod.ts';
+import { endRunOn, healsOn } from '../environments/attach/hosts/look-at-host.ts';
+import { healPod, healsOfPod } from '../environments/attach/kubernetes/helper-pod.ts';
 import { choosePods, podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { separated } from '../plan/flags/flag-values.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
@@ -53,7 +53,7 @@ type Heal = (node: string) => Promise<string | undefined>;
 function healHost(configFile: string | undefined, dryRun: boolean): Heal {
   const settings = configFile === undefined ? {} : { configFile };
   return async (host) => {
-    if (dryRun) return intended(await repairsOn(host, settings));
+    if (dryRun) return intended(await healsOn(host, settings));
     return healedOf(await endRunOn(host, settings));
   };
 }
@@ -68,7 +68,7 @@ async function podHealer(
   return async (name) => {
     const pod = pods.find((one) => one.name === name);
     if (pod === undefined) return undefined;
-    if (dryRun) return intended(await repairsOfPod(pod, settings));
+    if (dryRun) return intended(await healsOfPod(pod, settings));
     return healedOf(await healPod(pod, settings));
   };
 }
@@ -77,6 +77,6 @@ function healedOf(owner: string | undefined): string | undefined {
   return owner === undefined ? undefined : `healed the faults injected by ${owner}`;
 }
 
-function intended(repairs: readonly string[]): string | undefined {
-  return repairs.length === 0 ? undefined : `would ${repairs.join(', ')}`;
+function intended(heals: readonly string[]): string | undefined {
+  return heals.length === 0 ? undefined : `would ${heals.join(', ')}`;
 }

@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { type ClusterPlace, clusterContainers } from '../../docker/attach/cluster-containers.ts';
 import { endHeldRun } from '../../docker/attach/end-runs.ts';
 import { type HeldRun, heldRuns } from '../../docker/attach/engine-records.ts';
-import { repairOf } from '../../docker/attach/target-changes.ts';
+import { healOf } from '../../docker/attach/target-changes.ts';
 import { Engine } from '../../docker/engine/engine.ts';
 import { clean } from '../core/clean-up/clean-up.ts';
 import type { LedgerEntry } from '../core/clean-up/ledger.ts';
@@ -54,7 +54,7 @@ export async function healContainers({ out, dryRun, cluster }: HealedContainers)
 }
 
 async function heal(engine: Engine, run: HeldRun, dryRun: boolean): Promise<readonly string[]> {
-  return dryRun ? run.changes.map((change) => `would ${repairOf(change)}`) : endHeldRun(engine, run);
+  return dryRun ? run.changes.map((change) => `would ${healOf(change)}`) : endHeldRun(engine, run);
 }
 
 /** What only the ledgers of this machine know. */

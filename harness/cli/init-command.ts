@@ -6,14 +6,14 @@ import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
-import { programPath } from '../core/process/script-path.ts';
+import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
-import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
+import { whyNoTypeScript } from '../plan/user-files/load-typescript.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { adapterFile } from '../templates/adapter-file.ts';
 import { type CiServer, packageVariable, type Toolchain, workflowFile } from '../templates/ci-files.ts';
-import { type ClientLanguage, type ClientProgram, clientPrograms } from '../templates/clients.ts';
+import { type ClientLanguage, type ClientProcess, clientProcesses } from '../templates/clients.ts';
 import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
@@ -72,7 +72,7 @@ async function initNamed(name: string, force: boolean): Promise<void> {
 /** Writes an adapter that runs as it is, with its example node, its client and a config file. */
 async function initAdapter(args: InitArguments): Promise<void> {
   const { object, language } = await choicesOf(args);
-  const client: ClientProgram | undefined = clientPrograms[language];
+  const client: ClientProcess | undefined = clientProcesses[language];
   const adapter = adapterFile(language, object);
   const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
   const files: GeneratedFile[] = [
@@ -196,7 +196,7 @@ async function initSystem(name: string, force: boolean): Promise<void> {
   const path = `${name}.mjs`;
   if (existsSync(path) && !force)
     throw new UsageError(`init: ${path} already exists; use --force to overwrite it`);
-  await writeFile(path, asWritten(await readFile(programPath(file), 'utf8')));
+  await writeFile(path, asWritten(await readFile(scriptPath(file), 'utf8')));
   process.stdout.write(
     `Written: ${path}\nNext: npx faultline test ${workload} --system ./${path} --env docker ${size}\n`,
   );

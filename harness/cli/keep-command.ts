@@ -4,11 +4,11 @@
 import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { plural } from '../../reports/text/safe-text.ts';
+import { plural } from '../../checkers/plural.ts';
 import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
 import {
   findingPath,
-  findingsFolder,
+  findingsDirectory,
   type NamedFinding,
 } from '../campaigns/gate/findings/findings-directory.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
@@ -20,15 +20,20 @@ import { isSameKind } from '../campaigns/why/same-kind.ts';
 import { causeFile } from '../campaigns/why/save-cause.ts';
 import { defined } from '../core/defined.ts';
 import { UsageError } from '../core/errors.ts';
-import { toCommand } from '../plan/flags/config-command.ts';
-import { integerInRange } from '../plan/flags/flag-values.ts';
-import { configOfFinding, findingText, type KeptFinding, parseFinding } from '../plan/faults/saved-finding.ts';
-import { isOfRunningNodes } from '../plan/running-cluster.ts';
 import { without, withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
+import {
+  configOfFinding,
+  findingText,
+  type KeptFinding,
+  parseFinding,
+} from '../plan/faults/saved-finding.ts';
+import { toCommand } from '../plan/flags/config-command.ts';
+import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
+import { isOfRunningNodes } from '../plan/running-cluster.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { createSeriesFolder } from '../run/run-directory/series-directory.ts';
+import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
@@ -37,16 +42,16 @@ import type { KeepArguments } from './arguments/run-arguments.ts';
 
 export async function keepCommand(args: KeepArguments): Promise<number> {
   const tries = integerInRange('tries', args.tries, 1, 1000);
-  const folder = findingsFolder(process.cwd());
-  const path = findingPath(folder, args.name);
+  const directory = findingsDirectory(process.cwd());
+  const path = findingPath(directory, args.name);
   const shownPath = relative(process.cwd(), path);
   if (existsSync(path))
     throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
   const run = await chosenRun(args);
   const found = await findingIn(run, args.system);
-  const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(folder)));
+  const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(directory)));
   const finding = { ...found, tries, test };
-  await mkdir(folder, { recursive: true });
+  await mkdir(directory, { recursive: true });
   await writeFile(path, findingText(finding));
   let failedAt: number | undefined;
   try {
@@ -89,7 +94,7 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
 /** The 1-based number of the first try that reproduces the violation. */
 async function firstFailure(kept: NamedFinding, out: string): Promise<number | undefined> {
   const tests = await testsOfFinding(kept);
-  const folder = await createSeriesFolder(out, 'keep', new Date());
+  const directory = await createSeriesDirectory(out, 'keep', new Date());
   const status = new StatusLine();
   const { signal, release } = onInterrupt(
     status.print,
@@ -99,7 +104,7 @@ async function firstFailure(kept: NamedFinding, out: string): Promise<number | u
   await using runner = new TestRunner();
   try {
     for (const [i, testCase] of tests.entries()) {
-      const attempt = await runner.run(testCase, folder, signal);
+      const attempt = await runner.run(testCase, directory, signal);
       if (signal.aborted) return undefined;
       if (isSameKind(attempt, kept.finding.kinds)) return i + 1;
       status.show(`try ${i + 1} of ${tests.length}: ${attempt.sentence}`);

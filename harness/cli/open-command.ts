@@ -10,12 +10,14 @@ import { chosenReport } from './arguments/chosen-run.ts';
 import type { OpenArguments } from './arguments/run-arguments.ts';
 
 export async function openCommand(args: OpenArguments): Promise<number> {
-  const folder = await chosenReport(args);
-  const report = resolve(join(folder, 'report.html'));
-  if (!existsSync(folder)) throw new UsageError(`${folder}: does not exist; give a run directory`);
-  if (!statSync(folder).isDirectory()) {
-    const page = shellWords(['faultline', 'check', folder, '--report', 'page.html']);
-    throw new UsageError(`${folder}: is not a run directory; for the report of a history file, run: ${page}`);
+  const directory = await chosenReport(args);
+  const report = resolve(join(directory, 'report.html'));
+  if (!existsSync(directory)) throw new UsageError(`${directory}: does not exist; give a run directory`);
+  if (!statSync(directory).isDirectory()) {
+    const page = shellWords(['faultline', 'check', directory, '--report', 'page.html']);
+    throw new UsageError(
+      `${directory}: is not a run directory; for the report of a history file, run: ${page}`,
+    );
   }
   await access(report, constants.R_OK).catch(({ code }: NodeJS.ErrnoException) => {
     const why =

@@ -15,7 +15,7 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
   const watched = planTrial(kept.trial, { out, scenario: kept.scenario });
   const { plan, broken } = watched;
   const isSeenInside = kept.finding.kind === 'invariant';
-  const { run, folder } = await runTest({
+  const { run, directory } = await runTest({
     ...plan,
     summary: { ...plan.summary, command: `faultline replay ${path}` },
     checker: isSeenInside ? checkedByRules(plan.checker, broken) : plan.checker,
@@ -23,7 +23,7 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
   const { findings: all, digest } = resultOf(kept.trial, watched, run);
   // Broken rules are in the report's verdict, and a separate kind of finding here.
   const findings = all.filter(({ summary }) => !summary.startsWith(rulesPrefix));
-  await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
+  await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
   const say = (text: string) => void process.stdout.write(`${text}\n`);
   for (const { kind, summary } of findings) say(`${kind}: ${summary}`);
   if (findings.length === 0) say('The failure was not reproduced.');
@@ -32,7 +32,7 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
       ? `This run is identical to the saved one (${digest}).`
       : `This run differs from the one saved by version ${kept.version} (${kept.digest}, now ${digest}).`,
   );
-  say(`Report: ${folder.path}/report.html`);
+  say(`Report: ${directory.path}/report.html`);
   const [worst] = findings;
   if (worst === undefined) return exitCodes.valid;
   return worst.kind === 'harness' ? exitCodes.harnessFailure : exitCodes.violation;

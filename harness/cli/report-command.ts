@@ -5,8 +5,8 @@ import { singleLine } from '../../reports/text/safe-text.ts';
 import { writeReports } from '../check/write-reports.ts';
 import { UsageError } from '../core/errors.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../run/exit-codes.ts';
-import { isRunFolder } from '../run/run-directory/is-run-directory.ts';
-import { openRunFolder } from '../run/run-directory/run-directory.ts';
+import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
+import { openRunDirectory } from '../run/run-directory/run-directory.ts';
 import { checkArgument } from './arguments/check-argument.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { CheckedRunArguments } from './arguments/run-arguments.ts';
@@ -14,12 +14,12 @@ import type { CheckedRunArguments } from './arguments/run-arguments.ts';
 export async function reportCommand(args: CheckedRunArguments): Promise<number> {
   const path = await chosenRun(args);
   if (!existsSync(path)) throw new UsageError(`${path}: does not exist; give a run directory`);
-  if (!(await isRunFolder(path)))
+  if (!(await isRunDirectory(path)))
     throw new UsageError(
       `${path}: not a run directory; for a history file use faultline check FILE --report page.html`,
     );
   const run = await checkArgument(path, args);
-  const missing = await writeReports(run, openRunFolder(path), (text) => {
+  const missing = await writeReports(run, openRunDirectory(path), (text) => {
     process.stderr.write(`${singleLine(text)}\n`);
   });
   // The verdict is printed even if a report cannot be written.

@@ -20,7 +20,7 @@ import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { parseNodes, parseSeed } from '../plan/settings/value-types.ts';
 import { isSystemFile } from '../plan/user-files/system-file.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
-import { createSeriesFolder, latestSeries } from '../run/run-directory/series-directory.ts';
+import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
@@ -35,7 +35,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
     const hint = `to test a system: faultline scorecard --system ${args.action}`;
     throw new UsageError(`scorecard ${args.action}: the only action is compare; ${hint}`);
   }
-  const { scorecard, folder } = args.resume ? await earlier(args) : await fresh(args);
+  const { scorecard, directory } = args.resume ? await earlier(args) : await fresh(args);
   await cleanUp(args.out, { name: scorecard.setting.environment });
   using status = new StatusLine();
   let environment: Environment | undefined;
@@ -45,7 +45,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
     'canceling the current experiment; resume with: faultline scorecard --resume',
   );
   const finished = await runScorecard(scorecard, {
-    folder,
+    directory,
     signal: interruption.signal,
     say: status.print,
     onEnvironment: (up) => {
@@ -56,7 +56,7 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
   });
   status.clear();
   if (args.json) process.stdout.write(`${JSON.stringify(finished, null, 2)}\n`);
-  else print(wrappedText(endText(finished, folder), outputWidth()));
+  else print(wrappedText(endText(finished, directory), outputWidth()));
   const code = scorecardCode(finished);
   return interruption.signal.aborted && code !== 1 ? exitCodeOf('interrupted', interruption.by()) : code;
 }
@@ -65,18 +65,18 @@ function rowText({ title, standing, sentence }: Row): string {
   return `${standingWords[standing].toUpperCase()}: ${title}\n  ${sentence}`;
 }
 
-function endText(scorecard: Scorecard, folder: string): string {
+function endText(scorecard: Scorecard, directory: string): string {
   const leftOut = leftOutOf(scorecard);
   return [
     summaryOf(scorecard),
     ...(leftOut.length === 0 ? [] : [`Skipped by --short: ${leftOut.join('; ')}`]),
-    `Report:  ${join(folder, 'report.html')}`,
+    `Report:  ${join(directory, 'report.html')}`,
   ].join('\n');
 }
 
 interface Begun {
   readonly scorecard: Scorecard;
-  readonly folder: string;
+  readonly directory: string;
 }
 
 async function fresh(args: ScorecardArguments): Promise<Begun> {
@@ -92,7 +92,7 @@ async function fresh(args: ScorecardArguments): Promise<Begun> {
     isShort: args.short,
     rows: [],
   };
-  return { scorecard, folder: await createSeriesFolder(args.out, 'scorecard', startedAt) };
+  return { scorecard, directory: await createSeriesDirectory(args.out, 'scorecard', startedAt) };
 }
 
 function settingOf(args: ScorecardArguments): Setting {
@@ -116,15 +116,15 @@ async function earlier(args: ScorecardArguments): Promise<Begun> {
   const wrong = given ?? (args.short ? 'short' : undefined);
   if (wrong !== undefined)
     throw new UsageError(`--resume continues the scorecard as it was planned; remove --${wrong}`);
-  const folder = await latestSeries(args.out, 'scorecard');
-  const scorecard = readScorecard(folder);
+  const directory = await latestSeries(args.out, 'scorecard');
+  const scorecard = readScorecard(directory);
   const { system, environment, baseImage } = scorecard.setting;
   const image = baseImage === undefined ? [] : ['--base-image', baseImage];
   await refuseForeignPlan({
-    folder,
+    directory,
     plan: scorecard.setting,
     commands: [['test', 'register', '--system', system, '--env', environment, ...image]],
     system: args.system,
   });
-  return { scorecard, folder };
+  return { scorecard, directory };
 }

@@ -22,10 +22,10 @@ export async function compareCommand(args: ScorecardArguments): Promise<number> 
     throw new UsageError('scorecard compare: name two or more systems, or their scorecard directories');
   const scorecards = await Promise.all(wanted.map((each) => findScorecard(each, out)));
   const comparison = compareScorecards(scorecards);
-  const folder = join(out, 'scorecard');
+  const directory = join(out, 'scorecard');
   const names = comparison.systems.map((name) => name.replaceAll(/[^\w.-]+/g, '-'));
-  const page = join(folder, `compare-${names.join('-')}`.slice(0, 200).replace(/[-.]*$/, '.html'));
-  await mkdir(folder, { recursive: true });
+  const page = join(directory, `compare-${names.join('-')}`.slice(0, 200).replace(/[-.]*$/, '.html'));
+  await mkdir(directory, { recursive: true });
   await writeFile(page, comparisonPage(comparison, scorecards));
   process.stdout.write(
     json ? `${JSON.stringify(comparison, null, 2)}\n` : `${comparisonText(comparison)}\nReport:  ${page}\n`,

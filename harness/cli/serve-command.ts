@@ -1,4 +1,4 @@
-// `faultline serve`: shows the runs of this folder in a browser, until Ctrl-C.
+// `faultline serve`: shows the runs of this directory in a browser, until Ctrl-C.
 
 import type { AddressInfo } from 'node:net';
 import { EnvironmentError } from '../core/errors.ts';

@@ -1,9 +1,9 @@
 // `faultline shrink`: reduces a trial to the few calls and faults that it needs, and prints its trace.
 
 import { join } from 'node:path';
+import { plural } from '../../checkers/plural.ts';
 import { mutantNamed } from '../../cluster/mutants/catalogue.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
-import { plural } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { isRunPath, readTrial, saveScenario } from '../campaigns/fuzz/corpus.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/shrink/shrink.ts';
@@ -12,8 +12,8 @@ import { findingText, scenarioTrace } from '../campaigns/fuzz/trace/scenario-tra
 import { type Scenario, sizeOf } from '../campaigns/fuzz/trial/scenario.ts';
 import { trialOfRun } from '../campaigns/fuzz/trial-of-run.ts';
 import { UsageError } from '../core/errors.ts';
-import { durationMs } from '../plan/flags/duration.ts';
 import { readSimulatedTest } from '../plan/config/test-of-run.ts';
+import { durationMs } from '../plan/flags/duration.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';

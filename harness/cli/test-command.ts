@@ -10,18 +10,18 @@ import { rememberStart } from '../core/started-here.ts';
 import { ownKeysInWords } from '../environments/attach/own-keys.ts';
 import { insidePlace } from '../environments/simulator/commands.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
-import { planConfig } from '../plan/plan-config.ts';
 import { parseSavedConfig } from '../plan/config/saved-config.ts';
-import { configFromFlags } from '../plan/settings/config-flags.ts';
-import { isSystemFile } from '../plan/user-files/system-file.ts';
 import type { TestConfig } from '../plan/config/test-config.ts';
 import { identityOf } from '../plan/config/test-of-run.ts';
 import { defaults, type TestArguments } from '../plan/flags/test-options.ts';
+import { planConfig } from '../plan/plan-config.ts';
+import { configFromFlags } from '../plan/settings/config-flags.ts';
+import { isSystemFile } from '../plan/user-files/system-file.ts';
 import { exitCodeOf } from '../run/exit-codes.ts';
+import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
 import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { runTest } from '../run/run-test.ts';
 import { watchStuckCode } from '../run/stuck-code/watch-stuck-code.ts';
-import { survivingErrors, type UncaughtErrors } from '../run/failures/uncaught-errors.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { printDryRun } from '../terminal/print-dry-run.ts';
@@ -69,7 +69,7 @@ export async function testCommand(
   // Code may be stopped in a debugger, and the Linux simulator has its own watchdog.
   const watch = hasUserCode && inside === undefined && url() === undefined ? watchStuckCode() : () => {};
   const work = async (uncaught: UncaughtErrors) => {
-    const { run, folder } = await runTest(plan, {
+    const { run, directory } = await runTest(plan, {
       observer: {
         ...display,
         stage(name) {
@@ -86,12 +86,12 @@ export async function testCommand(
     display.end();
     // The recording is checked outside.
     if (inside !== undefined) return exitCodeOf(run.verdict.conclusion);
-    await writeReports(run, folder, (text) => process.stderr.write(`${text}\n`));
+    await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
     if (args.json) process.stdout.write(resultsJson(run));
     else {
       const isLatest = args.out === defaults.out;
-      printVerdict(await withLeaders(run, folder.path), {
-        folder: folder.path,
+      printVerdict(await withLeaders(run, directory.path), {
+        directory: directory.path,
         isLatest,
         isVerbose: args.verbose,
       });

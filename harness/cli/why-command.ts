@@ -1,7 +1,8 @@
 // `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and reports
 // how often they reproduce it.
 
-import { plural, safeLine, singleLine } from '../../reports/text/safe-text.ts';
+import { plural } from '../../checkers/plural.ts';
+import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
@@ -13,15 +14,15 @@ import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
-import { durationMs } from '../plan/flags/duration.ts';
-import { integerInRange } from '../plan/flags/flag-values.ts';
-import { planConfig } from '../plan/plan-config.ts';
 import { withoutSchedule } from '../plan/config/saved-config.ts';
 import { testOfRun } from '../plan/config/test-of-run.ts';
+import { durationMs } from '../plan/flags/duration.ts';
+import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
+import { planConfig } from '../plan/plan-config.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import type { TestRun } from '../run/finished-run.ts';
-import { createSeriesFolder } from '../run/run-directory/series-directory.ts';
+import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { confirmFaults } from '../terminal/confirm-faults.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
@@ -50,22 +51,22 @@ export async function whyCommand(
   const faults = run.plan.faults.map(({ name }) => name);
   await confirmFaults({ environment: plan.environment, nodes, faults, isAgreed: args.yes });
 
-  const folder = await createSeriesFolder(args.out ?? defaults.out, 'why', new Date());
+  const directory = await createSeriesDirectory(args.out ?? defaults.out, 'why', new Date());
   const status = new StatusLine();
   using interruption = onInterrupt(status.print, () => {}, 'canceling the current run');
   const signal = AbortSignal.any([interruption.signal, timeoutSignal(timeoutMs)]);
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
   await using trials = new TrialRuns({
-    folder,
+    directory,
     config: withoutSchedule(config),
     plan: run.plan,
     kinds: kindsOfRun(run),
     signal,
   });
-  status.print(`Reproducing the violation with fewer faults, in ${folder}`);
+  status.print(`Reproducing the violation with fewer faults, in ${directory}`);
   const cause = await findCause(run, trials, {
-    folder: path,
+    directory: path,
     tries,
     counted,
     isExact: traitsOf(run.plan.environment).isDeterministic,
@@ -96,10 +97,10 @@ async function printCause(
   isExact: boolean,
 ): Promise<void> {
   const { shown, smallest, tries: all } = cause;
-  const { sentence, messages } = await saveCause(cause, trials.configOf(cause.usual), signal);
+  const { sentence, messages } = await saveCause(cause, trials.configOf(cause.workloadVariant), signal);
   // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = isExact
-    ? ['replay', shown.folder]
+    ? ['replay', shown.directory]
     : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];
   print(
     [
@@ -109,9 +110,9 @@ async function printCause(
       ...(messages.length === 0 ? [] : ['', 'Messages between the nodes during these steps:']),
       ...messages.map((line) => `  ${line}`),
       '',
-      `Report:  ${shown.folder}/report.html`,
+      `Report:  ${shown.directory}/report.html`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
-      `Keep:    ${shellWords(['faultline', 'keep', shown.folder, '--name', 'NAME'])}`,
+      `Keep:    ${shellWords(['faultline', 'keep', shown.directory, '--name', 'NAME'])}`,
     ].join('\n'),
   );
 }

@@ -6,7 +6,7 @@ import { EnvHttpProxyAgent, getGlobalDispatcher, setGlobalDispatcher } from 'und
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { bypassProxies } from './bypass-proxies.ts';
 
-const usual = getGlobalDispatcher();
+const defaults = getGlobalDispatcher();
 let server: Server;
 let url: string;
 
@@ -19,7 +19,7 @@ beforeAll(async () => {
 });
 
 afterAll(() => {
-  setGlobalDispatcher(usual);
+  setGlobalDispatcher(defaults);
   server.closeAllConnections();
   server.close();
 });

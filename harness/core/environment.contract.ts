@@ -66,7 +66,7 @@ export function environmentContract(subject: ContractSubject): void {
   describe(`the environment ${subject.provider.name}`, () => {
     beforeAll(() => cluster.bringUp());
 
-    afterEach(() => cluster.repair());
+    afterEach(() => cluster.heal());
 
     afterAll(async () => {
       await cluster.environment[Symbol.asyncDispose]();
@@ -103,7 +103,7 @@ class ContractCluster {
     await this.time().drive(() => Promise.all(nodes.map((node) => this.start(node))));
   }
 
-  async repair(): Promise<void> {
+  async heal(): Promise<void> {
     await this.time().drive(async () => {
       await this.environment.net.heal();
       for (const node of this.environment.nodes) {
@@ -115,11 +115,11 @@ class ContractCluster {
     this.exits.length = 0;
   }
 
-  readonly up = (folder: string, ports: readonly string[] = ['client', 'peer']) =>
+  readonly up = (directory: string, ports: readonly string[] = ['client', 'peer']) =>
     this.subject.provider.up({
       nodes: names,
       ports,
-      directory: folder,
+      directory: directory,
       signal: new AbortController().signal,
       onUnexpectedExit: (exit) => this.exits.push(exit),
     });
@@ -454,8 +454,8 @@ function testEnd(cluster: ContractCluster): void {
   const { it, subject, exits, up, start } = cluster;
 
   it('frees everything on disposal, which is idempotent', async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-contract-'));
-    const other = await up(folder);
+    const directory = mkdtempSync(join(tmpdir(), 'faultline-contract-'));
+    const other = await up(directory);
     try {
       const [n1, n2] = [cluster.nodeAt(0, other), cluster.nodeAt(1, other)];
       await start(n1, other);
@@ -470,7 +470,7 @@ function testEnd(cluster: ContractCluster): void {
       expect(exits).toEqual([]);
     } finally {
       await other[Symbol.asyncDispose]();
-      rmSync(folder, { recursive: true, force: true });
+      rmSync(directory, { recursive: true, force: true });
     }
   });
 

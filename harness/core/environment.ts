@@ -40,7 +40,7 @@ export interface NodeSoftware {
   readonly dockerfile?: string;
 }
 
-export interface ProgramsHit {
+export interface ProcessesHit {
   readonly ended: readonly NodeName[];
   readonly paused: readonly NodeName[];
 }
@@ -65,7 +65,7 @@ export interface EnvironmentProvider {
      */
     look(
       nodes: readonly NodeName[],
-      hit?: ProgramsHit,
+      hit?: ProcessesHit,
     ): Promise<{
       /** A line for each node. */
       readonly lines: readonly string[];
@@ -156,7 +156,7 @@ export interface MessageCount {
 export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT' | 'SIGINT';
 
 /** The operating system's state for the node's process at the time of the call. */
-export type ProgramState = 'running' | 'paused' | 'dead';
+export type ProcessState = 'running' | 'paused' | 'dead';
 
 export interface Command {
   readonly argv: readonly string[];
@@ -193,7 +193,7 @@ export interface Node {
    * does not change in time, or if there is no process to signal. After SIGKILL, SIGTERM and SIGINT, an exit is expected.
    */
   signal(signal: Signal): Promise<void>;
-  state(): Promise<ProgramState>;
+  state(): Promise<ProcessState>;
   pid(): number | undefined;
   /** Something other than the harness restarts the process when it exits. */
   readonly restartsItself?: boolean;

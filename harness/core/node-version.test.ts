@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
 import { nodeComplaint, supportedNodes } from './node-version.ts';
-import { programPath } from './process/script-path.ts';
+import { scriptPath } from './process/script-path.ts';
 
 /** Run before the program: it sees this version, and no export that newer versions added. */
 const asOldNode = (version: string): readonly string[] => [
@@ -45,7 +45,7 @@ describe('the supported versions of Node.js', () => {
   it('the command line reports the version in one line and exits with 254, not 1', async () => {
     const { stdout, stderr, exitCode } = await execa(
       process.execPath,
-      [...asOldNode('18.20.4'), programPath('harness/cli/main.ts'), 'check', 'missing'],
+      [...asOldNode('18.20.4'), scriptPath('harness/cli/main.ts'), 'check', 'missing'],
       { reject: false },
     );
     expect({ stdout, stderr, exitCode }).toEqual({
@@ -56,7 +56,7 @@ describe('the supported versions of Node.js', () => {
   });
 
   it('so does the library entry point', async () => {
-    const entry = pathToFileURL(programPath('harness/library.ts')).href;
+    const entry = pathToFileURL(scriptPath('harness/library.ts')).href;
     const { stderr } = await execa(
       process.execPath,
       [...asOldNode('21.7.3'), '--input-type=module', '--eval', `await import('${entry}')`],

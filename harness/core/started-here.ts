@@ -9,7 +9,7 @@ import { isAbsolute, join } from 'node:path';
 /** If the record cannot be written, the user will have to name the code again. */
 export function rememberStart(what: readonly unknown[]): void {
   try {
-    mkdirSync(recordFolder(), { recursive: true, mode: 0o700 });
+    mkdirSync(recordDirectory(), { recursive: true, mode: 0o700 });
     writeFileSync(recordOf(what), '');
   } catch {
     // Safe to ignore: the error for untrusted code says which command to run.
@@ -30,9 +30,9 @@ export function sealOf(what: unknown): string | undefined {
 }
 
 function ownKey(): Buffer {
-  const file = join(recordFolder(), 'key');
+  const file = join(recordDirectory(), 'key');
   if (!existsSync(file)) {
-    mkdirSync(recordFolder(), { recursive: true, mode: 0o700 });
+    mkdirSync(recordDirectory(), { recursive: true, mode: 0o700 });
     const complete = `${file}-${process.pid}`;
     writeFileSync(complete, randomBytes(32), { mode: 0o600 });
     try {
@@ -46,11 +46,11 @@ function ownKey(): Buffer {
 }
 
 function recordOf(what: readonly unknown[]): string {
-  return join(recordFolder(), createHash('sha256').update(JSON.stringify(what)).digest('hex'));
+  return join(recordDirectory(), createHash('sha256').update(JSON.stringify(what)).digest('hex'));
 }
 
 /** The XDG specification says to ignore a relative path in this variable. */
-function recordFolder(): string {
+function recordDirectory(): string {
   const { XDG_STATE_HOME: state = '' } = process.env;
   return join(isAbsolute(state) ? state : join(homedir(), '.local', 'state'), 'faultline', 'started');
 }

@@ -92,7 +92,7 @@ export interface System {
   /** Absent if the system has only one version. */
   readonly releases?: Releases;
   /** Absent if each node runs one process. */
-  readonly programs?: Programs;
+  readonly programs?: NodeProcesses;
   /** Administrative commands for the running cluster, if it has any. */
   readonly administration?: Administration;
   /** Absent if all data is in one Raft group. */
@@ -120,14 +120,14 @@ export interface Releases {
   choose(node: Node, version: string): void;
 }
 
-export type ProgramAction = 'kill' | 'start' | 'pause' | 'resume';
+export type ProcessAction = 'kill' | 'start' | 'pause' | 'resume';
 
 /** Several processes on one node, each of which a fault can target. */
-export interface Programs {
+export interface NodeProcesses {
   /** Known once the nodes have started; empty if each has only one. */
   names(): readonly string[];
   /** Resolves once the effect is observed, or to false if the process was not running, which only `start` changes. */
-  act(node: Node, program: string, action: ProgramAction): Promise<boolean>;
+  act(node: Node, program: string, action: ProcessAction): Promise<boolean>;
 }
 
 /** A system-specific fault, such as a failover triggered by the system's own tool. */

@@ -48,7 +48,7 @@ describe('the machine', () => {
     expect(found[0]?.fix).toMatch(fix);
   });
 
-  it('is examined, also for a folder that does not exist', async () => {
+  it('is examined, also for a directory that does not exist', async () => {
     const facts = await readMachine('/tmp/not/there/yet');
     expect(facts.cores).toBeGreaterThan(0);
     expect(facts.freeDiskBytes).toBeGreaterThan(0);

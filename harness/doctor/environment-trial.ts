@@ -128,21 +128,21 @@ async function ruling(act: () => Promise<void>): Promise<Ruling> {
 }
 
 async function tryBasics({ nodes, net }: Environment): Promise<void> {
-  await Promise.all(nodes.map(startProgram));
+  await Promise.all(nodes.map(startProcess));
   const [one, two] = pair(nodes);
   requireVerified(await net.cut(new Map([[one.name, new Set([two.name])]])), 'a cut link');
   requireVerified(await net.heal(), 'a healed link');
   await one.signal('SIGSTOP');
   await one.signal('SIGCONT');
   await one.signal('SIGKILL');
-  await startProgram(one);
+  await startProcess(one);
 }
 
 type OfLinks = LinkRule['kind'] | 'cut-clients';
 
 /** How each other capability is used and ended again, on one node. */
 const steps: Readonly<Record<Exclude<Capability, OfLinks>, readonly ((node: Node) => Promise<unknown>)[]>> = {
-  power: [({ power }) => offered(power).off(), ({ power }) => offered(power).on(), startProgram],
+  power: [({ power }) => offered(power).off(), ({ power }) => offered(power).on(), startProcess],
   freeze: [({ freezer }) => offered(freezer).freeze(), ({ freezer }) => offered(freezer).thaw()],
   cpu: [({ cpu }) => offered(cpu).limit(0.5), ({ cpu }) => offered(cpu).limit(undefined)],
   'disk-full': [({ disk }) => offered(disk).fill(), ({ disk }) => offered(disk).free()],
@@ -150,7 +150,7 @@ const steps: Readonly<Record<Exclude<Capability, OfLinks>, readonly ((node: Node
     async (node) => (await node.state()) === 'dead' || node.signal('SIGKILL'),
     ({ disk }) => offered(disk).setReadOnly(true),
     ({ disk }) => offered(disk).setReadOnly(false),
-    startProgram,
+    startProcess,
   ],
   clock: [tryClock],
   'clock-monotonic': [
@@ -186,7 +186,7 @@ async function tryClock(node: Node): Promise<void> {
     throw new Error(`the clock was reset, but its offset was still ${afterMs} ms`);
 }
 
-async function startProgram(node: Node): Promise<void> {
+async function startProcess(node: Node): Promise<void> {
   if ((await node.state()) !== 'dead') return;
   const [interpreter] = node.argvOf('cluster/server/main.ts');
   if (interpreter === undefined) throw new Error('the environment names no interpreter');

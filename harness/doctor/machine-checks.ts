@@ -32,13 +32,13 @@ const steadyPpm = 10_000;
 
 /** `directory` is the results directory; it need not exist. */
 export async function readMachine(directory: string): Promise<MachineFacts> {
-  const [driftPpm, disk] = await Promise.all([measureDrift(), statfs(existingFolder(directory))]);
+  const [driftPpm, disk] = await Promise.all([measureDrift(), statfs(existingDirectory(directory))]);
   return {
     nodeVersion: process.versions.node,
     cores: availableParallelism(),
     memoryBytes: { total: totalmem(), available: process.availableMemory?.() ?? totalmem() },
     freeDiskBytes: disk.bavail * disk.bsize,
-    canWriteRuns: isWritable(existingFolder(directory)),
+    canWriteRuns: isWritable(existingDirectory(directory)),
     clockSource: readOrUndefined('/sys/devices/system/clocksource/clocksource0/current_clocksource')?.trim(),
     driftPpm,
     openFiles: openFilesOf(readOrUndefined('/proc/self/limits')),
@@ -117,16 +117,16 @@ function offsetMs(): number {
   return best;
 }
 
-function isWritable(folder: string): boolean {
+function isWritable(directory: string): boolean {
   try {
-    accessSync(folder, constants.W_OK | constants.X_OK);
+    accessSync(directory, constants.W_OK | constants.X_OK);
     return true;
   } catch {
     return false;
   }
 }
 
-function existingFolder(directory: string): string {
+function existingDirectory(directory: string): string {
   let at = resolve(directory);
   while (!existsSync(at) && dirname(at) !== at) at = dirname(at);
   return at;

@@ -11,9 +11,9 @@ import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
 import { linuxSimulator } from '../environments/simulator/provider.ts';
 import { usualFaults } from '../run/nemesis/registry.ts';
+import type { TestConfig } from './config/test-config.ts';
 import { runningContainers, runningHosts, runningPods } from './running-cluster.ts';
 import { settings } from './settings/settings.ts';
-import type { TestConfig } from './config/test-config.ts';
 
 interface NamedEnvironment {
   readonly name: EnvironmentName;

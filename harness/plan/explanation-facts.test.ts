@@ -33,8 +33,8 @@ it.each([
         timeLimitMs: 20_000,
         out,
       };
-      const { run, folder } = await runTest(planTest({ ...config, environment: 'sim' }));
-      const { problems, explanations } = checkExplanations(await withLeaders(run, folder.path));
+      const { run, directory } = await runTest(planTest({ ...config, environment: 'sim' }));
+      const { problems, explanations } = checkExplanations(await withLeaders(run, directory.path));
       expect(problems, `seed ${seed}`).toEqual([]);
       violations += explanations.length;
     }

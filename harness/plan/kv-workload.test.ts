@@ -8,9 +8,9 @@ import { simEnvironment } from '../../cluster/simulator/simulated-environment.ts
 import type { System } from '../core/system.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
 import { runTest } from '../run/run-test.ts';
+import type { TestConfig } from './config/test-config.ts';
 import { type MemoryKvOptions, memoryKv } from './memory-kv.fixture.ts';
 import { planTest } from './plan-test.ts';
-import type { TestConfig } from './config/test-config.ts';
 
 async function runOn(system: System, config: Partial<TestConfig> = {}) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-kv-'));

@@ -6,9 +6,9 @@ import type { Node } from '../core/environment.ts';
 import { configFromArgv } from './flags/config-command.ts';
 import { planConfig } from './plan-config.ts';
 
-let folder = '';
-beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'faultline-arguments-'))));
-afterAll(() => rm(folder, { recursive: true, force: true }));
+let directory = '';
+beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'faultline-arguments-'))));
+afterAll(() => rm(directory, { recursive: true, force: true }));
 
 const planned = (...argv: string[]) => planConfig(configFromArgv(['test', 'register', ...argv]));
 
@@ -24,7 +24,7 @@ describe('--follow-leader', () => {
   };`;
 
   async function writeAtFirstNode(...flags: string[]) {
-    const file = join(folder, 'store.mjs');
+    const file = join(directory, 'store.mjs');
     await writeFile(file, store);
     const { system } = (await planned('--system', file, ...flags)).plan;
     const at = () => ({ host: 'h', port: 1 });
@@ -42,7 +42,7 @@ describe('--follow-leader', () => {
   });
 
   it('is refused for built-in systems, and for files with a whole system', async () => {
-    const whole = join(folder, 'whole.mjs');
+    const whole = join(directory, 'whole.mjs');
     await writeFile(whole, 'export default { openClient() {} };');
     for (const system of ['register', 'etcd', whole])
       await expect(planned('--system', system, '--follow-leader')).rejects.toThrow(

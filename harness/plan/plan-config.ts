@@ -2,15 +2,15 @@
 
 import { UsageError } from '../core/errors.ts';
 import type { TestPlan } from '../run/test-plan.ts';
-import { toCommand } from './flags/config-command.ts';
-import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
-import { planTest } from './plan-test.ts';
-import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
-import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { toSavedConfig } from './config/saved-config.ts';
+import { type TestConfig, withDefaults } from './config/test-config.ts';
+import { type FaultRecording, recordedSchedule, recordedScript } from './faults/fault-recording.ts';
+import { otherSystemWarnings, recordedFaults } from './faults/recorded-faults.ts';
+import { toCommand } from './flags/config-command.ts';
+import { planTest } from './plan-test.ts';
+import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from './user-files/system-file.ts';
-import { type TestConfig, withDefaults } from './config/test-config.ts';
 import { workloadFromFile } from './user-files/workload-file.ts';
 
 export interface PlannedTest {

@@ -16,16 +16,10 @@ import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
 import { allowing } from './checks/allow-findings.ts';
-import { concurrencyOf } from './flags/concurrency.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
-import { defaultFaultsOf } from './faults/default-faults.ts';
-import { environmentOf, environments } from './environments.ts';
-import { maelstromProgram } from './user-files/maelstrom-binary.ts';
-import { mutantAdvice } from './mutant-advice.ts';
 import { recoveryPlan } from './checks/recovery-plan.ts';
-import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { requireLevel } from './checks/require-level.ts';
-import { resolveSettings } from './system-settings.ts';
+import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
 import {
   nemesisIntervalMsOf,
   planSettings,
@@ -34,8 +28,14 @@ import {
   validateValues,
   withDefaults,
 } from './config/test-config.ts';
+import { environmentOf, environments } from './environments.ts';
+import { defaultFaultsOf } from './faults/default-faults.ts';
 import { versionPair } from './faults/version-pair.ts';
-import { checkerOf, checkerSpecOf, liveCheckerOf, modelText } from './checks/workload-checker.ts';
+import { concurrencyOf } from './flags/concurrency.ts';
+import { mutantAdvice } from './mutant-advice.ts';
+import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
+import { resolveSettings } from './system-settings.ts';
+import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
 const SECOND = 1000;
 const CALM_MS = 5 * SECOND;
@@ -56,7 +56,7 @@ export function planTest(given: TestConfig): TestPlan {
   const { bin } = config;
   const provider = environmentOf(config, seed);
   const program =
-    bin === undefined ? undefined : maelstromProgram({ ...config, bin }, provider, Stream.of(seed));
+    bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, Stream.of(seed));
   const environment = program?.environment ?? provider;
   const own = program?.system ?? systemOf(config, entry);
   const faults = parseFaultNames(wanted.names, {

@@ -6,8 +6,8 @@ import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
 import { faultNeeds, faultTraits, minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
 import type { Workload } from '../run/workload.ts';
-import { environments } from './environments.ts';
 import type { TestConfig } from './config/test-config.ts';
+import { environments } from './environments.ts';
 
 interface Planned {
   readonly config: TestConfig;

@@ -11,8 +11,8 @@ import type { HelperSettings } from '../environments/attach/kubernetes/helper-po
 import { kubernetesPods } from '../environments/attach/kubernetes/pod-cluster.ts';
 import { podsOf } from '../environments/attach/kubernetes/pods.ts';
 import { minNodesOf, whyExcluded } from '../run/nemesis/registry.ts';
-import { runningEnvironments } from './settings/scopes.ts';
 import type { RunningCluster, TestConfig } from './config/test-config.ts';
+import { runningEnvironments } from './settings/scopes.ts';
 
 export function isOfRunningNodes(environment: unknown): boolean {
   return typeof environment === 'string' && runningEnvironments.includes(environment);

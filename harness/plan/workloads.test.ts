@@ -7,8 +7,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Level } from '../../checkers/transactions/levels.ts';
 import { workloads } from '../../workloads/registry.ts';
 import { runTest } from '../run/run-test.ts';
-import { planTest } from './plan-test.ts';
 import type { TestConfig } from './config/test-config.ts';
+import { planTest } from './plan-test.ts';
 
 async function verdict(config: Omit<TestConfig, 'environment' | 'out'>) {
   const out = await mkdtemp(join(tmpdir(), 'faultline-workloads-'));

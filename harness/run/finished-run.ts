@@ -5,10 +5,10 @@ import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { CheckerSpec } from '../../checkers/registry.ts';
 import type { MessageCount } from '../core/environment.ts';
-import type { CostLimits } from './verdict/costs.ts';
 import type { FaultBand } from './nemesis/nemesis.ts';
 import type { VersionPair } from './nemesis/process/version-pair.ts';
 import type { WatchedNodes } from './observers/watched-nodes.ts';
+import type { CostLimits } from './verdict/costs.ts';
 
 /** The run's plan, as written to run.json. */
 export interface PlanSummary {

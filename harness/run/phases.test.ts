@@ -17,10 +17,10 @@ const fault: Fault = {
   ...ownTraits,
   name: 'noise',
   about: 'a fault for tests',
-  band: { name: 'noise', from: ['harm'], to: ['repair'], colour: '#000000' },
-  nemesis: { fs: ['harm', 'repair'], invoke: async () => noHarm, restore: async () => noHarm },
-  generator: pipe(flipFlop(repeat({ f: 'harm' }), repeat({ f: 'repair' })), delay(30)),
-  recovery: pipe(repeat({ f: 'repair' }), limit(1)),
+  band: { name: 'noise', from: ['harm'], to: ['heal'], colour: '#000000' },
+  nemesis: { fs: ['harm', 'heal'], invoke: async () => noHarm, restore: async () => noHarm },
+  generator: pipe(flipFlop(repeat({ f: 'harm' }), repeat({ f: 'heal' })), delay(30)),
+  recovery: pipe(repeat({ f: 'heal' }), limit(1)),
 };
 
 function run(faults: readonly Fault[]): Op[] {
@@ -52,10 +52,10 @@ describe('the phases of a run', () => {
       '0 nemesis invoke phase ="warm-up"',
       '20100000 nemesis invoke phase ="main"',
       '20200000 nemesis invoke harm',
-      '50200000 nemesis invoke repair',
+      '50200000 nemesis invoke heal',
       '80200000 nemesis invoke harm',
       '100200000 nemesis invoke phase ="recovery"',
-      '100300000 nemesis invoke repair',
+      '100300000 nemesis invoke heal',
       '100400000 nemesis invoke await-leader',
       expect.stringMatching(/^14\d{7} nemesis invoke phase ="final"$/),
     ]);

@@ -10,8 +10,8 @@ import { any, during } from './generator/parallel.ts';
 import { none, repeat } from './generator/sources.ts';
 import { onClients, onNemesis } from './generator/threads.ts';
 import { sleep, stagger, timeLimit } from './generator/timing.ts';
-import type { Fault } from './nemesis/nemesis.ts';
 import { ifStalled } from './liveness/progress-tracker.ts';
+import type { Fault } from './nemesis/nemesis.ts';
 import type { RecoveryPlan } from './test-plan.ts';
 import type { Workload } from './workload.ts';
 

@@ -9,28 +9,28 @@ import type { System } from '../core/system.ts';
 import type { Clock } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
 import { collectAssertions } from './assertions/assertions.ts';
-import { awaitRecovery } from './liveness/await-recovery.ts';
-import type { HarnessMeasures } from './finished-run.ts';
 import { formationFailure } from './failures/formation-failure.ts';
+import { neverServed, seeLog, startError } from './failures/start-errors.ts';
+import type { HarnessMeasures } from './finished-run.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
-import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
+import { awaitRecovery } from './liveness/await-recovery.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
 import type { FaultContext } from './nemesis/fault-context.ts';
 import type { Fault, Nemesis } from './nemesis/nemesis.ts';
 import { linkRules } from './nemesis/network/link-rules.ts';
+import { parseProcessTarget } from './nemesis/process/named-process-fault.ts';
 import { nodeStates } from './nemesis/process/node-states.ts';
-import { parseProgramTarget } from './nemesis/process/named-process-fault.ts';
 import { faultNeeds, makeFault, needsOfRunning } from './nemesis/registry.ts';
+import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
+import { watchLogs } from './observers/watch-logs.ts';
 import { runPhases } from './phases.ts';
+import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
 import type { RunState } from './run-state.ts';
-import { neverServed, seeLog, startError } from './failures/start-errors.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
 import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
 import { clientsWaitForResume, resumingLate } from './wait-for-resume.ts';
-import { leaderLines, watchLeaders } from './observers/watch-leaders.ts';
-import { watchLogs } from './observers/watch-logs.ts';
 
 /** The timeout of one call of the nemesis. */
 const NEMESIS_MS = 30_000;
@@ -45,7 +45,7 @@ interface Running {
 }
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
-  const { usualPorts, software, folder } = plan.system;
+  const { usualPorts, software, folder: directory } = plan.system;
   /** Nodes that have not served yet. */
   const starting = new Set(plan.summary.nodes);
   let up: Environment | undefined;
@@ -55,10 +55,10 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
       ports: plan.system.ports,
       ...(usualPorts && { usualPorts }),
       ...(software !== undefined && { software }),
-      ...(folder !== undefined && { folder }),
+      ...(directory !== undefined && { folder: directory }),
       needs: [...plan.faults.flatMap(faultNeeds), ...(plan.cutClients ? (['cut-clients'] as const) : [])],
       note: (text) => state.observer.note?.(text),
-      directory: state.folder.path ?? '',
+      directory: state.directory.path ?? '',
       signal: state.signal,
       onUnexpectedExit: (exit) => {
         const node = up?.nodes.find(({ name }) => name === exit.node);
@@ -85,7 +85,7 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     return await time.drive(async () => {
       await state.stage('faults', async () => refuseMissingCapabilities(plan, environment));
       await state.stage('system up', () => setUp(running, starting));
-      refuseUnknownPrograms(plan);
+      rejectUnknownProcesses(plan);
       for (const text of (await plan.system.warnings?.(environment.nodes, state.ending)) ?? [])
         state.warn(text);
       state.addVersions((await plan.system.versions?.(environment.nodes)) ?? {});
@@ -108,13 +108,13 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
     const commandWords = plan.environment.simulatesController && plan.system.commandWords?.();
     if (commandWords) state.seen.commandWords = commandWords;
     const note = (text: string): void => state.observer.note?.(text);
-    if (state.folder.path !== undefined && !state.isAborted) {
+    if (state.directory.path !== undefined && !state.isAborted) {
       await readAssertions(running);
-      await keepLogs(plan.system, environment.nodes, state.folder.path, note);
+      await keepLogs(plan.system, environment.nodes, state.directory.path, note);
       const crashed = environment.nodes.filter(({ name }) =>
         state.findings.some(({ node }) => node === name),
       );
-      await keepCrashedData(crashed, state.folder.path, note);
+      await keepCrashedData(crashed, state.directory.path, note);
     }
     await state.stage('environment down', async () => {
       try {
@@ -139,10 +139,10 @@ function refuseMissingCapabilities(plan: TestPlan, environment: Environment): vo
 }
 
 /** A node's process names are not known until it has started. */
-function refuseUnknownPrograms({ faultTargets = {}, system }: TestPlan): void {
+function rejectUnknownProcesses({ faultTargets = {}, system }: TestPlan): void {
   const known = system.programs?.names() ?? [];
   for (const value of Object.values(faultTargets).flat()) {
-    const program = parseProgramTarget(value)?.program;
+    const program = parseProcessTarget(value)?.program;
     if (program === undefined || known.includes(program)) continue;
     const reason = known.length === 0 ? 'start returns only one process' : allowedInstead(program, known);
     throw new UsageError(`--nemesis: ${system.name} nodes have no process named '${program}'; ${reason}`);
@@ -217,7 +217,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
   const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
   const restrained = plan.waitForResume && { restraint: clientsWaitForResume(nodeOf) };
   const nodesByName = new Map(nodes.map((node) => [node.name, node]));
-  const { path } = state.folder;
+  const { path } = state.directory;
   const { watchClaims } = environment;
   const watch =
     path === undefined
@@ -269,9 +269,9 @@ async function operate(running: Running): Promise<InterpreterReport> {
 
 function startSampler({ plan, environment, time, state }: Running, clock: Clock): StatusSampler | undefined {
   const { status } = plan.system;
-  if (status === undefined || state.folder.path === undefined) return undefined;
+  if (status === undefined || state.directory.path === undefined) return undefined;
   const report = (error: Error): void => state.problem('status', error);
-  const write = statusWriter(state.folder.path, report);
+  const write = statusWriter(state.directory.path, report);
   return sampleStatus({
     status,
     nodes: environment.nodes,
@@ -327,7 +327,7 @@ function makeNemesis(
     hostClockMs: () => time.wallMs(),
     lastWriter,
     cutClients: plan.cutClients,
-    intend: async (intent) => state.folder.intend(intent),
+    intend: async (intent) => state.directory.intend(intent),
   };
   const faults = plan.faults.map((name) => {
     const targets = plan.faultTargets?.[name];

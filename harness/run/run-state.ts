@@ -11,17 +11,17 @@ import { shellWords } from '../core/process/shell-words.ts';
 import { nanosPerMs } from '../core/time/clock.ts';
 import type { RunTime } from '../core/time/run-time.ts';
 import type { Assertion } from './assertions/assertions.ts';
-import { ClientBugs } from './verdict/client-bugs.ts';
-import { conclude } from './verdict/conclude.ts';
-import { type FailFast, failFast } from './observers/fail-fast.ts';
-import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
-import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
 import { quotesRepeatedLine } from './failures/formation-failure.ts';
-import { overload, overloadNote } from './verdict/overload-note.ts';
+import type { UncaughtErrors } from './failures/uncaught-errors.ts';
+import type { HarnessMeasures, HarnessProblem, StageTiming, TestRun, Verdict } from './finished-run.ts';
+import { type FailFast, failFast } from './observers/fail-fast.ts';
 import { provenance } from './run-directory/provenance.ts';
 import type { RunKeeper } from './run-directory/run-directory.ts';
 import type { RunObserver, TestPlan } from './test-plan.ts';
-import type { UncaughtErrors } from './failures/uncaught-errors.ts';
+import { ClientBugs } from './verdict/client-bugs.ts';
+import { conclude } from './verdict/conclude.ts';
+import type { ForbiddenLine } from './verdict/forbidden-lines.ts';
+import { overload, overloadNote } from './verdict/overload-note.ts';
 
 /** Matches problem messages that describe a timeout. */
 const isLate =
@@ -47,7 +47,7 @@ export type KeeperMaker<Keeper extends RunKeeper = RunKeeper> = (
 ) => Keeper;
 
 export class RunState<Keeper extends RunKeeper = RunKeeper> {
-  readonly folder: Keeper;
+  readonly directory: Keeper;
   readonly problems: HarnessProblem[] = [];
   /** Observations besides the history, for run.json. Each is absent where the system or the environment does not provide it. */
   readonly seen: {
@@ -94,12 +94,12 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     if (uncaught !== undefined) uncaught.onNote = note;
     const ends = [signal, this.#loss.signal, this.#crash.signal, this.#failFast?.signal, uncaught?.bug];
     this.ending = AbortSignal.any(ends.filter((end) => end !== undefined));
-    this.folder = makeKeeper(this.#madeAt, (error) => this.abort(error));
+    this.directory = makeKeeper(this.#madeAt, (error) => this.abort(error));
   }
 
   async open(): Promise<void> {
-    if (this.folder.path !== undefined) {
-      this.observer.folder?.(this.folder.path);
+    if (this.directory.path !== undefined) {
+      this.observer.folder?.(this.directory.path);
       // A new commit must not change a simulated run.
       if (this.#plan.environment.simulatesController !== true) this.#versions = await provenance();
     }
@@ -111,7 +111,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     this.#history.append(op);
     const userError = op.error && this.#clientBugs.add(op.error);
     if (userError !== undefined) this.observer.note?.(userError);
-    this.folder.record?.(op);
+    this.directory.record?.(op);
     this.observer.op?.(op);
     this.#failFast?.watch(op);
   }
@@ -210,7 +210,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     remarks: readonly string[],
   ): TestRun {
     const { summary: plan, checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes } = this.#plan;
-    const { path } = this.folder;
+    const { path } = this.directory;
     const { messageCounts } = this.seen;
     const interrupted = this.signal.aborted;
     const partial = this.ending.aborted || measures === undefined;
@@ -279,7 +279,7 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   #write(more: object): void {
     try {
-      this.folder.writeRun({
+      this.directory.writeRun({
         format: 1,
         plan: this.#plan.summary,
         checker: this.#plan.checker.name,

@@ -3,26 +3,26 @@
 
 import { budget } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
-import { checkRun } from './verdict/check-run.ts';
-import { faultProblems } from './verdict/fault-problems.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
-import { findForbiddenLines } from './verdict/forbidden-lines.ts';
-import { leaderNote } from './verdict/leader-note.ts';
 import { damagedNodes } from './nemesis/files/damaged-nodes.ts';
 import { recordHistory } from './record-history.ts';
 import { readLeaders } from './run-directory/read-leaders.ts';
-import { makeRunFolder, RunFolder, type RunKeeper } from './run-directory/run-directory.ts';
+import { makeRunDirectory, RunDirectory, type RunKeeper } from './run-directory/run-directory.ts';
 import { type KeeperMaker, type RunOptions, RunState } from './run-state.ts';
 import { readStatusLines } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
+import { checkRun } from './verdict/check-run.ts';
+import { faultProblems } from './verdict/fault-problems.ts';
+import { findForbiddenLines } from './verdict/forbidden-lines.ts';
+import { leaderNote } from './verdict/leader-note.ts';
 import { withoutTimings } from './verdict/without-timings.ts';
 
 /** The time limit for checking an interrupted run. */
 const INTERRUPTED_CHECK_MS = 30_000;
 
-interface FinishedRun<Keeper extends RunKeeper = RunFolder> {
+interface FinishedRun<Keeper extends RunKeeper = RunDirectory> {
   readonly run: TestRun;
-  readonly folder: Keeper;
+  readonly directory: Keeper;
 }
 
 /** Throws UsageError for a plan that cannot be run, EnvironmentError when the run directory cannot be made. */
@@ -33,7 +33,7 @@ export function runTest(plan: TestPlan, options: RunOptions = {}): Promise<Finis
   return runAndKeep(
     plan,
     options,
-    (startedAt, onWriteError) => new RunFolder(makeRunFolder(directory, name, startedAt), onWriteError),
+    (startedAt, onWriteError) => new RunDirectory(makeRunDirectory(directory, name, startedAt), onWriteError),
   );
 }
 
@@ -57,25 +57,25 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     const isStarting = state.failedStage === 'environment up' || state.failedStage === 'system up';
     if (!state.isCutOff || !isStarting) state.problem(stage, error);
   } finally {
-    state.folder.closeHistory();
+    state.directory.closeHistory();
   }
   const history = state.history();
   const never = plan.system.logs?.never;
-  if (never !== undefined && state.folder.path !== undefined) {
+  if (never !== undefined && state.directory.path !== undefined) {
     const damaged = damagedNodes(history);
     const sound = plan.summary.nodes.filter((node) => !damaged.has(node));
-    state.seen.forbiddenLines = await findForbiddenLines(state.folder.path, sound, never);
+    state.seen.forbiddenLines = await findForbiddenLines(state.directory.path, sound, never);
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);
   const { summary, checkTimeoutMs, checkMemoryBytes: memoryBytes } = plan;
   const decision = {
     ...summary,
     ...state.seen,
-    statusLines: state.folder.path === undefined ? undefined : await readStatusLines(state.folder.path),
+    statusLines: state.directory.path === undefined ? undefined : await readStatusLines(state.directory.path),
     checker: plan.checker,
     isPartial: measures === undefined || state.ending.aborted,
     // In-memory runs are fuzz trials, and the fuzzer reruns failing ones many times.
-    isBrief: state.folder.path === undefined || plan.environment.simulatesController === true,
+    isBrief: state.directory.path === undefined || plan.environment.simulatesController === true,
     required: plan.workload.required,
     exits: state.findings,
     nodes: summary.nodes.length,
@@ -86,10 +86,10 @@ export async function runAndKeep<Keeper extends RunKeeper>(
     checkRun(history, decision, budget({ timeMs, memoryBytes })),
   );
   const result = plan.environment.epochMs === undefined ? checked : withoutTimings(checked);
-  const leaders = state.folder.path === undefined ? [] : await readLeaders(state.folder.path);
+  const leaders = state.directory.path === undefined ? [] : await readLeaders(state.directory.path);
   const note = result.validity === 'invalid' ? undefined : leaderNote(plan.summary, history, leaders);
   const run = state.finish(history, result, measures, note === undefined ? [] : [note]);
-  return { run, folder: state.folder };
+  return { run, directory: state.directory };
 }
 
 /** Some errors in a plan surface only when the interpreter asks it for operations, which reports them as a cause. */

@@ -2,8 +2,8 @@
 // timed out and closed their connections by then, and the process would learn that it was deposed before accepting new
 // ones.
 
-import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Op } from '../../checkers/history/operation.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import type { NodeName } from '../core/environment.ts';
 import type { Timer } from '../core/time/clock.ts';
 import { pending, type Thread, type Wrapper, wrapper } from './generator/generator.ts';

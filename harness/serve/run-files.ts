@@ -1,4 +1,4 @@
-// The files of one run. Every path is resolved, with its links, and must be inside the run's folder.
+// The files of one run. Every path is resolved, with its links, and must be inside the run's directory.
 
 import { readdir, stat } from 'node:fs/promises';
 import { join, relative, sep } from 'node:path';
@@ -9,15 +9,15 @@ const idPattern = /^[^/\\\0]{1,200}(?:\/[^/\\\0]{1,200}){1,3}$/;
 import { realPathIn } from '../run/run-directory/file-in-directory.ts';
 
 /** A run's directory by ID (`<name>/<time>`, or `gate/<time>/<test>/<time>` in a gate); undefined if it does not exist. */
-export async function runFolder(root: string, id: string): Promise<string | undefined> {
+export async function runDirectory(root: string, id: string): Promise<string | undefined> {
   if (!idPattern.test(id) || id.split('/').some((part) => part === '.' || part === '..')) return undefined;
   return inside(root, id, 'directory');
 }
 
-/** A file of the run; undefined: it does not exist, or is outside the folder. */
-export async function runFile(folder: string, path: string): Promise<string | undefined> {
+/** A file of the run; undefined: it does not exist, or is outside the directory. */
+export async function runFile(directory: string, path: string): Promise<string | undefined> {
   if (path.includes('\0') || path.includes('\\')) return undefined;
-  return inside(folder, path, 'file');
+  return inside(directory, path, 'file');
 }
 
 async function inside(root: string, path: string, kind: 'file' | 'directory'): Promise<string | undefined> {
@@ -27,12 +27,12 @@ async function inside(root: string, path: string, kind: 'file' | 'directory'): P
 }
 
 /** By path; links are left out. */
-export async function filesOf(folder: string): Promise<FoundFile[]> {
-  const entries = await readdir(folder, { withFileTypes: true, recursive: true });
+export async function filesOf(directory: string): Promise<FoundFile[]> {
+  const entries = await readdir(directory, { withFileTypes: true, recursive: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   const found = await Promise.all(
     files.map(async (file) => ({
-      path: relative(folder, file).split(sep).join('/'),
+      path: relative(directory, file).split(sep).join('/'),
       bytes: (await stat(file)).size,
     })),
   );

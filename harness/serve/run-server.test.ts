@@ -42,8 +42,8 @@ async function makeRun(
   stamp: string,
   { conclusion, seed, fault }: { conclusion?: string; seed: number; fault: string },
 ): Promise<void> {
-  const folder = join(root, name, stamp);
-  await mkdir(join(folder, 'nodes', 'n1'), { recursive: true });
+  const directory = join(root, name, stamp);
+  await mkdir(join(directory, 'nodes', 'n1'), { recursive: true });
   const plan = {
     name: 'register',
     workload: 'register',
@@ -66,7 +66,7 @@ async function makeRun(
       : { verdict: { conclusion, sentence: `it is ${conclusion}`, partial: false } };
   const startedAt = `${stamp.slice(0, 10)}T00:00:00.000Z`;
   await writeFile(
-    join(folder, 'run.json'),
+    join(directory, 'run.json'),
     JSON.stringify({ format: 1, plan, startedAt, versions: {}, ...verdict }),
   );
   const ops = [
@@ -77,9 +77,9 @@ async function makeRun(
     { time: 1.5e9, process: 1, type: 'invoke', f: 'read', key: 'k' },
     { time: 1.6e9, process: 1, type: 'ok', f: 'read', key: 'k' },
   ];
-  await writeFile(join(folder, 'history.jsonl'), `${ops.map((op) => JSON.stringify(op)).join('\n')}\n`);
-  await writeFile(join(folder, 'nodes', 'n1', 'out.log'), '<script>alert(1)</script>\n');
-  if (conclusion !== undefined) await writeFile(join(folder, 'results.json'), '{}');
+  await writeFile(join(directory, 'history.jsonl'), `${ops.map((op) => JSON.stringify(op)).join('\n')}\n`);
+  await writeFile(join(directory, 'nodes', 'n1', 'out.log'), '<script>alert(1)</script>\n');
+  if (conclusion !== undefined) await writeFile(join(directory, 'results.json'), '{}');
 }
 
 interface Got {
@@ -177,11 +177,11 @@ describe('trends', () => {
     ];
     for (const { name, day, commit, conclusion } of runs) {
       await makeRun(name, stamp(day), { conclusion, seed: 1, fault: 'kill' });
-      const folder = join(root, name, stamp(day));
-      const { plan } = JSON.parse(await readFile(join(folder, 'run.json'), 'utf8')) as { plan: object };
+      const directory = join(root, name, stamp(day));
+      const { plan } = JSON.parse(await readFile(join(directory, 'run.json'), 'utf8')) as { plan: object };
       const versions = { commit, 'commit subject': `<b>${day}</b>` };
       const figures = { availability: { answered: 0.9 }, latencyMs: { p50: 1, p95: 2, p99: 3, max: 4 } };
-      await writeFile(join(folder, 'results.json'), JSON.stringify({ plan, versions, ...figures }));
+      await writeFile(join(directory, 'results.json'), JSON.stringify({ plan, versions, ...figures }));
     }
     const { status, body } = await get('/trends?workload=register');
     expect(status).toBe(200);
@@ -216,21 +216,21 @@ describe('a run', () => {
   it('can be downloaded as a zip file with exactly its files', async () => {
     const response = await fetch(`${origin}${valid}run.zip`);
     const files = unzipSync(new Uint8Array(await response.arrayBuffer()));
-    const folder = '2026-01-01T000000-000Z';
+    const directory = '2026-01-01T000000-000Z';
     expect(Object.keys(files).sort()).toEqual(
-      ['history.jsonl', 'nodes/n1/out.log', 'results.json', 'run.json'].map((path) => `${folder}/${path}`),
+      ['history.jsonl', 'nodes/n1/out.log', 'results.json', 'run.json'].map((path) => `${directory}/${path}`),
     );
-    expect(new TextDecoder().decode(files[`${folder}/results.json`])).toBe('{}');
+    expect(new TextDecoder().decode(files[`${directory}/results.json`])).toBe('{}');
   });
 
   it('is not sent as a zip file that would be damaged', async () => {
     await makeRun('large', '2026-01-04T000000-000Z', { conclusion: 'valid', seed: 4, fault: 'kill' });
-    const folder = join(root, 'large', '2026-01-04T000000-000Z');
+    const directory = join(root, 'large', '2026-01-04T000000-000Z');
     // Without blocks on the disk.
-    await truncate(join(folder, 'nodes', 'n1', 'out.log'), 2 ** 32);
+    await truncate(join(directory, 'nodes', 'n1', 'out.log'), 2 ** 32);
     const { status, body } = await get('/runs/large/2026-01-04T000000-000Z/run.zip');
     expect(status).toBe(501);
-    expect(body).toContain(`copy the directory ${folder}`);
+    expect(body).toContain(`copy the directory ${directory}`);
     await rm(join(root, 'large'), { recursive: true });
   });
 
@@ -290,7 +290,7 @@ describe('a run', () => {
       leaders: { isWatched: false, now: [] },
       ended: false,
     });
-    const folder = join(root, '<b>other', '2026-01-03T000000-000Z');
+    const directory = join(root, '<b>other', '2026-01-03T000000-000Z');
     const lines = [
       { time: 0, wallMs: 0 },
       { time: 1e9, wallMs: 0, node: 'n1', term: 2 },
@@ -301,10 +301,10 @@ describe('a run', () => {
       { time: 6e9, wallMs: 0, node: 'n2', term: 3 },
     ];
     await writeFile(
-      join(folder, 'leaders.jsonl'),
+      join(directory, 'leaders.jsonl'),
       `${lines.map((line) => JSON.stringify(line)).join('\n')}\n{"ti`,
     );
-    await writeFile(join(folder, 'results.json'), '{}');
+    await writeFile(join(directory, 'results.json'), '{}');
     let last = await next();
     while (!last.ended) last = await next();
     expect(last.verdict).toContain(' on key k: ');
@@ -334,10 +334,10 @@ it('lists a thousand runs', async () => {
   const many = await mkdtemp(join(tmpdir(), 'faultline-serve-'));
   try {
     for (let i = 0; i < 1_000; i++) {
-      const folder = join(many, 'r', `run-${String(i).padStart(4, '0')}`);
-      await mkdir(folder, { recursive: true });
+      const directory = join(many, 'r', `run-${String(i).padStart(4, '0')}`);
+      await mkdir(directory, { recursive: true });
       await writeFile(
-        join(folder, 'run.json'),
+        join(directory, 'run.json'),
         JSON.stringify({ plan: { workload: 'w' }, startedAt: `${i}` }),
       );
     }

@@ -1,4 +1,4 @@
-// Serves the runs of one folder over HTTP on 127.0.0.1, read-only, and nothing but
+// Serves the runs of one directory over HTTP on 127.0.0.1, read-only, and nothing but
 // run directories. Requests with another host name are refused, so that foreign web pages cannot read them.
 
 import { constants, createReadStream } from 'node:fs';
@@ -11,7 +11,7 @@ import { makeLiveChecker } from '../../checkers/online/make-live-checker.ts';
 import { html, prose } from '../../reports/html/escape.ts';
 import { browsePage, runPath } from '../../reports/html/run-browser/browse-page.ts';
 import { type ComparedRun, comparisonPage } from '../../reports/html/run-browser/comparison.ts';
-import { folderPage } from '../../reports/html/run-browser/directory-page.ts';
+import { directoryPage } from '../../reports/html/run-browser/directory-page.ts';
 import { type LiveFigures, livePage } from '../../reports/html/run-browser/live-page.ts';
 import { runListPage } from '../../reports/html/run-browser/run-list.ts';
 import { sentenceParts } from '../../reports/model/sentence-parts.ts';
@@ -21,7 +21,7 @@ import { runListing } from '../run/run-directory/list-runs.ts';
 import { LiveRun } from '../run/run-directory/live-run.ts';
 import { readSavedPlan, readSavedRun } from '../run/run-directory/read-run.ts';
 import { reasonForPage } from './reason-for-page.ts';
-import { filesOf, runFile, runFolder } from './run-files.ts';
+import { filesOf, runDirectory, runFile } from './run-files.ts';
 import { fitsIntoZip, zippedRun } from './zipped-run.ts';
 
 const liveIntervalMs = 1_000;
@@ -79,19 +79,19 @@ async function answer(root: string, request: IncomingMessage, response: ServerRe
   if (first === 'trends' && name === undefined) return page(response, await makeTrendPage(root, url.query));
   if (first !== 'runs' || name === undefined || time === undefined) return notFound(response);
   const id = `${name}/${time}`;
-  const folder = await runFolder(root, id);
-  if (folder === undefined) return notFound(response);
+  const directory = await runDirectory(root, id);
+  if (directory === undefined) return notFound(response);
   const file = rest.join('/');
-  // Links on a run's pages are relative to its folder.
+  // Links on a run's pages are relative to its directory.
   if (rest.length === 0) return redirect(response, 301, `${encodeURIComponent(time)}/`);
-  if (file === '') return page(response, folderPage(id, await filesOf(folder)));
+  if (file === '') return page(response, directoryPage(id, await filesOf(directory)));
   if (file === 'live') return page(response, livePage(id));
-  if (file === 'events') return follow(root, folder, response);
-  if (file === 'run.zip') return zipped(folder, response);
-  // The list links to reports, which may be missing: then the folder is shown.
-  if (file === 'report.html' && (await runFile(folder, file)) === undefined)
+  if (file === 'events') return follow(root, directory, response);
+  if (file === 'run.zip') return zipped(directory, response);
+  // The list links to reports, which may be missing: then the directory is shown.
+  if (file === 'report.html' && (await runFile(directory, file)) === undefined)
     return redirect(response, 302, './');
-  await sendFile(folder, file, response);
+  await sendFile(directory, file, response);
 }
 
 function isOurName(host: string | undefined): boolean {
@@ -129,8 +129,8 @@ function notFound(response: ServerResponse): void {
   refuse(response, 404, 'Not found', 'There is no such page, run or file.');
 }
 
-async function sendFile(folder: string, path: string, response: ServerResponse): Promise<void> {
-  const file = await runFile(folder, path);
+async function sendFile(directory: string, path: string, response: ServerResponse): Promise<void> {
+  const file = await runFile(directory, path);
   if (file === undefined) return notFound(response);
   await access(file, constants.R_OK);
   const type = contentTypes[extname(file).toLowerCase()] ?? 'application/octet-stream';
@@ -138,18 +138,18 @@ async function sendFile(folder: string, path: string, response: ServerResponse):
   await pipeline(createReadStream(file), response);
 }
 
-async function zipped(folder: string, response: ServerResponse): Promise<void> {
-  const name = basename(folder);
-  const files = await filesOf(folder);
+async function zipped(directory: string, response: ServerResponse): Promise<void> {
+  const name = basename(directory);
+  const files = await filesOf(directory);
   if (!fitsIntoZip(files)) {
-    const why = `This run exceeds the 4 GB limit of a zip file. Download its files one by one, or copy the directory ${folder}.`;
+    const why = `This run exceeds the 4 GB limit of a zip file. Download its files one by one, or copy the directory ${directory}.`;
     return refuse(response, 501, 'Too large for a zip file', why);
   }
   response.writeHead(200, {
     'Content-Type': 'application/zip',
     'Content-Disposition': `attachment; filename="${name.replaceAll(/[^\w.-]/g, '_')}.zip"`,
   });
-  await pipeline(zippedRun(folder, files, name), response);
+  await pipeline(zippedRun(directory, files, name), response);
 }
 
 async function compare(root: string, query: URLSearchParams, response: ServerResponse): Promise<void> {
@@ -175,28 +175,28 @@ async function compare(root: string, query: URLSearchParams, response: ServerRes
 }
 
 async function comparedRun(root: string, id: string): Promise<ComparedRun | undefined> {
-  const folder = await runFolder(root, id);
-  if (folder === undefined) return undefined;
-  const { plan, history, versions } = await readSavedRun(folder);
-  const { sentence = '', startedAt = '' } = (await runListing(root, folder)) ?? {};
+  const directory = await runDirectory(root, id);
+  if (directory === undefined) return undefined;
+  const { plan, history, versions } = await readSavedRun(directory);
+  const { sentence = '', startedAt = '' } = (await runListing(root, directory)) ?? {};
   return { id, sentence, startedAt, history, plan, versions };
 }
 
 /** Sends an event a second until the run has ended or the browser has left. */
-async function follow(root: string, folder: string, response: ServerResponse): Promise<void> {
-  const plan = await readSavedPlan(folder);
+async function follow(root: string, directory: string, response: ServerResponse): Promise<void> {
+  const plan = await readSavedPlan(directory);
   const checker = makeLiveChecker(plan.checker ?? { checker: 'linearizable', model: plan.model });
-  const run = new LiveRun(folder, checker, plan.faults);
+  const run = new LiveRun(directory, checker, plan.faults);
   await run.follow();
   response.writeHead(200, { 'Content-Type': 'text/event-stream' });
   for (let ended = false; !ended && !response.destroyed; ) {
     // Checked before reading, so that the last lines are not missed.
-    ended = (await runFile(folder, 'results.json')) !== undefined;
+    ended = (await runFile(directory, 'results.json')) !== undefined;
     await run.follow();
     const figures: LiveFigures = {
       ...(await run.figures()),
-      ...(ended && (await lastWord(root, folder))),
-      quietSeconds: await quietSeconds(folder),
+      ...(ended && (await lastWord(root, directory))),
+      quietSeconds: await quietSeconds(directory),
       ended,
     };
     response.write(`data: ${JSON.stringify(figures)}\n\n`);
@@ -206,15 +206,15 @@ async function follow(root: string, folder: string, response: ServerResponse): P
 }
 
 /** The final check's verdict replaces the online checker's. */
-async function lastWord(root: string, folder: string): Promise<{ verdict?: string }> {
-  const sentence = (await runListing(root, folder))?.sentence ?? '';
+async function lastWord(root: string, directory: string): Promise<{ verdict?: string }> {
+  const sentence = (await runListing(root, directory))?.sentence ?? '';
   // The page shows the circumstances beside it.
   const { word, claim, joint, story } = sentenceParts(sentence);
   return sentence === '' ? {} : { verdict: word + claim + joint + story };
 }
 
 /** Seconds since the last write to the history. */
-async function quietSeconds(folder: string): Promise<number> {
-  const { mtimeMs } = await stat(join(folder, 'history.jsonl'));
+async function quietSeconds(directory: string): Promise<number> {
+  const { mtimeMs } = await stat(join(directory, 'history.jsonl'));
   return Math.max(0, Math.round((Date.now() - mtimeMs) / 1000));
 }

@@ -1,4 +1,4 @@
-// A run's folder as one zip file, streamed, so that its size does not matter.
+// A run's directory as one zip file, streamed, so that its size does not matter.
 
 import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
@@ -13,9 +13,9 @@ export function fitsIntoZip(files: readonly FoundFile[]): boolean {
   return files.length <= maxFiles && files.reduce((sum, { bytes }) => sum + bytes, 0) <= maxBytes;
 }
 
-/** `name` is the folder within the zip file. A file that grows meanwhile is read up to its listed size. */
+/** `name` is the directory within the zip file. A file that grows meanwhile is read up to its listed size. */
 export async function* zippedRun(
-  folder: string,
+  directory: string,
   files: readonly FoundFile[],
   name: string,
 ): AsyncGenerator<Uint8Array> {
@@ -27,7 +27,7 @@ export async function* zippedRun(
   for (const { path, bytes } of files) {
     const entry = new ZipDeflate(`${name}/${path}`, { level: 6 });
     zip.add(entry);
-    const content = bytes === 0 ? [] : createReadStream(join(folder, path), { end: bytes - 1 });
+    const content = bytes === 0 ? [] : createReadStream(join(directory, path), { end: bytes - 1 });
     for await (const chunk of content) {
       entry.push(chunk as Uint8Array);
       yield* chunks.splice(0);

@@ -1,6 +1,6 @@
 // The adapter that `faultline init` writes. For a register in JavaScript, it is the first example of the manual.
 
-import { type ClientLanguage, type ClientProgram, clientPrograms } from './clients.ts';
+import { type ClientLanguage, type ClientProcess, clientProcesses } from './clients.ts';
 import { type FirstObjectName, firstObjects } from './objects.ts';
 
 const start = `  // The command that runs one node. Replace it with your own server.
@@ -34,7 +34,7 @@ export function adapterFile(
   language: ClientLanguage,
   object: FirstObjectName,
 ): { readonly path: string; readonly text: string } {
-  const client: ClientProgram | undefined = clientPrograms[language];
+  const client: ClientProcess | undefined = clientProcesses[language];
   const isTyped = language === 'typescript';
   const calls = Object.keys(firstObjects[object].calls);
   const members =
@@ -61,7 +61,7 @@ ${calls.map((f) => `      ${f}: ({ url }, op, signal) => request(url, op, signal
 `;
 }
 
-function clientCommand({ command, path }: ClientProgram, object: string, calls: readonly string[]): string {
+function clientCommand({ command, path }: ClientProcess, object: string, calls: readonly string[]): string {
   return `  // The command that runs one client, and the operations that it supports.
   // ${path} decides which errors are definite.
   client: ({ url }) => ${command},

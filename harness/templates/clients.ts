@@ -1,6 +1,6 @@
 // The Python and Go clients that `faultline init` writes. Each reads one operation per line and prints one result per line.
 
-export interface ClientProgram {
+export interface ClientProcess {
   readonly path: string;
   /** Source code of the array with its command line. */
   readonly command: string;
@@ -101,7 +101,7 @@ func main() {
 `;
 
 /** Undefined: the adapter's own functions are the client. */
-export const clientPrograms = {
+export const clientProcesses = {
   javascript: undefined,
   typescript: undefined,
   python: {
@@ -122,6 +122,6 @@ if (process.env.FAULTLINE_SIMULATION === undefined)
     outputs: ['client'],
     text: go,
   },
-} as const satisfies Readonly<Record<string, ClientProgram | undefined>>;
+} as const satisfies Readonly<Record<string, ClientProcess | undefined>>;
 
-export type ClientLanguage = keyof typeof clientPrograms;
+export type ClientLanguage = keyof typeof clientProcesses;

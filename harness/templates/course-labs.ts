@@ -4,25 +4,25 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { UsageError } from '../core/errors.ts';
-import { programPath } from '../core/process/script-path.ts';
+import { scriptPath } from '../core/process/script-path.ts';
 
-/** By the name for `faultline init`: the folder of the lab. */
-const folders = { 'mit-raft': 'raft', 'mit-kvraft': 'kvraft', 'mit-shardkv': 'shardkv' } as const;
+/** By the name for `faultline init`: the directory of the lab. */
+const directories = { 'mit-raft': 'raft', 'mit-kvraft': 'kvraft', 'mit-shardkv': 'shardkv' } as const;
 
-export type CourseLab = keyof typeof folders;
+export type CourseLab = keyof typeof directories;
 
-export const courseLabs = Object.keys(folders) as readonly CourseLab[];
+export const courseLabs = Object.keys(directories) as readonly CourseLab[];
 
 interface Layout {
   readonly since: number;
   /** The suffix of the lab directories. */
   readonly suffix: string;
-  /** The folder of the persister. */
+  /** The directory of the persister. */
   readonly persister: string;
   /** Parts of a server that answers with the clerks of the lab. */
   readonly clerks: readonly string[];
   /** What clerks and servers keep from other packages, by the path of the file that opens it. */
-  readonly access: (folder: string) => readonly [path: string, source: string];
+  readonly access: (directory: string) => readonly [path: string, source: string];
 }
 
 const layouts: readonly Layout[] = [
@@ -38,7 +38,7 @@ const layouts: readonly Layout[] = [
     suffix: '',
     persister: 'raft',
     clerks: ['clerks', '2021/clerk-of'],
-    access: (folder) => [`${folder}/raft-of`, folder],
+    access: (directory) => [`${directory}/raft-of`, directory],
   },
 ];
 
@@ -47,14 +47,14 @@ export interface LabFile {
   readonly text: string;
 }
 
-/** For the current folder. Throws UsageError if the lab is not there. */
+/** For the current directory. Throws UsageError if the lab is not there. */
 export function labFiles(lab: CourseLab): readonly LabFile[] {
-  const folder = folders[lab];
+  const directory = directories[lab];
   const [, module] =
     /^module\s+(\S+)/m.exec(existsSync('go.mod') ? readFileSync('go.mod', 'utf8') : '') ?? [];
-  const layout = layouts.find(({ suffix }) => existsSync(folder + suffix));
+  const layout = layouts.find(({ suffix }) => existsSync(directory + suffix));
   if (module === undefined || layout === undefined) {
-    const directories = layouts.map(({ suffix }) => folder + suffix).join(' or ');
+    const directories = layouts.map(({ suffix }) => directory + suffix).join(' or ');
     const hint = existsSync('src/go.mod') ? ': cd src' : '';
     throw new UsageError(
       `init ${lab}: run it in the directory that contains go.mod and ${directories}${hint}`,
@@ -66,13 +66,13 @@ export function labFiles(lab: CourseLab): readonly LabFile[] {
     'network',
     'clients',
     ...(hasClerks ? clerks : ['apply']),
-    folder,
-    `${since}/start-${folder}`,
+    directory,
+    `${since}/start-${directory}`,
   ];
   const added = [
     ['labrpc/end', 'end'],
     [`${persister}/keep`, 'keep'],
-    ...(hasClerks ? [access(folder)] : []),
+    ...(hasClerks ? [access(directory)] : []),
   ];
   const goFile = (path: string, source: string): LabFile => ({
     path: `${lab}/${path}.go`,
@@ -96,5 +96,5 @@ export function labFiles(lab: CourseLab): readonly LabFile[] {
 }
 
 function sourceOf(path: string): string {
-  return readFileSync(programPath(`../harness/templates/course-labs/${path}`), 'utf8');
+  return readFileSync(scriptPath(`../harness/templates/course-labs/${path}`), 'utf8');
 }

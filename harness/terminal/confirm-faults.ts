@@ -2,7 +2,7 @@
 
 import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
-import { programsHit } from '../run/nemesis/registry.ts';
+import { processesHit } from '../run/nemesis/registry.ts';
 import { canPrompt, confirm } from './prompt.ts';
 
 export interface IntendedFaults {
@@ -18,7 +18,7 @@ export interface IntendedFaults {
 /** Throws UsageError if the user does not agree, and EnvironmentError if these nodes cannot be tested. */
 export async function confirmFaults(intended: IntendedFaults): Promise<void> {
   const { environment, nodes, faults, targets = nodes, isAgreed } = intended;
-  const found = await environment.attached?.look(nodes, programsHit(faults, targets));
+  const found = await environment.attached?.look(nodes, processesHit(faults, targets));
   if (found === undefined) return;
   const where = targets === nodes ? '' : ` on ${targets.join(', ')}`;
   const what = faults.length === 0 ? 'no faults' : `${faults.join(', ')}${where}`;

@@ -4,7 +4,7 @@ import type { EnvironmentProvider, NodeName } from '../core/environment.ts';
 import { UsageError } from '../core/errors.ts';
 import { plannedChanges } from '../environments/attach/planned-changes.ts';
 import { exitCodes } from '../run/exit-codes.ts';
-import { killsProcess, programsHit } from '../run/nemesis/registry.ts';
+import { killsProcess, processesHit } from '../run/nemesis/registry.ts';
 
 export interface DryRun {
   readonly environment: EnvironmentProvider;
@@ -21,7 +21,7 @@ export interface DryRun {
  */
 export async function printDryRun(planned: DryRun): Promise<number> {
   const { environment, nodes, faults, targets, keys } = planned;
-  const found = await environment.attached?.look(nodes, programsHit(faults, targets));
+  const found = await environment.attached?.look(nodes, processesHit(faults, targets));
   if (found === undefined)
     throw new UsageError(
       `--dry-run is only for running clusters, but --env ${environment.name} starts a new one; remove the flag`,

@@ -9,7 +9,7 @@ import { isLive, outputWidth } from './terminal.ts';
 
 export interface PrintOptions {
   /** The run directory, if there is one. */
-  readonly folder: string | undefined;
+  readonly directory: string | undefined;
   /** Whether commands find the run without its name. */
   readonly isLatest?: boolean;
   /** The complete text on a terminal too. */
@@ -18,7 +18,7 @@ export interface PrintOptions {
 
 export function printVerdict(
   run: TestRun,
-  { folder, isLatest = false, isVerbose = false }: PrintOptions,
+  { directory, isLatest = false, isVerbose = false }: PrintOptions,
 ): void {
   const { stdout } = process;
   const text =
@@ -27,9 +27,9 @@ export function printVerdict(
           columns: outputWidth(),
           isLatest,
           colours: stdout.hasColors(),
-          ...(folder === undefined ? {} : { folder: nearer(folder) }),
+          ...(directory === undefined ? {} : { directory: nearer(directory) }),
         })
-      : verdictText(run, folder);
+      : verdictText(run, directory);
   print(text);
 }
 

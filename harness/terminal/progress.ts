@@ -1,8 +1,8 @@
 // The progress of a run on stderr: one line that is redrawn on a terminal, plain lines with timestamps elsewhere.
 
 import { styleText } from 'node:util';
+import { plural } from '../../checkers/plural.ts';
 import { isSimulated } from '../../reports/model/run-facts.ts';
-import { plural } from '../../reports/text/safe-text.ts';
 import { insidePlace } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { RunObserver } from '../run/test-plan.ts';

@@ -37,7 +37,7 @@ export function guaranteeLook(verdict: unknown): Look {
 
 export function faultLook({ status, kind }: FaultAction): Look {
   if (status === 'applied') {
-    const word = { harm: 'applied', repair: 'healed' }[kind ?? 'harm'];
+    const word = { harm: 'applied', heal: 'healed' }[kind ?? 'harm'];
     return kind === undefined
       ? { mark: 'tick', word: 'done', tone: 'plain' }
       : { mark: 'tick', word, tone: 'good' };

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { programPath } from '../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../harness/core/process/script-path.ts';
 import { packPage } from '../timeline/packed-page.ts';
 import type { RunView } from './run-view.ts';
 
@@ -15,7 +15,7 @@ export interface PageScript {
 /** Undefined if the script was not built: then only the copy buttons and the movable timeline of a run are missing. */
 export function pageScript(view?: RunView): PageScript | undefined {
   try {
-    const text = readFileSync(programPath('reports/client.ts'), 'utf8');
+    const text = readFileSync(scriptPath('reports/client.ts'), 'utf8');
     // Higher levels take three times as long for a page that is a tenth smaller.
     const dataOf = (run: RunView): string =>
       gzipSync(packPage(run.operations.data), { level: 2 }).toString('base64');

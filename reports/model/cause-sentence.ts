@@ -2,15 +2,11 @@
 // n2, read at n1: a stale read".
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import {
-  affectedTargets,
-  type FaultSpan,
-  faultSpans,
-  isJsonObject,
-} from '../../checkers/faults/fault-spans.ts';
+import { affectedTargets, type FaultSpan, faultSpans } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import { list } from '../../checkers/linearizability/explain/describe-operation.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
@@ -60,7 +56,7 @@ function faultSteps(run: TestRun, { operations, to: until }: Counterexample, sin
   const replacedBy = (span: FaultSpan) => spans.find(({ startIndex }) => startIndex === span.healIndex);
   const replacing = new Set(spans.map(replacedBy));
   return spans.flatMap((span): Step[] => {
-    const { nodes, harm, repair } = wordsOf(span);
+    const { nodes, harm, heal } = wordsOf(span);
     const isOfAll = nodes.length === plan.nodes.length;
     const leader = isOfAll ? undefined : nodes.find((node) => leads(node, span.from));
     const subject = nodes.length === 1 && harm.endsWith(` ${leader}`) ? 'it' : leader;
@@ -69,8 +65,8 @@ function faultSteps(run: TestRun, { operations, to: until }: Counterexample, sin
     const text = safeLine(harm + instead + role);
     const injected = { at: beganAt(history, span, nodes, operations), text };
     const healed = span.healIndex === undefined ? Infinity : history.time(span.healIndex);
-    return healed < until && repair !== undefined && replacedBy(span) === undefined
-      ? [injected, { at: healed, text: safeLine(repair) }]
+    return healed < until && heal !== undefined && replacedBy(span) === undefined
+      ? [injected, { at: healed, text: safeLine(heal) }]
       : [injected];
   });
 }
@@ -91,7 +87,7 @@ function beganAt(
   return Math.max(from, ...answered);
 }
 
-const verbs: Readonly<Record<string, readonly [harm: string, repair: string]>> = {
+const verbs: Readonly<Record<string, readonly [harm: string, heal: string]>> = {
   kill: ['kill', 'restart'],
   terminate: ['terminate', 'restart'],
   pause: ['pause', 'resume'],
@@ -103,7 +99,7 @@ function wordsOf({ fault, outcome }: FaultSpan): {
   /** The nodes that the fault singles out. */
   readonly nodes: readonly string[];
   readonly harm: string;
-  readonly repair?: string;
+  readonly heal?: string;
 } {
   const { grudge, program } = outcome.evidence;
   const cut = sidesOf(grudge);
@@ -112,20 +108,20 @@ function wordsOf({ fault, outcome }: FaultSpan): {
     return {
       nodes: alone,
       harm: `cut ${list(alone)} from ${list(others)}`,
-      repair: 'heal the network',
+      heal: 'heal the network',
     };
   }
   if (isJsonObject(grudge)) {
     const deaf = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
-    return { nodes: [], harm: `cut the links from ${deaf.join(' and from ')}`, repair: 'heal the network' };
+    return { nodes: [], harm: `cut the links from ${deaf.join(' and from ')}`, heal: 'heal the network' };
   }
   const nodes = textsOf(affectedTargets(outcome));
   const target = typeof program === 'string' ? `${program} on ${list(nodes)}` : list(nodes);
-  const [harm, repair] = verbs[fault] ?? [];
+  const [harm, heal] = verbs[fault] ?? [];
   if (harm !== undefined && nodes.length > 0)
-    return { nodes, harm: `${harm} ${target}`, repair: `${repair} ${target}` };
+    return { nodes, harm: `${harm} ${target}`, heal: `${heal} ${target}` };
   const where = nodes.length === 0 ? '' : ` on ${list(nodes)}`;
-  return { nodes, harm: `${fault}${where}`, repair: `end ${fault}` };
+  return { nodes, harm: `${fault}${where}`, heal: `end ${fault}` };
 }
 
 /** The two sides of a partition that cuts all links between them, the smaller one first; undefined for other shapes. */

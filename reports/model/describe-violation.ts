@@ -3,9 +3,10 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { keyText, valueText } from '../text/operation-text.ts';
-import { countText, plural, safeLine, shortened } from '../text/safe-text.ts';
+import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { shownViolation } from '../violations/violation-kinds.ts';
 import { describeFaultsBetween } from './fault-history.ts';
 import { hypotheses } from './hypotheses.ts';

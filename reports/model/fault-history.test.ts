@@ -38,7 +38,7 @@ describe('the fault schedule', () => {
     ).toEqual([
       ['kill', 'minority: n1, n2', 'applied', 'harm', 10, 20],
       ['kill', 'one', 'skipped', 'harm', 30, 31],
-      ['start', '', 'applied', 'repair', 40, 50],
+      ['start', '', 'applied', 'heal', 40, 50],
       ['phase', 'final', 'applied', undefined, 60, 60],
       ['pause', '', 'unknown', 'harm', 70, undefined],
     ]);

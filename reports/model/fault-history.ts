@@ -5,11 +5,11 @@ import {
   affectedTargets,
   type FaultSpan,
   faultSpans,
-  isJsonObject,
   whyWithoutEffect,
 } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Json } from '../../checkers/json.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import { wordsOf } from '../text/evidence-text.ts';
 import { safeLine, shortened } from '../text/safe-text.ts';
@@ -30,7 +30,7 @@ export interface FaultAction {
   readonly evidence: readonly string[];
   /** The fault of this call, and whether the call injects or heals it; absent for unknown calls. */
   readonly band?: FaultBand;
-  readonly kind?: 'harm' | 'repair';
+  readonly kind?: 'harm' | 'heal';
 }
 
 export function faultActions(history: History, bands: readonly FaultBand[]): readonly FaultAction[] {
@@ -50,7 +50,7 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
       f,
       target: [wordsOf(history.value(index)), targetsOf(outcome)].filter((words) => words !== '').join(': '),
       ...readOutcome(outcome),
-      ...(band && { band, kind: harms === undefined ? 'repair' : 'harm' }),
+      ...(band && { band, kind: harms === undefined ? 'heal' : 'harm' }),
     });
   }
   return actions;
@@ -130,7 +130,7 @@ export function faultTotals(
   for (const { band, kind, status } of actions) {
     if (band === undefined) continue;
     const fault = of(band);
-    if (kind === 'repair') {
+    if (kind === 'heal') {
       if (status === 'applied') fault.healed++;
       if (status === 'failed' || status === 'unknown') fault.notHealed++;
     } else if (status === 'applied') fault.applied++;

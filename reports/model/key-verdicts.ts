@@ -1,8 +1,8 @@
 // The verdict of each key, from the lists of the checks and from the counterexamples.
 
 import { type CheckResult, gravity, type Validity } from '../../checkers/checker.ts';
-import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 
 /** Checks list their keys as `perKey` in their details. */
 interface KeyVerdict {

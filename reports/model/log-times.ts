@@ -1,7 +1,8 @@
 // Determines the times of log lines. Lines of Faultline's systems begin with an ISO time, and other formats are recognized too.
 // Timestamps come from the node's own clock, which a fault may have changed.
 
-import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
+import { faultCalls } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 

@@ -3,8 +3,8 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
+import { plural } from '../../checkers/plural.ts';
 import { operationText } from '../text/operation-text.ts';
-import { plural } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { openWriters } from './open-writers.ts';
 

@@ -2,9 +2,10 @@
 // and whether it claimed leadership. Derived from the nemesis's evidence, using the widest possible spans, and from the
 // leaders polled during the run.
 
-import { faultCalls, isJsonObject } from '../../checkers/faults/fault-spans.ts';
+import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { type NodeSpan, nodeFaults } from '../../checkers/faults/node-faults.ts';
 import type { History } from '../../checkers/history/history.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { FaultBand } from '../../harness/run/nemesis/nemesis.ts';
 import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';

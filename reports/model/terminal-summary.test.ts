@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { staleRun, validRun } from '../testdata/synthetic-run.ts';
 import { terminalSummary } from './terminal-summary.ts';
 
-const terminal = { columns: 80, isLatest: true, colours: false, folder: 'faultline-runs/register/1' };
+const terminal = { columns: 80, isLatest: true, colours: false, directory: 'faultline-runs/register/1' };
 
 describe('the end of a run on a terminal', () => {
   it.each([

@@ -14,7 +14,7 @@ import { diagramOf } from './verdict-text.ts';
 export interface TerminalInput {
   readonly columns: number;
   /** The run directory, relative to the working directory; absent for a history file. */
-  readonly folder?: string;
+  readonly directory?: string;
   /** Whether commands find the run without its name. */
   readonly isLatest: boolean;
   /** Whether the terminal shows colors. */
@@ -35,7 +35,10 @@ const maxProblems = 2;
 const maxAdvice = 3;
 
 /** Several lines without a final newline. */
-export function terminalSummary(run: TestRun, { columns, folder, isLatest, colours }: TerminalInput): string {
+export function terminalSummary(
+  run: TestRun,
+  { columns, directory, isLatest, colours }: TerminalInput,
+): string {
   const { verdict } = run;
   const { word, claim, story, circumstances } = sentenceParts(safeLine(shortened(verdict.sentence, 600)));
   const wrap = (text: string): string[] => wrappedText(text, columns).split('\n');
@@ -49,8 +52,8 @@ export function terminalSummary(run: TestRun, { columns, folder, isLatest, colou
     ...wrap(circumstances.trim().replace(/^\((.*)\)$/, '$1')),
     ...contextOf(run).flatMap(wrap),
     '',
-    ...(folder === undefined ? [] : [`Report:  ${singleLine(folder)}/report.html`]),
-    `Next:    ${nextCommand(run, folder, isLatest)}`,
+    ...(directory === undefined ? [] : [`Report:  ${singleLine(directory)}/report.html`]),
+    `Next:    ${nextCommand(run, directory, isLatest)}`,
   ].join('\n');
 }
 
@@ -90,12 +93,12 @@ function commandIn(advice: string): string | undefined {
 
 function nextCommand(
   { plan, result, verdict }: TestRun,
-  folder: string | undefined,
+  directory: string | undefined,
   isLatest: boolean,
 ): string {
   const continuation = verdict.advice?.map(commandIn).find((command) => command !== undefined);
   if (continuation !== undefined) return singleLine(continuation);
-  if (folder === undefined) return `${singleLine(plan.command)} --report report.html`;
+  if (directory === undefined) return `${singleLine(plan.command)} --report report.html`;
   const words = result.validity === 'invalid' ? ['faultline', 'explain'] : ['faultline', 'open'];
-  return singleLine(shellWords(isLatest ? words : [...words, folder]));
+  return singleLine(shellWords(isLatest ? words : [...words, directory]));
 }

@@ -1,8 +1,8 @@
 // Explains why a verdict counts fewer operations than the run recorded.
 
-import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/json.ts';
+import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { plural } from '../text/safe-text.ts';
 import type { RunFacts } from './run-facts.ts';
 
 /** Undefined if the verdict states no count, or if failed operations do not account for the difference. */

@@ -1,8 +1,9 @@
 // The parts of a verdict in words. The terminal, junit.xml and summary.md show them with their own markup.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
+import { plural } from '../../checkers/plural.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { countText, plural, safeLine, shortened } from '../text/safe-text.ts';
+import { countText, safeLine, shortened } from '../text/safe-text.ts';
 import { asSentence, reductionText, type ViolationSection, violationSections } from './describe-violation.ts';
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';

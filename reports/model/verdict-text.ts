@@ -25,7 +25,7 @@ const listed = 10;
 const maxCited = 3;
 
 /** Several lines without a final newline. `folder` is the run directory, if there is one. Never throws. */
-export function verdictText(run: TestRun, folder?: string): string {
+export function verdictText(run: TestRun, directory?: string): string {
   const [first] = run.result.counterexamples ?? [];
   return joined([
     () => summaryLines(run),
@@ -36,7 +36,7 @@ export function verdictText(run: TestRun, folder?: string): string {
     () => (first === undefined ? [] : furtherLines(run, 1)),
     () => incidentParts(run).flatMap((part) => ['', ...plainLines([part])]),
     () => ['', ...factLines(run)],
-    () => ['', ...nextLines(run, folder)],
+    () => ['', ...nextLines(run, directory)],
   ]);
 }
 
@@ -103,14 +103,14 @@ function furtherLines(run: TestRun, shown: number): string[] {
   return lines.length === 0 ? [] : ['', ...lines];
 }
 
-function nextLines({ plan }: TestRun, folder: string | undefined): string[] {
+function nextLines({ plan }: TestRun, directory: string | undefined): string[] {
   return [
     ...(plan.command === '' ? [] : [`Repeat:  ${singleLine(plan.command)}`]),
-    ...(folder === undefined
+    ...(directory === undefined
       ? []
       : [
-          `Check:   ${singleLine(shellWords(['faultline', 'check', folder]))}`,
-          `Report:  ${singleLine(folder)}/report.html`,
+          `Check:   ${singleLine(shellWords(['faultline', 'check', directory]))}`,
+          `Report:  ${singleLine(directory)}/report.html`,
         ]),
   ];
 }

@@ -1,8 +1,8 @@
 // Formats evidence as text. Evidence is plain data of any shape. Some members that Faultline's faults use have descriptive
 // forms, and members with the same value are grouped.
 
-import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../checkers/json.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import { safeLine, shortened } from './safe-text.ts';
 
 type Members = { readonly [member: string]: Json | undefined };

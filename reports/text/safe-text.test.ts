@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { countText, plural, safeLine, safeText, shortened, singleLine } from './safe-text.ts';
+import { plural } from '../../checkers/plural.ts';
+import { countText, safeLine, safeText, shortened, singleLine } from './safe-text.ts';
 
 describe('safe text', () => {
   it('shows control characters and direction marks as codes, and replaces lone surrogates', () => {

@@ -38,8 +38,3 @@ export function shortened(text: string, limit: number): string {
 export function countText(count: number): string {
   return String(Math.round(count)).replace(/\B(?=(\d{3})+$)/g, ',');
 }
-
-/** `1 operation`, `2 operations`, `3 keys`. */
-export function plural(count: number, noun: string, nouns = `${noun}s`): string {
-  return `${countText(count)} ${count === 1 ? noun : nouns}`;
-}

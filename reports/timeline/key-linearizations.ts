@@ -1,6 +1,6 @@
 // The linearization of each key, for the key view of the timeline.
 
-import { isJsonObject } from '../../checkers/faults/fault-spans.ts';
+import { isJsonObject } from '../../checkers/json.ts';
 import { withoutRepetitions } from '../../checkers/linearizability/partition.ts';
 import type { Model } from '../../checkers/model.ts';
 import { kv } from '../../checkers/objects/kv/kv-model.ts';

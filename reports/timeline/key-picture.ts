@@ -1,12 +1,12 @@
 // Draws the operations on one key as Porcupine does: events in order rather than to scale, so that every bar has room for its
 // label, and a line through the linearization points.
 
+import { plural } from '../../checkers/plural.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';
 import { faultBands, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, gridLines, pathData, place } from '../html/pictures/time-axis.ts';
 import { cross } from '../html/pictures/violation-marks.ts';
-import { plural } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
 import type { KeyHistory } from './key-history.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
@@ -117,8 +117,8 @@ function linearizationLine(history: KeyHistory, bars: readonly Bar[], y: (row: n
   const earliest = ordered.map(({ from }) => (min = Math.max(min + 2, from + 2)));
   // An operation with an unknown outcome may take effect after its bar ends.
   const endOf = ({ op, to }: Bar): number => (history.operations.outcome(op) === 'info' ? Infinity : to);
-  const latest = ordered
-    .toReversed()
+  const latest = [...ordered]
+    .reverse()
     .map((bar) => (max = Math.min(max - 2, endOf(bar) - 2)))
     .reverse();
   const points = ordered.map((bar, i) => ({

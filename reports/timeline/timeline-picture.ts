@@ -3,12 +3,12 @@
 // A few operations are drawn as bars. With many operations, each column of pixels shows the worst outcome in it, so that no
 // failure is hidden.
 
+import { plural } from '../../checkers/plural.ts';
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, gridLines, pathData, place, timeMarks } from '../html/pictures/time-axis.ts';
 import { violationMarks } from '../html/pictures/violation-marks.ts';
-import { plural } from '../text/safe-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';

@@ -1,9 +1,9 @@
 // Shows operations that have no legal order.
 
 import type { Counterexample, DeadEnd } from '../../checkers/counterexample.ts';
+import { plural } from '../../checkers/plural.ts';
 import { counterexamplePicture } from '../html/pictures/counterexample-picture.ts';
 import { callText } from '../text/operation-text.ts';
-import { plural } from '../text/safe-text.ts';
 import type { ShownViolation } from './violation-kinds.ts';
 
 export function noOrder(found: Counterexample): ShownViolation {

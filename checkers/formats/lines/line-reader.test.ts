@@ -19,7 +19,7 @@ type Random = (below: number) => number;
 type Fields = Readonly<Record<string, Json>>;
 
 /** Most are ordinary; the rest has another form in some notation, or another meaning. */
-const usualValues: readonly Json[] = [1, 2, 7, 'a', 'b c', [1, 2], [2, 1], null];
+const commonValues: readonly Json[] = [1, 2, 7, 'a', 'b c', [1, 2], [2, 1], null];
 const pairs: readonly Json[] = [
   [3, null],
   [3, 1],
@@ -30,7 +30,7 @@ const pairs: readonly Json[] = [
   [null, null],
 ];
 const lists: readonly Json[] = [[], [1], [1, 2, 3], [[1, 2], 3], [[[1, 2], 3], 4]];
-const values: readonly Json[] = usualValues.concat(pairs, lists, [
+const values: readonly Json[] = commonValues.concat(pairs, lists, [
   -5,
   1.5,
   1e21,
@@ -44,8 +44,8 @@ const values: readonly Json[] = usualValues.concat(pairs, lists, [
 const oddErrors: readonly Json[] = ['timeout', ['timeout', 'a b'], { code: 'a' }, [1], null];
 
 function randomOps(random: Random): Fields[] {
-  const pick = <T>(from: readonly T[], usual = from.length): T =>
-    from[random(random(8) === 0 ? from.length : usual)]!;
+  const pick = <T>(from: readonly T[], defaults = from.length): T =>
+    from[random(random(8) === 0 ? from.length : defaults)]!;
   const open = new Map<Json, Fields>();
   const isKeyed = random(2) === 0;
   const [hasIndex, hasTime] = [random(2) === 0, random(2) === 0];

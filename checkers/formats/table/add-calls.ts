@@ -99,7 +99,7 @@ export function countFromFirst({ start, end, line }: CallColumns): void {
   }
 }
 
-export function noteOfUnsure(count: number, line: number): string {
+export function indeterminateCallsNote(count: number, line: number): string {
   const some = count === 1 ? 'a failed call is' : `${count} failed calls are`;
   return `${some} treated as indeterminate (line ${line}); put fail in a type column if it definitely had no effect`;
 }

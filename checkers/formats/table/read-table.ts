@@ -12,7 +12,7 @@ import { bare } from '../../json-errors.ts';
 import { linesBeforeFlaw } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
-import { addCalls, countFromFirst, noteOfUnsure } from './add-calls.ts';
+import { addCalls, countFromFirst, indeterminateCallsNote } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf } from './table-calls.ts';
@@ -185,7 +185,7 @@ function columnsOfCalls(
       `${end.name} is ${endOf(endless)} (line ${endless.line}), so the outcome is treated as unknown`,
     );
   const unsure = calls.filter(({ type, isUnsure }) => type === 'info' && isUnsure);
-  if (unsure[0] !== undefined) notes.push(noteOfUnsure(unsure.length, unsure[0].line));
+  if (unsure[0] !== undefined) notes.push(indeterminateCallsNote(unsure.length, unsure[0].line));
   for (const [index, call] of calls.entries()) {
     columns.line[index] = call.line;
     columns.type[index] = typeCode[call.type ?? 'ok'];

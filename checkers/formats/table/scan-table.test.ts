@@ -30,7 +30,8 @@ const files = process.env['FAULTLINE_LONG'] === '1' ? 50_000 : 1000;
 type Random = (below: number) => number;
 
 function tableFrom(random: Random): string {
-  const pick = <T>(from: readonly T[], usual = 1): T => from[random(random(12) === 0 ? from.length : usual)]!;
+  const pick = <T>(from: readonly T[], defaults = 1): T =>
+    from[random(random(12) === 0 ? from.length : defaults)]!;
   const separator = pick([',', ';', '\t', '|'], 4);
   const heads = {
     client: pick(['process', 'client', ''], 2),
@@ -95,20 +96,20 @@ function outcomeOf(text: string): unknown {
 }
 
 it('a table is read the same in both ways, damaged or not', { timeout: files * 100 }, () => {
-  let [usual, taken] = [0, 0];
+  let [defaults, taken] = [0, 0];
   for (let seed = 0; seed < files; seed++) {
     const next = randomNumbers(seed);
     const whole = tableFrom((below) => Math.floor(next() * below));
     const text = seed % 5 === 0 ? damaged(Buffer.from(whole), next).toString() : whole;
     const fast = outcomeOf(text);
-    if (scanTable.mock.results.at(-1)?.value !== undefined) usual++;
+    if (scanTable.mock.results.at(-1)?.value !== undefined) defaults++;
     scanTable.mockReturnValueOnce(undefined);
     const slow = outcomeOf(text);
     scanTable.mockReset();
     expect(fast, `seed ${seed}:\n${text}`).toEqual(slow);
     if (typeof slow !== 'string') taken++;
   }
-  expect(Math.min(usual, taken, files - taken)).toBeGreaterThan(files / 10);
+  expect(Math.min(defaults, taken, files - taken)).toBeGreaterThan(files / 10);
 });
 
 it('a decimal comma counts in the end of a call with an unknown outcome, too', () => {

@@ -9,7 +9,7 @@ import { ABSENT, type Dictionary, NO_PAIR } from '../../history/value-dictionary
 import { TextNumbers } from '../lines/text-numbers.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
-import { countFromFirst, noteOfUnsure } from './add-calls.ts';
+import { countFromFirst, indeterminateCallsNote } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
 import { noteOfPlaceholders, outcomes, questions } from './table-calls.ts';
 import { digitsOf, isAnswer, type Role, type TimeColumn } from './table-columns.ts';
@@ -158,7 +158,7 @@ class TableScanner {
     const notes = [
       this.#noteOfExtras(),
       this.#readValues(rows),
-      unsure.count > 0 && noteOfUnsure(unsure.count, unsure.line),
+      unsure.count > 0 && indeterminateCallsNote(unsure.count, unsure.line),
     ];
     this.#history.notes.push(...notes.filter((note) => typeof note === 'string'));
     return rows;

@@ -1,6 +1,5 @@
 // Operations as text.
 
-import { groupedDigits } from '../../grouped-digits.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
@@ -95,10 +94,6 @@ export function observation(history: History, operation: Operation, describe = d
   return completedAt === Infinity || result === undefined
     ? `from ${from} on: ${by} began ${callNoun(operation)}, and its outcome is unknown (operation ${id})`
     : `${from} to ${seconds(history.time(completedAt))}: ${by} ${describe(operation)} (operation ${id})`;
-}
-
-export function counted(n: number, what: string): string {
-  return `${groupedDigits(n)} ${what}${n === 1 ? '' : 's'}`;
 }
 
 export function list(items: readonly string[]): string {

@@ -8,11 +8,12 @@ import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { type Json, sameValue } from '../../json.ts';
 import type { Model } from '../../model.ts';
+import { plural } from '../../plural.ts';
 import type { Verdict } from '../key-queue.ts';
 import type { Refusal } from '../shrink/refuted-answer.ts';
 import { shrink } from '../shrink/shrink.ts';
 import { assumptionFor } from './assumptions.ts';
-import { counted, noun, observation, seconds } from './describe-operation.ts';
+import { noun, observation, seconds } from './describe-operation.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
 import { longestOrders } from './longest-orders.ts';
@@ -221,7 +222,7 @@ function explainRefusals<State>(
   const others = all.filter(({ invokedAt }) => invokedAt < culprit.completedAt).length - 1;
   // Time may have run out before the first wrong result was found.
   if (refusals.length === 0) {
-    const known = counted(others + 1, 'operation');
+    const known = plural(others + 1, 'operation');
     return {
       shape: 'other',
       title: 'no valid order',
@@ -232,7 +233,7 @@ function explainRefusals<State>(
   return {
     shape: 'other',
     title: 'wrong in every order',
-    happened: `${acted(culprit)}, but in each order of the other ${counted(others, 'operation')} ${reasonsOf(refusals).join(' or ')}`,
+    happened: `${acted(culprit)}, but in each order of the other ${plural(others, 'operation')} ${reasonsOf(refusals).join(' or ')}`,
     because: refusals.map(
       ({ why, since }) =>
         `${refusals.length === 1 ? 'in each' : 'in some'} of these orders ${why}${since === undefined ? ', starting with the initial state' : `, for example after ${noun(since)}`}`,

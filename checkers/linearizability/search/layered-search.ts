@@ -37,9 +37,9 @@ const FACTOR = 3;
  * The numbers of backtracks after which `isHopeless` is called, crashed operations are no longer used sparingly, and the
  * beam width becomes unlimited.
  */
-const DOUBT = 2;
-const EXACT_USES = 6;
-const EVERYTHING = 8;
+const HOPELESS_CHECK_LEVEL = 2;
+const EXACT_USES_LEVEL = 6;
+const UNLIMITED_WIDTH_LEVEL = 8;
 /** Number of completions that change the layer between two checkpoints. */
 const BETWEEN = 12;
 /** Layers with more configurations are not stored as checkpoints. */
@@ -108,11 +108,14 @@ class LayeredSearch<State> {
         this.#open.pass(event);
         continue;
       }
-      const isSparing = this.#level < EXACT_USES && this.#options.width < Infinity;
+      const isSparing = this.#level < EXACT_USES_LEVEL && this.#options.width < Infinity;
       if (!this.#expansion.complete(row, at, isSparing)) this.#isComplete = false;
       this.#open.pass(event);
       if (this.#expansion.layer.count === 0) {
-        if (this.#isComplete || (this.#level >= DOUBT && this.#options.isHopeless?.(at) === true)) {
+        if (
+          this.#isComplete ||
+          (this.#level >= HOPELESS_CHECK_LEVEL && this.#options.isHopeless?.(at) === true)
+        ) {
           return { validity: 'invalid', reached: at, configurations: this.#effort.configurations };
         }
         at = this.#goBack(at);
@@ -127,7 +130,7 @@ class LayeredSearch<State> {
   }
 
   get #width(): number {
-    return this.#level >= EVERYTHING ? Infinity : this.#options.width * FACTOR ** this.#level;
+    return this.#level >= UNLIMITED_WIDTH_LEVEL ? Infinity : this.#options.width * FACTOR ** this.#level;
   }
 
   #keep(at: number): void {

@@ -7,12 +7,12 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { hardKeys, inProcess, inProcessWith, isCompiled } from './compiled-check.fixture.ts';
 
 const timeout = 240_000;
-const folder = mkdtempSync(join(tmpdir(), 'faultline-threads-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const directory = mkdtempSync(join(tmpdir(), 'faultline-threads-'));
+afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 /** Returns a flag that makes each worker thread run `deed` while it checks, in a call of `performance.now`. */
 function inEachThread(name: string, deed: string): string {
-  const file = join(folder, `${name}.cjs`);
+  const file = join(directory, `${name}.cjs`);
   const text = `
     const { isMainThread } = require('node:worker_threads');
     if (!isMainThread) {

@@ -2,8 +2,8 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { counted } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 import { isInteger } from '../counter/amount.ts';
 import { type Members, memberName, membersOf } from '../map/map-members.ts';
 import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
@@ -33,7 +33,7 @@ export function bankTotalFrom(initial: Json): ObjectAnalysis {
   const initialTotal = (operations: readonly Operation[]): Total => {
     const accounts = Math.max(balances?.length ?? 0, countAccounts(operations));
     return isInteger(initial)
-      ? { total: initial * accounts, accounts, origin: `${counted(accounts, 'account')} of ${initial}` }
+      ? { total: initial * accounts, accounts, origin: `${plural(accounts, 'account')} of ${initial}` }
       : { total: sumOf(balances ?? []), accounts, origin: 'the initial balances' };
   };
   return {

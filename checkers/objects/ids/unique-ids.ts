@@ -3,8 +3,9 @@
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { acted, actor, when } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 import type { Anomalies, Anomaly, ObjectAnalysis, ObjectOperations } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
 import { allowedCalls } from '../unsupported-input.ts';
@@ -31,7 +32,7 @@ function analyseIds({ history, operations }: ObjectOperations, found: Anomalies)
   }
   if (known.size === 0) return 'no ID was generated';
   const empty = operations.filter(({ result }) => result !== undefined && (result.value ?? null) === null);
-  return empty.length === 0 ? undefined : `${counted(empty.length, 'successful generate')} returned no ID`;
+  return empty.length === 0 ? undefined : `${plural(empty.length, 'successful generate')} returned no ID`;
 }
 
 function duplicated(history: History, id: Json, first: Operation, second: Operation): Anomaly {

@@ -3,7 +3,8 @@
 import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
 import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import { counted, list } from '../../linearizability/explain/describe-operation.ts';
+import { list } from '../../linearizability/explain/describe-operation.ts';
+import { plural } from '../../plural.ts';
 import type { Anomalies, Inconclusive, ObjectAnalysis, ObjectOperations, Total } from '../object-checker.ts';
 import { type Change, ChangeLog } from './change-log.ts';
 import { isKeyWrite, refusesKvCall, replyOf } from './kv-calls.ts';
@@ -171,9 +172,9 @@ function inconclusive(total: Total, allow: readonly string[]): Inconclusive | un
 function promise(total: Total): string {
   const shown = [
     ...(total('revisions') > 0 ? ['revisions never decreased'] : []),
-    ...(total('lists') > 0 ? [`${counted(total('lists'), 'list')} matched the writes`] : []),
+    ...(total('lists') > 0 ? [`${plural(total('lists'), 'list')} matched the writes`] : []),
     ...(total('events') > 0
-      ? [`watches delivered ${counted(total('events'), 'event')} in order and without gaps`]
+      ? [`watches delivered ${plural(total('events'), 'event')} in order and without gaps`]
       : []),
   ];
   return shown.length === 0 ? 'no read was stale' : list(shown);

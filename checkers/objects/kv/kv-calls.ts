@@ -5,6 +5,7 @@
 
 import type { Call } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
+import { isJsonObject } from '../../json.ts';
 import { isInteger } from '../counter/amount.ts';
 import { allowedCalls } from '../unsupported-input.ts';
 
@@ -56,10 +57,6 @@ export function isKeyWrite(f: string): boolean {
 }
 
 type Members = { readonly [name: string]: Json | undefined };
-
-function isJsonObject(value: Json | undefined): value is { readonly [name: string]: Json } {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
 
 function membersOf(value: Json | undefined): Members {
   return isJsonObject(value) ? value : {};

@@ -2,7 +2,8 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { valueText } from '../../linearizability/explain/describe-operation.ts';
+import { plural } from '../../plural.ts';
 import {
   expectedVersion,
   type Reply,
@@ -30,7 +31,7 @@ export function kvClause({ call, result }: Operation): string {
   const reply = replyOf(f, result?.value);
   if (f === 'get') return `read ${entryText(key, reply.value)}${tokensText(reply)}`;
   if (f === 'list')
-    return `listed ${key}* and got ${counted(reply.entries?.length ?? 0, 'key')}${tokensText(reply)}`;
+    return `listed ${key}* and got ${plural(reply.entries?.length ?? 0, 'key')}${tokensText(reply)}`;
   if (f === 'delete')
     return `deleted ${key}${reply.deleted === false ? ', which was absent' : ''}${tokensText(reply)}`;
   if (f === 'compact') return `compacted the revisions before ${valueText(value)}`;
@@ -68,6 +69,6 @@ function responseText({ events, progress, compacted }: WatchResponse): readonly 
   const [first, last] = [events?.at(0)?.revision, events?.at(-1)?.revision];
   if (events === undefined || first === undefined) return [];
   return [
-    `${counted(events.length, 'event')} at ${first === last ? `revision ${first}` : `revisions ${first} to ${last}`}`,
+    `${plural(events.length, 'event')} at ${first === last ? `revision ${first}` : `revisions ${first} to ${last}`}`,
   ];
 }

@@ -1,6 +1,6 @@
 import type { Operation } from '../../history/operation.ts';
 import { sameValue } from '../../json.ts';
-import { counted, noun, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { noun, valueText } from '../../linearizability/explain/describe-operation.ts';
 import {
   acted,
   actor,
@@ -12,6 +12,7 @@ import {
   timeAt,
   when,
 } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 
 export function explainLock<State>(input: ExplanationInput<State>): Explanation | undefined {
   return tokenWentBack(input) ?? twoHolders(input) ?? releasedByAnother(input);
@@ -77,7 +78,7 @@ function releasedByAnother<State>(input: ExplanationInput<State>): Explanation |
     title: holder === undefined ? notHeld.title : 'lock released by a non-holder',
     happened: `${acted(culprit)}, though ${holder === undefined ? notHeld.why : `${actor(holder)} had acquired it${earlier(input.history, holder, culprit)}`}`,
     because: [
-      `by ${timeAt(input, culprit.completedAt)} ${by} had ${counted(acquired.length, 'acquire')} and ${counted(released.length, 'release')}, and each release needs an acquire before it`,
+      `by ${timeAt(input, culprit.completedAt)} ${by} had ${plural(acquired.length, 'acquire')} and ${plural(released.length, 'release')}, and each release needs an acquire before it`,
     ],
   };
 }

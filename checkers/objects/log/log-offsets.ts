@@ -3,8 +3,9 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 import { isInteger } from '../counter/amount.ts';
 import { type Anomalies, type Anomaly, type ObjectAnalysis, refusedCall } from '../object-checker.ts';
 import { registerKey } from '../register/register-model.ts';
@@ -32,7 +33,7 @@ export const logOffsets: ObjectAnalysis<LogOperations> = {
   promise(total) {
     const neverSeen = total('pending') + total('unpolled');
     if (neverSeen === 0) return 'every acknowledged record was delivered in order';
-    return `polls returned ${counted(total('delivered'), 'record')} in order, but never saw ${counted(neverSeen, 'other acknowledged record')}`;
+    return `polls returned ${plural(total('delivered'), 'record')} in order, but never saw ${plural(neverSeen, 'other acknowledged record')}`;
   },
   countedPerResult: ['conflicting', 'unexpected', 'reordered', 'duplicated', 'skipped', 'repeated'],
   implies: { lost: ['unseen'] },

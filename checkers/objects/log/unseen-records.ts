@@ -2,8 +2,9 @@
 // violation only if final polls waited for it.
 
 import type { Operation } from '../../history/operation.ts';
-import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { actor, earlier } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 import { isInteger } from '../counter/amount.ts';
 import type { Anomalies, Anomaly, Inconclusive, Total } from '../object-checker.ts';
 import type { EmptyPoll, LogOperations } from './split-logs.ts';
@@ -63,7 +64,7 @@ export function undeliveredReason(total: Total, allow: readonly string[]): Incon
   const [pending, unpolled] = [total('pending'), total('unpolled')];
   const isUnproven = pending > 0 || (unpolled > 0 && total('delivered') === 0);
   if (!isUnproven || allow.includes('unseen')) return undefined;
-  const neverSeen = `no poll returned ${counted(pending + unpolled, 'acknowledged record')}`;
+  const neverSeen = `no poll returned ${plural(pending + unpolled, 'acknowledged record')}`;
   const summary =
     pending === 0
       ? `${neverSeen}, or any other`

@@ -3,8 +3,9 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
-import { counted, valueText } from '../../linearizability/explain/describe-operation.ts';
+import { valueText } from '../../linearizability/explain/describe-operation.ts';
 import { acted, actor, confirmed, when } from '../../linearizability/explain/explanation.ts';
+import { plural } from '../../plural.ts';
 import {
   type Anomalies,
   type Anomaly,
@@ -110,7 +111,7 @@ function lostElement(
       `no dequeue returned ${valueText(value)}`,
       unknownDequeues === 0
         ? 'every dequeue has a known outcome'
-        : `${missing} elements are missing, and only ${counted(unknownDequeues, 'dequeue')} had an unknown outcome`,
+        : `${missing} elements are missing, and only ${plural(unknownDequeues, 'dequeue')} had an unknown outcome`,
     ],
     operations: [enqueue, empty],
     evidence: { element: value, addedBy: enqueue },

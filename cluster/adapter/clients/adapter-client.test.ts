@@ -4,9 +4,9 @@ import { Response as PackageResponse } from 'undici';
 import { describe, expect, it } from 'vitest';
 import type { Call } from '../../../checkers/history/operation.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
-import { valueOf } from './call-results.ts';
 import type { Store, StoreNode } from '../adapter.ts';
 import { openStoreClient } from './adapter-client.ts';
+import { valueOf } from './call-results.ts';
 
 const address = '127.0.0.1:1';
 const ports = { client: address, peer: address };

@@ -7,6 +7,9 @@ import type { Client } from '../../../harness/core/system.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { withoutStack } from '../../../harness/core/without-stack.ts';
 import { failedOutcome, failure } from '../../client/exchange.ts';
+import type { Store, StoreFunction, StoreNode } from '../adapter.ts';
+import { placeOfCall } from '../label-calls.ts';
+import { describeUserBug } from '../startup/until-done.ts';
 import {
   describeResult,
   kindOf,
@@ -19,14 +22,11 @@ import {
   valueOfReply,
 } from './call-results.ts';
 import { CallSignals } from './call-signals.ts';
-import { ClientProgram } from './client-process.ts';
-import type { Store, StoreFunction, StoreNode } from '../adapter.ts';
+import { ClientProcess } from './client-process.ts';
 import type { StoreOutcome } from './follow-leader.ts';
 import { withFreshSignal } from './fresh-signal.ts';
 import { kvOutcome, kvReads } from './kv-functions.ts';
-import { placeOfCall } from '../label-calls.ts';
 import { callsOf } from './store-calls.ts';
-import { describeUserBug } from '../startup/until-done.ts';
 import { WatchStream } from './watch-stream.ts';
 
 /** Pause after a failed connection, so that clients of a dead node do not use up the rate of operations. */
@@ -65,7 +65,7 @@ export async function openStoreClient<Connection>(
   const signals = new CallSignals();
   let isSpent = false;
   return {
-    ...(connection instanceof ClientProgram && { startupMs: startupFromNow(connection) }),
+    ...(connection instanceof ClientProcess && { startupMs: startupFromNow(connection) }),
     get isSpent() {
       return isSpent;
     },
@@ -100,7 +100,7 @@ export async function openStoreClient<Connection>(
   };
 }
 
-function startupFromNow(program: ClientProgram): () => number {
+function startupFromNow(program: ClientProcess): () => number {
   const before = program.startupMs;
   return () => program.startupMs - before;
 }

@@ -1,7 +1,7 @@
 // Resolves what an adapter says about a node, a name or an address, to the name that the history uses.
 
-import { describeResult, ResultError } from './call-results.ts';
 import type { Store, StoreNode } from '../adapter.ts';
+import { describeResult, ResultError } from './call-results.ts';
 
 /** Finds a node by its name, or by an address or URL at which clients or other nodes reach it. */
 export function findNode(text: string, nodes: readonly StoreNode[]): StoreNode | undefined {

@@ -2,8 +2,8 @@
 // first operation and reused where possible.
 
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
-import { ClientProgram, maxUnknownMs } from './client-process.ts';
 import type { Store, StoreCall, StoreNode } from '../adapter.ts';
+import { ClientProcess, maxUnknownMs } from './client-process.ts';
 import { untilAborted } from './fresh-signal.ts';
 
 /** The assumed startup time until one has been measured. */
@@ -17,17 +17,17 @@ const probes: readonly StoreCall[] = [
 ];
 
 /** Returns the adapter with functions that send each call to a client process. */
-export function withClientProgram(store: Store, pool = new ClientPool(store)): Store<ClientProgram> {
+export function withClientProcess(store: Store, pool = new ClientPool(store)): Store<ClientProcess> {
   const functions = Object.entries(callNames(store)).map(([object, names]) => [
     object,
     Object.fromEntries(
-      names.map((f) => [f, (program: ClientProgram, call: StoreCall) => program.ask({ object, ...call })]),
+      names.map((f) => [f, (program: ClientProcess, call: StoreCall) => program.ask({ object, ...call })]),
     ),
   ]);
-  return Object.assign(Object.create(store) as Store<ClientProgram>, {
+  return Object.assign(Object.create(store) as Store<ClientProcess>, {
     connect: (node: StoreNode) => pool.take(node),
-    disconnect: (program: ClientProgram) => pool.release(program),
-    answeredBy: (program: ClientProgram) => program.answeredBy,
+    disconnect: (program: ClientProcess) => pool.release(program),
+    answeredBy: (program: ClientProcess) => program.answeredBy,
     objects: Object.fromEntries(functions),
   });
 }
@@ -39,9 +39,9 @@ function callNames({ objects }: Store): Readonly<Record<string, readonly string[
 export class ClientPool {
   readonly #store: Store;
   /** Started ahead of the first operation, and not taken yet. */
-  readonly #ready = new Set<ClientProgram>();
+  readonly #ready = new Set<ClientProcess>();
   /** Released after an unknown outcome, each with the timer that stops it. */
-  readonly #idle = new Map<ClientProgram, NodeJS.Timeout>();
+  readonly #idle = new Map<ClientProcess, NodeJS.Timeout>();
   /** The measured time from the start of a process to its first answer. */
   #startupMs: number | undefined;
   #hasExitHandler = false;
@@ -50,7 +50,7 @@ export class ClientPool {
     this.#store = store;
   }
 
-  take(node: StoreNode): ClientProgram {
+  take(node: StoreNode): ClientProcess {
     const argv = this.#store.client?.(node) ?? [];
     const wanted = JSON.stringify(argv);
     const program = [...this.#idle.keys(), ...this.#ready].find(
@@ -64,7 +64,7 @@ export class ClientPool {
     return program;
   }
 
-  release(program: ClientProgram): void {
+  release(program: ClientProcess): void {
     this.#startupMs ??= program.firstAnswerMs;
     if (!program.isReusable) return program.close();
     const stop = (): void => {
@@ -111,8 +111,8 @@ export class ClientPool {
     return this.#startupMs === undefined ? defaultStartupMs : 2 * this.#startupMs;
   }
 
-  #spawn(argv: readonly string[]): ClientProgram {
-    return new ClientProgram(argv, this.#maxStartupMs);
+  #spawn(argv: readonly string[]): ClientProcess {
+    return new ClientProcess(argv, this.#maxStartupMs);
   }
 
   #stopAllAtExit(): void {

@@ -2,13 +2,13 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
 import { identityOf } from '../../../harness/core/process/os-process.ts';
-import { programPath } from '../../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../../harness/core/process/script-path.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
-import { withClientProgram } from './client-pool.ts';
-import { ClientProgram, ClientProgramError } from './client-process.ts';
 import type { StoreNode } from '../adapter.ts';
 import { openStoreClient } from './adapter-client.ts';
+import { withClientProcess } from './client-pool.ts';
+import { ClientProcess, ClientProcessError } from './client-process.ts';
 
 const program = `
 let value = null;
@@ -26,7 +26,7 @@ const opened: Client[] = [];
 afterEach(() => Promise.all(opened.splice(0).map((client) => client.close())));
 
 async function open(argv: readonly string[] = [process.execPath, '-e', program]): Promise<Client> {
-  const store = withClientProgram({ name: 's', start: () => ['s'], client: () => argv });
+  const store = withClientProcess({ name: 's', start: () => ['s'], client: () => argv });
   const client = await openStoreClient(store, {} as StoreNode, realTime, signal);
   opened.push(client);
   return client;
@@ -65,7 +65,7 @@ require('readline').createInterface({ input: process.stdin }).on('line', () => {
 test('a program continues after an unknown outcome, unless only such follow for a second', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] });
   const argv = [process.execPath, '-e', answersItsNumber];
-  const store = withClientProgram({ name: 's', start: () => ['s'], client: () => argv });
+  const store = withClientProcess({ name: 's', start: () => ['s'], client: () => argv });
   const numbers: unknown[] = [];
   for (const passed of [0, 600, 600]) {
     vi.advanceTimersByTime(passed);
@@ -93,7 +93,7 @@ test('a program that waits for the next client ends with this process, even if i
     const { message } = await store.objects.register.write(program, { f: 'write' }).catch((error) => error);
     store.disconnect(program);
     process.stdout.write(message, () => process.exit());`;
-  const compiled = pathToFileURL(programPath('cluster/adapter/clients/client-pool.ts')).href;
+  const compiled = pathToFileURL(scriptPath('cluster/adapter/clients/client-pool.ts')).href;
   const { stdout } = await execa(process.execPath, ['--input-type=module', '-e', script, compiled, stubborn]);
   const pid = Number(/^process (\d+)$/.exec(stdout)?.[1]);
   expect(pid).toBeGreaterThan(0);
@@ -114,11 +114,11 @@ test.each([
 ])(
   'an end before the first answer is a bug unless the cluster was not ready: %s',
   async (words, isUserBug) => {
-    const dead = new ClientProgram(['sh', '-c', 'echo "$0" >&2; exit 1', words]);
+    const dead = new ClientProcess(['sh', '-c', 'echo "$0" >&2; exit 1', words]);
     const error: unknown = await dead
       .ask({ object: 'register', f: 'read', key: 'k', value: null })
       .catch((e) => e);
     expect(String(error)).toContain(`sh -c exited with code 1: ${words}`);
-    expect(error instanceof ClientProgramError).toBe(isUserBug);
+    expect(error instanceof ClientProcessError).toBe(isUserBug);
   },
 );

@@ -6,8 +6,8 @@ import * as v from 'valibot';
 import { parseJson } from '../../../checkers/json.ts';
 import { errorLine } from '../../../harness/core/process/process-log.ts';
 import { jsonLine } from '../../../harness/core/process/request-channel.ts';
-import { RefusedError, ResultError } from './call-results.ts';
 import type { StoreCall } from '../adapter.ts';
+import { RefusedError, ResultError } from './call-results.ts';
 
 const answerShape = v.variant('type', [
   v.object({ type: v.literal('ok'), value: v.optional(v.unknown()), node: v.nullish(v.string()) }),
@@ -29,9 +29,9 @@ const isNotReady =
   /refused|reset by|time[ds]?.?out|deadline|connection|can(?:no|')t connect|unavailable|unreachable|no\w*available|leader|loading|starting up|not ready|(?:cluster|master|link).{0,12}down/i;
 
 /** A bug in a client process, or in its command line. */
-export class ClientProgramError extends ResultError {}
+export class ClientProcessError extends ResultError {}
 
-export class ClientProgram {
+export class ClientProcess {
   readonly argv: readonly string[];
   /** The node named in the last `ok` reply. */
   answeredBy: string | undefined;
@@ -65,14 +65,14 @@ export class ClientProgram {
       this.#waiting = undefined;
     });
     this.#child.on('error', ({ message }) =>
-      this.#ended(new ClientProgramError(`cannot start ${file}: ${message}`)),
+      this.#ended(new ClientProcessError(`cannot start ${file}: ${message}`)),
     );
     this.#child.on('close', (code, signal) => {
       const words = errorLine(this.#stderr);
       const how = signal ?? `code ${code}`;
       const text = `${this.#name} exited with ${how}${words === '' ? '' : `: ${words}`}`;
       const isUserBug = this.firstAnswerMs === undefined && !isNotReady.test(this.#stderr);
-      this.#ended(isUserBug ? new ClientProgramError(text) : new Error(text));
+      this.#ended(isUserBug ? new ClientProcessError(text) : new Error(text));
     });
   }
 
@@ -84,7 +84,7 @@ export class ClientProgram {
     });
     const answer = v.safeParse(answerShape, parseJson(line));
     if (!answer.success) {
-      const userError = new ClientProgramError(
+      const userError = new ClientProcessError(
         `${this.#name} replied to ${call.f} with ${line.slice(0, 200)}; expected a line such as {"type":"ok","value":1}`,
       );
       this.#ended(userError);

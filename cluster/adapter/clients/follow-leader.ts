@@ -4,8 +4,8 @@ import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
 import type { Client } from '../../../harness/core/system.ts';
 import { failedOutcome } from '../../client/exchange.ts';
-import { findNode } from './answering-node.ts';
 import type { StoreNode } from '../adapter.ts';
+import { findNode } from './answering-node.ts';
 
 export type StoreOutcome = Outcome & {
   /** The address of the leader, if the node that refused the call named it. */

@@ -2,8 +2,8 @@
 // during a `watch` or a `poll`, so that a client which does not poll is a slow consumer to the store.
 
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
-import { describeResult, NoError, ResultError } from './call-results.ts';
 import type { StoreFunction } from '../adapter.ts';
+import { describeResult, NoError, ResultError } from './call-results.ts';
 
 /** How long one operation reads. */
 const readMs = 20;

@@ -4,8 +4,8 @@ import type { FaultContext } from '../../../harness/run/nemesis/fault-context.ts
 import { makeFault } from '../../../harness/run/nemesis/registry.ts';
 import { FakeCluster, never } from '../../../harness/run/nemesis/testdata/fake-cluster.ts';
 import type { Store, StoreNode } from '../adapter.ts';
-import { storeAdministration } from './store-administration.ts';
 import { validateStore } from '../validate-adapter.ts';
+import { storeAdministration } from './store-administration.ts';
 
 const small: Store = { name: 'small', start: () => ['store'], read: () => 0, write: () => 0 };
 

@@ -5,30 +5,30 @@ import { execa } from 'execa';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Node } from '../../../harness/core/environment.ts';
 import { eventually, killWithVariable } from '../../../harness/core/process/os-process.ts';
-import { actOnProgram, commandOfAll } from './store-processes.ts';
+import { actOnProcess, commandOfAll } from './store-processes.ts';
 
 const variable = 'FAULTLINE_PROGRAMS_TEST';
 const timeoutMs = 60_000;
 
-let folder = '';
+let directory = '';
 let node: Node;
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-programs-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-programs-'));
   const run = async ({ argv: [file = '', ...args] }: { readonly argv: readonly string[] }) =>
-    (await execa(file, args, { cwd: folder })).stdout;
+    (await execa(file, args, { cwd: directory })).stdout;
   node = { run } as unknown as Node;
 });
 afterEach(async () => {
-  await killWithVariable(variable, folder, timeoutMs);
-  await rm(folder, { recursive: true, force: true });
+  await killWithVariable(variable, directory, timeoutMs);
+  await rm(directory, { recursive: true, force: true });
 });
 
 function start(programs: Readonly<Record<string, readonly string[]>>) {
   const [file = '', ...args] = commandOfAll(programs);
-  return execa(file, args, { cwd: folder, env: { [variable]: folder }, reject: false });
+  return execa(file, args, { cwd: directory, env: { [variable]: directory }, reject: false });
 }
 
-const log = (name: string) => readFile(join(folder, `${name}.log`), 'utf8').catch(() => '');
+const log = (name: string) => readFile(join(directory, `${name}.log`), 'utf8').catch(() => '');
 const lines = async (name: string) => (await log(name)).split('\n').length - 1;
 const onLinux = it.skipIf(process.platform !== 'linux');
 const ticking = ['sh', '-c', 'echo "it\'s $1"; while :; do sleep 0.05; echo tick; done', 'sh', 'a b'];
@@ -42,16 +42,16 @@ onLinux('one of several programs is killed, started, paused and resumed, and the
   expect(await grows('db')).toBe(true);
   expect(await grows('agent')).toBe(true);
   expect(await log('db')).toContain("it's a b\n");
-  for (const [harm, repair] of [
+  for (const [harm, heal] of [
     ['kill', 'start'],
     ['pause', 'resume'],
   ] as const) {
-    expect(await actOnProgram(node, 'agent', harm)).toBe(true);
+    expect(await actOnProcess(node, 'agent', harm)).toBe(true);
     const before = await lines('agent');
     expect(await grows('db')).toBe(true);
     expect(await lines('agent')).toBe(before);
-    if (harm === 'kill') expect(await actOnProgram(node, 'agent', 'pause')).toBe(false);
-    expect(await actOnProgram(node, 'agent', repair)).toBe(true);
+    if (harm === 'kill') expect(await actOnProcess(node, 'agent', 'pause')).toBe(false);
+    expect(await actOnProcess(node, 'agent', heal)).toBe(true);
     expect(await grows('agent')).toBe(true);
   }
 });

@@ -3,11 +3,11 @@
 import type { Node } from '../../../harness/core/environment.ts';
 import { quoted } from '../../../harness/core/process/shell.ts';
 import { stateLetterFunction } from '../../../harness/core/process/state-letter.ts';
-import type { ProgramAction } from '../../../harness/core/system.ts';
+import type { ProcessAction } from '../../../harness/core/system.ts';
 import { assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 
 /** By name: each program and its arguments. */
-export type StorePrograms = Readonly<Record<string, readonly string[]>>;
+export type StoreProcesses = Readonly<Record<string, readonly string[]>>;
 
 /**
  * The node's first process. Its arguments alternate between names and commands. Each command runs in its own session, so
@@ -58,11 +58,11 @@ case $1 in
   resume) kill -CONT -"$pid" && while stands; do sleep 0.02; done ;;
 esac`;
 
-export function commandOfAll(programs: StorePrograms): readonly string[] {
+export function commandOfAll(programs: StoreProcesses): readonly string[] {
   const words = Object.entries(programs).flatMap(([name, argv]) => [name, argv.map(quoted).join(' ')]);
   return ['sh', '-c', startAll, 'programs', ...words];
 }
 
-export async function actOnProgram(node: Node, program: string, action: ProgramAction): Promise<boolean> {
+export async function actOnProcess(node: Node, program: string, action: ProcessAction): Promise<boolean> {
   return (await node.run?.({ argv: ['sh', '-c', actOnOne, 'sh', action, program] })) !== 'dead';
 }

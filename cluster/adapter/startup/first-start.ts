@@ -2,8 +2,8 @@
 
 import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
-import { describeResult } from '../clients/call-results.ts';
 import type { Store, StoreNode } from '../adapter.ts';
+import { describeResult } from '../clients/call-results.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 
 const writeFile = 'mkdir -p "$(dirname "$1")" && printf %s "$2" >"$1"';

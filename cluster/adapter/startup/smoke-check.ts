@@ -4,13 +4,13 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
-import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
 import type { Store, StoreNode } from '../adapter.ts';
+import { describeResult, valueOf, valueOfReply } from '../clients/call-results.ts';
 import { detectUnawaited, type WatchedCall } from '../clients/detect-unawaited.ts';
-import { firstCalls } from './first-calls.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
-import { placeOfCall } from '../label-calls.ts';
 import { callsOf } from '../clients/store-calls.ts';
+import { placeOfCall } from '../label-calls.ts';
+import { firstCalls } from './first-calls.ts';
 import { CallError, isUserBug } from './until-done.ts';
 
 /** For stores that answer reads from replicas that lag. */

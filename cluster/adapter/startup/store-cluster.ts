@@ -8,13 +8,13 @@ import { acceptsConnections } from '../../../harness/core/process/accepts-connec
 import type { NodeStatus, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
-import { describeResult } from '../clients/call-results.ts';
 import type { Store, StoreNode } from '../adapter.ts';
-import { prepareNode } from './first-start.ts';
+import { describeResult } from '../clients/call-results.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
-import { smokeCheck } from './smoke-check.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
-import { commandOfAll, type StorePrograms } from '../nodes/store-processes.ts';
+import { commandOfAll, type StoreProcesses } from '../nodes/store-processes.ts';
+import { prepareNode } from './first-start.ts';
+import { smokeCheck } from './smoke-check.ts';
 import { CallError, untilDone } from './until-done.ts';
 
 const readyPollMs = 50;
@@ -106,7 +106,7 @@ export class StoreCluster<Connection> {
       await prepareNode(this.#store, view, joins ? 'join' : 'setUp', signal);
       this.#haveStarted.add(node);
     }
-    await this.#startPrograms(node, view);
+    await this.#startProcesses(node, view);
   }
 
   /** Prepares and starts a node that has left the cluster. Resolves when it serves. */
@@ -121,7 +121,7 @@ export class StoreCluster<Connection> {
     };
     const time = node.time ?? realTime;
     await untilDone(this.#store, time, signal, prepareAgain, preparationMs);
-    await this.#startPrograms(node, view);
+    await this.#startProcesses(node, view);
     if (this.#store.finishRejoin !== undefined) {
       await awaitListening(node, time, signal);
       await untilDone(this.#store, time, signal, async (fresh) => {
@@ -156,7 +156,7 @@ export class StoreCluster<Connection> {
     this.#haveServed.add(node);
   }
 
-  async #startPrograms(node: Node, view: StoreNode): Promise<void> {
+  async #startProcesses(node: Node, view: StoreNode): Promise<void> {
     const started = commandsOf(this.#store, view);
     for (const argv of isCommand(started) ? [started] : Object.values(started)) {
       const program = argv.find((word) => !isVariable(word));
@@ -167,7 +167,7 @@ export class StoreCluster<Connection> {
     if (!isCommand(started)) this.programs = Object.keys(started);
     this.countStart(node, view.isNew || view.rejoins);
     const output = `${assertionVariable}=${assertionFile(node, this.epochOf(node).incarnation)}`;
-    await startProgram(this.#store, node, [
+    await startProcess(this.#store, node, [
       output,
       ...(isCommand(started) ? started : commandOfAll(started)),
     ]);
@@ -227,7 +227,7 @@ function isComplete<Connection>(store: Store<Connection>, view: StoreNode) {
   };
 }
 
-async function startProgram(
+async function startProcess(
   { packages }: Pick<Store, 'packages'>,
   node: Node,
   words: readonly string[],
@@ -255,7 +255,7 @@ async function startProgram(
 function commandsOf<Connection>(
   store: Store<Connection>,
   view: StoreNode,
-): readonly string[] | StorePrograms {
+): readonly string[] | StoreProcesses {
   const started: unknown = store.start(view);
   if (isCommand(started)) return started;
   const programs = Array.isArray(started) ? {} : (Object(started) as Readonly<Record<string, unknown>>);
@@ -265,7 +265,7 @@ function commandsOf<Connection>(
     throw new UsageError(
       `${store.name}: start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
     );
-  if (names.length > 0 && Object.values(programs).every(isCommand)) return started as StorePrograms;
+  if (names.length > 0 && Object.values(programs).every(isCommand)) return started as StoreProcesses;
   throw new UsageError(
     `${store.name}: start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
   );

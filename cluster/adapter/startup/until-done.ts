@@ -6,7 +6,7 @@ import { errorText } from '../../../harness/core/error-text.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
 import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import { ResultError } from '../clients/call-results.ts';
-import { ClientProgramError } from '../clients/client-process.ts';
+import { ClientProcessError } from '../clients/client-process.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 
 const pollMs = 50;
@@ -55,7 +55,7 @@ export async function untilDone(
       // If the signal aborted, the error comes from the abort, not from the store.
       if (!signal.aborted) last = limit.aborted ? `no result after ${timeoutMs / 1000} s` : errorText(error);
       if (error instanceof CallError && isUserBug(error.cause)) {
-        const toleratedMs = error.cause instanceof ClientProgramError ? clientProcessGraceMs : adapterGraceMs;
+        const toleratedMs = error.cause instanceof ClientProcessError ? clientProcessGraceMs : adapterGraceMs;
         if (performance.now() - startedAt > toleratedMs)
           throw new UsageError(`${store.name}: ${error.message}`);
       }

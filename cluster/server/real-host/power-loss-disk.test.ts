@@ -7,25 +7,25 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { programPath } from '../../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../../harness/core/process/script-path.ts';
 import { MemoryDisk } from '../storage/memory-disk.fixture.ts';
 import { PowerLossDisk } from './power-loss-disk.ts';
 
 test('SIGKILL loses unsynced writes, and only because of this layer', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-power-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-power-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
   const source = (name: string): string =>
-    pathToFileURL(programPath(`cluster/server/real-host/${name}.ts`)).href;
-  const program = join(folder, 'program.mjs');
+    pathToFileURL(scriptPath(`cluster/server/real-host/${name}.ts`)).href;
+  const program = join(directory, 'program.mjs');
   await writeFile(
     program,
     `import { PowerLossDisk } from ${JSON.stringify(source('power-loss-disk'))};
      import { realDisk } from ${JSON.stringify(source('real-disk'))};
      for (const [name, disk] of Object.entries({ lost: new PowerLossDisk(realDisk), kept: realDisk })) {
-       const file = await disk.open(${JSON.stringify(folder)} + '/' + name);
+       const file = await disk.open(${JSON.stringify(directory)} + '/' + name);
        await file.write(Buffer.from('written'), 0);
        if ((await file.read()).toString() !== 'written') throw new Error('does not read its own writes');
-       await disk.syncDirectory(${JSON.stringify(folder)});
+       await disk.syncDirectory(${JSON.stringify(directory)});
      }
      console.log('through');
      setInterval(() => {}, 1000);`,
@@ -36,8 +36,8 @@ test('SIGKILL loses unsynced writes, and only because of this layer', async () =
   expect(String(first)).toBe('through\n');
   child.kill('SIGKILL');
   await exit;
-  expect((await readFile(join(folder, 'lost'))).toString()).toBe('');
-  expect((await readFile(join(folder, 'kept'))).toString()).toBe('written');
+  expect((await readFile(join(directory, 'lost'))).toString()).toBe('');
+  expect((await readFile(join(directory, 'kept'))).toString()).toBe('written');
 });
 
 test('names and contents are lost until they are synced, and are seen by the program at once', async () => {

@@ -1,4 +1,4 @@
-// The real host. Only this folder may use clocks, timers, randomness, the disk and the network directly.
+// The real host. Only this directory may use clocks, timers, randomness, the disk and the network directly.
 
 import type { Host } from '../host.ts';
 import { realDisk } from './real-disk.ts';

@@ -10,8 +10,8 @@ import type { FaultContext } from './registry.ts';
 export type Action = (context: FaultContext) => (node: string, when: string) => void;
 
 /** Probability of a second crash during recovery, which has to be idempotent, and the maximum time until then. */
-const againShare = 0.25;
-const againWithinUs = 300_000;
+const secondCrashProbability = 0.25;
+const maxSecondCrashDelayUs = 300_000;
 
 /** The node crashes and restarts at once. */
 export const crash: Action = (context) => {
@@ -20,8 +20,8 @@ export const crash: Action = (context) => {
   return (node, when) => {
     // This needs a separate event, because the trigger fires while the node is in the middle of a step.
     world.time.after(0, () => {
-      if (!restart(context, node, when) || draws.next() >= againShare) return;
-      world.time.after(1 + draws.integer(againWithinUs), () => restart(context, node, 'again'));
+      if (!restart(context, node, when) || draws.next() >= secondCrashProbability) return;
+      world.time.after(1 + draws.integer(maxSecondCrashDelayUs), () => restart(context, node, 'again'));
     });
   };
 };
@@ -70,8 +70,8 @@ const directions: readonly Direction[] = ['cut', 'cut', 'unheard', 'deaf'];
 const shortestCutMs = 300;
 const longestCutMs = 2_500;
 /** Probability that the cut ends soon after another node is elected, instead of after a random time. */
-const swapShare = 0.5;
-const lookUs = 20_000;
+const swapProbability = 0.5;
+const pollIntervalUs = 20_000;
 
 /** The node is cut off for a while, one cut at a time. */
 export const cutOff: Action = ({ world, stream }) => {
@@ -83,11 +83,11 @@ export const cutOff: Action = ({ world, stream }) => {
     const heal = cut(world, [node], draws.pick(directions));
     const endUs =
       world.time.nowUs + 1_000 * (shortestCutMs + draws.next() ** 2 * (longestCutMs - shortestCutMs));
-    const isSwap = draws.next() < swapShare;
+    const isSwap = draws.next() < swapProbability;
     const look = (): void => {
       const isReplaced = isSwap && (latestLeader(world)?.name ?? node) !== node;
       if (!isReplaced && world.time.nowUs < endUs) {
-        world.time.after(lookUs, look);
+        world.time.after(pollIntervalUs, look);
         return;
       }
       heal();

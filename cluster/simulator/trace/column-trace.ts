@@ -12,7 +12,7 @@ export interface Row {
   readonly column: string | undefined;
   text: string;
   /** Long sequences of expected events are folded, because readers look for the unexpected ones. */
-  isUsual: boolean;
+  isTypical: boolean;
   /** A later row replaces this one. */
   isDropped: boolean;
 }
@@ -48,8 +48,8 @@ export class ColumnTrace {
   }
 
   /** Adds a row about one node, or without a node about the whole cluster. */
-  add(column: string | undefined, text: string, isUsual = false): Row {
-    const row = { atUs: this.#world.time.nowUs, column, text, isUsual, isDropped: false };
+  add(column: string | undefined, text: string, isTypical = false): Row {
+    const row = { atUs: this.#world.time.nowUs, column, text, isTypical, isDropped: false };
     this.#rows.push(row);
     return row;
   }
@@ -85,7 +85,7 @@ export class ColumnTrace {
   #folded(rows: readonly Row[]): readonly Row[] {
     const shown: Row[] = [];
     for (let begin = 0, end = 0; begin < rows.length; begin = end + 1) {
-      for (end = begin; rows[end]?.isUsual === true; ) end += 1;
+      for (end = begin; rows[end]?.isTypical === true; ) end += 1;
       const hidden = rows.slice(begin + keptFirst, Math.max(begin, end - keptLast));
       const [first] = hidden;
       if (first === undefined || hidden.length < minFolded) shown.push(...rows.slice(begin, end + 1));

@@ -47,11 +47,11 @@ export function seededDecisions(stream: Stream): Decisions {
 }
 
 /** Place of the random numbers that a program itself draws, see `World`. */
-export function programPlace(name: string, start: number): string {
+export function processPlace(name: string, start: number): string {
   return `${name}/random/${start}`;
 }
 
-const isProgramPlace = /\/random\/\d+$/;
+const isProcessPlace = /\/random\/\d+$/;
 
 /**
  * Choices from a list. All other choices have their default. Random numbers of programs have no default, because
@@ -67,7 +67,7 @@ export function listedDecisions(list: Iterable<Decision>): Decisions {
   return {
     at(place) {
       const listed = places.get(place);
-      const own = isProgramPlace.test(place) ? Stream.of(0).fork(place) : undefined;
+      const own = isProcessPlace.test(place) ? Stream.of(0).fork(place) : undefined;
       return {
         isOdd: (n) => listed?.get(n) === true,
         amount(n, shape) {

@@ -1,12 +1,12 @@
 // A machine with its program, its clocks and its disk. Each start of a program gets a new host.
 
-import type { NodeName, ProgramState } from '../../../harness/core/environment.ts';
+import type { NodeName, ProcessState } from '../../../harness/core/environment.ts';
 import type { Host, Timer } from '../../server/host.ts';
 import type { Replica } from '../../server/replica.ts';
-import { programDisk } from './disk/process-disk.ts';
+import { processDisk } from './disk/process-disk.ts';
 import type { VirtualDisk } from './disk/virtual-disk.ts';
-import { programNetwork } from './network/process-network.ts';
-import { ProgramRun, type RunEnd } from './process-run.ts';
+import { processNetwork } from './network/process-network.ts';
+import { ProcessRun, type RunEnd } from './process-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 import type { World } from './world.ts';
 
@@ -18,7 +18,7 @@ export interface Watched {
   readonly leadsIn?: number | undefined;
 }
 
-export interface ProgramContext {
+export interface ProcessContext {
   readonly host: Host;
   /** Ends the program at once, like process.exit. It has no further effects. */
   exit(code: number, lastWords?: string): void;
@@ -29,7 +29,7 @@ export interface ProgramContext {
 }
 
 /** If the function throws or its promise rejects, the program ends with code 1. */
-export type Program = (context: ProgramContext) => void | Promise<void>;
+export type Program = (context: ProcessContext) => void | Promise<void>;
 
 export interface LogLine {
   readonly atUs: number;
@@ -37,7 +37,7 @@ export interface LogLine {
 }
 
 interface Running {
-  readonly programRun: ProgramRun;
+  readonly processRun: ProcessRun;
   terminate: (() => void) | undefined;
   watched: Watched | undefined;
 }
@@ -69,13 +69,13 @@ export class Machine {
     this.disk = disk;
   }
 
-  state(): ProgramState {
+  state(): ProcessState {
     if (this.#running === undefined) return 'dead';
-    return this.#running.programRun.isPaused ? 'paused' : 'running';
+    return this.#running.processRun.isPaused ? 'paused' : 'running';
   }
 
   pid(): number | undefined {
-    return this.#running?.programRun.pid;
+    return this.#running?.processRun.pid;
   }
 
   /** State that the running program shows. */
@@ -87,18 +87,18 @@ export class Machine {
   start(program: Program): void {
     if (this.#running !== undefined) throw new Error(`${this.name}: a process is already running`);
     this.powerOn();
-    const programRun = this.#world.programRun(this, (error) => {
+    const processRun = this.#world.processRun(this, (error) => {
       const text = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
       this.#exit(1, `fatal: ${text}`);
     });
-    const running: Running = { programRun, terminate: undefined, watched: undefined };
+    const running: Running = { processRun, terminate: undefined, watched: undefined };
     this.#program = program;
     this.#running = running;
     this.#gotSignal = false;
     const context = this.#contextOf(running);
     this.#world.time.after(0, () =>
-      programRun.run(
-        () => void Promise.resolve(program(context)).catch((error: unknown) => programRun.fail(error)),
+      processRun.run(
+        () => void Promise.resolve(program(context)).catch((error: unknown) => processRun.fail(error)),
       ),
     );
   }
@@ -128,18 +128,18 @@ export class Machine {
    * handler when it resumes.
    */
   terminate(): void {
-    const { programRun, terminate } = this.#runningProgram();
+    const { processRun, terminate } = this.#runningProcess();
     this.#gotSignal = true;
     if (terminate === undefined) this.#end('exit');
-    else this.#world.time.after(0, () => programRun.run(terminate));
+    else this.#world.time.after(0, () => processRun.run(terminate));
   }
 
   pause(): void {
-    this.#runningProgram().programRun.pause();
+    this.#runningProcess().processRun.pause();
   }
 
   resume(): void {
-    this.#runningProgram().programRun.resume();
+    this.#runningProcess().processRun.resume();
   }
 
   /** Unsynced data is lost at random. Other machines are not notified. */
@@ -163,15 +163,15 @@ export class Machine {
     this.disk.wipe(this.dataDirectory);
   }
 
-  #runningProgram(): Running {
+  #runningProcess(): Running {
     if (this.#running === undefined) throw new Error(`${this.name}: no process is running`);
     return this.#running;
   }
 
   #end(how: RunEnd): void {
-    const { programRun } = this.#runningProgram();
+    const { processRun } = this.#runningProcess();
     this.#running = undefined;
-    programRun.end(how);
+    processRun.end(how);
     this.onEnd();
   }
 
@@ -188,12 +188,12 @@ export class Machine {
     this.onLog(line);
   }
 
-  #contextOf(running: Running): ProgramContext {
-    const { programRun } = running;
+  #contextOf(running: Running): ProcessContext {
+    const { processRun } = running;
     return {
-      host: this.#hostOf(programRun),
+      host: this.#hostOf(processRun),
       exit: (code, lastWords) => {
-        if (programRun.isAlive) this.#exit(code, lastWords);
+        if (processRun.isAlive) this.#exit(code, lastWords);
       },
       onTerminate(action) {
         running.terminate = action;
@@ -204,7 +204,7 @@ export class Machine {
     };
   }
 
-  #hostOf(programRun: ProgramRun): Host {
+  #hostOf(processRun: ProcessRun): Host {
     const { clock, disk, name } = this;
     const startedMs = clock.nowMs();
     this.#starts += 1;
@@ -212,16 +212,16 @@ export class Machine {
       clock: {
         now: () => clock.nowMs() - startedMs,
         timer: (delayMs, action) =>
-          programRun.isAlive ? timerOf(programRun, clock, delayMs, action) : { cancel() {} },
+          processRun.isAlive ? timerOf(processRun, clock, delayMs, action) : { cancel() {} },
       },
       wall: () => clock.wallMs(),
       random: this.#world.randomOf(name, this.#starts),
-      disk: programDisk(disk, programRun),
-      network: programNetwork(this.#world.network, name, programRun),
+      disk: processDisk(disk, processRun),
+      network: processNetwork(this.#world.network, name, processRun),
       log: (line) => {
-        if (programRun.isAlive) this.#say(line);
+        if (processRun.isAlive) this.#say(line);
       },
-      pid: programRun.pid,
+      pid: processRun.pid,
     };
   }
 }
@@ -230,10 +230,10 @@ export class Machine {
  * At least 1 ms, like setTimeout in Node.js, so that work that yields to other work takes some time. A cancelled timer does not
  * fire, even if it was due while the program was paused or busy.
  */
-function timerOf(programRun: ProgramRun, clock: VirtualClock, delayMs: number, action: () => void): Timer {
+function timerOf(processRun: ProcessRun, clock: VirtualClock, delayMs: number, action: () => void): Timer {
   let isCancelled = false;
   const timer = clock.timer(Math.max(1, Math.ceil(delayMs)), () => {
-    programRun.run(() => {
+    processRun.run(() => {
       if (!isCancelled) action();
     });
   });

@@ -6,7 +6,7 @@ import type { VirtualTime } from './virtual-time.ts';
 /** `exit`: the machine continues, and closes what the program had open. `power`: other machines are not notified. */
 export type RunEnd = 'exit' | 'power';
 
-interface ProgramRunOptions {
+interface ProcessRunOptions {
   readonly time: VirtualTime;
   readonly pid: number;
   /** See `Profile.eventUs`. */
@@ -17,7 +17,7 @@ interface ProgramRunOptions {
   readonly onSettled: () => void;
 }
 
-export class ProgramRun {
+export class ProcessRun {
   readonly pid: number;
   readonly #time: VirtualTime;
   readonly #eventUs: number;
@@ -30,7 +30,7 @@ export class ProgramRun {
   #isAlive = true;
   #isPaused = false;
 
-  constructor({ time, pid, eventUs = 0, onError, onSettled }: ProgramRunOptions) {
+  constructor({ time, pid, eventUs = 0, onError, onSettled }: ProcessRunOptions) {
     this.#time = time;
     this.#eventUs = eventUs;
     this.pid = pid;

@@ -2,12 +2,12 @@
 
 import type { Address, NodeName, PortName } from '../../../harness/core/environment.ts';
 import { Stream } from '../../../harness/core/random.ts';
-import { type Decisions, programPlace, seededDecisions } from './decisions.ts';
+import { type Decisions, processPlace, seededDecisions } from './decisions.ts';
 import { VirtualDisk } from './disk/virtual-disk.ts';
 import { Machine } from './machine.ts';
 import { VirtualNetwork } from './network/virtual-network.ts';
+import { ProcessRun } from './process-run.ts';
 import { calmProfile, type Profile } from './profile.ts';
-import { ProgramRun } from './process-run.ts';
 import { VirtualClock } from './virtual-clock.ts';
 import { VirtualTime } from './virtual-time.ts';
 
@@ -88,11 +88,11 @@ export class World {
   }
 
   /** For `Machine` only: one run of a program. */
-  programRun(machine: Machine, onError: (error: unknown) => void): ProgramRun {
+  processRun(machine: Machine, onError: (error: unknown) => void): ProcessRun {
     const onSettled = (): void => {
       for (const observer of this.#observers) observer(machine);
     };
-    return new ProgramRun({
+    return new ProcessRun({
       time: this.time,
       pid: this.#nextPid++,
       eventUs: this.#eventUs,
@@ -103,7 +103,7 @@ export class World {
 
   /** For `Machine` only: a source of random numbers for each start of a program. */
   randomOf(name: NodeName, start: number): () => number {
-    const chance = this.#decisions.at(programPlace(name, start));
+    const chance = this.#decisions.at(processPlace(name, start));
     let n = 0;
     return () => chance.amount(n++, (draw) => draw);
   }

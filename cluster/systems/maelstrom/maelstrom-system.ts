@@ -9,13 +9,13 @@ import type { Stream } from '../../../harness/core/random.ts';
 import type { System } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import type { Message, MessageNetwork } from '../../../harness/environments/messages/message-network.ts';
-import { openPipes, type ProgramPipes } from '../../../harness/environments/messages/process-pipes.ts';
+import { openPipes, type ProcessPipes } from '../../../harness/environments/messages/process-pipes.ts';
 import { broadcastCalls, type MessageCalls, messageCalls } from './message-calls.ts';
 import { MessageConnection, messageClient } from './message-client.ts';
 import { services } from './services.ts';
 import { type TopologyName, topologyOf } from './topologies.ts';
 
-export interface MaelstromProgram {
+export interface MaelstromBinary {
   /** For reports. */
   readonly name: string;
   readonly argv: readonly string[];
@@ -31,11 +31,11 @@ const answerMs = 30_000;
 /** The base name of the pipes to a process, in its node's directory. */
 const pipeName = 'program';
 
-export function maelstromSystem(program: MaelstromProgram): System {
+export function maelstromSystem(program: MaelstromBinary): System {
   const { name, argv, workingDirectory, network, stream, broadcasts } = program;
   const calls: Readonly<Record<string, MessageCalls>> =
     broadcasts === undefined ? messageCalls : { set: broadcastCalls };
-  const pipes = new Map<NodeName, ProgramPipes>();
+  const pipes = new Map<NodeName, ProcessPipes>();
   const greeted = new Map<NodeName, Promise<void>>();
   const keys = new Map<string, number>();
   const numberOf = (key: string): number => {
@@ -82,8 +82,8 @@ export function maelstromSystem(program: MaelstromProgram): System {
 
     async start(node) {
       pipes.get(node.name)?.close();
-      const folder = dirname(node.logFiles[0] ?? '');
-      const opened = await openPipes(folder, pipeName, (line) => {
+      const directory = dirname(node.logFiles[0] ?? '');
+      const opened = await openPipes(directory, pipeName, (line) => {
         const message = messageOf(line);
         if (message !== undefined) network.send(message);
         else if (line.trim() !== '') network.onMisuse?.(node.name, noMessage(line, node));

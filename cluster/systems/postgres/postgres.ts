@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import type { Store, StoreCall } from '../../adapter/adapter.ts';
 
-// Debian and Ubuntu keep the server's programs out of the PATH, in a folder for each version. The newest is used.
+// Debian and Ubuntu keep the server's programs out of the PATH, in a directory for each version. The newest is used.
 const findPrograms =
   'for each in /usr/lib/postgresql/*/bin; do found=$each:$found; done; PATH=$PATH:$found; exec "$0" "$@"';
 

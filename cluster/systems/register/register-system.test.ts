@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { Call, Outcome } from '../../../checkers/history/operation.ts';
 import type { Node } from '../../../harness/core/environment.ts';
-import { programPath } from '../../../harness/core/process/script-path.ts';
+import { scriptPath } from '../../../harness/core/process/script-path.ts';
 import { mutants } from '../../mutants/catalogue.ts';
 import { type ProcessNode, processNodes } from '../../scenarios/process-node.fixture.ts';
 import { registerSystem } from './register-system.ts';
 
-const program = programPath('cluster/server/main.ts');
+const program = scriptPath('cluster/server/main.ts');
 const patient = new AbortController().signal;
 const within = (ms: number): AbortSignal => AbortSignal.timeout(ms);
 

@@ -3,8 +3,8 @@
 
 import { readFile } from 'node:fs/promises';
 import { clockBinary, whyNotBuilt } from '../../../harness/core/clock-skew/clock-binary.ts';
-import type { Engine } from '../../engine/engine.ts';
 import { clockBinaryInContainer } from '../../../harness/network/helper/protocol.ts';
+import type { Engine } from '../../engine/engine.ts';
 import { tarball } from '../../images/tarball.ts';
 
 /** Why `faultline-clock` cannot run on this engine; undefined if it can. */

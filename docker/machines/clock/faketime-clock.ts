@@ -16,7 +16,7 @@ import { quoted, type Shell } from '../../../harness/core/process/shell.ts';
 import { clockScript } from './faketime-script.ts';
 
 /**
- * The folder of the control file. The node's user must be able to create it, and a full data disk must not affect it, so /run must be a
+ * The directory of the control file. The node's user must be able to create it, and a full data disk must not affect it, so /run must be a
  * tmpfs or belong to the user.
  */
 const clockDirectory = '/run/faultline';
@@ -63,13 +63,13 @@ export async function prepareClock(shell: Shell, options: ClockOptions): Promise
 
 /** Removes the control files, which sets the clock right. False if there are none. */
 export async function removeClock(shell: Shell, directory: string): Promise<boolean> {
-  const [folder, old] = [quoted(directory), quoted(`${directory}.old`)];
+  const [current, old] = [quoted(directory), quoted(`${directory}.old`)];
   const name = sharedName(directory);
   const memory = ['faketime_shm_', 'sem.faketime_sem_', 'faketime_lock_']
     .map((kind) => quoted(`/dev/shm/${kind}${name}`))
     .join(' ');
   // Moved first, because the driver may be writing into it.
-  const { status } = await shell.run(`mv ${folder} ${old} 2>/dev/null && rm -rf ${old} ${memory}`);
+  const { status } = await shell.run(`mv ${current} ${old} 2>/dev/null && rm -rf ${old} ${memory}`);
   return status === 0;
 }
 

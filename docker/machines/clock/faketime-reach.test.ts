@@ -5,11 +5,11 @@ import { afterAll, expect, it } from 'vitest';
 import { localShell } from '../local-shell.fixture.ts';
 import { commandsIn, reasonOutOfReach } from './faketime-reach.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'clock-reach-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), 'clock-reach-'));
+afterAll(() => rmSync(directory, { recursive: true }));
 
 function program(name: string, content: string): string {
-  const file = join(folder, name);
+  const file = join(directory, name);
   writeFileSync(file, content, { mode: 0o755 });
   return file;
 }
@@ -18,9 +18,9 @@ const goReason =
   'store is a Go binary: it reads the clock without the C library, so libfaketime cannot intercept it';
 
 it('accepts programs that use glibc, and unknown files', async () => {
-  const loop = program('loop', `#!${join(folder, 'loop')}\n`);
+  const loop = program('loop', `#!${join(directory, 'loop')}\n`);
   const text = program('text', 'echo hello\n');
-  for (const name of [process.execPath, 'sh', text, loop, join(folder, 'missing')]) {
+  for (const name of [process.execPath, 'sh', text, loop, join(directory, 'missing')]) {
     expect(await reasonOutOfReach(localShell, name), name).toBeUndefined();
   }
 });

@@ -6,8 +6,8 @@ import { isRunPath, readTrial, saveScenario } from './corpus.ts';
 import type { Shrunk } from './shrink/shrink.ts';
 
 it('a shrunk scenario is saved beside its trial and can be read back', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
+  onTestFinished(() => rm(directory, { recursive: true, force: true }));
   const shrunk: Shrunk = {
     trial: {
       seed: 1,
@@ -28,12 +28,12 @@ it('a shrunk scenario is saved beside its trial and can be read back', async () 
     digest: 'abc',
     happened: ['n1 crashes'],
   };
-  const path = await saveScenario(join(folder, 'x.json'), shrunk);
-  expect(path).toBe(join(folder, 'x.shrunk.json'));
+  const path = await saveScenario(join(directory, 'x.json'), shrunk);
+  expect(path).toBe(join(directory, 'x.shrunk.json'));
   const { trial, scenario, finding, digest } = shrunk;
   expect(await readTrial(path)).toMatchObject({ trial, scenario, finding, digest });
   expect(await isRunPath(path)).toBe(false);
-  await expect(isRunPath(folder)).rejects.toThrow(
+  await expect(isRunPath(directory)).rejects.toThrow(
     `is a directory of trials; pass one of them, such as ${path}`,
   );
 });

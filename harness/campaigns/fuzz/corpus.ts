@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
-import { isRunFolder } from '../../run/run-directory/is-run-directory.ts';
+import { isRunDirectory } from '../../run/run-directory/is-run-directory.ts';
 import { version } from '../../run/version.ts';
 import type { Finding, TrialResult } from './trial/run-trial.ts';
 import { type Scenario, scenarioShape } from './trial/scenario.ts';
@@ -58,10 +58,10 @@ export async function readTrial(path: string): Promise<SavedTrial> {
 }
 
 /**
- * True for the folder of a run, false for a file. Throws UsageError for a corpus folder, because one trial has to be chosen.
+ * True for the directory of a run, false for a file. Throws UsageError for a corpus directory, because one trial has to be chosen.
  */
 export async function isRunPath(path: string): Promise<boolean> {
-  if (!(await isRunFolder(path))) return false;
+  if (!(await isRunDirectory(path))) return false;
   const names = await readdir(path);
   const trials = names.filter((name) => name.endsWith('.json')).sort();
   if (names.includes('run.json') || trials[0] === undefined) return true;
@@ -70,26 +70,26 @@ export async function isRunPath(path: string): Promise<boolean> {
   );
 }
 
-/** Paths of the trials in the folder, sorted by name; empty if the folder does not exist. */
-export async function corpusFiles(folder: string): Promise<readonly string[]> {
-  const names = await readdir(folder).catch((error: NodeJS.ErrnoException) => {
+/** Paths of the trials in the directory, sorted by name; empty if the directory does not exist. */
+export async function corpusFiles(directory: string): Promise<readonly string[]> {
+  const names = await readdir(directory).catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return [];
-    throw new UsageError(`--corpus: ${folder}: cannot be read (${error.code ?? error.message})`);
+    throw new UsageError(`--corpus: ${directory}: cannot be read (${error.code ?? error.message})`);
   });
   return names
     .filter((name) => name.endsWith('.json'))
     .sort()
-    .map((name) => join(folder, name));
+    .map((name) => join(directory, name));
 }
 
 /** Returns the path. Saving the same trial again replaces the file. */
 export async function saveTrial(
-  folder: string,
+  directory: string,
   { trial, digest }: Pick<TrialResult, 'trial' | 'digest'>,
   finding: Finding,
 ): Promise<string> {
   const mutant = trial.mutant === undefined ? '' : `-${trial.mutant}`;
-  const path = join(folder, `${finding.kind}${mutant}-${trial.seed}.json`);
+  const path = join(directory, `${finding.kind}${mutant}-${trial.seed}.json`);
   const kept = { format: formats[0], trial, finding, digest, version: version() };
   await writeTrial(path, kept);
   return path;
@@ -108,7 +108,7 @@ export async function saveScenario(
 async function writeTrial(path: string, kept: object): Promise<void> {
   try {
     await mkdir(dirname(path), { recursive: true });
-    // By renaming, because shards on other machines may read the same folder.
+    // By renaming, because shards on other machines may read the same directory.
     await writeFile(`${path}.new`, `${JSON.stringify(kept, undefined, 2)}\n`);
     await rename(`${path}.new`, path);
   } catch (error) {

@@ -8,7 +8,7 @@ import { fuzzPlan } from '../../cli/arguments/fuzz-plan.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
 import { drawTrial } from './trial/trial.ts';
 
-async function folder(): Promise<string> {
+async function directory(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
   onTestFinished(() => rm(path, { recursive: true, force: true }));
   return path;
@@ -36,7 +36,7 @@ describe('a trial', () => {
 
 describe('the corpus', () => {
   it('reads trials of earlier versions and drops removed faults', async () => {
-    const path = join(await folder(), 'old.json');
+    const path = join(await directory(), 'old.json');
     const events = ['crash-after-vote', 'defecting-voter'];
     const moments = events.map((fault) => ({ fault, atUs: 1, draws: 0 }));
     const finding = { kind: 'crash', summary: 'n1 ended' };
@@ -46,8 +46,8 @@ describe('the corpus', () => {
     expect(read.events).toEqual(['crash-after-vote']);
   });
 
-  it('is empty if the folder does not exist, and names a file that is not a trial', async () => {
-    const path = await folder();
+  it('is empty if the directory does not exist, and names a file that is not a trial', async () => {
+    const path = await directory();
     expect(await corpusFiles(join(path, 'none'))).toEqual([]);
     const file = join(path, 'bad.json');
     await writeFile(file, '{"format": 1');

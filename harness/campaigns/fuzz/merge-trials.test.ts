@@ -1,14 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { type CommandFolder, commandFolder } from '../../cli/end-to-end/tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory } from '../../cli/end-to-end/tool-in-process.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 
-let folder: CommandFolder;
+let directory: CommandDirectory;
 beforeAll(async () => {
-  folder = await commandFolder();
+  directory = await commandDirectory();
 });
-afterAll(() => folder[Symbol.asyncDispose]());
+afterAll(() => directory[Symbol.asyncDispose]());
 
 const trial = { digest: 'd', simulatedMs: 40_000, events: 1, isUnknown: false };
 const finding = { kind: 'violation', summary: 'stale read' };
@@ -16,8 +16,8 @@ const text = (...trials: readonly object[]) => trials.map((each) => `${JSON.stri
 
 async function merged(...shards: readonly string[]) {
   const names = shards.map((_, i) => `${i}.jsonl`);
-  await Promise.all(shards.map((shard, i) => writeFile(join(folder.path, `${i}.jsonl`), shard)));
-  return folder.start('merge', ...names);
+  await Promise.all(shards.map((shard, i) => writeFile(join(directory.path, `${i}.jsonl`), shard)));
+  return directory.start('merge', ...names);
 }
 
 test('the shards of a fuzz campaign have one result', async () => {

@@ -2,9 +2,9 @@
 
 import { open } from 'node:fs/promises';
 import { parseJson } from '../../../checkers/json.ts';
-import { plural } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { UsageError } from '../../core/errors.ts';
-import { durationText } from '../../plan/flags/duration.ts';
+import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { findingLine, fuzzExitCode, Tally, type TrialLine } from './tally.ts';
 
@@ -26,7 +26,7 @@ export async function mergeTrials(files: readonly string[]): Promise<number> {
     }
     if (tally.trials === before) missing.push(`${file} has no trials`);
   }
-  const simulated = durationText(Math.round(tally.simulatedMs / 1000) * 1000);
+  const simulated = formatDurationMs(Math.round(tally.simulatedMs / 1000) * 1000);
   const trials = `${plural(tally.trials, 'trial')} from ${plural(files.length, 'shard')}`;
   for (const line of [...missing, ...tally.advice]) process.stderr.write(`${line}\n`);
   process.stdout.write(`${[trials, `${simulated} simulated`, ...tally.results].join('; ')}\n`);

@@ -2,7 +2,7 @@
 // checks and a check of the history. Prints medians over trials of different seeds, after some that warm up the compiler.
 //   npm run bench:sim -- --runs 9 --warm-up 30
 
-import { programFlags, sayMisuse, wholeFlag } from '../../core/process/script-flags.ts';
+import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../core/process/script-flags.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';
 
@@ -41,8 +41,8 @@ async function speedOf(seed: number, size: (typeof sizes)[number]): Promise<read
 const median = (list: readonly number[]): number =>
   list.toSorted((a, b) => a - b)[Math.floor(list.length / 2)] ?? 0;
 
-await sayMisuse(async () => {
-  const values = programFlags(process.argv.slice(2), flags);
+await reportUsageErrors(async () => {
+  const values = parseScriptFlags(process.argv.slice(2), flags);
   const runs = wholeFlag('runs', values.runs);
   const warmUps = wholeFlag('warm-up', values['warm-up'], 0);
   process.stdout.write(`5 nodes, faults ${trial.nemesis.join(', ')}; medians of ${runs} trials\n`);

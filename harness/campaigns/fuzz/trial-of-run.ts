@@ -2,9 +2,9 @@
 
 import { defaultOpsPerKey } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
-import { planTest } from '../../plan/plan-test.ts';
 import { givenSettings } from '../../plan/config/test-config.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
+import { planTest } from '../../plan/plan-test.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import type { SavedTrial } from './corpus.ts';
 import { runTrial } from './trial/run-trial.ts';
@@ -41,10 +41,10 @@ const trialSettings: readonly string[] = [
  * Converts the run to a trial with its finding. Throws UsageError if a repetition finds nothing, or if no trial can express
  * the run.
  */
-export async function trialOfRun(folder: string): Promise<SavedTrial> {
-  const bad = (what: string): UsageError => new UsageError(`${folder}: ${what}`);
-  const { config } = await readSimulatedTest(folder);
-  const { versions } = await readSavedRun(folder);
+export async function trialOfRun(directory: string): Promise<SavedTrial> {
+  const bad = (what: string): UsageError => new UsageError(`${directory}: ${what}`);
+  const { config } = await readSimulatedTest(directory);
+  const { versions } = await readSavedRun(directory);
   if (config.workload !== 'register') throw bad('only runs of the register workload can be shrunk');
   const { system } = config;
   const readsByLease = system === 'register-lease';

@@ -16,15 +16,19 @@ export function assertLinearizable(checked: Checked): void {
 
 /** A harness failure or an interruption counts as unknown. Throws TypeError for anything that is not a result. */
 export function verdictOf(checked: Checked): { readonly validity: Validity; readonly message: string } {
-  const { then, run, folder, validity, summary } = Object(checked) as Partial<
-    Extract<Checked, { folder: string }> & CheckResult & PromiseLike<unknown>
-  >;
+  const {
+    then,
+    run,
+    folder: directory,
+    validity,
+    summary,
+  } = Object(checked) as Partial<Extract<Checked, { folder: string }> & CheckResult & PromiseLike<unknown>>;
   if (typeof then === 'function')
     throw new TypeError('received a Promise instead of its result: add await, as in `await run(config)`');
   if (run?.verdict !== undefined) {
     const { conclusion, sentence } = run.verdict;
     const decided = conclusion === 'violation' ? 'invalid' : conclusion === 'valid' ? 'valid' : 'unknown';
-    return { validity: decided, message: `${sentence}\nReport: ${folder}/report.html` };
+    return { validity: decided, message: `${sentence}\nReport: ${directory}/report.html` };
   }
   if (validity !== undefined && Object.hasOwn(gravity, validity))
     return { validity, message: `${validity}: ${summary}` };

@@ -1,7 +1,7 @@
 // The verdict of a gate: violation > harness failure > unknown > valid. The policy can accept a known violation, and never turns
 // anything else into a valid result.
 
-import { plural } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';
 import { acceptanceOf } from './expected-violations.ts';

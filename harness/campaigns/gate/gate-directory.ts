@@ -38,7 +38,7 @@ const gateSchema = v.looseObject({
           conclusion: v.picklist(conclusions),
           sentence: v.string(),
           ms: v.number(),
-          folder: v.exactOptional(v.string()),
+          directory: v.exactOptional(v.string()),
           violations: v.array(v.looseObject({ sentence: v.string() })),
         }),
       ),
@@ -46,17 +46,17 @@ const gateSchema = v.looseObject({
   ),
 });
 
-export function writeGate(folder: string, gate: Gate): void {
-  replaceJson(join(folder, gateFile), gate);
+export function writeGate(directory: string, gate: Gate): void {
+  replaceJson(join(directory, gateFile), gate);
 }
 
-/** Throws UsageError if the folder has no gate. */
-export async function readGate(folder: string): Promise<Gate> {
-  const path = join(folder, gateFile);
+/** Throws UsageError if the directory has no gate. */
+export async function readGate(directory: string): Promise<Gate> {
+  const path = join(directory, gateFile);
   const text = await readFile(path, 'utf8').catch(({ code, message }: NodeJS.ErrnoException) => {
     const isNone = code === 'ENOENT';
     throw new UsageError(
-      isNone ? `${folder}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
+      isNone ? `${directory}: is not a gate directory (no ${gateFile})` : `${path}: ${message}`,
     );
   });
   const gate = jsonOf(text, path);

@@ -1,19 +1,19 @@
 // Prints a gate's progress to stderr: one line per test, plus a live status line on a terminal.
 
-import { plural } from '../../../reports/text/safe-text.ts';
-import { durationText } from '../../plan/flags/duration.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames, type TestOutcome } from './conclude-gate.ts';
 import { testName } from './reports/test-groups.ts';
 
-export function gateProgress(tests: number, folder: string) {
+export function gateProgress(tests: number, directory: string) {
   const begun = performance.now();
   const line = new StatusLine();
   let finished = 0;
-  line.print(`${plural(tests, 'test')}; results in ${folder}`);
+  line.print(`${plural(tests, 'test')}; results in ${directory}`);
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
-    line.wait(`${plural(finished, 'test')} finished, ${durationText(seconds * 1000)}`);
+    line.wait(`${plural(finished, 'test')} finished, ${formatDurationMs(seconds * 1000)}`);
   }, 1000);
   return {
     say: (text: string) => line.print(text),

@@ -16,23 +16,23 @@ import { concludeGate, type GateVerdict, troubledTests } from './conclude-gate.t
 import { gateFile, readGate } from './gate-directory.ts';
 import { today } from './run-gate.ts';
 
-export function isGateFolder(path: string): boolean {
+export function isGateDirectory(path: string): boolean {
   return existsSync(join(path, gateFile));
 }
 
 /** Runs and gates, newest first. */
 export async function listResults(root: string): Promise<RunListing[]> {
-  const gates = await readMany(await gateFolders(root), (folder) => gateListing(root, folder));
+  const gates = await readMany(await gateDirectories(root), (directory) => gateListing(root, directory));
   return [...(await listRuns(root)), ...gates].sort(newestFirst);
 }
 
-/** The folder of the newest run or gate. Throws UsageError if there is none. */
+/** The directory of the newest run or gate. Throws UsageError if there is none. */
 export async function latestResult(root: string): Promise<string> {
-  const [gate] = (await gateFolders(root)).sort((a, b) => (basename(a) < basename(b) ? 1 : -1));
+  const [gate] = (await gateDirectories(root)).sort((a, b) => (basename(a) < basename(b) ? 1 : -1));
   if (gate === undefined) return latestRun(root);
   const run = await latestRun(root).catch(() => undefined);
   if (run === undefined) return gate;
-  // A resumed gate is as new as its last run. Folders are named by their start time.
+  // A resumed gate is as new as its last run. Directories are named by their start time.
   const tests = await readMany(await directories(gate), (name) => directories(join(gate, name)));
   return [basename(gate), ...tests.flat()].some((stamp) => stamp > basename(run)) ? gate : run;
 }
@@ -47,8 +47,8 @@ export interface GateResult {
 }
 
 /** Throws UsageError if the gate cannot be read. */
-export async function gateResult(folder: string): Promise<GateResult> {
-  const verdict = concludeGate(await readGate(folder), today());
+export async function gateResult(directory: string): Promise<GateResult> {
+  const verdict = concludeGate(await readGate(directory), today());
   const troubled = troubledTests(verdict.tests);
   const chosen =
     verdict.conclusion === 'valid'
@@ -56,15 +56,15 @@ export async function gateResult(folder: string): Promise<GateResult> {
       : troubled.find(({ state }) => state !== 'expected');
   const run = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
   // gate.json is untrusted, so reject paths that escape its directory.
-  if (run === undefined || relative(folder, join(folder, run)).startsWith('..')) return { verdict };
-  return { verdict, run: join(folder, run) };
+  if (run === undefined || relative(directory, join(directory, run)).startsWith('..')) return { verdict };
+  return { verdict, run: join(directory, run) };
 }
 
-async function gateFolders(root: string): Promise<string[]> {
-  const folders = await readMany(gateKinds, async (kind) =>
+async function gateDirectories(root: string): Promise<string[]> {
+  const found = await readMany(gateKinds, async (kind) =>
     (await directories(join(root, kind))).map((stamp) => join(root, kind, stamp)),
   );
-  return folders.flat().filter(isGateFolder);
+  return found.flat().filter(isGateDirectory);
 }
 
 async function gateListing(root: string, path: string): Promise<RunListing> {

@@ -18,36 +18,36 @@ const results = ['run.json', 'gate.json', 'scorecard.json'];
  * directory.
  */
 export function findConfig(start: string): string | undefined {
-  for (const folder of foldersFrom(start)) {
-    const found = configIn(folder);
+  for (const directory of directoriesFrom(start)) {
+    const found = configIn(directory);
     if (found !== undefined) {
       refuseAmongResults(found);
       return found;
     }
-    if (existsSync(join(folder, '.git'))) return undefined;
+    if (existsSync(join(directory, '.git'))) return undefined;
   }
   return undefined;
 }
 
-export function configIn(folder: string): string | undefined {
-  return names.map((name) => join(folder, name)).find((path) => existsSync(path));
+export function configIn(directory: string): string | undefined {
+  return names.map((name) => join(directory, name)).find((path) => existsSync(path));
 }
 
 /** Results may come from an untrusted source, and a configuration file can execute code. */
 export function refuseAmongResults(config: string): void {
-  const folder = foldersFrom(dirname(config)).find((each) =>
+  const directory = directoriesFrom(dirname(config)).find((each) =>
     results.some((name) => existsSync(join(each, name))),
   );
-  if (folder === undefined) return;
+  if (directory === undefined) return;
   throw new UsageError(
-    `${config}: is inside the results directory ${folder}; to use it anyway, add --config ${config}`,
+    `${config}: is inside the results directory ${directory}; to use it anyway, add --config ${config}`,
   );
 }
 
 /** The directory and its ancestors. */
-export function foldersFrom(start: string): readonly string[] {
-  const folder = resolve(start);
-  return dirname(folder) === folder ? [folder] : [folder, ...foldersFrom(dirname(folder))];
+export function directoriesFrom(start: string): readonly string[] {
+  const directory = resolve(start);
+  return dirname(directory) === directory ? [directory] : [directory, ...directoriesFrom(dirname(directory))];
 }
 
 /** Throws UsageError that names the file. */

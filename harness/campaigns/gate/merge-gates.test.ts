@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { gateFolders, mergedGate } from './merge-gates.ts';
+import { gateDirectories, mergedGate } from './merge-gates.ts';
 
 const tests = [testCase('a'), testCase('b'), testCase('c')];
 
@@ -51,6 +51,6 @@ it('gateFolders ignores symlinks that a CI server has turned into copies', async
     await mkdir(join(place, 'shard-1', name), { recursive: true });
     await writeFile(join(place, 'shard-1', name, 'gate.json'), '{}');
   }
-  expect(await gateFolders(place)).toEqual([join(place, 'shard-1/2026-05-01')]);
+  expect(await gateDirectories(place)).toEqual([join(place, 'shard-1/2026-05-01')]);
   await rm(place, { recursive: true });
 });

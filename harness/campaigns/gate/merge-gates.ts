@@ -11,8 +11,8 @@ import { gateFile, readGate } from './gate-directory.ts';
 /** CI servers nest each job's artifacts in extra directories. */
 const deepest = 5;
 
-/** The folders with a gate in or below `path`. Throws UsageError if there is none. */
-export async function gateFolders(path: string): Promise<readonly string[]> {
+/** The directories with a gate in or below `path`. Throws UsageError if there is none. */
+export async function gateDirectories(path: string): Promise<readonly string[]> {
   if ((await stat(path).catch(() => undefined))?.isDirectory() !== true)
     throw new UsageError(`merge ${path}: is not a directory`);
   const found = await search(path, deepest);
@@ -20,33 +20,35 @@ export async function gateFolders(path: string): Promise<readonly string[]> {
   return found;
 }
 
-async function search(folder: string, depth: number): Promise<readonly string[]> {
-  const entries = await readdir(folder, { withFileTypes: true });
-  if (entries.some(({ name }) => name === gateFile)) return [folder];
+async function search(directory: string, depth: number): Promise<readonly string[]> {
+  const entries = await readdir(directory, { withFileTypes: true });
+  if (entries.some(({ name }) => name === gateFile)) return [directory];
   if (depth === 0) return [];
   const below = entries.filter(isOriginal);
-  return (await Promise.all(below.map(({ name }) => search(join(folder, name), depth - 1)))).flat();
+  return (await Promise.all(below.map(({ name }) => search(join(directory, name), depth - 1)))).flat();
 }
 
-/** `latest` is a link to another folder. CI servers save it as a copy, which would count the same gate twice. */
+/** `latest` is a link to another directory. CI servers save it as a copy, which would count the same gate twice. */
 function isOriginal(entry: Dirent): boolean {
   return entry.isDirectory() && entry.name !== 'latest';
 }
 
-export async function readGates(folders: readonly string[]): Promise<readonly (readonly [string, Gate])[]> {
-  return readMany(folders, async (folder) => [folder, await readGate(folder)] as const);
+export async function readGates(
+  directories: readonly string[],
+): Promise<readonly (readonly [string, Gate])[]> {
+  return readMany(directories, async (directory) => [directory, await readGate(directory)] as const);
 }
 
 /** Throws UsageError if they are not parts of the same gate. */
-export function mergedGate(gates: readonly (readonly [folder: string, gate: Gate])[]): Gate {
+export function mergedGate(gates: readonly (readonly [directory: string, gate: Gate])[]): Gate {
   const [first, ...others] = gates;
   if (first === undefined) throw new UsageError('merge: no gate directory was given');
-  const [firstFolder, { cells: tests, policy }] = first;
+  const [firstDirectory, { cells: tests, policy }] = first;
   const plan = JSON.stringify([tests, policy]);
-  for (const [folder, gate] of others) {
+  for (const [directory, gate] of others) {
     if (JSON.stringify([gate.cells, gate.policy]) !== plan)
       throw new UsageError(
-        `merge: ${folder} has different tests or requirements than ${firstFolder}; merge the shards of one gate`,
+        `merge: ${directory} has different tests or requirements than ${firstDirectory}; merge the shards of one gate`,
       );
   }
   const results: Record<string, Gate['results'][string]> = {};
@@ -75,11 +77,14 @@ function isShardMissing(gates: readonly (readonly [string, Gate])[]): boolean {
 }
 
 /** Copies the gates' run directories. Their names collide only if a test was run twice. */
-export async function copyRunFolders(from: readonly string[], to: string): Promise<void> {
-  for (const folder of from) {
-    for (const entry of await readdir(folder, { withFileTypes: true })) {
+export async function copyRunDirectories(from: readonly string[], to: string): Promise<void> {
+  for (const directory of from) {
+    for (const entry of await readdir(directory, { withFileTypes: true })) {
       if (!isOriginal(entry)) continue;
-      await cp(join(folder, entry.name), join(to, entry.name), { recursive: true, verbatimSymlinks: true });
+      await cp(join(directory, entry.name), join(to, entry.name), {
+        recursive: true,
+        verbatimSymlinks: true,
+      });
     }
   }
 }

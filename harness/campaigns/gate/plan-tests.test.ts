@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { planTests } from './plan-tests.ts';
 
-let folder = '';
+let directory = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'gate-tests-'));
+  directory = await mkdtemp(join(tmpdir(), 'gate-tests-'));
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 it("uses the system's default faults unless others are given", async () => {
-  const file = join(folder, 'store.mjs');
+  const file = join(directory, 'store.mjs');
   const store = "{ name: 'mine', usualFaults: ['kill:all', 'pause'], start() {}, read() {}, write() {} }";
   await writeFile(file, `export default ${store};`);
   const matrix = { workloads: ['register'], seeds: [1], flags: { nodes: '3' } };

@@ -3,11 +3,11 @@
 
 import { workloads } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
-import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { defaultFaultsOf } from '../../plan/faults/default-faults.ts';
+import { versionPairs } from '../../plan/faults/version-pair.ts';
+import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
-import { versionPairs } from '../../plan/faults/version-pair.ts';
 import { everyPair } from '../../run/nemesis/fault-targets.ts';
 import type { TestCase } from './gate.ts';
 import { type Combination, combinationsOf, interleaved, type Matrix, wordsOf } from './matrix.ts';

@@ -3,13 +3,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import { integerInRange } from '../../plan/flags/flag-values.ts';
-import type { PlannedTest } from '../../plan/plan-config.ts';
-import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestArguments } from '../../plan/flags/test-options.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
-import { createSeriesFolder } from '../../run/run-directory/series-directory.ts';
+import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { type Gate, gateFormat } from './gate.ts';
@@ -20,7 +20,7 @@ import { runGate } from './run-gate.ts';
 export async function repeatTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
   const runs = integerInRange('repeat', args.repeat ?? 1, 1, 10_000);
   const startedAt = new Date();
-  const folder = await createSeriesFolder(args.out, 'repeat', startedAt);
+  const directory = await createSeriesDirectory(args.out, 'repeat', startedAt);
   const isSeedChosen = args.seed !== undefined || recording !== undefined;
   const digits = String(runs).length;
   const argv = toConfirmedArgv(without(parseSavedConfig(plan.summary.config), 'seed'));
@@ -40,9 +40,9 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
     results: {},
   };
   const status = new StatusLine();
-  status.print(`${runs} runs in ${folder}`);
+  status.print(`${runs} runs in ${directory}`);
   using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
-  const verdict = await runGate(gate, folder, {
+  const verdict = await runGate(gate, directory, {
     budgetMs: Number.POSITIVE_INFINITY,
     retries: 0,
     untilFailure: false,
@@ -55,8 +55,8 @@ export async function repeatTest(args: TestArguments, { plan, recording }: Plann
   });
   process.stdout.write(
     args.json
-      ? readFileSync(join(folder, gateFile))
-      : `${repetitionSummary(verdict.tests)}\nReport: ${folder}/report.html\n`,
+      ? readFileSync(join(directory, gateFile))
+      : `${repetitionSummary(verdict.tests)}\nReport: ${directory}/report.html\n`,
   );
   return exitCodeOf(verdict.conclusion, interruption.by());
 }

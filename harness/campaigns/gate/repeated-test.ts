@@ -1,6 +1,6 @@
 // Expands one test into repeated runs, and summarizes how often they found a violation.
 
-import { plural } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { type Attempt } from '../runner/attempt.ts';

@@ -1,6 +1,6 @@
 // Evaluates each requirement in a gate's configuration against the test results.
 
-import { plural } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
 import {
   hasVerdict,
   imagesOf,

@@ -1,4 +1,4 @@
-// Runs a planned gate, or the rest of it, and keeps its folder up to date.
+// Runs a planned gate, or the rest of it, and keeps its directory up to date.
 
 import { type Attempt } from '../runner/attempt.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
@@ -22,12 +22,12 @@ export function today(): string {
 }
 
 /** Tests that already have a result are skipped, unless it was a harness failure. */
-export async function runGate(planned: Gate, folder: string, run: GateRun): Promise<GateVerdict> {
+export async function runGate(planned: Gate, directory: string, run: GateRun): Promise<GateVerdict> {
   const { ended: _ended, verdict: _verdict, ...started } = planned;
   const results: Record<string, TestResult> = { ...planned.results };
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
-  writeGate(folder, gate());
+  writeGate(directory, gate());
   const tests = shardOf(planned);
   await using runner = new TestRunner();
   const begun = performance.now();
@@ -42,7 +42,7 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
       now: () => performance.now() - begun,
     },
     {
-      run: (testCase) => runner.run(testCase, folder, run.signal),
+      run: (testCase) => runner.run(testCase, directory, run.signal),
       // One failure is enough.
       isNeedless: ({ finding }) =>
         finding !== undefined &&
@@ -52,7 +52,7 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
         ),
       onResult(testCase, result) {
         results[testCase.name] = { attempts: [...earlier(testCase.name), ...result.attempts] };
-        writeGate(folder, gate());
+        writeGate(directory, gate());
         const checked = testOutcome(testCase, gate(), today());
         run.onTestEnd(checked, Object.keys(results).length, tests.length);
         return run.untilFailure && checked.state !== 'valid' && checked.state !== 'expected';
@@ -60,14 +60,14 @@ export async function runGate(planned: Gate, folder: string, run: GateRun): Prom
     },
   );
   const finished: Gate = { ...gate(), ...(ended === undefined ? {} : { ended }) };
-  return closeGate(finished, folder);
+  return closeGate(finished, directory);
 }
 
 /** Writes the verdict and the reports. */
-export function closeGate(gate: Gate, folder: string): GateVerdict {
+export function closeGate(gate: Gate, directory: string): GateVerdict {
   const verdict = concludeGate(gate, today());
   const { conclusion, sentence } = verdict;
-  writeGate(folder, { ...gate, verdict: { conclusion, sentence } });
-  writeGateReports(gate, verdict, folder);
+  writeGate(directory, { ...gate, verdict: { conclusion, sentence } });
+  writeGateReports(gate, verdict, directory);
   return verdict;
 }

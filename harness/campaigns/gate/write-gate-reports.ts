@@ -10,10 +10,10 @@ import { gateJunit } from './reports/gate-junit.ts';
 import { gatePage } from './reports/gate-page.ts';
 import { gateSummary } from './reports/gate-summary.ts';
 
-export function writeGateReports(gate: Gate, verdict: GateVerdict, folder: string): void {
-  replaceFile(join(folder, 'report.html'), gatePage(gate, verdict));
-  replaceFile(join(folder, 'junit.xml'), gateJunit(gate, verdict));
-  replaceFile(join(folder, 'summary.md'), gateSummary(verdict));
+export function writeGateReports(gate: Gate, verdict: GateVerdict, directory: string): void {
+  replaceFile(join(directory, 'report.html'), gatePage(gate, verdict));
+  replaceFile(join(directory, 'junit.xml'), gateJunit(gate, verdict));
+  replaceFile(join(directory, 'summary.md'), gateSummary(verdict));
 }
 
 /** Under GitHub Actions, writes the job summary and returns the annotation lines to print. */

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import type { TrialLine } from '../fuzz/tally.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
 
@@ -45,7 +45,7 @@ export async function runCampaign(
   const dropsRoot = needsUser === true && process.getuid?.() === 0;
   if (dropsRoot) await chown(directory, nobody, nobody);
   const argv = ['fuzz', ...system, '--for', '24h', '--jobs', '1', '--json'];
-  const child = execa(process.execPath, [programPath('harness/cli/main.ts'), ...argv], {
+  const child = execa(process.execPath, [scriptPath('harness/cli/main.ts'), ...argv], {
     cwd: directory,
     env: { ...env, ...(dropsRoot && { HOME: directory }) },
     ...(dropsRoot && { uid: nobody, gid: nobody }),

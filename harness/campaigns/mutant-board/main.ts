@@ -4,12 +4,12 @@
 //   npm run bench:mutants -- --quick                   only the kept seeds; exit code 1 if a mutant is no longer caught
 //   npm run bench:mutants -- --record                  save the seeds that catch a mutant, for --quick
 
-import { sayMisuse } from '../../core/process/script-flags.ts';
+import { reportUsageErrors } from '../../core/process/script-flags.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { TrialRunner } from '../fuzz/trial/trial-runner.ts';
 import { mutantBoard } from './mutant-board.ts';
 
-await sayMisuse(async () => {
+await reportUsageErrors(async () => {
   await using runner = new TrialRunner();
   process.exitCode = await mutantBoard(process.argv.slice(2), {
     say: (text) => void process.stdout.write(`${text}\n`),

@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { mutants } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
 import { UsageError } from '../../core/errors.ts';
-import { programFlags, wholeFlag } from '../../core/process/script-flags.ts';
+import { parseScriptFlags, wholeFlag } from '../../core/process/script-flags.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { forEachConcurrently } from '../../core/workers/concurrently.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
@@ -39,7 +39,7 @@ export async function mutantBoard(
   argv: readonly string[],
   { say, keptSeeds: path, jobs, run }: BoardTools,
 ): Promise<number> {
-  const { quick, record, seeds, only } = programFlags(argv, flags);
+  const { quick, record, seeds, only } = parseScriptFlags(argv, flags);
   const allowed = [control, ...mutants.map(({ name }) => name)];
   const names = only?.split(',') ?? allowed;
   const unknown = names.find((name) => !allowed.includes(name));

@@ -2,15 +2,15 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { planConfig } from '../../plan/plan-config.ts';
-import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { runTest } from '../../run/run-test.ts';
 import { trialOfRun } from '../fuzz/trial-of-run.ts';
 import { differencesOf, replayRun } from './replay-run.ts';
 
-async function folder(): Promise<string> {
+async function directory(): Promise<string> {
   const path = await mkdtemp(join(tmpdir(), 'faultline-replay-'));
   onTestFinished(() => rm(path, { recursive: true, force: true }));
   return path;
@@ -28,16 +28,16 @@ const words = [
 
 async function made(out: string, more: readonly string[]): Promise<string> {
   const { plan } = await planConfig({ ...configFromArgv([...words, ...more]), out });
-  return (await runTest(plan)).folder.path;
+  return (await runTest(plan)).directory.path;
 }
 
 describe('a run directory', () => {
   it('contains the config that repeats its run byte for byte', { timeout: 120_000 }, async () => {
-    const out = await folder();
+    const out = await directory();
     const first = await made(out, ['--seed=3', '--ops-per-key=20']);
     const { config } = await readSimulatedTest(first);
     expect(config).toMatchObject({ environment: 'sim', nodes: 3, seed: 3, opsPerKey: 20 });
-    const again = (await runTest((await planConfig({ ...config, out })).plan)).folder.path;
+    const again = (await runTest((await planConfig({ ...config, out })).plan)).directory.path;
     const same = await differencesOf(first, again, false);
     expect(same.filter(({ isSame }) => !isSame)).toEqual([]);
     expect(same.map(({ file }) => file)).toContain('history.jsonl');
@@ -49,7 +49,7 @@ describe('a run directory', () => {
   it('that replays differently is a harness failure, unless an earlier build made it', {
     timeout: 120_000,
   }, async () => {
-    const out = await folder();
+    const out = await directory();
     const run = await made(out, ['--seed=3']);
     await writeFile(join(run, 'history.jsonl'), '');
     expect(await replayRun(run, out)).toBe(exitCodes.harnessFailure);
@@ -62,13 +62,13 @@ describe('a run directory', () => {
   it('with stale lease reads converts to a trial that has them too', { timeout: 120_000 }, async () => {
     const faults = ['--system=register-lease', '--nemesis=partition,monotonic', '--nemesis-interval=1s'];
     const size = ['--time-limit=4s', '--rate=100', '--seed=1'];
-    const kept = await trialOfRun(await made(await folder(), [...faults, ...size]));
+    const kept = await trialOfRun(await made(await directory(), [...faults, ...size]));
     expect(kept.trial.leases).toBe('all');
     expect(kept.finding).toMatchObject({ kind: 'violation' });
   });
 
   it('of a real environment or of a fuzzer trial is rejected', async () => {
-    const path = await folder();
+    const path = await directory();
     const plan = async (environment: string, command: string) => {
       const rest = {
         name: 'r',
@@ -102,7 +102,7 @@ describe('a run directory', () => {
 });
 
 it('a simulated run with the command of another environment is refused', async () => {
-  const path = await folder();
+  const path = await directory();
   const command = 'faultline test register --env local --system ./sent.mjs';
   const size = { nodes: ['n1'], concurrency: 1, rate: 1, timeLimitMs: 1, opTimeoutMs: 1, seed: 1 };
   const names = { name: 'r', workload: 'register', model: 'm', system: { name: 'register' } };
@@ -111,7 +111,7 @@ it('a simulated run with the command of another environment is refused', async (
   await expect(replayRun(path, path)).rejects.toThrow(`${path}: its command has --env local`);
 });
 
-describe('two folders', () => {
+describe('two directories', () => {
   const fill = async (path: string, files: Readonly<Record<string, string>>) => {
     await mkdir(join(path, 'nodes', 'n1'), { recursive: true });
     for (const [name, text] of Object.entries(files)) await writeFile(join(path, name), text);
@@ -120,8 +120,8 @@ describe('two folders', () => {
   const files = { 'history.jsonl': 'one\ntwo\n', 'leaders.jsonl': '', 'nodes/n1/log.txt': 'up\n' };
 
   it('are equal if their recordings are equal, even if the reports differ', async () => {
-    const one = await fill(await folder(), { ...files, 'results.json': '{"format":1}' });
-    const two = await fill(await folder(), files);
+    const one = await fill(await directory(), { ...files, 'results.json': '{"format":1}' });
+    const two = await fill(await directory(), files);
     expect((await differencesOf(one, two, false)).every(({ isSame }) => isSame)).toBe(true);
     await writeFile(join(two, 'nodes/n1/log.txt'), 'uq\n');
     const differ = (await differencesOf(one, two, false)).filter(({ isSame }) => !isSame);
@@ -131,8 +131,8 @@ describe('two folders', () => {
   it('are equal if only the log of a version without Raft events differs', async () => {
     const log = 'serves with 0 entries, term 0, 2 peers\n';
     const [one, two] = [
-      await fill(await folder(), { ...files, 'nodes/n1/log.txt': log }),
-      await fill(await folder(), files),
+      await fill(await directory(), { ...files, 'nodes/n1/log.txt': log }),
+      await fill(await directory(), files),
     ];
     expect((await differencesOf(one, two, false)).at(-1)).toMatchObject({
       isSame: true,
@@ -141,8 +141,8 @@ describe('two folders', () => {
   });
 
   it('are compared up to the end of a truncated first recording', async () => {
-    const one = await fill(await folder(), { ...files, 'history.jsonl': 'one\nt' });
-    const two = await fill(await folder(), files);
+    const one = await fill(await directory(), { ...files, 'history.jsonl': 'one\nt' });
+    const two = await fill(await directory(), files);
     expect((await differencesOf(one, two, true)).every(({ isSame }) => isSame)).toBe(true);
     expect((await differencesOf(one, two, false)).some(({ isSame }) => !isSame)).toBe(true);
     expect(await readFile(join(one, 'history.jsonl'), 'utf8')).toBe('one\nt');

@@ -1,12 +1,12 @@
-// Repeats a simulated run from its folder and compares the new recording with the old one byte by byte.
+// Repeats a simulated run from its directory and compares the new recording with the old one byte by byte.
 
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { linuxSimulator } from '../../environments/simulator/provider.ts';
-import { planConfig } from '../../plan/plan-config.ts';
 import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
+import { planConfig } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { runTest } from '../../run/run-test.ts';
@@ -17,9 +17,9 @@ import { trustedConfig } from './trusted-config.ts';
  * Resolves with the exit code of the repeated run, or with a failure code if the recordings differ. Throws UsageError for a
  * run that cannot be repeated.
  */
-export async function replayRun(folder: string, out: string): Promise<number> {
-  const config = await trustedConfig(folder, await readSimulatedTest(folder));
-  const saved = await readSavedRun(folder);
+export async function replayRun(directory: string, out: string): Promise<number> {
+  const config = await trustedConfig(directory, await readSimulatedTest(directory));
+  const saved = await readSavedRun(directory);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
   // Builds that did not save the test's config had this version number too, but drew other fault targets.
@@ -27,15 +27,15 @@ export async function replayRun(folder: string, out: string): Promise<number> {
   if (isOlder) {
     const recorder = made === version() ? 'an earlier build' : `version ${made}`;
     say(
-      `${folder} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
+      `${directory} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
     );
   }
   const { plan } = await planConfig({ ...config, out });
   if (plan.environment === linuxSimulator)
-    return (await import('../simulation/replay-store.ts')).replayStore(folder, plan);
-  const { run, folder: again } = await runTest(plan);
+    return (await import('../simulation/replay-store.ts')).replayStore(directory, plan);
+  const { run, directory: again } = await runTest(plan);
   await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
-  const differences = await differencesOf(folder, again.path, saved.partial);
+  const differences = await differencesOf(directory, again.path, saved.partial);
   say(run.verdict.sentence);
   for (const { file, what } of differences) say(`${file}: ${what}`);
   const isSame = differences.every(({ isSame }) => isSame);
@@ -86,8 +86,8 @@ export async function differencesOf(
   );
 }
 
-async function logsIn(folder: string): Promise<readonly string[]> {
-  const nodes = await readdir(join(folder, 'nodes')).catch((): string[] => []);
+async function logsIn(directory: string): Promise<readonly string[]> {
+  const nodes = await readdir(join(directory, 'nodes')).catch((): string[] => []);
   return nodes.sort().map((node) => `nodes/${node}/log.txt`);
 }
 

@@ -3,24 +3,24 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { rememberStart } from '../../core/started-here.ts';
-import { toCommand } from '../../plan/flags/config-command.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf, testOfRun } from '../../plan/config/test-of-run.ts';
+import { toCommand } from '../../plan/flags/config-command.ts';
 import { trustedConfig } from './trusted-config.ts';
 
-let folder = '';
+let directory = '';
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-trust-'));
-  vi.stubEnv('XDG_STATE_HOME', folder);
+  directory = await mkdtemp(join(tmpdir(), 'faultline-trust-'));
+  vi.stubEnv('XDG_STATE_HOME', directory);
 });
 afterEach(async () => {
   vi.unstubAllEnvs();
-  await rm(folder, { recursive: true, force: true });
+  await rm(directory, { recursive: true, force: true });
 });
 
 const harmlessCommand = 'faultline test register --env sim';
 const open = (config: SavedConfig, system?: string) =>
-  trustedConfig(folder, testOfRun(folder, { config, command: harmlessCommand, seed: 1 }), system);
+  trustedConfig(directory, testOfRun(directory, { config, command: harmlessCommand, seed: 1 }), system);
 
 it.each<[Partial<SavedConfig>, string]>([
   [{ system: './sent.mjs' }, 'has --system ./sent.mjs'],
@@ -33,8 +33,8 @@ it.each<[Partial<SavedConfig>, string]>([
 ])('a foreign run is rejected, with a saved config or only a command: %j', async (settings, message) => {
   const config = { workload: 'register', ...settings };
   await expect(open(config)).rejects.toThrow(message);
-  const older = testOfRun(folder, { command: toCommand(config), seed: 1 });
-  await expect(trustedConfig(folder, older)).rejects.toThrow(message);
+  const older = testOfRun(directory, { command: toCommand(config), seed: 1 });
+  await expect(trustedConfig(directory, older)).rejects.toThrow(message);
 });
 
 it('a foreign run may use built-in code, and the adapter that the user names', async () => {

@@ -1,16 +1,16 @@
 // The config of a saved run, for commands that run it again. The run directory may come from another machine.
 
 import { traitsOf } from '../../core/environment-traits.ts';
-import { toArgv } from '../../plan/flags/config-command.ts';
 import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
-import { settings } from '../../plan/settings/settings.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
+import { toArgv } from '../../plan/flags/config-command.ts';
+import { settings } from '../../plan/settings/settings.ts';
 import { refuseForeignStore } from '../simulation/store-of-run.ts';
 
 /** `allowedSystem`: the adapter that the user named. Throws UsageError for a foreign run that names other code or hosts. */
 export async function trustedConfig(
-  folder: string,
+  directory: string,
   { config, identity }: TestOfRun,
   allowedSystem?: string,
 ): Promise<SavedConfig> {
@@ -19,9 +19,14 @@ export async function trustedConfig(
   // Recorded faults are data, and in a simulation they reach nothing outside it.
   let unchecked = isDeterministic ? without(config, 'faults') : config;
   if (isDeterministic && config.system !== undefined && allowedSystem === undefined) {
-    await refuseForeignStore(folder, config.system);
+    await refuseForeignStore(directory, config.system);
     unchecked = without(unchecked, 'system');
   }
-  await refuseForeignPlan({ folder, plan: identity, commands: [toArgv(unchecked)], system: allowedSystem });
+  await refuseForeignPlan({
+    directory,
+    plan: identity,
+    commands: [toArgv(unchecked)],
+    system: allowedSystem,
+  });
   return config;
 }

@@ -48,14 +48,14 @@ interface Results {
 const MAX_VIOLATIONS = 200;
 
 /** `folder` is the run directory, relative to the campaign's directory. */
-export function attemptOf(resultsJson: string, folder: string, ms: number): Attempt {
+export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
   const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
   const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
   return {
     conclusion: verdict,
     sentence,
     ms,
-    folder,
+    folder: directory,
     violations: violationsOf(result).slice(0, MAX_VIOLATIONS),
     ...defined({
       advice: advice?.[0],

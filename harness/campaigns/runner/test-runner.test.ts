@@ -56,14 +56,14 @@ describe('the test runner', { timeout: 300_000 }, () => {
       simulated('bank', 'bank', '--nemesis', 'power,clock'),
       simulated('register', 'register', '--nemesis', 'partition,kill'),
     ];
-    const folders: string[] = [];
-    for (const test of tests) folders.push((await runner.run(test, place.path, signal)).folder ?? '');
+    const directories: string[] = [];
+    for (const test of tests) directories.push((await runner.run(test, place.path, signal)).folder ?? '');
     const pids = await Promise.all(tests.map(({ name }) => pidOf(name)));
     expect(pids).toEqual(tests.map(() => pids[0] ?? 'a PID'));
     for (const [at, { name, words }] of [...tests.entries()].slice(1)) {
       await place.start(...words, '--out', `cold-${name}`);
       for (const file of ['history.jsonl', 'leaders.jsonl', 'nodes/n1/log.txt']) {
-        const warm = await read(folders[at] ?? '', file);
+        const warm = await read(directories[at] ?? '', file);
         expect(warm).not.toBe('');
         expect(warm).toBe(await read(`cold-${name}`, 'latest', file));
       }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { jobsForAllCores } from '../../core/workers/concurrently.ts';
 import { type TaskOutcome, WorkerPool } from '../../core/workers/worker-pool.ts';
 import { type Attempt, attemptOf, failedAttempt } from './attempt.ts';
@@ -33,7 +33,7 @@ export function defaultJobs(environment: string): number {
 }
 
 export class TestRunner implements AsyncDisposable {
-  readonly #pool = new WorkerPool<TestTask, number>(programPath('bundle/test-worker.js'));
+  readonly #pool = new WorkerPool<TestTask, number>(scriptPath('bundle/test-worker.js'));
 
   /** Runs a test once, below `root`. `signal` ends it as Ctrl-C does, with a verdict on what was recorded. */
   async run(test: RunnableTest, root: string, signal: AbortSignal): Promise<Attempt> {

@@ -3,8 +3,8 @@
 import { basename } from 'node:path';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { medianOf, rangeText, type Unit, valueText } from './measured-values.ts';
 import { promises } from './guarantees/registry.ts';
+import { medianOf, rangeText, type Unit, valueText } from './measured-values.ts';
 import type { Plot, Row, Scorecard, Setting } from './scorecard.ts';
 import { medianRange, type Range } from './spread.ts';
 

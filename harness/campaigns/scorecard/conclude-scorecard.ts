@@ -1,6 +1,6 @@
 // The result of a scorecard in a sentence and an exit code.
 
-import { plural } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { promises } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';

@@ -9,9 +9,9 @@ import type { Scorecard } from './scorecard.ts';
 /** Throws UsageError. `out` is the root of the run directories. */
 export async function findScorecard(wanted: string, out: string): Promise<Scorecard> {
   const kind = await stat(wanted).catch(() => undefined);
-  const isFolder = kind?.isDirectory() === true;
-  if (kind !== undefined && !isFolder) return readScorecard(dirname(wanted));
-  if (isFolder && (await readdir(wanted)).includes('scorecard.json')) return readScorecard(wanted);
+  const isDirectory = kind?.isDirectory() === true;
+  if (kind !== undefined && !isDirectory) return readScorecard(dirname(wanted));
+  if (isDirectory && (await readdir(wanted)).includes('scorecard.json')) return readScorecard(wanted);
   const root = join(out, 'scorecard');
   const names = await readdir(root).catch(() => []);
   for (const name of names
@@ -22,16 +22,16 @@ export async function findScorecard(wanted: string, out: string): Promise<Scorec
     if (found !== undefined && basename(found.setting.system) === wanted) return found;
   }
   throw new UsageError(
-    isFolder
+    isDirectory
       ? `${wanted}: the directory has no scorecard.json`
       : `${wanted}: no such directory, and no scorecard of this system in ${root}; create one with: faultline scorecard --system ${wanted}`,
   );
 }
 
 /** Undefined for one that was never written or is damaged. */
-function scorecardIn(folder: string): Scorecard | undefined {
+function scorecardIn(directory: string): Scorecard | undefined {
   try {
-    return readScorecard(folder);
+    return readScorecard(directory);
   } catch {
     return undefined;
   }

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { type ScriptedOp, scripted } from '../../../checkers/history/scripted-history.fixture.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { measureRounds } from './measure-rounds.ts';
 import { recovery } from './guarantees/recovery.ts';
+import { measureRounds } from './measure-rounds.ts';
 
 const seconds = (count: number) => Math.round(count * 1e9);
 const nemesis = (type: 'invoke' | 'info', f: string, time: number, value?: Json): ScriptedOp => ({
@@ -44,7 +44,7 @@ it('a store that serves again only after a second restart has not recovered from
   const history = scripted(...write(1), ...restart(2), ...restart(6), ...write(8));
   const bands = [{ name: 'kill', from: ['kill'], to: ['start'], colour: '' }];
   const rounds = measureRounds(history, { nodes: ['n3'], bands, leaders: [] });
-  expect(rounds.map(({ repair }) => repair.allServedMs)).toEqual([undefined, 1_100]);
+  expect(rounds.map(({ repair: heal }) => heal.allServedMs)).toEqual([undefined, 1_100]);
   const result = { name: 'recovery-kill', conclusion: 'valid', sentence: '', rounds } as const;
   const { standing, plot } = recovery.assess([result]);
   expect(standing).toBe('broken');

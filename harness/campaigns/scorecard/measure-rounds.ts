@@ -11,7 +11,7 @@ import { nanosPerMs } from '../../core/time/clock.ts';
 import type { FaultBand } from '../../run/nemesis/nemesis.ts';
 import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
 import { latencyOf, msOf } from './measured-values.ts';
-import type { Repair, Round, Speed } from './scorecard.ts';
+import type { Heal, Round, Speed } from './scorecard.ts';
 
 /** After the loss of a majority, confirmations that were under way may still arrive, and leases end. */
 const LEFTOVER_MS = 1_000;
@@ -71,7 +71,7 @@ interface Surroundings {
 }
 
 function roundOf({ span, earliest, latest, strips, successes, history }: Surroundings): Round {
-  const repair = span.healIndex === undefined ? span.to : history.time(span.healIndex);
+  const heal = span.healIndex === undefined ? span.to : history.time(span.healIndex);
   const kindsAt = ({ spans }: NodeStrip) =>
     spans.filter(({ from, fault }) => from === span.from && fault === span.fault).map(({ kind }) => kind);
   const lost = strips.filter((strip) => kindsAt(strip).some((kind) => losses.includes(kind)));
@@ -84,13 +84,13 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
   const others = elsewhere.length === 0 || hit.length === strips.length ? successes : elsewhere;
   const after = (time: number) => successes.filter(({ from }) => from >= time);
   // A success after the next fault, or after its heal, does not count as recovery from this one.
-  const afterRepair = after(repair).filter(({ to }) => to <= latest);
+  const afterHeal = after(heal).filter(({ to }) => to <= latest);
   const firstAt = (successes: readonly Success[]) => successes[0]?.to ?? Infinity;
-  const served = hitNames.map((name) => firstAt(afterRepair.filter(({ node }) => node === name)));
-  const allServed = Math.max(firstAt(afterRepair), ...served);
+  const served = hitNames.map((name) => firstAt(afterHeal.filter(({ node }) => node === name)));
+  const allServed = Math.max(firstAt(afterHeal), ...served);
   const remaining = others.filter(({ node }) => !lostNames.includes(node));
-  const moments = { earliest, from: span.from, since: span.from, latest: repair };
-  const interruptionMs = msOf(longestGap(remaining, span.from, repair));
+  const moments = { earliest, from: span.from, since: span.from, latest: heal };
+  const interruptionMs = msOf(longestGap(remaining, span.from, heal));
   const { recoveredMs } = recoveryOf(remaining, moments);
   return {
     fault: span.fault,
@@ -101,17 +101,17 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
     hitLeader: hit.some(({ leads }) => leads.some(({ from, to }) => from <= span.from && span.from <= to)),
     hitMajority: 2 * hit.length > strips.length,
     healthy: speedIn(others, Math.max(earliest, span.from - WINDOW_MS * nanosPerMs), span.from),
-    faulty: speedIn(others, span.from, repair),
+    faulty: speedIn(others, span.from, heal),
     interruptionMs,
     // A burst after a short interruption can make up for it within the window in which the rate is measured.
     ...(recoveredMs === undefined ? {} : { recoveredMs: Math.max(recoveredMs, interruptionMs) }),
     repair: {
-      ...recoveryOf(successes, { earliest, from: span.from, since: repair, latest }),
-      ...(Number.isFinite(allServed) ? { allServedMs: msOf(allServed - repair) } : {}),
+      ...recoveryOf(successes, { earliest, from: span.from, since: heal, latest }),
+      ...(Number.isFinite(allServed) ? { allServedMs: msOf(allServed - heal) } : {}),
     },
     withoutMajority: hasMajority
       ? 0
-      : after(history.time(span.appliedIndex) + LEFTOVER_MS * nanosPerMs).filter(({ to }) => to < repair)
+      : after(history.time(span.appliedIndex) + LEFTOVER_MS * nanosPerMs).filter(({ to }) => to < heal)
           .length,
   };
 }
@@ -142,7 +142,7 @@ interface Moments {
 function recoveryOf(
   successes: readonly Success[],
   { earliest, from, since, latest }: Moments,
-): Omit<Repair, 'allServedMs'> {
+): Omit<Heal, 'allServedMs'> {
   const counted = successes.filter((each) => each.to < since || each.from >= since);
   const moment = { name: '', colour: '', isHealed: true, harms: 1, met: [], targets: [] };
   const [, impact] = faultImpacts(

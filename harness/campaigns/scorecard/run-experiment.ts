@@ -8,11 +8,11 @@ import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { planTest } from '../../plan/plan-test.ts';
 import { isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
+import { survivingErrors } from '../../run/failures/uncaught-errors.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { overload } from '../../run/verdict/overload-note.ts';
 import { runTest } from '../../run/run-test.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
-import { survivingErrors } from '../../run/failures/uncaught-errors.ts';
+import { overload } from '../../run/verdict/overload-note.ts';
 import { faultRounds, lengthMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
 import { measureRounds } from './measure-rounds.ts';
@@ -28,8 +28,8 @@ const FINAL_MS = 10_000;
 const CALM_MS = 500;
 
 export interface ExperimentOptions {
-  /** The folder of the scorecard. */
-  readonly folder: string;
+  /** The directory of the scorecard. */
+  readonly directory: string;
   readonly signal: AbortSignal;
   readonly say: (text: string) => void;
   readonly onEnvironment: (environment: Environment) => void;
@@ -45,7 +45,7 @@ export async function runExperiment(
     return runSchedules(experiment.name, experiment.schedules, setting, options.signal);
   let plan: TestPlan;
   try {
-    plan = await planOf(experiment, setting, options.folder);
+    plan = await planOf(experiment, setting, options.directory);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return refused(experiment.name, withoutFlags(error.message));
@@ -53,7 +53,7 @@ export async function runExperiment(
   let environment: Environment | undefined;
   const isSimulated = traitsOf(plan.environment.name).hasVirtualTime;
   const processors = experiment.load === undefined || isSimulated ? undefined : watchProcessors();
-  const { run, folder } = await survivingErrors(
+  const { run, directory } = await survivingErrors(
     { hasUserCode: isSystemFile(setting.system), abandon: () => environment?.abandon() },
     (uncaught) =>
       runTest(plan, {
@@ -70,15 +70,15 @@ export async function runExperiment(
   // The environment found only now that it cannot inject the fault.
   const impossible = run.problems.find(({ stage }) => stage === 'faults');
   if (impossible !== undefined) return refused(experiment.name, impossible.message);
-  await writeReports(run, folder, options.say);
-  const { leaders } = await readWatchedNodes(run, folder.path, options.say);
+  await writeReports(run, directory, options.say);
+  const { leaders } = await readWatchedNodes(run, directory.path, options.say);
   const { nodes, faults: bands } = run.plan;
   const load = experiment.load?.(nodes.length);
   return {
     name: experiment.name,
     ...conclusionOf(run, experiment),
     ...(run.result.consistency === undefined ? {} : { consistency: run.result.consistency.summary }),
-    folder: folder.path.slice(folder.path.lastIndexOf(`/${experiment.name}/`) + 1),
+    folder: directory.path.slice(directory.path.lastIndexOf(`/${experiment.name}/`) + 1),
     rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
     ...(load === undefined ? {} : { loads: measureLoad(run.history, load, nodes, leaders) }),
     ...defined({ processors: used, overload: tooBusy }),

@@ -44,7 +44,7 @@ export async function runScorecard(begun: Scorecard, options: ScorecardOptions):
       options.onStart(experiment, i + 1, byName.size);
       const result = await runExperiment(experiment, begun.setting, options);
       if (result.conclusion !== 'interrupted') results.set(experiment.name, result);
-      writeScorecard(options.folder, current());
+      writeScorecard(options.directory, current());
     }
     if (options.signal.aborted) break;
     for (const type of open) {
@@ -53,7 +53,7 @@ export async function runScorecard(begun: Scorecard, options: ScorecardOptions):
       options.onRow(rowOf(type, experimentsOf(type), results));
     }
   }
-  writeScorecard(options.folder, current());
+  writeScorecard(options.directory, current());
   return current();
 }
 
@@ -71,14 +71,14 @@ function rowOf(
   return { name, title, standing: 'not-shown', sentence, results };
 }
 
-function writeScorecard(folder: string, scorecard: Scorecard): void {
-  replaceJson(join(folder, file), scorecard);
-  replaceFile(join(folder, 'report.html'), scorecardPage(scorecard));
+function writeScorecard(directory: string, scorecard: Scorecard): void {
+  replaceJson(join(directory, file), scorecard);
+  replaceFile(join(directory, 'report.html'), scorecardPage(scorecard));
 }
 
-/** Throws UsageError if the folder has none. */
-export function readScorecard(folder: string): Scorecard {
-  const path = join(folder, file);
+/** Throws UsageError if the directory has none. */
+export function readScorecard(directory: string): Scorecard {
+  const path = join(directory, file);
   let read: Partial<Scorecard>;
   try {
     read = JSON.parse(readFileSync(path, 'utf8')) as Partial<Scorecard>;

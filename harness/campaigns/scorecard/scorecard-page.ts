@@ -113,8 +113,8 @@ function runTable(rows: readonly Row[]): Html | undefined {
     'Runs',
     [{ title: 'Run' }, { title: 'Verdict' }, { title: 'Result' }],
     [...results.filter((result) => !isValid(result)), ...results.filter(isValid)].map(
-      ({ name, conclusion, sentence, folder }) => [
-        folder === undefined ? name : html`<a href="${encodeURI(folder)}/report.html">${name}</a>`,
+      ({ name, conclusion, sentence, folder: directory }) => [
+        directory === undefined ? name : html`<a href="${encodeURI(directory)}/report.html">${name}</a>`,
         badge(runLook(conclusion)),
         // The badge has the verdict.
         prose(shortened(sentence.replace(/^[A-Z ]+: /, ''), 600)),

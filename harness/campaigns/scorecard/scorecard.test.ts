@@ -10,11 +10,11 @@ import { promises } from './guarantees/registry.ts';
 import { runExperiment } from './run-experiment.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 
-let folder = '';
+let directory = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-scorecard-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-scorecard-'));
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
+afterAll(() => rm(directory, { recursive: true, force: true }));
 
 function assess(promise: string, result: ExperimentResult) {
   return promises.find(({ name }) => promise.startsWith(name))?.assess([result]);
@@ -45,7 +45,7 @@ async function resultOf(
       ...(load && { load: (nodes) => ({ ...load(nodes), phases: chosen(load(nodes).phases) }) }),
     },
     setting,
-    { folder, signal: new AbortController().signal, say: () => {}, onEnvironment: () => {} },
+    { directory, signal: new AbortController().signal, say: () => {}, onEnvironment: () => {} },
   );
 }
 

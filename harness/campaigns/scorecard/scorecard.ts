@@ -24,7 +24,7 @@ export interface PromiseType {
 
 /** A run, with faults at random times, with one fault after the other if there are rounds, or without faults under a load. */
 export interface Experiment {
-  /** The name of its run's folder. Promises that have an experiment of the same name share its run. */
+  /** The name of its run's directory. Promises that have an experiment of the same name share its run. */
   readonly name: string;
   readonly config: Omit<TestConfig, 'workload'> & Partial<Pick<TestConfig, 'workload'>>;
   readonly rounds?: (nodes: readonly string[]) => readonly FaultRound[];
@@ -74,7 +74,7 @@ export interface Round {
    * heal.
    */
   readonly recoveredMs?: number;
-  readonly repair: Repair;
+  readonly repair: Heal;
   /** Operations that began without a majority, a second or more after it was lost, and succeeded. */
   readonly withoutMajority: number;
 }
@@ -86,7 +86,7 @@ export interface Speed {
 }
 
 /** Times from the start of the heal. Each is absent if it was not reached before the next fault. */
-export interface Repair {
+export interface Heal {
   /** Until the first success. */
   readonly firstMs?: number;
   /** Until the rate was 90 % of the healthy one. */

@@ -14,7 +14,7 @@ const OF_MEDIAN = 1.2;
 /** A few values can agree by chance, so the default spread is weighted like this many extra values. */
 const DEFAULT_COUNTS = 4;
 
-export interface UsualSpread {
+export interface BaselineSpread {
   /** Standard deviation of the logarithms of the values. */
   readonly scatter: number;
   /** The spread between whole runs on a real machine, where other processes and the hardware change the speed. */
@@ -23,7 +23,7 @@ export interface UsualSpread {
   readonly smallest: number;
 }
 
-const defaultSpreads: Readonly<Record<Unit, UsualSpread>> = {
+const defaultSpreads: Readonly<Record<Unit, BaselineSpread>> = {
   ms: { scatter: 0.25, betweenRuns: 0, smallest: 10 },
   ratio: { scatter: 0.1, betweenRuns: 0.05, smallest: 0.01 },
   'per second': { scatter: 0.1, betweenRuns: 0.1, smallest: 1 },
@@ -35,7 +35,7 @@ const defaultSpreads: Readonly<Record<Unit, UsualSpread>> = {
  */
 export function medianRange(
   values: readonly number[],
-  unit: Unit | UsualSpread,
+  unit: Unit | BaselineSpread,
   isSimulated = false,
   further = values.length,
 ): Range {

@@ -1,8 +1,8 @@
 // Derives a store's test from a `faultline fuzz` seed. Pure.
 
 import { Stream } from '../../core/random.ts';
-import { valuesToArgv } from '../../plan/flags/flag-values.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { valuesToArgv } from '../../plan/flags/flag-values.ts';
 import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
 import { pickWeighted } from '../../run/generator/parallel.ts';
 

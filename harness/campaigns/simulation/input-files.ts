@@ -18,14 +18,17 @@ const cache = new Map<string, Promise<string>>();
 
 /** `named`: the files in the command line. `words`: the words of the nodes' commands. */
 export async function recordInputs(
-  folder: string,
+  directory: string,
   { named, words }: { readonly named: readonly string[]; readonly words: readonly string[] },
 ): Promise<void> {
   const directories = new Set(named.filter((file) => sourcePattern.test(file)).map((file) => dirname(file)));
   const sources = await Promise.all([...directories].map((directory) => sourcesIn(directory, maxDepth)));
   const files = new Set([...named, ...words.flatMap(fileOf), ...sources.flat().slice(0, maxSources)]);
   const entries = await Promise.all([...files].map(async (file) => [file, await hashOf(file)]));
-  replaceJson(join(folder, fileName), Object.fromEntries(entries.filter(([, hash]) => hash !== undefined)));
+  replaceJson(
+    join(directory, fileName),
+    Object.fromEntries(entries.filter(([, hash]) => hash !== undefined)),
+  );
 }
 
 /** The files that had another hash in the earlier run. Runs of earlier versions have no hashes. */
@@ -37,9 +40,9 @@ export async function changedInputs(before: string, after: string): Promise<read
     .map(([file]) => (relative('.', file).startsWith('..') ? file : relative('.', file)));
 }
 
-async function readInputs(folder: string): Promise<Readonly<Record<string, string>> | undefined> {
+async function readInputs(directory: string): Promise<Readonly<Record<string, string>> | undefined> {
   try {
-    return Object(JSON.parse(await readFile(join(folder, fileName), 'utf8')));
+    return Object(JSON.parse(await readFile(join(directory, fileName), 'utf8')));
   } catch {
     return undefined;
   }

@@ -3,8 +3,8 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readMany } from '../../core/read-many.ts';
-import { configFromArgv, toCommand } from '../../plan/flags/config-command.ts';
 import { testOfRun } from '../../plan/config/test-of-run.ts';
+import { configFromArgv, toCommand } from '../../plan/flags/config-command.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testWords } from './draw-test.ts';
 
@@ -34,9 +34,9 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
   return [...tests.values()];
 }
 
-async function readDrawnTest(folder: string): Promise<Pick<DrawnTest, 'seed' | 'flags'>> {
-  const plan = await readSavedPlan(folder);
-  return { seed: plan.seed, flags: drawnFlagsOf(testOfRun(folder, plan).config) };
+async function readDrawnTest(directory: string): Promise<Pick<DrawnTest, 'seed' | 'flags'>> {
+  const plan = await readSavedPlan(directory);
+  return { seed: plan.seed, flags: drawnFlagsOf(testOfRun(directory, plan).config) };
 }
 
 /** Whether this campaign could have drawn the test. */

@@ -8,11 +8,11 @@ async function* lines(text: string) {
 it('finds what nodes sent for an operation, without clients and without what they send anyway', async () => {
   const calls = lines(`
     1000.5 n1 connects to n2:7000 as connection 1
-    1000.6 lab connects to n1:7000 as connection 2
+    1000.6 controller connects to n1:7000 as connection 2
     1010.000000 connection 1: n1 sends 9 bytes aa
     1020.000000 connection 1: n1 sends 9 bytes aa
     1030.000000 connection 1: n1 sends 9 bytes aa
-    2000.100000 connection 2: lab sends 80 bytes bb
+    2000.100000 connection 2: controller sends 80 bytes bb
     2000.200000 n1/2.0 write
     2000.300000 connection 1: n1 sends 40 bytes cc
     2000.300000 text POST /append HTTP/1.1\\nHost: n2:7000\\n\\n{"term":3}

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
-import { openRunFolder } from '../../run/run-directory/run-directory.ts';
+import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
@@ -38,10 +38,10 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
       onLine: (text) => status.show(text),
     });
     status.clear();
-    const { folder } = again;
-    if (folder === undefined) return again.exitCode;
-    const run = await checkSimulation(folder, plan);
-    await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
+    const { folder: directory } = again;
+    if (directory === undefined) return again.exitCode;
+    const run = await checkSimulation(directory, plan);
+    await writeReports(run, openRunDirectory(directory), (text) => process.stderr.write(`${text}\n`));
     const isSame = facts !== undefined && facts.hash === again.facts?.hash;
     say(run.verdict.sentence);
     say(
@@ -49,7 +49,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
         ? `The replay is identical to the recorded run: all ${facts.calls} system calls match.`
         : 'The replay differs from the recorded run.',
     );
-    const changed = isSame ? [] : await changedInputs(before, folder);
+    const changed = isSame ? [] : await changedInputs(before, directory);
     if (changed.length > 0) say(`Changed since it was recorded: ${changed.join(', ')}`);
     if (!isSame)
       say(
@@ -58,7 +58,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
     const advice =
       isSame || changed.length > 0 || again.facts === undefined ? undefined : containerAdvice(again.facts);
     if (advice !== undefined) say(`${advice}.`);
-    say(`Report: ${folder}/report.html`);
+    say(`Report: ${directory}/report.html`);
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());
     return isSame ? code : worstExitCode([code, exitCodes.unknown]);
   } finally {

@@ -4,26 +4,26 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { firstDifference, saveCalls } from './saved-calls.ts';
 
-let folder: string;
+let directory: string;
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-calls-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-calls-'));
 });
-afterEach(() => rm(folder, { recursive: true, force: true }));
+afterEach(() => rm(directory, { recursive: true, force: true }));
 
 async function trace(name: string, ...lines: readonly string[]): Promise<string> {
-  await writeFile(join(folder, name), lines.map((line) => `${line}\n`).join(''));
-  return join(folder, name);
+  await writeFile(join(directory, name), lines.map((line) => `${line}\n`).join(''));
+  return join(directory, name);
 }
 
 it('names the first call that differs from the saved ones', async () => {
-  await saveCalls(await trace('before', '1 n1 read', '2 n2 write', '3 n1 read'), folder);
+  await saveCalls(await trace('before', '1 n1 read', '2 n2 write', '3 n1 read'), directory);
   expect(
-    await firstDifference(folder, await trace('same', '1 n1 read', '2 n2 write', '3 n1 read')),
+    await firstDifference(directory, await trace('same', '1 n1 read', '2 n2 write', '3 n1 read')),
   ).toBeUndefined();
-  expect(await firstDifference(folder, await trace('other', '1 n1 read', '2 n3 write', '3 n1 read'))).toBe(
+  expect(await firstDifference(directory, await trace('other', '1 n1 read', '2 n3 write', '3 n1 read'))).toBe(
     'recorded "2 n2 write", replayed "2 n3 write"',
   );
-  expect(await firstDifference(folder, await trace('short', '1 n1 read'))).toBe(
+  expect(await firstDifference(directory, await trace('short', '1 n1 read'))).toBe(
     'recorded "2 n2 write", replayed "the end"',
   );
 });

@@ -9,13 +9,13 @@ import { createGunzip, createGzip } from 'node:zlib';
 
 const fileName = 'calls.txt.gz';
 
-export async function saveCalls(trace: string, folder: string): Promise<void> {
-  await pipeline(createReadStream(trace), createGzip(), createWriteStream(join(folder, fileName)));
+export async function saveCalls(trace: string, directory: string): Promise<void> {
+  await pipeline(createReadStream(trace), createGzip(), createWriteStream(join(directory, fileName)));
 }
 
 /** The first lines that differ; undefined if all are equal, or if none were saved. */
-export async function firstDifference(folder: string, trace: string): Promise<string | undefined> {
-  const saved = join(folder, fileName);
+export async function firstDifference(directory: string, trace: string): Promise<string | undefined> {
+  const saved = join(directory, fileName);
   if (!existsSync(saved)) return undefined;
   const before = linesOf(createReadStream(saved).pipe(createGunzip()));
   const after = linesOf(createReadStream(trace));
@@ -38,7 +38,7 @@ function linesOf(input: NodeJS.ReadableStream): Interface {
 }
 
 /** The saved lines; none if no calls were saved. */
-export function savedCalls(folder: string): AsyncIterable<string> {
-  const saved = join(folder, fileName);
+export function savedCalls(directory: string): AsyncIterable<string> {
+  const saved = join(directory, fileName);
   return existsSync(saved) ? linesOf(createReadStream(saved).pipe(createGunzip())) : Readable.from([]);
 }

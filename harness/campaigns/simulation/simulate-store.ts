@@ -11,13 +11,13 @@ import {
   type Simulation,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
-import { toArgv } from '../../plan/flags/config-command.ts';
 import { parseSavedConfig } from '../../plan/config/saved-config.ts';
-import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
+import { toArgv } from '../../plan/flags/config-command.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
 import { provenance } from '../../run/run-directory/provenance.ts';
-import { makeRunFolder } from '../../run/run-directory/run-directory.ts';
+import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
@@ -42,7 +42,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const config = parseSavedConfig(plan.config);
   if (isSystemFile(config.system)) rememberStore(config.system);
   if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
-  const folder = makeRunFolder(out, plan.name, new Date());
+  const runDirectory = makeRunDirectory(out, plan.name, new Date());
   const files = [
     config.system,
     config.faults,
@@ -54,7 +54,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     words: toArgv(config),
     directory,
     seed: plan.seed,
-    folder,
+    runDirectory,
     variables: isSystemFile(config.system) ? variablesNamedIn(config.system) : {},
     files,
     ...(trace !== undefined && { trace }),
@@ -69,7 +69,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   });
   const failure = reason ?? 'the simulator exited without giving a reason';
   const hasFailed = ended.exitCode === simulatorFailure;
-  if (!existsSync(join(folder, 'run.json'))) {
+  if (!existsSync(join(runDirectory, 'run.json'))) {
     if (hasFailed) throw new EnvironmentError(failure);
     return ended;
   }
@@ -81,17 +81,20 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     (note) => note !== undefined,
   );
   const real = await provenance();
-  changeRun(folder, ({ versions, notes = [], problems }) => ({
+  changeRun(runDirectory, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),
     versions: { ...real, ...versions },
     ...(added.length > 0 && { notes: [...notes, ...added] }),
     problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));
-  const { commandWords = [] } = JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')) as {
+  const { commandWords = [] } = JSON.parse(readFileSync(join(runDirectory, 'run.json'), 'utf8')) as {
     readonly commandWords?: readonly string[];
   };
-  await recordInputs(folder, { named: files.map((file) => resolve(directory, file)), words: commandWords });
-  return { ...ended, folder };
+  await recordInputs(runDirectory, {
+    named: files.map((file) => resolve(directory, file)),
+    words: commandWords,
+  });
+  return { ...ended, folder: runDirectory };
 }
 
 function loopNote(machine: string): string {
@@ -100,11 +103,11 @@ function loopNote(machine: string): string {
 
 /** Checks a recorded simulation within the budgets of its plan. */
 export function checkSimulation(
-  folder: string,
+  directory: string,
   { checkTimeoutMs: timeMs, checkMemoryBytes: memoryBytes }: TestPlan,
 ): Promise<TestRun> {
-  const note = (text: string): void => void process.stderr.write(`${folder}: ${text}\n`);
-  return checkRecording(folder, { read: {}, timeMs, memoryBytes }, { note });
+  const note = (text: string): void => void process.stderr.write(`${directory}: ${text}\n`);
+  return checkRecording(directory, { read: {}, timeMs, memoryBytes }, { note });
 }
 
 /** The environment variables that the adapter mentions. Others would change the run needlessly. */
@@ -118,8 +121,8 @@ function variablesNamedIn(file: string): Readonly<Record<string, string>> {
 type SavedMembers = Pick<TestRun, 'versions' | 'notes'> & Partial<Pick<TestRun, 'problems'>>;
 
 /** Replaces members of the run's description. */
-export function changeRun(folder: string, members: (run: SavedMembers) => object): void {
-  const file = join(folder, 'run.json');
+export function changeRun(directory: string, members: (run: SavedMembers) => object): void {
+  const file = join(directory, 'run.json');
   const run = JSON.parse(readFileSync(file, 'utf8')) as SavedMembers;
   replaceJson(file, { ...run, ...members(run) });
 }

@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import { resultsJson } from '../../../reports/files/results-json.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
-import type { PlannedTest } from '../../plan/plan-config.ts';
 import { defaults, type TestArguments } from '../../plan/flags/test-options.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { withLeaders } from '../../run/run-directory/read-leaders.ts';
-import { openRunFolder } from '../../run/run-directory/run-directory.ts';
+import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { printVerdict } from '../../terminal/print-verdict.ts';
 import { logSimulatedFaults } from '../../terminal/progress.ts';
@@ -48,10 +48,14 @@ export async function simulatedTest(
       signal: interruption.signal,
     });
   try {
-    const { folder, facts, exitCode } = await simulate(plan.directory, (text) => status.show(text));
+    const {
+      folder: directory,
+      facts,
+      exitCode,
+    } = await simulate(plan.directory, (text) => status.show(text));
     status.clear();
-    if (folder === undefined) return exitCode;
-    let run = await checkSimulation(folder, plan);
+    if (directory === undefined) return exitCode;
+    let run = await checkSimulation(directory, plan);
     // With --verbose, the simulation has logged its faults itself.
     if (!args.verbose && !isLive(process.stderr)) logSimulatedFaults(run, status.print);
     if (
@@ -64,16 +68,16 @@ export async function simulatedTest(
       const equal = await countEqual(facts, async (out, round) => {
         const trace = join(out, 'calls.txt');
         const again = await simulate(out, () => {}, round === 1 ? trace : undefined);
-        if (round === 1 && again.facts?.hash === facts.hash) await saveCalls(trace, folder);
+        if (round === 1 && again.facts?.hash === facts.hash) await saveCalls(trace, directory);
         return again.facts;
       });
       status.clear();
       const notes = [...(run.notes ?? []), repetitionNote(equal, facts)];
-      changeRun(folder, () => ({ notes }));
+      changeRun(directory, () => ({ notes }));
       run = { ...run, notes };
     }
-    await writeReports(run, openRunFolder(folder), (text) => process.stderr.write(`${text}\n`));
-    print(await withLeaders(run, folder), folder, args);
+    await writeReports(run, openRunDirectory(directory), (text) => process.stderr.write(`${text}\n`));
+    print(await withLeaders(run, directory), directory, args);
     return exitCodeOf(run.verdict.conclusion, interruption.by());
   } finally {
     interruption.release();
@@ -88,7 +92,7 @@ async function countEqual(
   const out = await mkdtemp(join(tmpdir(), 'faultline-repeat-'));
   try {
     const rounds = Array.from({ length: repetitions }, (_, i) => repeat(join(out, String(i)), i + 1));
-    // The folder stays until all have ended.
+    // The directory stays until all have ended.
     await Promise.allSettled(rounds);
     return (await Promise.all(rounds)).filter((facts) => facts?.hash === hash).length;
   } finally {
@@ -103,7 +107,7 @@ function repetitionNote(equal: number, facts: SimulationFacts): string {
   return `${counted}. ${containerAdvice(facts) ?? 'The other runs differed; "faultline replay" shows the first difference'}`;
 }
 
-function print(run: TestRun, folder: string, { json, out, verbose }: TestArguments): void {
+function print(run: TestRun, directory: string, { json, out, verbose }: TestArguments): void {
   if (json) process.stdout.write(resultsJson(run));
-  else printVerdict(run, { folder, isLatest: out === defaults.out, isVerbose: verbose });
+  else printVerdict(run, { directory, isLatest: out === defaults.out, isVerbose: verbose });
 }

@@ -12,14 +12,14 @@ export function rememberStore(file: string): void {
 }
 
 /** `system` is a file or a name. Throws UsageError, with what to type. */
-export async function refuseForeignStore(folder: string, system: string): Promise<void> {
+export async function refuseForeignStore(runDirectory: string, system: string): Promise<void> {
   if (!isSystemFile(system)) return;
-  const { directory = process.cwd() } = (await readSimulationFacts(folder)) ?? {};
+  const { directory = process.cwd() } = (await readSimulationFacts(runDirectory)) ?? {};
   if (!wasStartedHere(['simulated store', resolve(directory, system)]))
     throw new UsageError(
-      `${folder}: its adapter ${system} has never been run on this machine, so it is not loaded automatically; run the test yourself: faultline test … --system ${system}`,
+      `${runDirectory}: its adapter ${system} has never been run on this machine, so it is not loaded automatically; run the test yourself: faultline test … --system ${system}`,
     );
   // Paths and their lengths are a part of the run.
   if (resolve(directory) !== process.cwd())
-    throw new UsageError(`${folder}: was recorded in another directory; first run: cd ${directory}`);
+    throw new UsageError(`${runDirectory}: was recorded in another directory; first run: cd ${directory}`);
 }

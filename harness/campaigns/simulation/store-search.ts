@@ -11,8 +11,8 @@ import { configFromArgv } from '../../plan/flags/config-command.ts';
 import { valuesToArgv } from '../../plan/flags/flag-values.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { servedObjects } from '../../plan/refuse-impossible.ts';
-import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import { resolveSettings } from '../../plan/system-settings.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
 import {
   faultNames,
   faultNeeds,

@@ -5,12 +5,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import { EnvironmentError } from '../../core/errors.ts';
-import { durationText } from '../../plan/flags/duration.ts';
+import { formatDurationMs } from '../../plan/flags/duration.ts';
 import { isCoverage } from '../../run/assertions/assertions.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { readSavedAssertions } from '../../run/run-directory/read-run.ts';
-import { makeRunFolder, openRunFolder } from '../../run/run-directory/run-directory.ts';
+import { makeRunDirectory, openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import type { TrialLine } from '../fuzz/tally.ts';
 import { CpuLimit, defaultCpuTimeoutMs } from './cpu-limit.ts';
 import type { SeededTest } from './kept-seeds.ts';
@@ -61,7 +61,7 @@ export class StoreTrials {
     if (!isOverLimit) this.#finishedCpuMs.push(first.cpuMs);
     const isViolation = exitCode === exitCodes.violation && first.facts !== undefined;
     const isUnknown = exitCode === exitCodes.unknown || (isOverLimit && !isViolation);
-    const limitText = `stopped at the CPU limit of ${durationText(maxCpuMs)}`;
+    const limitText = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}`;
     const line = {
       seed,
       digest: facts?.hash ?? '',
@@ -75,7 +75,7 @@ export class StoreTrials {
     };
     if (exitCode === exitCodes.valid || isUnknown || signal.aborted) return line;
     if (first.folder === undefined) throw new EnvironmentError(`exit code ${exitCode}`);
-    const kept = await copyRun(first.folder, makeRunFolder(corpus, plan.summary.name, new Date()));
+    const kept = await copyRun(first.folder, makeRunDirectory(corpus, plan.summary.name, new Date()));
     const run = await checkSimulation(kept, plan);
     const kinds = kindsOf(run).map((kind) => `${plan.summary.workload} ${kind}`);
     const isKnown = kinds.length > 0 && kinds.every((kind) => this.#repeated.has(kind));
@@ -90,7 +90,7 @@ export class StoreTrials {
         for (const kind of kinds) this.#repeated.add(kind);
       }
     }
-    await writeReports(run, openRunFolder(kept), () => {});
+    await writeReports(run, openRunDirectory(kept), () => {});
     const kind = isViolation ? 'violation' : 'harness';
     return { ...line, finding: { kind, summary: `${run.verdict.sentence} [${remark}]` }, kept };
   }
@@ -113,8 +113,8 @@ async function simulateWithin(timeoutMs: number, simulation: StoreSimulation) {
   return { ...ended, cpuMs: limit.usedMs, isOverLimit: limit.signal.aborted };
 }
 
-async function coverageOf(folder: string | undefined): Promise<Pick<TrialLine, 'coverage'>> {
-  const goals = folder === undefined ? [] : (await readSavedAssertions(folder)).filter(isCoverage);
+async function coverageOf(directory: string | undefined): Promise<Pick<TrialLine, 'coverage'>> {
+  const goals = directory === undefined ? [] : (await readSavedAssertions(directory)).filter(isCoverage);
   // Covered ones come last, and win over others with the same message.
   const entries = goals
     .toSorted((a, b) => a.passes - b.passes)

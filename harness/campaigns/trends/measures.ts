@@ -2,7 +2,7 @@
 
 import { shareText } from '../../../reports/model/run-facts.ts';
 import { msText } from '../scorecard/measured-values.ts';
-import type { UsualSpread } from '../scorecard/spread.ts';
+import type { BaselineSpread } from '../scorecard/spread.ts';
 import type { TestedRun } from './tested-runs.ts';
 
 export interface Measure {
@@ -11,7 +11,7 @@ export interface Measure {
   readonly of: (run: TestedRun) => number | undefined;
   readonly text: (value: number) => string;
   /** The spread between runs of one version, in which faults come at other moments and machines change their speed. */
-  readonly spread: UsualSpread;
+  readonly spread: BaselineSpread;
 }
 
 export const measures: readonly Measure[] = [

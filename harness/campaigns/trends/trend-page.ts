@@ -1,10 +1,11 @@
 // The page of trends in `faultline serve`: the runs of a workload over commits and versions.
 
+import { plural } from '../../../checkers/plural.ts';
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
 import { badge, type Look, validityLooks } from '../../../reports/html/icons.ts';
 import { browsePage, runPath } from '../../../reports/html/run-browser/browse-page.ts';
 import { table } from '../../../reports/html/table.ts';
-import { countText, plural, shortened } from '../../../reports/text/safe-text.ts';
+import { countText, shortened } from '../../../reports/text/safe-text.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
 import { measures } from './measures.ts';
 import type { TestedRun } from './tested-runs.ts';

@@ -65,13 +65,13 @@ it('names the version that brought a violation, and the one that ended it', () =
 });
 
 it('marks measurements that another run of the version before would not have had', () => {
-  const usual = [1, 2, 3].map((day) => ({ day, commit: 'aaa', p50: 4 + day / 10 }));
+  const baseline = [1, 2, 3].map((day) => ({ day, commit: 'aaa', p50: 4 + day / 10 }));
   const later = [
     { day: 4, commit: 'bbb', p50: 4.6 },
     { day: 5, commit: 'ccc', p50: 24 },
     { day: 6, commit: 'ddd', p50: 4 },
   ];
-  expect(changes(...usual, ...later)).toEqual([
+  expect(changes(...baseline, ...later)).toEqual([
     ['aaa'],
     ['bbb'],
     ['ccc', 'median latency: 24 ms, before 4.2 ms'],

@@ -1,12 +1,12 @@
 // The runs of one test by commit or version, and what changed from one to the next. Pure.
 
+import { plural } from '../../../checkers/plural.ts';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
-import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { groupBy } from '../../core/group-by.ts';
 import { withChanges } from '../../run/run-directory/provenance.ts';
 import { medianOf } from '../scorecard/measured-values.ts';
-import { medianRange, type UsualSpread } from '../scorecard/spread.ts';
+import { type BaselineSpread, medianRange } from '../scorecard/spread.ts';
 import { type Measure, measures } from './measures.ts';
 import type { TestedRun } from './tested-runs.ts';
 
@@ -106,17 +106,17 @@ function verdictChanges(versions: readonly Runs[]): Changes {
 
 /** Changes that exceed the run-to-run variation of the versions since the last change. */
 function measuredChanges({ title, of, text, spread }: Measure, versions: readonly Runs[]): Changes {
-  let usual: number[] = [];
+  let baseline: number[] = [];
   let since: TestedRun | undefined;
   return versions.map((runs) => {
     const values = runs.flatMap((run) => of(run) ?? []);
     if (values.length === 0) return undefined;
     const earlier = since;
     since = runs.findLast((run) => of(run) !== undefined);
-    const [before, now] = [medianOf(usual), medianOf(values)];
+    const [before, now] = [medianOf(baseline), medianOf(values)];
     const isBetter =
-      earlier && isOutside(values, usual, spread, traitsOf(earlier.environment).isDeterministic);
-    usual = isBetter === undefined ? [...usual, ...values] : values;
+      earlier && isOutside(values, baseline, spread, traitsOf(earlier.environment).isDeterministic);
+    baseline = isBetter === undefined ? [...baseline, ...values] : values;
     if (earlier === undefined || isBetter === undefined) return undefined;
     return { isBetter, text: `${title.toLowerCase()}: ${text(now)}, before ${text(before)}`, since: earlier };
   });
@@ -125,11 +125,11 @@ function measuredChanges({ title, of, text, spread }: Measure, versions: readonl
 /** True if their median is below the typical range, false if it is above, and undefined if it is within. */
 function isOutside(
   values: readonly number[],
-  usual: readonly number[],
-  spread: UsualSpread,
+  baseline: readonly number[],
+  spread: BaselineSpread,
   isSimulated: boolean,
 ): boolean | undefined {
-  const range = medianRange(usual, spread, isSimulated, values.length);
+  const range = medianRange(baseline, spread, isSimulated, values.length);
   const [now, least, most] = [medianOf(values), range.least, range.most].map((each) =>
     Math.max(each, spread.smallest),
   ) as [number, number, number];

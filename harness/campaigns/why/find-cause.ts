@@ -1,7 +1,8 @@
 // Minimizes a failing run. Tries fewer and shorter faults, then single operations or fewer clients, and measures how often
 // the result reproduces the violation.
 
-import { plural, shortened } from '../../../reports/text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { shortened } from '../../../reports/text/safe-text.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { faultsOfViolation, spanOfViolation, violationSentence } from './finding-of-run.ts';
 import { scriptOfRun } from './script-of-run.ts';
@@ -27,7 +28,7 @@ interface Found {
 
 export interface Cause {
   /** The variant that keeps the workload, so that it also reproduces the violation in other versions of the store. */
-  readonly usual: Variant;
+  readonly workloadVariant: Variant;
   /** The smallest variant. It uses scripted operations if those reproduce the violation. */
   readonly smallest: Variant;
   /** A failing run of the smallest variant. */
@@ -39,7 +40,7 @@ export interface Cause {
 
 export interface CauseOptions {
   /** The run's directory. */
-  readonly folder: string;
+  readonly directory: string;
   /** The maximum number of runs per variant. */
   readonly tries: number;
   /** How many times to rerun the smallest variant. */
@@ -49,7 +50,7 @@ export interface CauseOptions {
   readonly signal: AbortSignal;
   /** Called with a progress line after each step. */
   readonly onStep: (text: string) => void;
-  readonly readRun: (folder: string) => Promise<TestRun>;
+  readonly readRun: (directory: string) => Promise<TestRun>;
 }
 
 /** Returns undefined if the violation does not reproduce. */
@@ -67,7 +68,7 @@ export async function findCause(
     const outcome = first === undefined ? shortened(failure ?? 'not reproduced', 160) : 'reproduced';
     if (runs > 0) onStep(`${what}: ${outcome} (${plural(runs, 'run')})`);
     if (first !== undefined && withWorkload === undefined)
-      onStep(`so far: ${violationSentence(await readRun(first.folder), false)}`);
+      onStep(`so far: ${violationSentence(await readRun(first.directory), false)}`);
     if (first !== undefined) withWorkload = { variant, shown: first };
     return first !== undefined;
   };
@@ -81,27 +82,27 @@ export async function findCause(
     // Some violations need the exact operations from the original run, and others just need more tries.
     const variant = { recording: all, overrides: {} };
     const sentence = violationSentence(run, false);
-    const exact = { variant, shown: { folder: options.folder, seed: run.plan.seed, sentence } };
+    const exact = { variant, shown: { directory: options.directory, seed: run.plan.seed, sentence } };
     const single = await singleCalls(exact, trials, options);
-    if (single !== undefined) return { usual: variant, ...single };
+    if (single !== undefined) return { workloadVariant: variant, ...single };
     if (await shows(variant, 'all faults again', extendedTries))
       faults = (await shrunk(extendedTries)) ?? all;
   }
   if (faults === undefined || withWorkload === undefined) return undefined;
   const single = await singleCalls(withWorkload, trials, options);
-  if (single !== undefined) return { usual: withWorkload.variant, ...single };
+  if (single !== undefined) return { workloadVariant: withWorkload.variant, ...single };
   // Save the variant with all clients: a few clients might only reach nodes that reject them, and the finding could never
   // be valid.
   const { variant } = withWorkload;
   const rate = Math.max(10, Math.round(run.plan.rate / 4));
   await shows({ recording: faults, overrides: { concurrency: '1n', rate } }, 'fewer clients');
   return {
-    usual: variant,
+    workloadVariant: variant,
     ...(await countShown(withWorkload, trials, options, { isBrief: isExact })),
   };
 }
 
-type Counted = Omit<Cause, 'usual'>;
+type Counted = Omit<Cause, 'workloadVariant'>;
 
 async function countShown(
   { variant, shown: first }: Found,
@@ -126,7 +127,7 @@ async function singleCalls(
 ): Promise<Counted | undefined> {
   const { signal, isExact, onStep, readRun } = options;
   if (signal.aborted) return undefined;
-  const run = await readRun(withWorkload.shown.folder);
+  const run = await readRun(withWorkload.shown.directory);
   const [violation] = run.result.counterexamples ?? [];
   if (violation === undefined) return undefined;
   // In real time, the last operation rarely lands at the same moment, so always repeat it.

@@ -14,20 +14,20 @@ const maxText = 120;
 
 /** One line per message. Empty unless the run used the simulator for Linux binaries. */
 export async function messagesOfRun(
-  folder: string,
+  directory: string,
   { plan, history, watched }: TestRun,
   { operations }: Counterexample,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const [first] = watched?.leaders ?? [];
-  if (first === undefined || !(await traceRun(folder, signal))) return [];
+  if (first === undefined || !(await traceRun(directory, signal))) return [];
   const beganMs = first.wallMs - simulatedEpochMs - first.time / 1e6;
   const end = history.time(history.length - 1);
   const open = operations.map(({ invokedAt, completedAt }) => ({
     from: history.time(invokedAt),
     to: completedAt === Infinity ? end : history.time(completedAt),
   }));
-  const messages = await messagesDuring(savedCalls(folder), plan.nodes, beganMs, open);
+  const messages = await messagesDuring(savedCalls(directory), plan.nodes, beganMs, open);
   const lines = messages.map(({ at, from, to, bytes, text }) => {
     const content = text === undefined ? `${bytes} bytes` : shortened(safeLine(text), maxText);
     return `${momentText(at, 3)}: ${from} → ${to}, ${content}`;

@@ -3,9 +3,9 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
-import { findingText } from '../../plan/faults/saved-finding.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
-import { openRunFolder } from '../../run/run-directory/run-directory.ts';
+import { findingText } from '../../plan/faults/saved-finding.ts';
+import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
@@ -23,10 +23,10 @@ export interface SavedCause {
 
 /** `config`: the test with the workload's clients, without its faults and seed. */
 export async function saveCause(cause: Cause, config: SavedConfig, signal: AbortSignal): Promise<SavedCause> {
-  const { shown, times, tries, usual } = cause;
-  const run = await readCheckedRun(shown.folder);
+  const { shown, times, tries, workloadVariant } = cause;
+  const run = await readCheckedRun(shown.directory);
   const [found] = run.result.counterexamples ?? [];
-  const messages = found === undefined ? [] : await messagesOfRun(shown.folder, run, found, signal);
+  const messages = found === undefined ? [] : await messagesOfRun(shown.directory, run, found, signal);
   const what = violationSentence(run, true);
   const sentence = tries === 0 ? what : `${what} in ${times} of ${tries} tries`;
   const notes = [
@@ -34,11 +34,11 @@ export async function saveCause(cause: Cause, config: SavedConfig, signal: Abort
     sentence,
     ...(messages.length === 0 ? [] : [`Messages between the nodes during that time: ${messages.join('; ')}`]),
   ];
-  changeRun(shown.folder, () => ({ notes }));
-  await writeReports({ ...run, notes }, openRunFolder(shown.folder), () => {});
+  changeRun(shown.directory, () => ({ notes }));
+  await writeReports({ ...run, notes }, openRunDirectory(shown.directory), () => {});
   await writeFile(
-    join(shown.folder, causeFile),
-    findingText(findingOfRun(run, usual.recording, config, true)),
+    join(shown.directory, causeFile),
+    findingText(findingOfRun(run, workloadVariant.recording, config, true)),
   );
   return { sentence, messages };
 }

@@ -4,7 +4,11 @@ import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
-import { type FaultRecording, nemesisValues, type RecordedOperation } from '../../plan/faults/fault-recording.ts';
+import {
+  type FaultRecording,
+  nemesisValues,
+  type RecordedOperation,
+} from '../../plan/faults/fault-recording.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { recordedCalls } from '../fuzz/shrink/recorded-scenario.ts';
 
@@ -38,12 +42,12 @@ export function scriptOfRun(
   const { nodes, seed, concurrency } = plan;
   const endMs = found.to / 1e6;
   const only = new Set([...found.operations.map(({ id }) => id), ...writersOf(found, history).keys()]);
-  const repairedAt = repairTimes(plan, history, new Set([...only].filter((id) => id !== found.culprit)));
+  const healedAt = healTimes(plan, history, new Set([...only].filter((id) => id !== found.culprit)));
   const all = withRoom(
     recordedCalls(history, { concurrency, only })
       .map((call) => ({
         ...call,
-        atMs: (call.thread === 'nemesis' && repairedAt.get(call.atMs)) || call.atMs,
+        atMs: (call.thread === 'nemesis' && healedAt.get(call.atMs)) || call.atMs,
       }))
       .filter(({ atMs }) => atMs <= endMs)
       .sort((a, b) => a.atMs - b.atMs),
@@ -60,22 +64,22 @@ export function scriptOfRun(
   const last = operations.at(-1);
   const before = Math.max(calls.at(-1)?.atMs ?? 0, operations.at(-2)?.atMs ?? 0);
   const shown = last === undefined ? [] : isRepeated ? repeated(last, before) : [last];
-  const repairMs = Math.max(endMs + shift, shown.at(-1)?.atMs ?? 0) + roomMs;
-  const repairs = plan.faults.flatMap(({ from, to: [repair] }) =>
-    repair !== undefined && calls.some(({ f }) => from.includes(f))
-      ? [{ atMs: repairMs, tookMs: 0, f: repair }]
+  const healMs = Math.max(endMs + shift, shown.at(-1)?.atMs ?? 0) + roomMs;
+  const heals = plan.faults.flatMap(({ from, to: [heal] }) =>
+    heal !== undefined && calls.some(({ f }) => from.includes(f))
+      ? [{ atMs: healMs, tookMs: 0, f: heal }]
       : [],
   );
   return {
     nodes,
     faults: nemesisValues(plan),
     seed,
-    lengthMs: repairMs,
-    calls: [...calls, ...repairs],
+    lengthMs: healMs,
+    calls: [...calls, ...heals],
     operations: [
       ...operations.slice(0, -1).map(asWrite),
       ...shown,
-      ...(last?.f === 'read' ? readsAfter(repairMs, last, nodes.length) : []),
+      ...(last?.f === 'read' ? readsAfter(healMs, last, nodes.length) : []),
     ],
   };
 }
@@ -124,17 +128,17 @@ function repeated(last: RecordedOperation, beforeMs: number): readonly RecordedO
  * Maps each heal's original time to its new one. A heal may be faster next time, so it must start after the operations that
  * completed before it did.
  */
-function repairTimes(
+function healTimes(
   plan: PlanSummary,
   history: History,
   earlier: ReadonlySet<number>,
 ): ReadonlyMap<number, number> {
-  const repairs = new Set(plan.faults.flatMap(({ to }) => to));
+  const heals = new Set(plan.faults.flatMap(({ to }) => to));
   const ends = [...earlier].map((index) => history.partner(index)).filter((index) => index >= 0);
   const times = new Map<number, number>();
   for (let index = 0; index < history.length; index++) {
     const done = history.partner(index);
-    if (!history.isNemesis(index) || done < index || !repairs.has(history.f(index))) continue;
+    if (!history.isNemesis(index) || done < index || !heals.has(history.f(index))) continue;
     const during = ends.filter((end) => end > index && end < done).map((end) => history.time(end) / 1e6);
     if (during.length > 0) times.set(recordedMs(history, index), Math.max(...during) + marginMs);
   }

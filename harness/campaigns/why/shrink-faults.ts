@@ -1,7 +1,11 @@
 // Finds fewer and shorter faults that still reproduce the violation. Starts with the fault that overlaps it most, and adds
 // more as needed.
 
-import { type FaultRecording, recordedInjections, withInjections } from '../../plan/faults/fault-recording.ts';
+import {
+  type FaultRecording,
+  recordedInjections,
+  withInjections,
+} from '../../plan/faults/fault-recording.ts';
 import { withoutIdleTime, withShorterFaults } from '../../plan/faults/shorter-recording.ts';
 import { ddmin } from '../fuzz/shrink/ddmin.ts';
 
@@ -76,8 +80,8 @@ async function shorterFaults(recording: FaultRecording, shows: Shows): Promise<F
 }
 
 function longestFaultMs(recording: FaultRecording): number {
-  const held = recordedInjections(recording).map(([first, ...repairs]) => {
-    const end = repairs.at(-1)?.atMs ?? recording.lengthMs;
+  const held = recordedInjections(recording).map(([first, ...heals]) => {
+    const end = heals.at(-1)?.atMs ?? recording.lengthMs;
     return first === undefined ? 0 : end - first.atMs - first.tookMs;
   });
   return Math.max(0, ...held);

@@ -3,19 +3,19 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { plural } from '../../../checkers/plural.ts';
 import { shadedSpans, spanText } from '../../../reports/model/fault-history.ts';
 import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
-import { plural } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
+import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import { type FaultRecording, recordedInjections } from '../../plan/faults/fault-recording.ts';
 import { integerInRange } from '../../plan/flags/flag-values.ts';
-import type { PlannedTest } from '../../plan/plan-config.ts';
-import { parseSavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestArguments } from '../../plan/flags/test-options.ts';
+import type { PlannedTest } from '../../plan/plan-config.ts';
 import { exitCodeOf, exitCodes } from '../../run/exit-codes.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
-import { createSeriesFolder } from '../../run/run-directory/series-directory.ts';
+import { createSeriesDirectory } from '../../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { print } from '../../terminal/runnable-commands.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
@@ -28,14 +28,14 @@ const DEFAULT_TRIES = 3;
 export async function shrinkTest(args: TestArguments, { plan, recording }: PlannedTest): Promise<number> {
   const tries = integerInRange('repeat', args.repeat ?? DEFAULT_TRIES, 1, 1000);
   const all = recording as FaultRecording;
-  const folder = await createSeriesFolder(args.out, 'thin', new Date());
+  const directory = await createSeriesDirectory(args.out, 'thin', new Date());
   const status = new StatusLine();
   const count = plural(recordedInjections(all).length, 'fault');
-  status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${folder}`);
+  status.print(`${count}, up to ${plural(tries, 'run')} per schedule, in ${directory}`);
   using interruption = onInterrupt(status.print, () => {}, 'stopping the current run');
   const { signal } = interruption;
   await using trials = new TrialRuns({
-    folder,
+    directory,
     config: without(parseSavedConfig(plan.summary.config), 'seed', 'faults', 'failFast'),
     plan: plan.summary,
     kinds: await kindsIn(args.faults ?? ''),
@@ -62,11 +62,11 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
     return lastFailure === undefined ? exitCodes.unknown : exitCodes.harnessFailure;
   }
   const { shown } = best;
-  const { history, plan: shownPlan } = await readSavedRun(shown.folder);
+  const { history, plan: shownPlan } = await readSavedRun(shown.directory);
   const left = recordedInjections(best.recording).length;
   // In the simulator, a different command line produces a different run, so suggest a replay.
   const command = traitsOf(plan.summary.environment).isDeterministic
-    ? ['replay', shown.folder]
+    ? ['replay', shown.directory]
     : [
         ...(await trials.commandOf({ recording: best.recording, overrides: {} }, '.')),
         '--seed',
@@ -79,7 +79,7 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
         : `The violation reproduced with ${left} of ${count}:`,
       ...shadedSpans(history, shownPlan.faults).map((span) => `  ${spanText(span)}`),
       shown.sentence,
-      `Report:  ${shown.folder}/report.html`,
+      `Report:  ${shown.directory}/report.html`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
     ].join('\n'),
   );
@@ -90,8 +90,8 @@ export async function shrinkTest(args: TestArguments, { plan, recording }: Plann
  * The kinds of violation in the run that `--faults` names. A schedule file has none, so assume wrong results, the most
  * common kind.
  */
-async function kindsIn(folder: string): Promise<readonly string[]> {
-  const results = await readFile(join(folder, 'results.json'), 'utf8').catch(() => undefined);
-  const violations = results === undefined ? [] : attemptOf(results, folder, 0).violations;
+async function kindsIn(directory: string): Promise<readonly string[]> {
+  const results = await readFile(join(directory, 'results.json'), 'utf8').catch(() => undefined);
+  const violations = results === undefined ? [] : attemptOf(results, directory, 0).violations;
   return violations.length === 0 ? ['other'] : violations.map(({ shape = 'other' }) => shape);
 }

@@ -4,10 +4,10 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import type { FaultRecording } from '../../plan/faults/fault-recording.ts';
 import { faultFileText } from '../../plan/faults/recorded-faults.ts';
-import type { SavedConfig } from '../../plan/config/saved-config.ts';
+import { toConfirmedArgv } from '../../plan/flags/config-command.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { seedOfRound, testCaseWithSeed } from '../gate/repeated-test.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
@@ -21,7 +21,7 @@ export interface Variant {
 
 export interface Shown {
   /** The run directory. */
-  readonly folder: string;
+  readonly directory: string;
   readonly seed: number;
   /** The verdict. */
   readonly sentence: string;
@@ -36,8 +36,8 @@ export interface Outcome {
 }
 
 export interface TrialRunsOptions {
-  /** The folder of all trials. */
-  readonly folder: string;
+  /** The directory of all trials. */
+  readonly directory: string;
   /** The test without its faults and seed. */
   readonly config: SavedConfig;
   readonly plan: PlanSummary;
@@ -82,7 +82,7 @@ export class TrialRuns implements AsyncDisposable {
 
   async run(variant: Variant, rounds: Rounds): Promise<Outcome> {
     const { tries, enough = tries, maxMisses = tries, seed, isBrief = false } = rounds;
-    const { folder, plan, kinds, signal } = this.#options;
+    const { directory, plan, kinds, signal } = this.#options;
     const name = this.#names.get(variant) ?? `variant-${this.#names.size + 1}`;
     this.#names.set(variant, name);
     const canEndEarly = plan.checker !== undefined && makeLiveChecker(plan.checker) !== undefined;
@@ -102,13 +102,13 @@ export class TrialRuns implements AsyncDisposable {
         const own = seed ?? seedOfRound(plan, next, true);
         next++;
         const testCase = testCaseWithSeed(place, words, plan, own);
-        const attempt = await this.#runner.run(testCase, folder, end);
+        const attempt = await this.#runner.run(testCase, directory, end);
         // A canceled run counts only if it found a violation.
         if (end.aborted && attempt.conclusion !== 'violation') return;
         runs++;
         if (attempt.conclusion === 'harness-failure') failure = attempt.sentence;
         if (attempt.folder !== undefined && isSameKind(attempt, kinds))
-          shown.push({ folder: join(folder, attempt.folder), seed: own, sentence: attempt.sentence });
+          shown.push({ directory: join(directory, attempt.folder), seed: own, sentence: attempt.sentence });
         if (shown.length >= enough || runs - shown.length > maxMisses) suffices.abort();
       }
     };
@@ -129,9 +129,9 @@ export class TrialRuns implements AsyncDisposable {
 
   /** Without a seed. */
   async commandOf(variant: Variant, name: string): Promise<readonly string[]> {
-    const { folder } = this.#options;
-    const file = join(folder, name, faultFile);
-    await mkdir(join(folder, name), { recursive: true });
+    const { directory } = this.#options;
+    const file = join(directory, name, faultFile);
+    await mkdir(join(directory, name), { recursive: true });
     await writeFile(file, faultFileText(variant.recording));
     return toConfirmedArgv({ ...this.configOf(variant), faults: file });
   }

@@ -13,10 +13,10 @@ import { hasVersions, requestedModel, startOf } from '../../check/requested-mode
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
+import { requireLevel } from '../../plan/checks/require-level.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
 import { inputName } from '../../plan/flags/input-name.ts';
-import { requireLevel } from '../../plan/checks/require-level.ts';
 import type { TestRun } from '../../run/finished-run.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import type { CheckerFlags } from './checker-flags.ts';

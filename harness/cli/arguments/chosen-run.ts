@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { safeLine } from '../../../reports/text/safe-text.ts';
-import { gateResult, isGateFolder, latestResult } from '../../campaigns/gate/gate-results.ts';
+import { gateResult, isGateDirectory, latestResult } from '../../campaigns/gate/gate-results.ts';
 import { UsageError } from '../../core/errors.ts';
 import { defaults } from '../../plan/flags/test-options.ts';
 
@@ -14,13 +14,13 @@ interface Choice {
 
 /** The run directory. A gate stands for its first failing run. Throws UsageError. */
 export async function chosenRun(choice: Choice): Promise<string> {
-  const folder = await chosenResult(choice);
-  if (!isGateFolder(folder)) return folder;
-  const { verdict, run } = await gateResult(folder);
+  const directory = await chosenResult(choice);
+  if (!isGateDirectory(directory)) return directory;
+  const { verdict, run } = await gateResult(directory);
   const sentence = safeLine(verdict.sentence);
   if (run === undefined)
     throw new UsageError(
-      `${folder}: no single run explains this gate (${sentence}); see "faultline open ${folder}"`,
+      `${directory}: no single run explains this gate (${sentence}); see "faultline open ${directory}"`,
     );
   process.stderr.write(`Gate: ${sentence}\nRun:  ${safeLine(run)}\n`);
   return run;
@@ -28,10 +28,10 @@ export async function chosenRun(choice: Choice): Promise<string> {
 
 /** The directory whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
 export async function chosenReport(choice: Choice): Promise<string> {
-  const folder = await chosenResult(choice);
-  if (choice.run !== undefined || !isGateFolder(folder)) return folder;
-  const { verdict, run = folder } = await gateResult(folder);
-  return verdict.conclusion === 'valid' ? folder : run;
+  const directory = await chosenResult(choice);
+  if (choice.run !== undefined || !isGateDirectory(directory)) return directory;
+  const { verdict, run = directory } = await gateResult(directory);
+  return verdict.conclusion === 'valid' ? directory : run;
 }
 
 async function chosenResult({ run, out }: Choice): Promise<string> {

@@ -3,13 +3,13 @@
 import { defined } from '../../core/defined.ts';
 import type { EnvironmentProvider, NodeName } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
+import type { TestConfig } from '../../plan/config/test-config.ts';
 import { environmentOf } from '../../plan/environments.ts';
 import { separated } from '../../plan/flags/flag-values.ts';
+import type { RunningFlags } from '../../plan/flags/test-options.ts';
 import { isOfRunningNodes, withRunningNodes } from '../../plan/running-cluster.ts';
 import { runningFromFlags } from '../../plan/settings/config-flags.ts';
 import { runningEnvironments } from '../../plan/settings/scopes.ts';
-import type { TestConfig } from '../../plan/config/test-config.ts';
-import type { RunningFlags } from '../../plan/flags/test-options.ts';
 
 export interface ClusterFlags extends RunningFlags {
   readonly env: string;

@@ -7,8 +7,8 @@ import { durationMs } from '../../plan/flags/duration.ts';
 import { list, number, type Flags as Options, text, toggle } from '../../plan/flags/flag.ts';
 import { integerInRange, separated } from '../../plan/flags/flag-values.ts';
 import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
-import { settings } from '../../plan/settings/settings.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/flags/test-options.ts';
+import { settings } from '../../plan/settings/settings.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
 import { shardOf } from './shard-argument.ts';
 

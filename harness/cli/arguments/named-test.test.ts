@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
-import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { testSyntax } from '../../plan/flags/test-options.ts';
+import { configFromFlags } from '../../plan/settings/config-flags.ts';
 import { resolveNamedTest } from './named-test.ts';
 
 const tests = {

@@ -10,8 +10,8 @@ import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
-import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { type TestArguments, testSyntax } from '../../plan/flags/test-options.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
 
 /**
  * If the positional argument names a test of the config file, the result has that test's settings, overridden by the flags in `argv`.

@@ -1,4 +1,4 @@
-// End-to-end tests of `faultline cluster` with real programs in one folder.
+// End-to-end tests of `faultline cluster` with real programs in one directory.
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';

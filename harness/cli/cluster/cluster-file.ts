@@ -26,7 +26,7 @@ export function clusterIn(directory: string): RunningCluster | undefined {
   return stateOf(cluster.owner) === 'dead' ? undefined : cluster;
 }
 
-/** Cleans up after a crashed cluster. Throws UsageError when one is running, and for a folder without a cluster. */
+/** Cleans up after a crashed cluster. Throws UsageError when one is running, and for a directory without a cluster. */
 export async function removeCrashedCluster(directory: string): Promise<void> {
   const running = clusterIn(directory);
   if (running !== undefined)

@@ -3,12 +3,12 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type CommandFolder, commandFolder, type Printed } from './tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory, type Printed } from './tool-in-process.fixture.ts';
 
-let place: CommandFolder;
+let place: CommandDirectory;
 const run = 'store/latest';
 beforeAll(async () => {
-  place = await commandFolder();
+  place = await commandDirectory();
   const flags = ['--env', 'sim', '--system', 'register-stale', '--time-limit', '3s', '--seed', '1'];
   const { stdout } = await place.start('test', 'set', ...flags, '--out', 'store');
   expect(stdout).toMatch(/^INVALID: stale read /u);
@@ -39,9 +39,9 @@ it('checks a run like its history file where sets were read as null', async () =
   expect(recorded).toMatch(emptyRead);
   await writeFile(file, recorded.replaceAll(emptyRead, '$1,"value":null'));
   const level = ['--consistency', 'writes-follow-reads'];
-  const folder = verdictOf(await place.start('check', run, ...level));
+  const directory = verdictOf(await place.start('check', run, ...level));
   const alone = verdictOf(await place.start('check', join(run, 'history.jsonl'), '--model', 'set', ...level));
-  expect(folder).toMatch(/^0 VALID/u);
+  expect(directory).toMatch(/^0 VALID/u);
   expect(alone).toMatch(/^0 VALID/u);
 });
 

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { testsNeed } from '../../../cluster/scenarios/process-node.fixture.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, processesIn, type Workplace } from './compiled-tool.fixture.ts';
 import { leaseStore } from './lease-store.fixture.ts';
@@ -51,7 +51,7 @@ describe('a Go store with a wall-clock lease, in local processes', () => {
     { timeout },
     async () => {
       await chmod(place.path, 0o777);
-      const main = programPath('harness/cli/main.ts');
+      const main = scriptPath('harness/cli/main.ts');
       const options = { cwd: place.path, reject: false };
       const nobody = { ...options, uid: 65_534, gid: 65_534 };
       // Root switches to another user, if that user can read this checkout.

@@ -6,12 +6,12 @@ import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
-import { type CommandFolder, commandFolder } from './tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
-let place: CommandFolder;
+let place: CommandDirectory;
 
 beforeAll(async () => {
-  place = await commandFolder();
+  place = await commandDirectory();
 });
 afterAll(() => place[Symbol.asyncDispose]());
 
@@ -226,13 +226,13 @@ describe('check', () => {
 
   it('reads standard input and rejects flags without effect', async () => {
     const { execa } = await import('execa');
-    const { programPath } = await import('../../core/process/script-path.ts');
+    const { scriptPath } = await import('../../core/process/script-path.ts');
     const input = [edn('invoke', 0, 'write', '1'), edn('ok', 0, 'write', '1')].join('\n');
-    const argv = [programPath('harness/cli/main.ts'), 'check', '-', '--model', 'register'];
+    const argv = [scriptPath('harness/cli/main.ts'), 'check', '-', '--model', 'register'];
     const { stdout, stderr, exitCode } = await execa(process.execPath, argv, { reject: false, input });
     expect([stdout.slice(0, 6), exitCode]).toEqual(['VALID:', exitCodes.valid]);
     expect(stderr).toMatch(/^stdin: no op has a time/);
-    const convert = [programPath('harness/cli/main.ts'), 'convert', '-', '-', '--to', 'edn'];
+    const convert = [scriptPath('harness/cli/main.ts'), 'convert', '-', '-', '--to', 'edn'];
     expect(await execa(process.execPath, convert, { input })).toMatchObject({
       stdout: expect.stringMatching(/^\{:index 0, .*\}\n\{:index 1, .*\}$/u),
     });
@@ -340,7 +340,7 @@ describe('check', () => {
     );
   });
 
-  it('rejects a folder that is not a run directory', async () => {
+  it('rejects a directory that is not a run directory', async () => {
     await mkdir(join(place.path, 'folder'), { recursive: true });
     expect(await complaint('check', 'folder')).toContain('run.json');
     expect(await complaint('open', 'valid.jsonl')).toContain(
@@ -440,13 +440,13 @@ describe('the faultline process', () => {
     const thrower =
       'data:text/javascript,setInterval(() => { if (process.listenerCount("uncaughtException") > 0) throw new Error("a bug") }, 20)';
     const { execa } = await import('execa');
-    const { programPath } = await import('../../core/process/script-path.ts');
+    const { scriptPath } = await import('../../core/process/script-path.ts');
     const { exitCode, stderr } = await execa(
       process.execPath,
       [
         '--import',
         thrower,
-        programPath('harness/cli/main.ts'),
+        scriptPath('harness/cli/main.ts'),
         'test',
         'register',
         '--out',

@@ -1,15 +1,15 @@
-// Runs the compiled tool as a child process in a temporary folder, for end-to-end tests of the command line.
+// Runs the compiled tool as a child process in a temporary directory, for end-to-end tests of the command line.
 
 import { mkdtemp, readdir, readFile, readlink, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 
 export interface Workplace extends AsyncDisposable {
   readonly path: string;
-  /** Starts the tool in this folder. Does not throw for nonzero exit codes. */
+  /** Starts the tool in this directory. Does not throw for nonzero exit codes. */
   start(...argv: readonly string[]): ReturnType<typeof startTool>;
   /** Starts the tool with additional environment variables. */
   startWith(env: Readonly<Record<string, string>>, ...argv: readonly string[]): ReturnType<typeof startTool>;
@@ -26,7 +26,7 @@ export async function workplace(): Promise<Workplace> {
 }
 
 function startTool(cwd: string, argv: readonly string[], env: Readonly<Record<string, string>> = {}) {
-  return execa(process.execPath, [programPath('harness/cli/main.ts'), ...argv], {
+  return execa(process.execPath, [scriptPath('harness/cli/main.ts'), ...argv], {
     reject: false,
     cwd,
     env,
@@ -51,14 +51,14 @@ export function isUndecided({ exitCode }: Pick<Ended, 'exitCode'>): boolean {
   return exitCode === exitCodes.unknown;
 }
 
-/** Command lines and working directories of running processes that refer to a folder. Linux only. */
-export async function processesIn(folder: string): Promise<string[]> {
+/** Command lines and working directories of running processes that refer to a directory. Linux only. */
+export async function processesIn(directory: string): Promise<string[]> {
   const found: string[] = [];
   for (const entry of await readdir('/proc')) {
     if (!/^\d+$/.test(entry) || Number(entry) === process.pid) continue;
     const command = await readFile(`/proc/${entry}/cmdline`, 'utf8').catch(() => '');
     const place = await readlink(`/proc/${entry}/cwd`).catch(() => '');
-    if (command.includes(folder) || place.startsWith(folder))
+    if (command.includes(directory) || place.startsWith(directory))
       found.push(`${entry}: ${command.replaceAll('\0', ' ')}`);
   }
   return found;

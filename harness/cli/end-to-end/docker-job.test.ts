@@ -14,7 +14,7 @@ import { decided, eventually, processesIn, type Workplace, workplace } from './c
 const quick = ['--env', 'docker', '--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms'];
 const aRun = ['test', 'register', ...quick];
 
-/** A folder for one test, since the tests run at the same time. */
+/** A directory for one test, since the tests run at the same time. */
 function runsIn(place: Workplace, engine: Engine) {
   const runOf = async (out: string): Promise<string> => {
     const ledger = await readFile(join(place.path, out, 'latest', 'ledger.jsonl'), 'utf8');

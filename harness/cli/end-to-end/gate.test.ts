@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Gate } from '../../campaigns/gate/gate.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { root } from '../../documents.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { eventually, type Workplace, workplace } from './compiled-tool.fixture.ts';
@@ -93,7 +93,7 @@ describe('a gate', { timeout: 300_000 }, () => {
     // The root of a repository, where the search for a configuration file ends.
     await mkdir(join(project, '.git'));
     await symlink(root, join(project, 'node_modules/faultline'));
-    const program = `#!/bin/sh\nexec node '${programPath('harness/cli/main.ts')}' "$@"\n`;
+    const program = `#!/bin/sh\nexec node '${scriptPath('harness/cli/main.ts')}' "$@"\n`;
     await writeFile(join(project, 'node_modules/.bin/faultline'), program, { mode: 0o755 });
     await writeFile(join(project, 'package.json'), '{ "devDependencies": { "faultline": "1" } }');
     const inProject = { cwd: project, reject: false } as const;

@@ -2,12 +2,12 @@
 
 import { cp } from 'node:fs/promises';
 import { execa } from 'execa';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 export async function leaseStore(): Promise<Workplace> {
   const place = await workplace();
-  await cp(programPath('../harness/cli/end-to-end/testdata/lease-store'), place.path, {
+  await cp(scriptPath('../harness/cli/end-to-end/testdata/lease-store'), place.path, {
     recursive: true,
   });
   // A static binary also runs in containers.

@@ -15,8 +15,8 @@ afterAll(() => place[Symbol.asyncDispose]());
 
 const quick = ['--nodes', '3', '--concurrency', '2n', '--nemesis-interval', '1500ms', '--warm-up', '1s'];
 
-async function files(folder: string): Promise<string[]> {
-  return (await readdir(folder, { recursive: true })).sort();
+async function files(directory: string): Promise<string[]> {
+  return (await readdir(directory, { recursive: true })).sort();
 }
 
 async function latest(): Promise<string> {

@@ -1,10 +1,10 @@
-// Tests run directories of another user: commands skip them with a note or reject them in one line, and other folders still work.
+// Tests run directories of another user: commands skip them with a note or reject them in one line, and other directories still work.
 
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
 const otherUser = 65_534;
@@ -12,7 +12,7 @@ const otherUser = 65_534;
 let place: Workplace;
 
 function asOtherUser(...argv: readonly string[]) {
-  return execa(process.execPath, [programPath('harness/cli/main.ts'), ...argv], {
+  return execa(process.execPath, [scriptPath('harness/cli/main.ts'), ...argv], {
     reject: false,
     cwd: place.path,
     uid: otherUser,
@@ -28,7 +28,7 @@ beforeAll(async () => {
     await writeFile(join(place.path, 'runs', name, 'ledger.jsonl'), '');
     await writeFile(join(place.path, 'runs', name, 'run.json'), '{}');
   }
-  // One folder without access, one with unreadable files, and one that is readable.
+  // One directory without access, one with unreadable files, and one that is readable.
   await chmod(join(place.path, 'runs/closed'), 0o700);
   await chmod(join(place.path, 'runs/register/1/ledger.jsonl'), 0o600);
   await chmod(join(place.path, 'runs/register/1/run.json'), 0o600);
@@ -40,7 +40,7 @@ afterAll(() => place[Symbol.asyncDispose]());
 /** Only root can switch to another user, and that user must be able to read this program. */
 const canTry =
   process.getuid?.() === 0 &&
-  (await execa(process.execPath, [programPath('harness/cli/main.ts'), '--version'], {
+  (await execa(process.execPath, [scriptPath('harness/cli/main.ts'), '--version'], {
     reject: false,
     uid: otherUser,
     gid: otherUser,
@@ -75,7 +75,7 @@ describe.skipIf(!canTry)("another user's run directories", () => {
     );
   });
 
-  it('an unwritable folder for runs is an environment error that suggests --out', async () => {
+  it('an unwritable directory for runs is an environment error that suggests --out', async () => {
     const { stderr, exitCode } = await asOtherUser(
       'test',
       'register',

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as library from '../../library.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { type CommandFolder, commandFolder } from './tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
 const exported = `
   EnvironmentError History HistoryBuilder HistoryError HistoryFileError OnlineChecker Stream UsageError any assertModel budget
@@ -41,9 +41,9 @@ const flags: Readonly<Record<string, string>> = {
 
 const words = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
-let place: CommandFolder;
+let place: CommandDirectory;
 beforeAll(async () => {
-  place = await commandFolder();
+  place = await commandDirectory();
 });
 afterAll(() => place[Symbol.asyncDispose]());
 

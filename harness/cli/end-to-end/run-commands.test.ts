@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { latestRun, listRuns } from '../../run/run-directory/list-runs.ts';
-import { type CommandFolder, commandFolder } from './tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory } from './tool-in-process.fixture.ts';
 
-let place: CommandFolder;
+let place: CommandDirectory;
 
 beforeAll(async () => {
-  place = await commandFolder();
+  place = await commandDirectory();
 });
 afterAll(() => place[Symbol.asyncDispose]());
 beforeEach(() => rm(join(place.path, 'faultline-runs'), { recursive: true, force: true }));
@@ -34,8 +34,8 @@ async function makeRun({
   problems = [],
 }: Made): Promise<string> {
   const id = `2026-01-${String(day).padStart(2, '0')}T000000-000Z`;
-  const folder = join(place.path, 'faultline-runs', name, id);
-  await mkdir(folder, { recursive: true });
+  const directory = join(place.path, 'faultline-runs', name, id);
+  await mkdir(directory, { recursive: true });
   const plan = {
     name,
     workload: 'register',
@@ -63,7 +63,7 @@ async function makeRun({
     problems,
     ...verdict,
   };
-  await writeFile(join(folder, 'run.json'), run ?? JSON.stringify(content));
+  await writeFile(join(directory, 'run.json'), run ?? JSON.stringify(content));
   const ops = [
     { type: 'invoke', process: 0, f: 'write', value: 1 },
     { type: 'ok', process: 0, f: 'write', value: 1 },
@@ -71,8 +71,8 @@ async function makeRun({
     { type: 'ok', process: 1, f: 'read', ...(readsOld === true ? {} : { value: 1 }) },
   ];
   const history = ops.map((op, i) => JSON.stringify({ ...op, key: 'k', time: i })).join('\n');
-  await writeFile(join(folder, 'history.jsonl'), `${history}\n`);
-  return folder;
+  await writeFile(join(directory, 'history.jsonl'), `${history}\n`);
+  return directory;
 }
 
 describe('faultline runs', () => {
@@ -146,42 +146,42 @@ describe('faultline check', () => {
 describe('faultline report', () => {
   it('works for a run that failed before its first operation', async () => {
     const problems = [{ stage: 'system up', message: 'n1 did not serve' }];
-    const folder = await makeRun({ day: 1, conclusion: 'harness-failure', problems });
-    await writeFile(join(folder, 'history.jsonl'), '');
+    const directory = await makeRun({ day: 1, conclusion: 'harness-failure', problems });
+    await writeFile(join(directory, 'history.jsonl'), '');
     const { exitCode, stdout } = await place.start('report');
     expect(exitCode).toBe(exitCodes.harnessFailure);
     expect(stdout).toContain('HARNESS FAILURE: system up: n1 did not serve');
-    expect(await readFile(join(folder, 'report.html'), 'utf8')).toContain('n1 did not serve');
+    expect(await readFile(join(directory, 'report.html'), 'utf8')).toContain('n1 did not serve');
   });
 
   it('regenerates every report from the recording and the notes of the harness', async () => {
     const problems = [{ stage: 'system down', message: 'n1 would not stop' }];
-    const folder = await makeRun({ day: 1, conclusion: 'harness-failure', problems });
+    const directory = await makeRun({ day: 1, conclusion: 'harness-failure', problems });
     const { exitCode, stdout } = await place.start('report');
     expect({ exitCode, first: stdout.split('\n')[0] }).toEqual({
       exitCode: exitCodes.harnessFailure,
       first: expect.stringContaining('HARNESS FAILURE: system down: n1 would not stop'),
     });
-    expect(await readFile(join(folder, 'report.html'), 'utf8')).toContain('n1 would not stop');
-    expect(JSON.parse(await readFile(join(folder, 'results.json'), 'utf8'))).toMatchObject({
+    expect(await readFile(join(directory, 'report.html'), 'utf8')).toContain('n1 would not stop');
+    expect(JSON.parse(await readFile(join(directory, 'results.json'), 'utf8'))).toMatchObject({
       verdict: 'harness-failure',
       problems,
     });
   });
 
   it('keeps the verdict if other files beside the history are damaged', async () => {
-    const folder = await makeRun({ day: 1, readsOld: true });
-    await writeFile(join(folder, 'history.jsonl'), '{"type":"invoke","proc', { flag: 'a' });
-    await writeFile(join(folder, 'leaders.jsonl'), 'no line of ours\n');
-    await writeFile(join(folder, 'results.json'), '{"verdict"');
-    // A folder is in the place of the report page.
-    await mkdir(join(folder, 'report.html', 'in the way'), { recursive: true });
-    const { exitCode, stdout, stderr } = await place.start('report', folder);
+    const directory = await makeRun({ day: 1, readsOld: true });
+    await writeFile(join(directory, 'history.jsonl'), '{"type":"invoke","proc', { flag: 'a' });
+    await writeFile(join(directory, 'leaders.jsonl'), 'no line of ours\n');
+    await writeFile(join(directory, 'results.json'), '{"verdict"');
+    // A directory is in the place of the report page.
+    await mkdir(join(directory, 'report.html', 'in the way'), { recursive: true });
+    const { exitCode, stdout, stderr } = await place.start('report', directory);
     expect(exitCode).toBe(exitCodes.violation);
     expect(stdout).toMatch(/^INVALID: .*stale read on key k/);
     expect(stderr).toContain('leaders.jsonl:1: skipped an unrecognized line');
     expect(stderr).toMatch(/report\.html could not be written[^]*some reports could not be written$/);
-    const results: unknown = JSON.parse(await readFile(join(folder, 'results.json'), 'utf8'));
+    const results: unknown = JSON.parse(await readFile(join(directory, 'results.json'), 'utf8'));
     expect(results).toMatchObject({ verdict: 'violation', partial: true });
     const { stdout: listed } = await place.start('runs', '--json');
     expect(JSON.parse(listed)).toMatchObject([{ conclusion: 'violation' }]);
@@ -190,8 +190,8 @@ describe('faultline report', () => {
 
 describe('faultline open', () => {
   it('opens the report in the browser, or prints its path if there is no browser', async () => {
-    const folder = await makeRun({ day: 1, conclusion: 'valid' });
-    const report = join(folder, 'report.html');
+    const directory = await makeRun({ day: 1, conclusion: 'valid' });
+    const report = join(directory, 'report.html');
     expect(await place.start('open')).toMatchObject({
       exitCode: exitCodes.usage,
       stderr: expect.stringContaining('report.html: does not exist'),

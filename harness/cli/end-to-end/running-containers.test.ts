@@ -10,7 +10,7 @@ import type { Engine } from '../../../docker/engine/engine.ts';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { ensureImage } from '../../../docker/images/image.ts';
 import { whyNoClockBinary } from '../../../docker/machines/clock/clock-in-container.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, eventually, processesIn, workplace } from './compiled-tool.fixture.ts';
 
@@ -60,11 +60,11 @@ await describeDocker('containers that run already', (engine) => {
   const state = () => Promise.all(names.map((name) => stateOf(engine, nameOf(name))));
 
   it('is checked under partitions and kills, and is left as it was', { timeout: 600_000 }, async () => {
-    await using folder = await workplace();
+    await using directory = await workplace();
     const before = await state();
     const faults = ['--nemesis', 'partition,kill,pause', '--time-limit', '25s', '--yes'];
     const { stdout, stderr, exitCode } = await decided(() =>
-      folder.start('test', 'register', ...flags, ...faults),
+      directory.start('test', 'register', ...flags, ...faults),
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, pause, kill/);
@@ -84,11 +84,11 @@ await describeDocker('containers that run already', (engine) => {
     const expectAhead = (seconds: number) => expect.poll(aheadSeconds, { timeout: 60_000 }).toBe(seconds);
 
     it('needs no software in the containers, and works together with kills and pauses', async () => {
-      await using folder = await workplace();
+      await using directory = await workplace();
       const before = await state();
       const faults = ['--nemesis', 'clock,kill,pause', '--time-limit', '25s', '--yes'];
       const { stdout, stderr, exitCode } = await decided(() =>
-        folder.start('test', 'register', ...flags, ...faults),
+        directory.start('test', 'register', ...flags, ...faults),
       );
       expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
       expect(await state()).toEqual(before);
@@ -96,8 +96,8 @@ await describeDocker('containers that run already', (engine) => {
     });
 
     it('outlasts a restart of the container, and is undone after its helper was killed', async () => {
-      await using folder = await workplace();
-      const injection = folder.start('inject', 'clock', nameOf('db1'), ...place, '--yes');
+      await using directory = await workplace();
+      const injection = directory.start('inject', 'clock', nameOf('db1'), ...place, '--yes');
       let said = '';
       injection.stdout.on('data', (text: Buffer) => {
         said += text.toString('utf8');
@@ -117,33 +117,33 @@ await describeDocker('containers that run already', (engine) => {
   });
 
   it('is held by one run, whose faults end when it is killed', { timeout: 600_000 }, async () => {
-    await using folder = await workplace();
+    await using directory = await workplace();
     const before = await state();
-    const first = folder.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
+    const first = directory.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
     let said = '';
     first.stdout.on('data', (text: Buffer) => {
       said += text.toString('utf8');
     });
     await eventually(120_000, async () => (said.includes('injected') ? true : undefined));
     expect(JSON.stringify(await state())).toContain('DROP');
-    const second = await folder.start('test', 'register', ...flags, '--yes');
+    const second = await directory.start('test', 'register', ...flags, '--yes');
     expect(second.stderr).toContain('another run is testing');
     expect(second.exitCode).toBe(exitCodes.harnessFailure);
     first.kill('SIGKILL');
     await first;
     // The reaper is the last process of the run to exit.
-    await expect.poll(() => processesIn(folder.path), { timeout: 120_000 }).toEqual([]);
+    await expect.poll(() => processesIn(directory.path), { timeout: 120_000 }).toEqual([]);
     expect(await state()).toEqual(before);
   });
 
   it('can be healed right after kill -9, while the reaper is running', { timeout: 600_000 }, async () => {
-    await using folder = await workplace();
+    await using directory = await workplace();
     const before = await state();
-    const injection = folder.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
+    const injection = directory.start('inject', 'partition', nameOf('db1'), ...place, '--yes');
     await expect.poll(async () => JSON.stringify(await state()), { timeout: 120_000 }).toContain('DROP');
     injection.kill('SIGKILL');
     await injection;
-    const { stdout, stderr, exitCode } = await folder.start('heal', ...place);
+    const { stdout, stderr, exitCode } = await directory.start('heal', ...place);
     expect(exitCode, `${stderr}\n${stdout}`).toBe(0);
     expect(await state()).toEqual(before);
   });
@@ -152,7 +152,7 @@ await describeDocker('containers that run already', (engine) => {
     'is healed from another machine when that of the run is gone',
     { timeout: 600_000 },
     async () => {
-      await using folder = await workplace();
+      await using directory = await workplace();
       const before = await state();
       const isOff = async () => {
         const look = () => engine.attempt('look', (docker) => docker.getContainer(nameOf('db1')).inspect());
@@ -161,14 +161,14 @@ await describeDocker('containers that run already', (engine) => {
       const power = ['inject', 'power', nameOf('db1'), ...place, '--yes', '--out', 'first'];
       // Its processes end together, as those of a machine do, and are invisible from outside.
       const machine = ['--pid', '--fork', '--kill-child', '--mount-proc', process.execPath];
-      const running = execa('unshare', [...machine, programPath('harness/cli/main.ts'), ...power], {
+      const running = execa('unshare', [...machine, scriptPath('harness/cli/main.ts'), ...power], {
         reject: false,
-        cwd: folder.path,
+        cwd: directory.path,
       });
       await eventually(120_000, async () => ((await isOff()) ? true : undefined));
       running.kill('SIGKILL');
       await running;
-      const heal = (...flags: string[]) => folder.start('heal', '--out', 'second', ...flags);
+      const heal = (...flags: string[]) => directory.start('heal', '--out', 'second', ...flags);
       const own = ['--env', 'containers', '--label', `${label}=${mark}`];
       const other = await heal('--env', 'containers', '--label', `${label}=another`);
       expect(other.exitCode).toBe(exitCodes.harnessFailure);

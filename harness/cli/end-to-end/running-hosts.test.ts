@@ -5,13 +5,13 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { describe, expect, it } from 'vitest';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided, workplace } from './compiled-tool.fixture.ts';
 
 const testdata = (name: string) => fileURLToPath(new URL(`testdata/${name}`, import.meta.url));
 const namespaces = ['--net', '--mount', '--pid', '--fork', '--kill-child', '--mount-proc'];
-const tool = [process.execPath, programPath('harness/cli/main.ts')];
+const tool = [process.execPath, scriptPath('harness/cli/main.ts')];
 const store = ['--system', testdata('one-writer-client.mjs'), '--client-port', '7000', '--yes'];
 const run = ['--time-limit', '12s', '--nemesis-interval', '1500ms'];
 
@@ -28,14 +28,14 @@ describe.skipIf(!isPossible)('existing machines', () => {
     });
 
   it('hosts are checked under faults, which end with the controller', { timeout: 600_000 }, async () => {
-    await using folder = await workplace();
+    await using directory = await workplace();
     const hosts = ['--env', 'ssh', '--nodes', 'db1,db2,db3', '--ssh-config', '/run/lab/ssh_config'];
     const program = ['--process', 'keeper', '--start-command', '/run/lab/keeper /run/lab/start'];
     const faults = ['--nemesis', 'partition,kill,pause'];
     const { stdout, stderr, exitCode } = await decided(() =>
       beside(
         'on-hosts.sh',
-        folder.path,
+        directory.path,
         ...tool,
         'test',
         'register',
@@ -51,7 +51,7 @@ describe.skipIf(!isPossible)('existing machines', () => {
 
     const killed = await beside(
       'on-hosts.sh',
-      folder.path,
+      directory.path,
       'sh',
       testdata('kill-controller.sh'),
       ...tool,
@@ -65,10 +65,10 @@ describe.skipIf(!isPossible)('existing machines', () => {
   });
 
   it('pods are checked under faults, and are rescheduled elsewhere', { timeout: 600_000 }, async () => {
-    await using folder = await workplace();
+    await using directory = await workplace();
     const pods = ['--env', 'kubernetes', '--selector', 'app=db', '--nemesis', 'partition,power'];
     const { stdout, stderr, exitCode } = await decided(() =>
-      beside('on-pods.sh', folder.path, ...tool, 'test', 'register', ...pods, ...store, ...run),
+      beside('on-pods.sh', directory.path, ...tool, 'test', 'register', ...pods, ...store, ...run),
     );
     expect(exitCode, `${stderr}\n${stdout}`).toBe(exitCodes.valid);
     expect(stdout).toMatch(/^VALID: .*faults: partition, power/);

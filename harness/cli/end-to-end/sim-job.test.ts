@@ -20,7 +20,7 @@ async function latest(place: Workplace, file: string): Promise<string> {
 }
 
 describe('a simulated run from the command line', { timeout: 120_000 }, () => {
-  it('with the same seed is identical in two processes with different folders, options and load', async () => {
+  it('with the same seed is identical in two processes with different directories, options and load', async () => {
     const argv = [...simulated, '--seed', '7', '--nemesis', 'partition,kill,pause,power,clock'];
     const other = { TZ: 'Asia/Kathmandu', LANG: 'de_DE.UTF-8', NODE_OPTIONS: '--max-semi-space-size=1' };
     const [one, two] = await Promise.all([places[0].start(...argv), places[1].startWith(other, ...argv)]);

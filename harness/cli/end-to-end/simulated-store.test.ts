@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { keptTests } from '../../campaigns/simulation/kept-seeds.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -120,7 +120,7 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
       const init = ['sh', '-c', `echo ${lastPid} > /proc/sys/kernel/ns_last_pid && "$@"; exit $?`, 'sh'];
       return execa(
         'unshare',
-        [...container, ...init, ...confined, programPath('harness/cli/main.ts'), ...words],
+        [...container, ...init, ...confined, scriptPath('harness/cli/main.ts'), ...words],
         { cwd: place.path, reject: false },
       );
     };

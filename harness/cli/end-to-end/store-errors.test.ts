@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { processesIn, type Workplace, workplace } from './compiled-tool.fixture.ts';
 
@@ -54,10 +54,10 @@ describe("a user's store", { timeout: 120_000 }, () => {
       /\n {2}- Uncaught error in client code, store\.mjs:5: a bug of mine \(\d+ times\)\.\n/,
     );
     expect(exitCode).toBe(exitCodes.violation);
-    const folder = join(place.path, 'faultline-runs', 'latest');
+    const directory = join(place.path, 'faultline-runs', 'latest');
     for (const report of ['results.json', 'report.html', 'summary.md', 'junit.xml'])
-      expect(await readFile(join(folder, report), 'utf8')).toContain('a bug of mine');
-    const again = await place.start('check', folder);
+      expect(await readFile(join(directory, report), 'utf8')).toContain('a bug of mine');
+    const again = await place.start('check', directory);
     expect(again.stdout).toContain('a bug of mine');
   });
 
@@ -72,7 +72,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
   });
 
   it('does not hide an internal error of the harness, which leaves no process running', async () => {
-    const ours = pathToFileURL(programPath('bundle/command-line.ts')).href;
+    const ours = pathToFileURL(scriptPath('bundle/command-line.ts')).href;
     const { exitCode, stderr } = await run(
       storeText({
         // The timer begins outside of any call.
@@ -130,7 +130,7 @@ describe("a user's store", { timeout: 120_000 }, () => {
   });
 
   it('is handled the same way through the API, which restores the error handlers of the program', async () => {
-    const script = `import { run, storeSystem } from ${JSON.stringify(pathToFileURL(programPath('harness/library.ts')).href)};
+    const script = `import { run, storeSystem } from ${JSON.stringify(pathToFileURL(scriptPath('harness/library.ts')).href)};
 import store from './store.mjs';
 const mine = () => {};
 process.on('uncaughtException', mine);

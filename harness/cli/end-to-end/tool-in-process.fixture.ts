@@ -15,13 +15,13 @@ export interface Printed {
   readonly stderr: string;
 }
 
-export interface CommandFolder extends AsyncDisposable {
+export interface CommandDirectory extends AsyncDisposable {
   readonly path: string;
-  /** Runs a command in this folder, after the previous one. */
+  /** Runs a command in this directory, after the previous one. */
   start(...argv: readonly string[]): Promise<Printed>;
 }
 
-export async function commandFolder(): Promise<CommandFolder> {
+export async function commandDirectory(): Promise<CommandDirectory> {
   const path = await mkdtemp(join(tmpdir(), 'faultline-'));
   let previous: Promise<unknown> = Promise.resolve();
   return {
@@ -36,7 +36,7 @@ export async function commandFolder(): Promise<CommandFolder> {
 }
 
 /** Calls must not overlap. */
-export async function runIn(folder: string, argv: readonly string[]): Promise<Printed> {
+export async function runIn(directory: string, argv: readonly string[]): Promise<Printed> {
   const printed = { stdout: '', stderr: '' };
   const into =
     (stream: keyof typeof printed): typeof process.stdout.write =>
@@ -53,7 +53,7 @@ export async function runIn(folder: string, argv: readonly string[]): Promise<Pr
     vi.spyOn(console, 'log').mockImplementation((text) => void into('stdout')(`${text}\n`)),
   ];
   const [before, exitCodeBefore] = [process.cwd(), process.exitCode];
-  process.chdir(folder);
+  process.chdir(directory);
   try {
     const exitCode = await parse(argv).catch(reportError);
     return {

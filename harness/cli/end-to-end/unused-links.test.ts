@@ -67,8 +67,8 @@ describe('network faults', { timeout: 300_000 }, () => {
     expect(stdout).toMatch(/connect to each other only at the addresses in `peers`/);
     expect(stdout).toContain('partition never applied');
     expect(exitCode).toBe(exitCodes.unknown);
-    const folder = /^Check: +faultline check (\S+)$/m.exec(stdout)?.[1] ?? '';
-    const again = await place.start('check', folder);
+    const directory = /^Check: +faultline check (\S+)$/m.exec(stdout)?.[1] ?? '';
+    const again = await place.start('check', directory);
     expect(again.stdout.split('\n')[0]).toBe(stdout.split('\n')[0]);
     expect(again.exitCode).toBe(exitCodes.unknown);
   });

@@ -8,11 +8,11 @@ import type { Json } from '../../../checkers/json.ts';
 import { type CheckFileOptions } from '../../check/check-file-options.ts';
 import { checkRecording } from '../../check/check-recording.ts';
 
-let folder = '';
+let directory = '';
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-words-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-words-'));
 });
-afterAll(() => rm(folder, { recursive: true }));
+afterAll(() => rm(directory, { recursive: true }));
 
 type Call = readonly [process: number, f: string, value: Json, returned: Json, key?: string];
 
@@ -37,7 +37,7 @@ async function checked(
   lines: readonly string[],
   wishes: Partial<CheckFileOptions>,
 ): Promise<string> {
-  const path = join(folder, name);
+  const path = join(directory, name);
   await writeFile(path, `${lines.join('\n')}\n`);
   const run = await checkRecording(
     path,

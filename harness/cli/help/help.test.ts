@@ -2,21 +2,21 @@
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
+import { testSyntax } from '../../plan/flags/test-options.ts';
 import { planConfig } from '../../plan/plan-config.ts';
 import { configFromFlags } from '../../plan/settings/config-flags.ts';
-import { testSyntax } from '../../plan/flags/test-options.ts';
 import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
 import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
 import { fuzzSyntax } from '../arguments/fuzz-arguments.ts';
 import { fuzzPlan } from '../arguments/fuzz-plan.ts';
 import { type Command, commands } from '../commands.ts';
-import { type CommandFolder, commandFolder } from '../end-to-end/tool-in-process.fixture.ts';
+import { type CommandDirectory, commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 import { firstExamples, helpPages } from './help-pages.ts';
 
-let project: CommandFolder;
+let project: CommandDirectory;
 beforeAll(async () => {
-  project = await commandFolder();
+  project = await commandDirectory();
   await project.start('init', '--language', 'javascript');
 });
 afterAll(() => project[Symbol.asyncDispose]());
@@ -62,7 +62,7 @@ const planners: Readonly<Record<string, (argv: readonly string[]) => unknown>> =
   list: (argv) => succeeds('list', ...argv),
   runs: (argv) => succeeds('runs', ...argv),
   async init(argv) {
-    await using empty = await commandFolder();
+    await using empty = await commandDirectory();
     expect((await empty.start('init', ...argv)).exitCode).toBe(0);
   },
 };

@@ -32,7 +32,7 @@ afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL');
 });
 
-function runFolder(name: string): string {
+function runDirectory(name: string): string {
   const directory = join(runs, 'register', name);
   mkdirSync(directory, { recursive: true });
   return directory;
@@ -47,7 +47,7 @@ function sleeper(env: Record<string, string> = {}): ProcessIdentity {
 }
 
 test("kills a dead run's processes, but not a live run's", async () => {
-  const [dead, living] = [runFolder('1'), runFolder('2')];
+  const [dead, living] = [runDirectory('1'), runDirectory('2')];
   const [left, inUse] = [sleeper(), sleeper()];
   using ofTheDead = Ledger.open(dead, deadOwner);
   using ofTheLiving = Ledger.open(living);
@@ -64,7 +64,7 @@ test("kills a dead run's processes, but not a live run's", async () => {
 });
 
 test('a run with an unreadable ledger is skipped, and the others are cleaned', async () => {
-  const [foreign, own] = [runFolder('1'), runFolder('2')];
+  const [foreign, own] = [runDirectory('1'), runDirectory('2')];
   // Missing permissions have the same effect, but not for root.
   mkdirSync(join(foreign, ledgerFile));
   const left = sleeper();
@@ -80,7 +80,7 @@ test('a run with an unreadable ledger is skipped, and the others are cleaned', a
 
 test('a process that reuses a recorded PID is not killed', async () => {
   const stranger = sleeper();
-  using ledger = Ledger.open(runFolder('1'), deadOwner);
+  using ledger = Ledger.open(runDirectory('1'), deadOwner);
   await ledger.record('n1', { kind: 'end-group', pid: stranger.pid, startedAt: 'long ago' });
   expect((await clean(runs)).runs).toMatchObject([{ state: 'clean', removed: [] }]);
   expect(stateOf(stranger)).toBe('running');
@@ -89,7 +89,7 @@ test('a process that reuses a recorded PID is not killed', async () => {
 test('processes without an entry are found by their mark', async () => {
   const mark = runMark();
   const left = sleeper({ [markVariable]: mark });
-  using ledger = Ledger.open(runFolder('1'), deadOwner);
+  using ledger = Ledger.open(runDirectory('1'), deadOwner);
   await ledger.record('all processes of the run', { kind: 'end-marked', mark });
   expect((await clean(runs)).runs).toMatchObject([
     { state: 'clean', removed: [`all processes of the run (PIDs ${left.pid})`] },
@@ -99,7 +99,7 @@ test('processes without an entry are found by their mark', async () => {
 
 test('entries of another host are not undone', async () => {
   const stranger = sleeper();
-  const directory = runFolder('1');
+  const directory = runDirectory('1');
   const entry: LedgerEntry = {
     id: '1-1',
     what: 'n1',
@@ -115,14 +115,14 @@ test('entries of another host are not undone', async () => {
 });
 
 test('an entry that reaches other machines is undone only if this user has written it here', async () => {
-  const directory = runFolder('1');
+  const directory = runDirectory('1');
   const undo = { kind: 'ssh:host', host: 'db1', configFile: '/tmp/theirs' } as const;
   using ledger = Ledger.open(directory, deadOwner);
   await ledger.record('db1', { ...undo, configFile: '/etc/ours' });
   const [own] = unsettledEntries(directory);
   const asked: unknown[] = [];
   const undoers = { 'ssh:host': async ({ configFile }: ForeignUndo) => void asked.push(configFile) };
-  const forged = runFolder('2');
+  const forged = runDirectory('2');
   const { seal: _, ...unsealed } = own as LedgerEntry;
   const lines = [
     { ...own, undo },
@@ -135,7 +135,7 @@ test('an entry that reaches other machines is undone only if this user has writt
 });
 
 test('undoers of an environment run newest entry first, and failures are reported', async () => {
-  const directory = runFolder('1');
+  const directory = runDirectory('1');
   using ledger = Ledger.open(directory, deadOwner);
   await ledger.record('network', { kind: 'docker:remove-network', name: 'net' });
   await ledger.record('container n1', { kind: 'docker:remove-container', name: 'n1' });

@@ -64,7 +64,7 @@ export async function clean(
   options: CleanOptions = {},
 ): Promise<CleanReport> {
   const runs: CleanedRun[] = [];
-  for (const directory of await foldersWithLedger(runsDirectory, 0)) {
+  for (const directory of await directoriesWithLedger(runsDirectory, 0)) {
     try {
       runs.push(await cleanRun(directory, undoers, options));
     } catch (error) {
@@ -76,7 +76,7 @@ export async function clean(
   return { runs };
 }
 
-async function foldersWithLedger(directory: string, depth: number): Promise<readonly string[]> {
+async function directoriesWithLedger(directory: string, depth: number): Promise<readonly string[]> {
   const found = await stat(join(directory, ledgerFile)).catch((error: NodeJS.ErrnoException) => error.code);
   // Treat an unreadable directory as a run, so that the report lists it as skipped.
   if (typeof found === 'object' || (depth > 0 && found !== 'ENOENT')) return [directory];
@@ -94,7 +94,7 @@ async function foldersWithLedger(directory: string, depth: number): Promise<read
   const below: string[] = [];
   // Links are not followed: `latest` points to a run that is also found by its own name.
   for (const entry of entries.filter((entry) => entry.isDirectory()))
-    below.push(...(await foldersWithLedger(join(directory, entry.name), depth + 1)));
+    below.push(...(await directoriesWithLedger(join(directory, entry.name), depth + 1)));
   return below.sort();
 }
 

@@ -3,10 +3,10 @@
 import { readdirSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { programPath } from '../process/script-path.ts';
+import { scriptPath } from '../process/script-path.ts';
 import { clockBinary } from './clock-binary.ts';
 
-const sources = programPath('../harness/core/clock-skew/native');
+const sources = scriptPath('../harness/core/clock-skew/native');
 const flags = ['-std=gnu11', '-D_GNU_SOURCE', '-Wall', '-Wextra', '-O2', '-s'];
 /** A static binary also runs in containers. */
 const compilers = [['musl-gcc', '-static'], ['cc', '-static'], ['gcc', '-static'], ['cc'], ['gcc']];

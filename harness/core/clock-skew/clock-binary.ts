@@ -2,9 +2,9 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { programPath } from '../process/script-path.ts';
+import { scriptPath } from '../process/script-path.ts';
 
-export const clockBinary: string = programPath('harness/core/clock-skew/faultline-clock');
+export const clockBinary: string = scriptPath('harness/core/clock-skew/faultline-clock');
 
 const canRunHere = process.platform === 'linux' && process.arch === 'x64';
 

@@ -9,7 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { identityOf, stateOf } from '../process/os-process.ts';
-import { programPath } from '../process/script-path.ts';
+import { scriptPath } from '../process/script-path.ts';
 import { spawnGroup } from '../process/spawn-group.ts';
 import { clockBinary, whyNoLocalSkew } from './clock-binary.ts';
 import { SkewedClock } from './skewed-clock.ts';
@@ -67,7 +67,7 @@ const launch = (argv: readonly string[]) => start([...tracer.launcher, ...argv])
 
 describe.skipIf(problem !== undefined)('faultline-clock', { timeout }, () => {
   beforeAll(async () => {
-    const options = { cwd: programPath('../harness/core/clock-skew/testdata') };
+    const options = { cwd: scriptPath('../harness/core/clock-skew/testdata') };
     await execa('gcc', ['-O1', '-pthread', '-o', join(directory, 'glibc'), 'clocks.c'], options);
     await execa('musl-gcc', ['-O1', '-static', '-o', join(directory, 'musl'), 'clocks.c'], options);
     await execa('go', ['build', '-o', join(directory, 'go'), 'clocks.go'], options);

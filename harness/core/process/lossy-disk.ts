@@ -13,8 +13,8 @@ export const diskTimeoutMs = 60_000;
  * Mounts a new disk at `folder`, writable by user 1000, and prints its device. `image` is the path for the backing file,
  * which is unlinked immediately.
  */
-export function makeLossyDisk(image: string, folder: string, sizeMiB = defaultMiB): string {
-  const [file, mount] = [quoted(image), quoted(folder)];
+export function makeLossyDisk(image: string, directory: string, sizeMiB = defaultMiB): string {
+  const [file, mount] = [quoted(image), quoted(directory)];
   return `set -e
 PATH="$PATH:/usr/sbin:/sbin"
 truncate -s ${sizeMiB}M ${file}
@@ -34,8 +34,8 @@ ioctl $disk, 0x8004587d, $how or die "$!\\n"`;
  * Discards all unsynced data and remounts the disk. Fails if a file written just beforehand survives. The disk must not be
  * in use.
  */
-export function losePower(folder: string): string {
-  const mount = quoted(folder);
+export function losePower(directory: string): string {
+  const mount = quoted(directory);
   return `set -e
 device=$(findmnt -n -o SOURCE ${mount})
 exec 9<"$device"

@@ -21,11 +21,11 @@ import {
 } from './os-process.ts';
 
 const started: ChildProcess[] = [];
-const folders: string[] = [];
+const directories: string[] = [];
 
 afterEach(() => {
   for (const child of started.splice(0)) child.kill('SIGKILL');
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
+  for (const directory of directories.splice(0)) rmSync(directory, { recursive: true });
 });
 
 function sleeper(options: { detached?: boolean; env?: Record<string, string> } = {}): {
@@ -103,18 +103,18 @@ test('processes are found by the full value of an environment variable', () => {
 test.runIf(process.platform === 'linux')(
   'a process that has overwritten its environment is found by its working directory',
   async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-'));
-    folders.push(folder);
+    const directory = mkdtempSync(join(tmpdir(), 'faultline-'));
+    directories.push(directory);
     // Redis and PostgreSQL overwrite their environment with a title. An empty environment looks the same.
-    const inFolder = (options: SpawnOptions) => {
-      const child = spawn('sleep', ['60'], { cwd: folder, stdio: 'ignore', ...options });
+    const inDirectory = (options: SpawnOptions) => {
+      const child = spawn('sleep', ['60'], { cwd: directory, stdio: 'ignore', ...options });
       started.push(child);
       return child.pid;
     };
-    const overwritten = inFolder({ env: {} });
-    inFolder({ env: { PATH: '/bin' } });
-    inFolder({ env: {}, cwd: tmpdir() });
-    expect(livingWithVariable('FAULTLINE_TRIAL', 'none', folder).map(({ pid }) => pid)).toEqual([
+    const overwritten = inDirectory({ env: {} });
+    inDirectory({ env: { PATH: '/bin' } });
+    inDirectory({ env: {}, cwd: tmpdir() });
+    expect(livingWithVariable('FAULTLINE_TRIAL', 'none', directory).map(({ pid }) => pid)).toEqual([
       overwritten,
     ]);
     expect(livingWithVariable('FAULTLINE_TRIAL', 'none')).toEqual([]);

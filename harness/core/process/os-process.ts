@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ProgramState } from '../environment.ts';
+import type { ProcessState } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
 import { stateLetter } from './state-letter.ts';
 
@@ -62,7 +62,7 @@ export function identityOf(pid: number): ProcessIdentity | undefined {
 }
 
 /** A zombie counts as dead: it no longer does anything. */
-export function stateOf(process: ProcessIdentity): ProgramState {
+export function stateOf(process: ProcessIdentity): ProcessState {
   const row = table.read(process.pid);
   if (row === undefined || row.startedAt !== process.startedAt || !isAlive(row)) return 'dead';
   return row.state === 'T' ? 'paused' : 'running';
@@ -81,7 +81,7 @@ export function livingInGroup(leader: ProcessIdentity): readonly ProcessRow[] {
  * The live processes that belong to `leader`: its process group, the processes in `others`, and all of their descendants,
  * even those that have moved to another group or session.
  */
-export function livingOfProgram(
+export function liveProcesses(
   leader: ProcessIdentity,
   others: readonly ProcessIdentity[],
 ): readonly ProcessRow[] {
@@ -111,12 +111,12 @@ export function livingOfProgram(
 export function livingWithVariable(
   name: string,
   value: string,
-  folder?: string,
+  directory?: string,
   ancestor?: ProcessIdentity,
 ): readonly ProcessIdentity[] {
   if (process.platform !== 'linux') return [];
   const wanted = `${name}=${value}`;
-  const place = folder === undefined ? undefined : realPath(folder);
+  const place = directory === undefined ? undefined : realPath(directory);
   const oldest = Number(ancestor?.startedAt ?? 0);
   return allPids().flatMap((pid) => {
     const row = procTable.read(pid);
@@ -139,13 +139,14 @@ export async function killWithVariable(
   name: string,
   value: string,
   timeoutMs: number,
-  folder?: string,
+  directory?: string,
 ): Promise<{ readonly found: readonly ProcessIdentity[]; readonly areGone: boolean }> {
-  const found = livingWithVariable(name, value, folder);
+  const found = livingWithVariable(name, value, directory);
   for (const { pid } of found) send(pid, 'SIGKILL');
   const areGone = await eventually(
     () =>
-      found.every((one) => stateOf(one) === 'dead') && livingWithVariable(name, value, folder).length === 0,
+      found.every((one) => stateOf(one) === 'dead') &&
+      livingWithVariable(name, value, directory).length === 0,
     timeoutMs,
   );
   return { found, areGone };
@@ -205,14 +206,14 @@ export function isAlive({ state, threads }: ProcessRow): boolean {
  * Only output to a node's directory counts, because users may redirect their own commands to other files in the run
  * directory.
  */
-function writesInto(folder: string, pid: number): boolean {
-  return [1, 2].some((output) => isIn(folder, `/proc/${pid}/fd/${output}`, '/nodes/'));
+function writesInto(directory: string, pid: number): boolean {
+  return [1, 2].some((output) => isIn(directory, `/proc/${pid}/fd/${output}`, '/nodes/'));
 }
 
-function isIn(folder: string, link: string, part = ''): boolean {
+function isIn(directory: string, link: string, part = ''): boolean {
   try {
     const target = `${readlinkSync(link)}/`;
-    return target.startsWith(`${folder}/`) && target.includes(part);
+    return target.startsWith(`${directory}/`) && target.includes(part);
   } catch {
     return false;
   }

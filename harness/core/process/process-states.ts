@@ -1,6 +1,6 @@
 // Shell scripts that read or change the state of a node's program within its machine. They run in the node's container only.
 
-import type { ProgramState, Signal } from '../environment.ts';
+import type { ProcessState, Signal } from '../environment.ts';
 import { stateLetterFunction } from './state-letter.ts';
 
 /**
@@ -32,7 +32,7 @@ find_program() {
 export const stateScript = `${findProgram}find_program
 echo "$letters"`;
 
-export function parseState(output: string): ProgramState {
+export function parseState(output: string): ProcessState {
   const found = output.trim();
   if (found === '') return 'dead';
   return /^T+$/.test(found) ? 'paused' : 'running';

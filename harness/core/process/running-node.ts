@@ -1,6 +1,6 @@
 // Shared behavior for nodes whose processes are started and stopped by other tooling.
 
-import type { Address, NodeName, PortName, ProgramState, Signal, UnexpectedExit } from '../environment.ts';
+import type { Address, NodeName, PortName, ProcessState, Signal, UnexpectedExit } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
 
 export interface RunningNodeParts {
@@ -14,7 +14,7 @@ export interface RunningNodeParts {
 /** How long each signal may take to have a visible effect. */
 export type SignalLimits = Readonly<Record<Signal, number>>;
 
-export const stateAfter: Readonly<Record<Signal, ProgramState>> = {
+export const stateAfter: Readonly<Record<Signal, ProcessState>> = {
   SIGKILL: 'dead',
   SIGTERM: 'dead',
   SIGINT: 'dead',

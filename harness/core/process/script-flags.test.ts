@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { UsageError } from '../errors.ts';
-import { programFlags, sayMisuse, wholeFlag } from './script-flags.ts';
+import { parseScriptFlags, reportUsageErrors, wholeFlag } from './script-flags.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -10,9 +10,13 @@ afterEach(() => {
 const flags = { runs: { type: 'string', default: '3' }, short: { type: 'boolean' } } as const;
 
 test('unknown flags are refused, with a list of the allowed ones', () => {
-  expect(programFlags(['--short'], flags)).toEqual({ runs: '3', short: true });
-  expect(() => programFlags(['--help'], flags)).toThrow("Unknown option '--help'; allowed: --runs, --short");
-  expect(() => programFlags(['more'], flags)).toThrow(/^Unexpected argument 'more'[^\n]*; allowed: --runs/);
+  expect(parseScriptFlags(['--short'], flags)).toEqual({ runs: '3', short: true });
+  expect(() => parseScriptFlags(['--help'], flags)).toThrow(
+    "Unknown option '--help'; allowed: --runs, --short",
+  );
+  expect(() => parseScriptFlags(['more'], flags)).toThrow(
+    /^Unexpected argument 'more'[^\n]*; allowed: --runs/,
+  );
 });
 
 test('wholeFlag accepts integers at or above the minimum', () => {
@@ -26,7 +30,7 @@ test('wholeFlag accepts integers at or above the minimum', () => {
 test('a UsageError becomes one line and exit code 254, other errors are thrown', async () => {
   const said: unknown[] = [];
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => said.push(text) > 0);
-  await sayMisuse(() => Promise.reject(new UsageError('--runs: x')));
+  await reportUsageErrors(() => Promise.reject(new UsageError('--runs: x')));
   expect([said, process.exitCode]).toEqual([['--runs: x\n'], 254]);
-  await expect(sayMisuse(() => Promise.reject(new Error('ours')))).rejects.toThrow('ours');
+  await expect(reportUsageErrors(() => Promise.reject(new Error('ours')))).rejects.toThrow('ours');
 });

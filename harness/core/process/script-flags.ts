@@ -7,7 +7,7 @@ type Flags = NonNullable<ParseArgsConfig['options']>;
 type Values<F extends Flags> = ReturnType<typeof parseArgs<{ args: string[]; options: F }>>['values'];
 
 /** Parses these flags and refuses everything else. Throws UsageError, which lists the allowed flags. */
-export function programFlags<const F extends Flags>(args: readonly string[], flags: F): Values<F> {
+export function parseScriptFlags<const F extends Flags>(args: readonly string[], flags: F): Values<F> {
   try {
     return parseArgs({ args: [...args], options: flags }).values;
   } catch (error) {
@@ -24,11 +24,11 @@ export function wholeFlag(flag: string, text: string, min = 1): number {
   throw new UsageError(`--${flag} must be an integer of at least ${min}, but got ${text || 'nothing'}`);
 }
 
-/** The usage exit code of harness/run/exit-codes.ts, which this folder may not import. */
+/** The usage exit code of harness/run/exit-codes.ts, which this directory may not import. */
 const misuse = 254;
 
 /** Prints a UsageError as one line on stderr and sets the exit code. Other errors are bugs and keep their stack. */
-export async function sayMisuse(work: () => Promise<void>): Promise<void> {
+export async function reportUsageErrors(work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {

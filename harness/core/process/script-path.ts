@@ -4,7 +4,7 @@
 import { fileURLToPath } from 'node:url';
 
 /** `relative` is the path of the program's source from the root of the repository, e.g. `cluster/server/main.ts`. */
-export function programPath(relative: string): string {
+export function scriptPath(relative: string): string {
   const compiled = relative.replace(/\.ts$/, '.js');
   const here = import.meta.url;
   const root = here.endsWith('.ts') ? new URL('../../../dist/', here) : new URL('../../../', here);
@@ -12,6 +12,6 @@ export function programPath(relative: string): string {
 }
 
 /** The path of the bundled executable, which starts in half the time. */
-export function joinedProgramPath(relative: string): string {
-  return programPath(`programs/${relative}`);
+export function bundledScriptPath(relative: string): string {
+  return scriptPath(`programs/${relative}`);
 }

@@ -8,11 +8,11 @@ afterEach(() => vi.unstubAllEnvs());
 
 test('binaries in /usr/sbin are found for non-root users', async () => {
   vi.stubEnv('PATH', '/usr/bin:/bin');
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-spawn-'));
-  const logFile = join(folder, 'log.txt');
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-spawn-'));
+  const logFile = join(directory, 'log.txt');
   const argv = ['sh', '-c', 'echo "$PATH"'];
-  const leader = await spawnGroup({ argv, env: {}, workingDirectory: folder, logFile, talk: 'none' });
+  const leader = await spawnGroup({ argv, env: {}, workingDirectory: directory, logFile, talk: 'none' });
   expect(await leader.ended).toEqual({ code: 0, signal: null });
   expect(await readFile(logFile, 'utf8')).toBe('/usr/bin:/bin:/usr/sbin:/sbin\n');
-  await rm(folder, { recursive: true });
+  await rm(directory, { recursive: true });
 });

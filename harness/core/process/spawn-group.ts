@@ -34,7 +34,7 @@ export interface SpawnOptions {
 }
 
 /** Many servers are installed in these directories, which are not on a regular user's PATH. */
-const moreFolders = ':/usr/sbin:/sbin';
+const moreDirectories = ':/usr/sbin:/sbin';
 
 /** Throws EnvironmentError if the program cannot be started. Without a launcher, returns in the same turn of the event loop as the start. */
 export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
@@ -45,7 +45,7 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
   const log = openSync(options.logFile, 'a');
   const child = spawn(file, args, {
     cwd: options.workingDirectory,
-    env: { ...process.env, PATH: (process.env['PATH'] ?? '') + moreFolders, ...options.env },
+    env: { ...process.env, PATH: (process.env['PATH'] ?? '') + moreDirectories, ...options.env },
     detached: true,
     stdio: [
       ...(options.talk === 'piped' ? (['pipe', 'pipe', log] as const) : (['ignore', log, log] as const)),

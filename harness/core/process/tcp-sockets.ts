@@ -59,9 +59,9 @@ export function socketsOf(pid: number): readonly string[] {
   });
 }
 
-function entriesOf(folder: string): readonly string[] {
+function entriesOf(directory: string): readonly string[] {
   try {
-    return readdirSync(folder);
+    return readdirSync(directory);
   } catch {
     return [];
   }

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../process/script-path.ts';
+import { scriptPath } from '../process/script-path.ts';
 import { WorkerPool } from './worker-pool.ts';
 
 const source = `
   import { once } from 'node:events';
-  import { serveTasks } from '${pathToFileURL(programPath('harness/core/workers/serve-tasks.ts')).href}';
+  import { serveTasks } from '${pathToFileURL(scriptPath('harness/core/workers/serve-tasks.ts')).href}';
   let last;
   serveTasks(async (task) => {
     last = task;

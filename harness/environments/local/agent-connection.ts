@@ -4,8 +4,8 @@ import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';
 import { eventually, killGroup, livingInGroup, type ProcessIdentity } from '../../core/process/os-process.ts';
 import { logTail } from '../../core/process/process-log.ts';
-import { joinedProgramPath } from '../../core/process/script-path.ts';
 import { RequestChannel } from '../../core/process/request-channel.ts';
+import { bundledScriptPath } from '../../core/process/script-path.ts';
 import { type Ended, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import type { AgentProtocol, AskOf, ExitEvent, ReplyTo } from './agent-protocol.ts';
 
@@ -58,7 +58,7 @@ export class AgentConnection {
     wrapper: readonly string[] = [],
   ): Promise<AgentConnection> {
     const leader = await spawnGroup({
-      argv: [...wrapper, process.execPath, joinedProgramPath('harness/environments/local/agent/main.ts')],
+      argv: [...wrapper, process.execPath, bundledScriptPath('harness/environments/local/agent/main.ts')],
       env: { [markVariable]: mark },
       workingDirectory: dirname(logFile),
       logFile,

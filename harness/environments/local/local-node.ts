@@ -12,15 +12,15 @@ import type {
   NodeClock,
   NodeName,
   PortName,
-  ProgramState,
+  ProcessState,
   Signal,
 } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { diskTimeoutMs, losePower, makeLossyDisk } from '../../core/process/lossy-disk.ts';
 import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
-import { joinedProgramPath } from '../../core/process/script-path.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
+import { bundledScriptPath } from '../../core/process/script-path.ts';
 import type { AgentConnection } from './agent-connection.ts';
 import type { Places } from './agent-protocol.ts';
 
@@ -62,7 +62,7 @@ export class LocalNode implements Node {
   }
 
   argvOf(source: string): readonly string[] {
-    return [process.execPath, joinedProgramPath(source)];
+    return [process.execPath, bundledScriptPath(source)];
   }
 
   /** Moves its data to a disk that supports power loss. */
@@ -146,7 +146,7 @@ export class LocalNode implements Node {
     await ledger.settle(entry);
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     this.#parts.agent.throwIfLost();
     return this.#program === undefined ? 'dead' : stateOf(this.#program);
   }

@@ -13,7 +13,7 @@ import { unsettledEntries } from '../../core/clean-up/ledger.ts';
 import type { Capability, Environment, Node, UnexpectedExit } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { identityOf, type ProcessIdentity, send, stateOf } from '../../core/process/os-process.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
 import { type LocalOptions, localEnvironment } from './provider.ts';
 
@@ -69,8 +69,8 @@ function known(pid: number | undefined): ProcessIdentity {
 }
 
 /** The agent according to the ledger, the only place that has its process id. */
-function agentOf(folder: string): ProcessIdentity {
-  for (const { what, undo } of unsettledEntries(folder)) {
+function agentOf(directory: string): ProcessIdentity {
+  for (const { what, undo } of unsettledEntries(directory)) {
     if (what.includes('agent') && undo.kind === 'end-group') return undo;
   }
   throw new Error('the ledger does not name the agent');
@@ -248,7 +248,7 @@ async function controllerProcess(): Promise<{
   processes: readonly ProcessIdentity[];
 }> {
   const program = join(directory, 'controller.mjs');
-  const from = (path: string) => JSON.stringify(pathToFileURL(programPath(path)).href);
+  const from = (path: string) => JSON.stringify(pathToFileURL(scriptPath(path)).href);
   writeFileSync(
     program,
     `import { localEnvironment } from ${from('harness/environments/local/provider.ts')};

@@ -42,11 +42,11 @@ export function localEnvironment(options: LocalOptions = {}): EnvironmentProvide
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
 
 async function up(
-  { nodes, ports, directory: runFolder, signal, needs, onUnexpectedExit, onLost }: Wanted,
+  { nodes, ports, directory: runDirectory, signal, needs, onUnexpectedExit, onLost }: Wanted,
   { ports: portRange, seed = 0, limits = {} }: LocalOptions,
 ): Promise<Environment> {
   validateNodes(nodes);
-  const directory = resolve(runFolder);
+  const directory = resolve(runDirectory);
   for (const name of nodes) await mkdir(join(directory, 'nodes', name, 'data'), { recursive: true });
   const owner = identityOf(process.pid);
   if (owner === undefined) throw new EnvironmentError('cannot read the process table');

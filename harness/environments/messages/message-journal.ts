@@ -1,4 +1,4 @@
-// Keeps the messages of a run in `messages.jsonl` of its folder, a line for each, for the report.
+// Keeps the messages of a run in `messages.jsonl` of its directory, a line for each, for the report.
 
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,9 +16,9 @@ export interface MessageJournal {
 }
 
 /** `folder`: the run directory, or empty for none. After 100 MB, messages are only counted. */
-export function messageJournal(folder: string): MessageJournal {
-  if (folder === '') return { add: () => undefined, close: () => undefined };
-  let file: number | undefined = openSync(join(folder, messagesFile), 'w');
+export function messageJournal(directory: string): MessageJournal {
+  if (directory === '') return { add: () => undefined, close: () => undefined };
+  let file: number | undefined = openSync(join(directory, messagesFile), 'w');
   let lines: string[] = [];
   let bytes = 0;
   const write = (): void => {

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { jsonLine } from '../../core/process/request-channel.ts';
 
-export interface ProgramPipes {
-  /** The command that starts the program in this folder, with the pipes as its standard input and output. */
+export interface ProcessPipes {
+  /** The command that starts the program in this directory, with the pipes as its standard input and output. */
   argvOf(program: readonly string[], workingDirectory: string): readonly string[];
   write(message: object): void;
   close(): void;
@@ -16,11 +16,11 @@ export interface ProgramPipes {
 
 /** `folder`: an existing one, for files with this name. */
 export async function openPipes(
-  folder: string,
+  directory: string,
   name: string,
   onLine: (line: string) => void,
-): Promise<ProgramPipes> {
-  const paths = [join(folder, `${name}.in`), join(folder, `${name}.out`)] as const;
+): Promise<ProcessPipes> {
+  const paths = [join(directory, `${name}.in`), join(directory, `${name}.out`)] as const;
   const unlink = (): void => {
     for (const path of paths) rmSync(path, { force: true });
   };

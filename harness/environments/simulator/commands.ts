@@ -1,4 +1,4 @@
-// Sends commands to the simulator from a process on its `lab` machine. Opening the file executes the command at the current
+// Sends commands to the simulator from a process on its `controller` machine. Opening the file executes the command at the current
 // virtual time, and the file's contents are the reply.
 
 import { readFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 
 export const insideVariable = 'FAULTLINE_SIMULATION';
 
-/** In the simulation: the folder for runs, as the launcher has set it. Undefined outside. */
+/** In the simulation: the directory for runs, as the launcher has set it. Undefined outside. */
 export function insidePlace(): string | undefined {
   return process.env[insideVariable];
 }

@@ -3,32 +3,32 @@
 import { existsSync } from 'node:fs';
 import { EnvironmentError } from '../../core/errors.ts';
 
-const foldersOfMachines = ['/tmp', '/dev/shm', '/run'];
+const directoriesOfMachines = ['/tmp', '/dev/shm', '/run'];
 
 /**
  * Keeps a whole project visible, since its files refer to each other: for `/tmp/project/stores/mine`, that is
  * `/tmp/project`.
  */
-export function keptFolders(folders: readonly string[]): readonly string[] {
-  const kept = folders.flatMap((folder) =>
-    foldersOfMachines
-      .filter((own) => folder.startsWith(`${own}/`))
-      .map((own) => `${own}/${folder.slice(own.length + 1).split('/')[0]}`),
+export function keptDirectories(directories: readonly string[]): readonly string[] {
+  const kept = directories.flatMap((directory) =>
+    directoriesOfMachines
+      .filter((own) => directory.startsWith(`${own}/`))
+      .map((own) => `${own}/${directory.slice(own.length + 1).split('/')[0]}`),
   );
   return [...new Set(kept)].filter(existsSync);
 }
 
-export function refuseLostProgram(path = ''): void {
-  const own = foldersOfMachines.find((folder) => path.startsWith(`${folder}/`));
+export function rejectLostProcess(path = ''): void {
+  const own = directoriesOfMachines.find((directory) => path.startsWith(`${directory}/`));
   if (own !== undefined && !existsSync(path))
     throw new EnvironmentError(
       `cannot start ${path}: no such file; under ${own}, simulated nodes can see only the adapter's project and the directories on the PATH`,
     );
 }
 
-export function refuseLostFile(file: string, folder: string): void {
-  if (foldersOfMachines.includes(folder))
+export function refuseLostFile(file: string, directory: string): void {
+  if (directoriesOfMachines.includes(directory))
     throw new EnvironmentError(
-      `${file} is directly in ${folder}, but each simulated node has its own ${folder}; move the file to a subdirectory, such as ${folder}/my-store`,
+      `${file} is directly in ${directory}, but each simulated node has its own ${directory}; move the file to a subdirectory, such as ${directory}/my-store`,
     );
 }

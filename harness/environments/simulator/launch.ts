@@ -5,19 +5,19 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
-import { keptFolders, refuseLostFile } from './kept-directories.ts';
 import { insideVariable } from './commands.ts';
+import { keptDirectories, refuseLostFile } from './kept-directories.ts';
 import { ensureSimulator } from './simulator-binary.ts';
 
 export interface Simulation {
-  /** The arguments of `faultline`, relative to the folder `directory`. */
+  /** The arguments of `faultline`, relative to the directory `directory`. */
   readonly words: readonly string[];
   readonly directory: string;
   readonly seed: number;
-  /** An existing folder that gets the content of the run directory. */
-  readonly folder: string;
+  /** An existing directory that gets the content of the run directory. */
+  readonly runDirectory: string;
   /** Environment variables to set in addition to the defaults. */
   readonly variables: Readonly<Record<string, string>>;
   /** Files of the user that programs need. */
@@ -69,7 +69,7 @@ export interface EndedSimulation {
 
 /** A fixed path for every user, because the simulated processes see it. */
 const root = '/var/tmp/faultline-simulation';
-const lab = `${root}/lab`;
+const controllerDirectory = `${root}/controller`;
 const factsFile = 'simulation.json';
 
 /** The exit code for a simulator failure, or for a system call that it does not simulate. */
@@ -77,8 +77,8 @@ export const simulatorFailure = 125;
 
 /** Throws EnvironmentError where machines cannot be simulated. */
 export async function launch(simulation: Simulation): Promise<EndedSimulation> {
-  const { words, directory, seed, folder, variables, trace, signal, onLine } = simulation;
-  const copied = join(folder, '.simulation');
+  const { words, directory, seed, runDirectory, variables, trace, signal, onLine } = simulation;
+  const copied = join(runDirectory, '.simulation');
   binary ??= ensureSimulator();
   const simulator = await binary;
   await mkdir(root, { recursive: true });
@@ -89,9 +89,9 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
     ['seed', String(seed)],
     ['root', root],
     ['out', copied],
-    ['summary', join(folder, factsFile)],
+    ['summary', join(runDirectory, factsFile)],
     ...(trace === undefined ? [] : [['trace', trace] as const]),
-    ...keptFolders(neededFolders(simulation)).map((path) => ['keep', path] as const),
+    ...keptDirectories(neededDirectories(simulation)).map((path) => ['keep', path] as const),
   ];
   const child = execa(
     simulator,
@@ -99,17 +99,17 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
       ...separate,
       '--',
-      // Paths in the arguments are relative to the user's folder.
+      // Paths in the arguments are relative to the user's directory.
       '/bin/sh',
       '-c',
       'cd "$0" && exec "$@"',
       directory,
       process.execPath,
-      programPath('harness/cli/main.ts'),
+      scriptPath('harness/cli/main.ts'),
       ...words,
     ],
     {
-      env: labEnvironment(variables),
+      env: controllerEnvironment(variables),
       extendEnv: false,
       stdin: 'ignore',
       stdout: 'ignore',
@@ -123,50 +123,50 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
   if (child.pid !== undefined) simulation.onSpawn?.(child.pid, () => child.kill('SIGKILL'));
   for await (const line of createInterface({ input: child.stderr })) onLine(line);
   const { exitCode = 1 } = await child;
-  await takeRunFolder(copied, folder);
-  const measured = await readSimulationFacts(folder);
+  await takeRunDirectory(copied, runDirectory);
+  const measured = await readSimulationFacts(runDirectory);
   const facts = measured && { ...measured, directory };
-  if (facts !== undefined) replaceJson(join(folder, factsFile), facts);
+  if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
   return { exitCode, ...(facts && { facts }) };
 }
 
 /**
  * The simulator's summary of the run in this directory; undefined if the run did not use the simulator, or did not finish.
  */
-export async function readSimulationFacts(folder: string): Promise<SimulationFacts | undefined> {
-  const text = await readFile(join(folder, factsFile), 'utf8').catch(() => undefined);
+export async function readSimulationFacts(directory: string): Promise<SimulationFacts | undefined> {
+  const text = await readFile(join(directory, factsFile), 'utf8').catch(() => undefined);
   return text === undefined ? undefined : (JSON.parse(text) as SimulationFacts);
 }
 
-function neededFolders({ directory, files }: Simulation): readonly string[] {
-  const folders = files.map((file) => {
-    const folder = dirname(resolve(directory, file));
-    refuseLostFile(file, folder);
-    return folder;
+function neededDirectories({ directory, files }: Simulation): readonly string[] {
+  const directories = files.map((file) => {
+    const parent = dirname(resolve(directory, file));
+    refuseLostFile(file, parent);
+    return parent;
   });
-  return [directory, dirname(programPath('')), ...folders, ...(process.env['PATH'] ?? '').split(':')];
+  return [directory, dirname(scriptPath('')), ...directories, ...(process.env['PATH'] ?? '').split(':')];
 }
 
 /** The simulation has one run, to which the link leads. */
-async function takeRunFolder(copied: string, folder: string): Promise<void> {
+async function takeRunDirectory(copied: string, directory: string): Promise<void> {
   const from = await realpath(join(copied, 'latest')).catch(() => undefined);
   if (from !== undefined) {
-    for (const file of await readdir(from)) await rename(join(from, file), join(folder, file));
+    for (const file of await readdir(from)) await rename(join(from, file), join(directory, file));
     // Its messages name files where the simulated programs saw them.
-    const seen = join(lab, relative(await realpath(copied), from));
-    const run = join(folder, 'run.json');
+    const seen = join(controllerDirectory, relative(await realpath(copied), from));
+    const run = join(directory, 'run.json');
     const text = await readFile(run, 'utf8').catch(() => '');
     if (text.includes(seen))
       await writeFile(
         run,
-        text.replaceAll(seen, () => JSON.stringify(folder).slice(1, -1)),
+        text.replaceAll(seen, () => JSON.stringify(directory).slice(1, -1)),
       );
   }
   await rm(copied, { recursive: true, force: true });
 }
 
 /** Does not depend on the user's shell: other variables would change the memory layout, and with it the run. */
-function labEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
+function controllerEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
   const { PATH = '', HOME = '/' } = process.env;
   const all = {
     // Tests are too short for Java's optimizing compiler to pay off. Its performance counter files are named by PID, which
@@ -179,7 +179,7 @@ function labEnvironment(variables: Readonly<Record<string, string>>): Record<str
     TZ: 'UTC',
     // Otherwise the next run would find this run's bytecode next to the store, and behave differently.
     PYTHONDONTWRITEBYTECODE: '1',
-    [insideVariable]: lab,
+    [insideVariable]: controllerDirectory,
   };
   return Object.fromEntries(Object.entries(all).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }

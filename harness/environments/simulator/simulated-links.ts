@@ -12,7 +12,7 @@ export function simulatedLinks(nodes: readonly NodeName[]): Net {
     clients: readonly NodeName[] = [],
   ): Promise<Evidence> => {
     const unused = whyUnused(rule.kind, links, linksInUse(nodes));
-    const toClients = clients.flatMap((name) => [`lab>${name}`, `${name}>lab`]);
+    const toClients = clients.flatMap((name) => [`controller>${name}`, `${name}>controller`]);
     order(rule.kind, ...amounts(rule), ...links.map(pair), ...toClients);
     const seen = Object.fromEntries([
       ...links.map((link) => [linkName(link), rule.kind]),

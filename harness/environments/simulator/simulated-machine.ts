@@ -11,7 +11,7 @@ import type {
   NodeClock,
   NodeName,
   PortName,
-  ProgramState,
+  ProcessState,
   Signal,
   UnexpectedExit,
 } from '../../core/environment.ts';
@@ -19,11 +19,11 @@ import { EnvironmentError } from '../../core/errors.ts';
 import { commandError } from '../../core/process/command-error.ts';
 import { eventually, identityOf, type ProcessIdentity, stateOf } from '../../core/process/os-process.ts';
 import { crashLog } from '../../core/process/process-log.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
-import { refuseLostProgram } from './kept-directories.ts';
 import { order, randomBelow } from './commands.ts';
+import { rejectLostProcess } from './kept-directories.ts';
 import { describeLosses } from './power-losses.ts';
 import { simulatedClock } from './simulated-clock.ts';
 
@@ -116,7 +116,7 @@ export class SimulatedMachine implements Node {
   }
 
   argvOf(source: string): readonly string[] {
-    return [process.execPath, programPath(source)];
+    return [process.execPath, scriptPath(source)];
   }
 
   async wipe(): Promise<void> {
@@ -133,7 +133,7 @@ export class SimulatedMachine implements Node {
     if (this.#isOff) await this.power.on();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
-    refuseLostProgram(argv[0]);
+    rejectLostProcess(argv[0]);
     const program = await spawnGroup({ ...this.#placed(env), argv, logFile, talk: 'none' }).catch(
       (error: Error) => {
         throw this.#error(error.message);
@@ -183,7 +183,7 @@ export class SimulatedMachine implements Node {
     if (!isDone) throw this.#error(`${signal} was sent, but its process is ${await this.state()}`);
   }
 
-  state(): Promise<ProgramState> {
+  state(): Promise<ProcessState> {
     return Promise.resolve(this.#program === undefined ? 'dead' : stateOf(this.#program.identity));
   }
 

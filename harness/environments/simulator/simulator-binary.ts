@@ -3,7 +3,7 @@
 import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { EnvironmentError } from '../../core/errors.ts';
-import { programPath } from '../../core/process/script-path.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { compileSimulator } from './compile-simulator.ts';
 
 export interface Platform {
@@ -11,7 +11,7 @@ export interface Platform {
   readonly arch: string;
 }
 
-export const simulatorBinary = programPath('harness/environments/simulator/faultline-simulator');
+export const simulatorBinary = scriptPath('harness/environments/simulator/faultline-simulator');
 
 /** Where the build puts the sources that go into the package. */
 export function sourcesBeside(binary: string): string {

@@ -9,8 +9,8 @@ import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { environmentContract } from '../../core/environment.contract.ts';
 import { askOverTcp, contractCommand } from '../../core/testdata/contract-over-tcp.ts';
-import { canSimulate, simulator } from './native/simulator.fixture.ts';
 import { insidePlace, insideVariable } from './commands.ts';
+import { canSimulate, simulator } from './native/simulator.fixture.ts';
 import { linuxSimulator } from './provider.ts';
 
 const skips = {
@@ -43,8 +43,13 @@ if (insidePlace() === undefined)
           all: true,
           reject: false,
           extendEnv: false,
-          // Machines share only this folder.
-          env: { PATH: '/usr/bin:/bin', NO_COLOR: '1', TMPDIR: '/mnt/lab', [insideVariable]: '/mnt/lab' },
+          // Machines share only this directory.
+          env: {
+            PATH: '/usr/bin:/bin',
+            NO_COLOR: '1',
+            TMPDIR: '/mnt/controller',
+            [insideVariable]: '/mnt/controller',
+          },
         },
       );
       expect(all).toMatch(/Tests +\d\d passed \| 1 skipped/);

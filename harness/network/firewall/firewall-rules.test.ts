@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { firewallPlan, packetsByName, probesOf } from './firewall-rules.ts';
 import { noRules } from '../helper/protocol.ts';
+import { firewallPlan, packetsByName, probesOf } from './firewall-rules.ts';
 
 const n2 = { name: 'n2→n1', fromAddresses: ['10.0.0.2', 'fd00::2', 'fe80::2'] };
 const neighbours = [

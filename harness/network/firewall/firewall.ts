@@ -1,10 +1,10 @@
 // The firewall of one address family in the node's network: Faultline's chain, and a jump to it from INPUT. Other rules are not
 // changed.
 
+import { type InboundRule, noRules, probePort, type Rules } from '../helper/protocol.ts';
 import type { Family } from './address-family.ts';
 import { chain, type FirewallPlan, firewallPlan, packetsByName, verdict } from './firewall-rules.ts';
 import type { TriedFirewall } from './network-capabilities.ts';
-import { type InboundRule, noRules, probePort, type Rules } from '../helper/protocol.ts';
 import { runCommand } from './run-command.ts';
 
 const names: Readonly<Record<Family, string>> = { v4: 'iptables', v6: 'ip6tables' };

@@ -1,10 +1,10 @@
 // The firewalls of a node, one for each address family, with the same rules.
 
 import { all } from '../../core/settle-all.ts';
+import type { Rules } from '../helper/protocol.ts';
 import type { Family } from './address-family.ts';
 import { Firewall, type FirewallPlace } from './firewall.ts';
 import type { TriedFirewall } from './network-capabilities.ts';
-import type { Rules } from '../helper/protocol.ts';
 
 export class Firewalls {
   readonly tried: readonly TriedFirewall[];

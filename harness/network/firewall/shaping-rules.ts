@@ -1,8 +1,8 @@
 // The rules for the outgoing packets of a node as input for `tc -batch`: a class for each affected destination, with a queue that applies
 // the rule. Packets to other destinations bypass the classes. Pure.
 
-import { ofFamily } from './address-family.ts';
 import type { OutboundRule, Rules } from '../helper/protocol.ts';
+import { ofFamily } from './address-family.ts';
 
 /** Identifies our queue. */
 export const rootHandle = 'fa17:';

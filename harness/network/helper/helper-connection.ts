@@ -3,8 +3,8 @@
 import type { Readable, Writable } from 'node:stream';
 import type { EnvironmentError } from '../../core/errors.ts';
 import { RequestChannel } from '../../core/process/request-channel.ts';
-import { heartbeatMs } from './heartbeat.ts';
 import type { OwnAddresses } from '../firewall/own-namespace.ts';
+import { heartbeatMs } from './heartbeat.ts';
 import type { AskOf, ContainerFacts, Hello, HelperProtocol } from './protocol.ts';
 
 interface Streams {

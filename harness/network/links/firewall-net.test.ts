@@ -4,7 +4,7 @@ import { EnvironmentError } from '../../core/errors.ts';
 import { linkName } from '../../core/links.ts';
 import { probesOf } from '../firewall/firewall-rules.ts';
 import { trafficName } from './counted-traffic.ts';
-import { DockerNet } from './firewall-net.ts';
+import { FirewallNet } from './firewall-net.ts';
 import type { NetNode } from './net-node.ts';
 
 afterEach(() => void vi.useRealTimers());
@@ -17,7 +17,7 @@ const isolated = new Map([
 ]);
 
 /** Three nodes; the connection of n1 ends in the given step, as with a pod that is deleted. `isOff`: the environment knows why. */
-function networkThatLosesN1(step: string, isOff: boolean): DockerNet {
+function networkThatLosesN1(step: string, isOff: boolean): FirewallNet {
   let isLost = false;
   const work = (present: string, name: string) => {
     if (name !== 'n1') return;
@@ -42,7 +42,7 @@ function networkThatLosesN1(step: string, isOff: boolean): DockerNet {
     for (const { from } of links) work('probe', from);
     return new Map(links.map((link) => [linkName(link), { isExpected: true, seen: 'silence' }]));
   };
-  return new DockerNet({ nodes, probe });
+  return new FirewallNet({ nodes, probe });
 }
 
 test.each(steps)('a node that stops during "%s" does not fail a partition', async (step) => {
@@ -72,7 +72,7 @@ test('a link in use at the start of a partition is in use although the probes ta
     vi.advanceTimersByTime(3_000);
     return new Map(links.map((link) => [linkName(link), { isExpected: true, seen: 'silence' }]));
   };
-  const net = new DockerNet({ nodes, probe });
+  const net = new FirewallNet({ nodes, probe });
   const cut = () => net.cut(new Map([['n2', new Set(['n1'])]]));
   expect((await cut()).unused).toBeUndefined();
   expect((await cut()).unused).toBeUndefined();

@@ -34,7 +34,7 @@ interface DockerNetParts {
   readonly probe?: ProbeLinks;
 }
 
-export class DockerNet implements Net {
+export class FirewallNet implements Net {
   readonly #nodes: ReadonlyMap<NodeName, NetNode>;
   /** The desired rules by link, also if they could not be applied. */
   readonly #rules = new Map<string, { readonly link: Link; readonly rule: LinkRule }>();

@@ -2,8 +2,8 @@
 
 import type { LinkRule } from '../../core/environment.ts';
 import type { Family } from '../firewall/address-family.ts';
-import type { Arrival, Connecting } from '../helper/protocol.ts';
 import { burstBytes } from '../firewall/shaping-rules.ts';
+import type { Arrival, Connecting } from '../helper/protocol.ts';
 
 /** A link's expected behavior: a rule, or unrestricted traffic. `both ways` also requires that a connection is answered. */
 export type Expectation = LinkRule | { readonly kind: 'pass' } | { readonly kind: 'pass both ways' };

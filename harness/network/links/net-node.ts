@@ -1,8 +1,8 @@
 // A node as the network of its environment sees it: its addresses and its helper.
 
 import type { Address, NodeName } from '../../core/environment.ts';
-import type { AskOf, HelperProtocol } from '../helper/protocol.ts';
 import type { HelperConnection } from '../helper/helper-connection.ts';
+import type { AskOf, HelperProtocol } from '../helper/protocol.ts';
 
 export interface NetNode {
   readonly name: NodeName;

@@ -19,8 +19,8 @@ it('checks the workload by the guarantee, also when its run directory is read ag
       seed: 1,
       out,
     });
-    const { run, folder } = await runTest(plan);
-    const { plan: saved } = await readSavedRun(folder.path ?? '');
+    const { run, directory } = await runTest(plan);
+    const { plan: saved } = await readSavedRun(directory.path ?? '');
     expect(run.verdict.sentence).toContain('causal consistency holds');
     expect(saved.checker).toEqual({ checker: 'consistency', model: 'set', level: 'causal' });
   } finally {

@@ -17,7 +17,7 @@ import { limit } from '../../run/generator/order.ts';
 import { fromFunction } from '../../run/generator/sources.ts';
 import { onClients } from '../../run/generator/threads.ts';
 import { delay } from '../../run/generator/timing.ts';
-import { openRunFolder } from '../../run/run-directory/run-directory.ts';
+import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 
 let out: string;
 
@@ -31,13 +31,13 @@ const noLostWrites = (validity: Validity): Checker => ({
   check: async () => ({ validity, summary: validity === 'invalid' ? 'write 7 was lost' : 'all were there' }),
 });
 
-/** The folder of a short simulated run on one key. */
+/** The directory of a short simulated run on one key. */
 async function made(checker: Checker | CheckerSpec, model = 'cas-register'): Promise<string> {
   const calls = fromFunction((n) =>
     n % 2 === 0 ? { f: 'write', key: 'k', value: n } : { f: 'read', key: 'k' },
   );
   const generator = onClients(delay(20)(limit(40)(calls)));
-  const { folder } = await run({
+  const { folder: directory } = await run({
     workload: { name: 'mine', generator, checker, required: ['read', 'write'], model },
     environment: 'sim',
     nodes: 1,
@@ -46,11 +46,11 @@ async function made(checker: Checker | CheckerSpec, model = 'cas-register'): Pro
     seed: 1,
     out,
   });
-  return folder;
+  return directory;
 }
 
-function checked(folder: string): Promise<TestRun> {
-  return checkRecording(folder, { read: {}, timeMs: 60_000, memoryBytes: 2 ** 28 }, { note: () => {} });
+function checked(directory: string): Promise<TestRun> {
+  return checkRecording(directory, { read: {}, timeMs: 60_000, memoryBytes: 2 ** 28 }, { note: () => {} });
 }
 
 async function edit(file: string, change: (text: string) => string): Promise<void> {
@@ -68,9 +68,9 @@ describe('a run with a checker that cannot be rebuilt', () => {
   ] as const)(
     'that returned %s is unknown, also after its reports are regenerated',
     async (validity, start, said) => {
-      const folder = await made(noLostWrites(validity));
+      const directory = await made(noLostWrites(validity));
       for (let round = 0; round < 2; round++) {
-        const again = await checked(folder);
+        const again = await checked(directory);
         expect(again.verdict).toMatchObject({
           conclusion: 'unknown',
           sentence: expect.stringContaining(
@@ -78,30 +78,30 @@ describe('a run with a checker that cannot be rebuilt', () => {
               `the run${said}; checked again: linearizability (model cas-register), crashes, coverage`,
           ),
           advice: [
-            `checking the history alone (faultline check ${folder}/history.jsonl --model cas-register)`,
+            `checking the history alone (faultline check ${directory}/history.jsonl --model cas-register)`,
           ],
         });
-        await writeReports(again, openRunFolder(folder), () => {});
+        await writeReports(again, openRunDirectory(directory), () => {});
       }
     },
   );
 
   it('is a violation if an available checker finds one', async () => {
-    const folder = await made(noLostWrites('valid'));
-    await edit(join(folder, 'history.jsonl'), (text) =>
+    const directory = await made(noLostWrites('valid'));
+    await edit(join(directory, 'history.jsonl'), (text) =>
       text.replace(/("type":"ok".*"f":"read".*"value":)\d+/u, '$1999'),
     );
-    const { verdict } = await checked(folder);
+    const { verdict } = await checked(directory);
     expect([verdict.conclusion, verdict.sentence]).toEqual(['violation', expect.stringContaining('999')]);
   });
 });
 
 describe('a run with built-in checkers', () => {
   it('is valid again, even if its run.json does not name the checker', async () => {
-    const folder = await made(linearizable({ model: casRegister() }));
-    expect((await checked(folder)).verdict.conclusion).toBe('valid');
-    await edit(join(folder, 'run.json'), (text) => text.replace('"checker": "linearizable",', ''));
-    expect((await checked(folder)).verdict.conclusion).toBe('valid');
+    const directory = await made(linearizable({ model: casRegister() }));
+    expect((await checked(directory)).verdict.conclusion).toBe('valid');
+    await edit(join(directory, 'run.json'), (text) => text.replace('"checker": "linearizable",', ''));
+    expect((await checked(directory)).verdict.conclusion).toBe('valid');
   });
 });
 
@@ -111,20 +111,20 @@ it('a checker from a file is run again unless the file has changed', async () =>
     file,
     "export default { check: async () => ({ validity: 'invalid', summary: 'seen by mine' }) };",
   );
-  const folder = await made({ checker: 'custom', file });
-  expect((await checked(folder)).verdict.sentence).toContain('seen by mine');
-  // The same folder on a machine where no run has used this file.
+  const directory = await made({ checker: 'custom', file });
+  expect((await checked(directory)).verdict.sentence).toContain('seen by mine');
+  // The same directory on a machine where no run has used this file.
   vi.stubEnv('XDG_STATE_HOME', join(out, 'another-machine'));
-  expect((await checked(folder)).verdict).toMatchObject({
+  expect((await checked(directory)).verdict).toMatchObject({
     conclusion: 'unknown',
     sentence: expect.stringContaining(`no run on this machine has used ${file}`),
     advice: expect.arrayContaining([
-      `running the custom checker (faultline check ${folder} --checker ${file})`,
+      `running the custom checker (faultline check ${directory} --checker ${file})`,
     ]),
   });
   vi.unstubAllEnvs();
   await edit(file, (text) => `${text}// changed`);
-  expect((await checked(folder)).verdict).toMatchObject({
+  expect((await checked(directory)).verdict).toMatchObject({
     conclusion: 'unknown',
     sentence: expect.stringContaining(`${file} has changed since`),
   });

@@ -25,10 +25,10 @@ type RecordedResult = Pick<CheckResult, 'validity' | 'summary'> & { readonly [me
 
 /** Undefined if the run's checker can be rebuilt. */
 export async function unavailableCheckerOf(
-  folder: string,
+  directory: string,
   { checker, plan }: Pick<SavedRun, 'checker' | 'plan'>,
 ): Promise<UnavailableChecker | undefined> {
-  const [recordedName, said] = await recordedPart(folder);
+  const [recordedName, said] = await recordedPart(directory);
   // Runs of earlier versions name their checker in results.json only.
   const name = checker ?? recordedName ?? 'linearizable';
   const spec = plan.checker;
@@ -68,31 +68,31 @@ export function placeholderChecker(own: UnavailableChecker, checked: string): Ch
 /** The verdict with the commands that run the code of its checker, and that check the history by a model. */
 export function withOtherChecks(
   verdict: Verdict,
-  folder: string,
+  directory: string,
   planned: string,
   { file }: UnavailableChecker,
 ): Verdict {
   if (verdict.conclusion !== 'unknown') return verdict;
   const model = modelNamed(planned) === undefined ? 'MODEL' : planned;
-  const command = shellWords(['faultline', 'check', join(folder, 'history.jsonl'), '--model', model]);
+  const command = shellWords(['faultline', 'check', join(directory, 'history.jsonl'), '--model', model]);
   return {
     ...verdict,
     advice: [
       ...(verdict.advice ?? []),
-      ...(file === undefined ? [] : [`running the custom checker (${checkerCommand(folder, file)})`]),
+      ...(file === undefined ? [] : [`running the custom checker (${checkerCommand(directory, file)})`]),
       `checking the history alone (${command})`,
     ],
   };
 }
 
-export function checkerCommand(folder: string, file: string): string {
-  return shellWords(['faultline', 'check', folder, '--checker', file]);
+export function checkerCommand(directory: string, file: string): string {
+  return shellWords(['faultline', 'check', directory, '--checker', file]);
 }
 
 /** The first part belongs to the workload's checker. */
-async function recordedPart(folder: string): Promise<readonly [name?: string, said?: RecordedResult]> {
+async function recordedPart(directory: string): Promise<readonly [name?: string, said?: RecordedResult]> {
   try {
-    const results = JSON.parse(await readFile(join(folder, 'results.json'), 'utf8')) as Json;
+    const results = JSON.parse(await readFile(join(directory, 'results.json'), 'utf8')) as Json;
     const parts = Object.entries(member(member(results, 'result'), 'parts') ?? {}) as [string, Json][];
     const [first] = parts;
     if (first === undefined) return [];

@@ -9,9 +9,9 @@ import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { entryNamed } from '../../core/unknown-name.ts';
 import type { Workload } from '../../run/workload.ts';
-import { allowing } from './allow-findings.ts';
-import { customChecker, pinned } from '../user-files/custom-checker.ts';
 import { separated } from '../flags/flag-values.ts';
+import { customChecker, pinned } from '../user-files/custom-checker.ts';
+import { allowing } from './allow-findings.ts';
 
 /** Undefined if the checker is an object, which only the code that created it can rebuild. Throws UsageError. */
 export function checkerSpecOf({ checker }: Workload): CheckerSpec | undefined {

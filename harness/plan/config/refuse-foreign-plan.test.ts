@@ -5,16 +5,16 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { rememberStart } from '../../core/started-here.ts';
 import { refuseForeignPlan } from './refuse-foreign-plan.ts';
 
-let folder: string;
+let directory: string;
 
 beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'faultline-plan-'));
+  directory = await mkdtemp(join(tmpdir(), 'faultline-plan-'));
 });
-afterEach(() => rm(folder, { recursive: true }));
+afterEach(() => rm(directory, { recursive: true }));
 
 const check = (command: string, system?: string) => {
   const commands = [['test', 'register', '--env', 'sim'], command.split(' ')];
-  return refuseForeignPlan({ folder, plan: [folder, commands], commands, system });
+  return refuseForeignPlan({ directory, plan: [directory, commands], commands, system });
 };
 
 describe('a plan from elsewhere', () => {
@@ -48,10 +48,10 @@ describe('a plan from elsewhere', () => {
   });
 
   it('is rejected if its directory has symlinks that point outside it', async () => {
-    await mkdir(join(folder, 'test'));
-    await symlink('test', join(folder, 'latest'));
+    await mkdir(join(directory, 'test'));
+    await symlink('test', join(directory, 'latest'));
     await expect(check('test register')).resolves.toBeUndefined();
-    await symlink(join(folder, '..', 'not-there'), join(folder, 'test', 'output.txt'));
+    await symlink(join(directory, '..', 'not-there'), join(directory, 'test', 'output.txt'));
     await expect(check('test register')).rejects.toThrow(
       'output.txt: is a symbolic link that points outside',
     );
@@ -61,5 +61,5 @@ describe('a plan from elsewhere', () => {
 it('allows everything in a plan made on this machine', async () => {
   const commands = [['test', 'register', '--env', 'ssh', '--system', './store.mjs']];
   rememberStart(['plan', commands]);
-  await refuseForeignPlan({ folder, plan: commands, commands, system: undefined });
+  await refuseForeignPlan({ directory, plan: commands, commands, system: undefined });
 });

@@ -7,10 +7,10 @@ import { UsageError } from '../../core/errors.ts';
 import { wasStartedHere } from '../../core/started-here.ts';
 import { realPathIn } from '../../run/run-directory/file-in-directory.ts';
 import type { Flag } from '../flags/flag.ts';
+import { testOptions } from '../flags/test-options.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
 import { runningSettings, settings } from '../settings/settings.ts';
 import { isSystemFile } from '../user-files/system-file.ts';
-import { testOptions } from '../flags/test-options.ts';
 
 /** Flags that name files, commands, images or machines, or that answer a question for the user. */
 const reaching: readonly string[] = [
@@ -26,7 +26,7 @@ const harmless: ReadonlySet<string> = new Set(
 );
 
 export interface ContinuedPlan {
-  readonly folder: string;
+  readonly directory: string;
   /** As it was remembered when it was made. */
   readonly plan: unknown;
   /** The commands of the plan, without `faultline`. */
@@ -36,7 +36,7 @@ export interface ContinuedPlan {
 }
 
 /** Throws UsageError unless the plan was made on this machine, or refers only to built-in components and `system`. */
-export async function refuseForeignPlan({ folder, plan, commands, system }: ContinuedPlan): Promise<void> {
+export async function refuseForeignPlan({ directory, plan, commands, system }: ContinuedPlan): Promise<void> {
   const named = system?.split(',') ?? [];
   if (named.some((name) => !commands.some((argv) => argv.includes(name))))
     throw new UsageError('--resume continues the original plan; remove --system');
@@ -47,17 +47,17 @@ export async function refuseForeignPlan({ folder, plan, commands, system }: Cont
     const remedy = found.startsWith('--system ')
       ? `to run this file, add ${found}`
       : 'start it again instead';
-    throw new UsageError(`${folder}: was not planned on this machine, and has ${found}; ${remedy}`);
+    throw new UsageError(`${directory}: was not planned on this machine, and has ${found}; ${remedy}`);
   }
-  await refuseLinksOut(folder);
+  await refuseLinksOut(directory);
 }
 
 /** Rejects symlinks that point outside the directory, since new results would be written through them. */
-async function refuseLinksOut(folder: string): Promise<void> {
-  const entries = await readdir(folder, { withFileTypes: true, recursive: true });
+async function refuseLinksOut(directory: string): Promise<void> {
+  const entries = await readdir(directory, { withFileTypes: true, recursive: true });
   for (const link of entries.filter((entry) => entry.isSymbolicLink())) {
     const path = join(link.parentPath, link.name);
-    if ((await realPathIn(folder, relative(folder, path))) === undefined)
+    if ((await realPathIn(directory, relative(directory, path))) === undefined)
       throw new UsageError(
         `${path}: is a symbolic link that points outside results from another machine; remove it to resume`,
       );

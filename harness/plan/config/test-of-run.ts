@@ -5,8 +5,8 @@ import { UsageError } from '../../core/errors.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
 import { configFromArgv, splitCommand, toArgv } from '../flags/config-command.ts';
-import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
 import { settings } from '../settings/settings.ts';
+import { parseSavedConfig, type SavedConfig, without } from './saved-config.ts';
 
 export interface TestOfRun {
   /** Untrusted: a run directory can come from another machine. */
@@ -21,9 +21,12 @@ export function identityOf(config: SavedConfig): readonly string[] {
 }
 
 /** Throws UsageError for a run whose test was not saved, or is invalid. */
-export function testOfRun(folder: string, plan: Pick<PlanSummary, 'config' | 'command' | 'seed'>): TestOfRun {
+export function testOfRun(
+  directory: string,
+  plan: Pick<PlanSummary, 'config' | 'command' | 'seed'>,
+): TestOfRun {
   const argv = splitCommand(plan.command);
-  if (plan.config === undefined) refuseUnsavedTest(folder, argv, plan.seed);
+  if (plan.config === undefined) refuseUnsavedTest(directory, argv, plan.seed);
   try {
     if (plan.config !== undefined) {
       const config = parseSavedConfig(plan.config);
@@ -34,38 +37,38 @@ export function testOfRun(folder: string, plan: Pick<PlanSummary, 'config' | 'co
     return { config: configFromArgv(argv), identity };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    throw new UsageError(`${folder}: the test in its run.json is invalid: ${error.message}`, {
+    throw new UsageError(`${directory}: the test in its run.json is invalid: ${error.message}`, {
       cause: error,
     });
   }
 }
 
 /** Throws UsageError unless the run can be repeated exactly. */
-export async function readSimulatedTest(folder: string): Promise<TestOfRun> {
-  const plan = await readSavedPlan(folder);
+export async function readSimulatedTest(directory: string): Promise<TestOfRun> {
+  const plan = await readSavedPlan(directory);
   if (!traitsOf(plan.environment).isDeterministic)
     throw new UsageError(
-      `${folder}: used --env ${plan.environment}, which is not deterministic; only --env sim can be replayed`,
+      `${directory}: used --env ${plan.environment}, which is not deterministic; only --env sim can be replayed`,
     );
-  const test = testOfRun(folder, plan);
+  const test = testOfRun(directory, plan);
   // In an edited run.json, the test can disagree with the summary.
   const { environment = settings.environment.default } = test.config;
   if (traitsOf(environment).isDeterministic) return test;
-  throw new UsageError(`${folder}: its command has --env ${environment}; only --env sim can be replayed`);
+  throw new UsageError(`${directory}: its command has --env ${environment}; only --env sim can be replayed`);
 }
 
-function refuseUnsavedTest(folder: string, [name, workload]: readonly string[], seed: number): void {
+function refuseUnsavedTest(directory: string, [name, workload]: readonly string[], seed: number): void {
   // Library runs of early versions have a command without a workload.
   if (name === undefined || (workload === '--seed' && name === 'test'))
     throw new UsageError(
-      `${folder}: was created through the library, with a test that could not be saved as data; rerun your program with seed ${seed}`,
+      `${directory}: was created through the library, with a test that could not be saved as data; rerun your program with seed ${seed}`,
     );
   if (name === 'fuzz' || name === 'replay')
     throw new UsageError(
-      `${folder}: was created from a fuzz trial; pass the trial file from the corpus instead`,
+      `${directory}: was created from a fuzz trial; pass the trial file from the corpus instead`,
     );
   if (name !== 'test')
     throw new UsageError(
-      `${folder}: was not created by "faultline test", so it cannot be repeated; "faultline explain ${folder}" shows its violation`,
+      `${directory}: was not created by "faultline test", so it cannot be repeated; "faultline explain ${directory}" shows its violation`,
     );
 }

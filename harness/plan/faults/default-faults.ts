@@ -1,7 +1,7 @@
 // The default faults, for runs that specify none.
 
-import { defaultNemesis } from '../settings/settings.ts';
 import type { TestConfig } from '../config/test-config.ts';
+import { defaultNemesis } from '../settings/settings.ts';
 
 /** Maelstrom nodes keep their state in memory, so they only get partitions. */
 export function defaultFaultsOf({

@@ -132,8 +132,8 @@ export function recordedInjections({ faults, calls }: FaultRecording): readonly 
   const latest = new Map<string, RecordedCall[]>();
   const bands = recordedBands({ faults });
   for (const call of calls) {
-    const repaired = bands.find(({ to }) => to.includes(call.f));
-    const open = repaired && latest.get(repaired.name);
+    const healed = bands.find(({ to }) => to.includes(call.f));
+    const open = healed && latest.get(healed.name);
     if (open !== undefined) {
       open.push(call);
       continue;

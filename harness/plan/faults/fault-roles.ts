@@ -1,7 +1,7 @@
 // Names the nodes of recorded faults by their role, because another run may have another leader. Pure.
 
-import { isJsonObject } from '../../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { isJsonObject } from '../../../checkers/json.ts';
 import { type FaultRecording, type RecordedCall, recordedBands } from './fault-recording.ts';
 
 /** `leadersAt` returns the nodes that claimed leadership at a time in the fault phase, newest claim last. */
@@ -9,13 +9,13 @@ export function aimedAtRoles(
   recording: FaultRecording,
   leadersAt: (ms: number) => readonly string[],
 ): FaultRecording {
-  const repairs = new Set(recordedBands(recording).flatMap(({ to }) => to));
+  const heals = new Set(recordedBands(recording).flatMap(({ to }) => to));
   let isCut = false;
   const aimed = ({ value, ...call }: RecordedCall): RecordedCall => {
     const wasCut = isCut;
     if (/^(start|stop)-partition$/.test(call.f)) isCut = call.f === 'start-partition';
     // A heal without targets applies to all nodes.
-    if (repairs.has(call.f)) return call;
+    if (heals.has(call.f)) return call;
     const leaders = leadersAt(call.atMs);
     // An isolated leader may still claim leadership. A partition targets the new leader, and other faults target both.
     const leader =

@@ -94,9 +94,9 @@ test('removes an injection together with its heal, and keeps the timing of the o
 });
 
 test('a fault schedule survives a round trip, and errors in it are reported', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-'));
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-'));
   try {
-    const path = join(folder, 'faults.json');
+    const path = join(directory, 'faults.json');
     const recording = faultRecording(plan, History.of([...events, ...recovery]));
     await writeFile(path, faultFileText(recording));
     expect((await recordedFaults(path)).recording).toEqual(recording);
@@ -105,7 +105,7 @@ test('a fault schedule survives a round trip, and errors in it are reported', as
     await writeFile(path, faultFileText({ ...recording, lengthMs: -1 }));
     await expect(recordedFaults(path)).rejects.toThrow(/^--faults \S+: lengthMs: /);
   } finally {
-    await rm(folder, { recursive: true });
+    await rm(directory, { recursive: true });
   }
 });
 

@@ -6,8 +6,8 @@ import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
-import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
+import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { callsShape, milliseconds, nonNegativeInteger, parseFinding, recordingOf } from './saved-finding.ts';
 
 const fileShape = v.strictObject({

@@ -4,10 +4,10 @@
 import * as v from 'valibot';
 import type { Json } from '../../../checkers/json.ts';
 import { UsageError } from '../../core/errors.ts';
-import { configFromArgv, splitCommand } from '../flags/config-command.ts';
-import type { FaultRecording } from './fault-recording.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
+import { configFromArgv, splitCommand } from '../flags/config-command.ts';
+import type { FaultRecording } from './fault-recording.ts';
 
 /** Increased when a member changes its meaning or is removed. Every version reads the formats before it. */
 export const findingFormat = 1;

@@ -32,10 +32,10 @@ export function withoutIdleTime(recording: FaultRecording): FaultRecording {
 
 /** Each fault is healed after this share of its time. */
 export function withShorterFaults(recording: FaultRecording, share: number): FaultRecording {
-  const moved = recordedInjections(recording).map(([first, ...repairs]): readonly RecordedCall[] => {
+  const moved = recordedInjections(recording).map(([first, ...heals]): readonly RecordedCall[] => {
     if (first === undefined) return [];
     const since = first.atMs + first.tookMs;
-    return [first, ...repairs.map((call) => ({ ...call, atMs: since + (call.atMs - since) * share }))];
+    return [first, ...heals.map((call) => ({ ...call, atMs: since + (call.atMs - since) * share }))];
   });
   const last = recording.calls.at(-1);
   const shorter = withInjections(recording, moved);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { configFromArgv, splitCommand, toArgv, toCommand } from './config-command.ts';
-import { planConfig } from '../plan-config.ts';
 import type { SavedConfig } from '../config/saved-config.ts';
 import { testOfRun } from '../config/test-of-run.ts';
+import { planConfig } from '../plan-config.ts';
+import { configFromArgv, splitCommand, toArgv, toCommand } from './config-command.ts';
 
 describe('the command of a config', () => {
   it('parses back to the config', () => {

@@ -2,11 +2,11 @@
 
 import { UsageError } from '../../core/errors.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
+import { type SavedConfig, toSavedConfig } from '../config/saved-config.ts';
+import { isOfRunningNodes } from '../running-cluster.ts';
+import { configFromFlags, flagsFromConfig } from '../settings/config-flags.ts';
 import { flagsToArgv } from './flag-values.ts';
 import { parseArgs } from './parse-args.ts';
-import { isOfRunningNodes } from '../running-cluster.ts';
-import { type SavedConfig, toSavedConfig } from '../config/saved-config.ts';
-import { configFromFlags, flagsFromConfig } from '../settings/config-flags.ts';
 import { testSyntax } from './test-options.ts';
 
 /** The arguments after `faultline`. Equal configs have equal arguments, with the seed last. */

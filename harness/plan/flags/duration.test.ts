@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { durationMs, durationText } from './duration.ts';
+import { durationMs, formatDurationMs } from './duration.ts';
 
 describe('a duration', () => {
   it.each([
@@ -33,7 +33,7 @@ describe('a duration', () => {
     [60_000, '1m'],
     [150_000, '2m 30s'],
   ])('of %i ms is written as %s', (ms, text) => {
-    expect(durationText(ms)).toBe(text);
+    expect(formatDurationMs(ms)).toBe(text);
   });
 
   it('without a unit is rejected with a suggestion', () => {

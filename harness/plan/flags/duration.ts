@@ -37,7 +37,7 @@ function parsed(text: string): number | undefined {
 }
 
 /** The text of a duration: `30s`, `1m 30s`, `250ms`. */
-export function durationText(ms: number): string {
+export function formatDurationMs(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)}ms`;
   const seconds = ms / 1000;
   if (seconds < 60) return `${Number(seconds.toFixed(1))}s`;

@@ -5,9 +5,9 @@ import type { Command, Node } from '../../core/environment.ts';
 import type { System } from '../../core/system.ts';
 import { invocations, simulate } from '../../run/generator/simulate.ts';
 import { dockerOptions } from '../environments.ts';
-import { parseArgs } from './parse-args.ts';
 import { planConfig } from '../plan-config.ts';
 import { configFromFlags } from '../settings/config-flags.ts';
+import { parseArgs } from './parse-args.ts';
 import { type TestArguments, type testOptions, testSyntax } from './test-options.ts';
 
 function parsed(line: string): TestArguments {

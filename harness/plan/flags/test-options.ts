@@ -1,9 +1,9 @@
 // The flags of `faultline test`: one for each setting, and those that control the command instead of describing the test.
 
-import { type Flag, type Flags, needed, number, text, toggle, type ValuesOf } from './flag.ts';
-import type { ArgumentsOf } from './parse-args.ts';
 import type { Setting, SettingGroup, SettingTable, ValueOf } from '../settings/setting.ts';
 import { defaultNemesis, runningSettings, settingGroups, settings } from '../settings/settings.ts';
+import { type Flag, type Flags, needed, number, text, toggle, type ValuesOf } from './flag.ts';
+import type { ArgumentsOf } from './parse-args.ts';
 
 export const defaults = { nemesis: defaultNemesis.join(','), out: settings.out.default } as const;
 

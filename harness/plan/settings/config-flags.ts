@@ -1,8 +1,8 @@
 // Converts between a test config and the values of its flags.
 
 import { UsageError } from '../../core/errors.ts';
-import { durationMs } from '../flags/duration.ts';
 import { givenSettings, nemesisIntervalMsOf, type TestConfig } from '../config/test-config.ts';
+import { durationMs } from '../flags/duration.ts';
 import type { RunningFlags } from '../flags/test-options.ts';
 import type { SettingTable } from './setting.ts';
 import { runningSettings, settings } from './settings.ts';

@@ -3,9 +3,9 @@
 
 import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
-import { defaultFaultsOf } from '../faults/default-faults.ts';
-import { durationText } from '../flags/duration.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
+import { defaultFaultsOf } from '../faults/default-faults.ts';
+import { formatDurationMs } from '../flags/duration.ts';
 import type { TestTraits } from './scopes.ts';
 
 /** One line for each setting that the test does not use. */
@@ -22,7 +22,7 @@ export function refuseEndlessWarmUp(config: TestConfig): void {
   const { warmUpMs, timeLimitMs, nemesis = defaultFaultsOf(config) } = withDefaults(config);
   if (warmUpMs === undefined || warmUpMs < timeLimitMs || nemesis.every((name) => name === 'none')) return;
   throw new UsageError(
-    `--warm-up: ${durationText(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${durationText(timeLimitMs)}`,
+    `--warm-up: ${formatDurationMs(warmUpMs)} leaves no time for faults; allowed: less than --time-limit ${formatDurationMs(timeLimitMs)}`,
   );
 }
 

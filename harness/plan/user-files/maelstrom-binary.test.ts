@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { topologyOf } from '../../../cluster/systems/maelstrom/topologies.ts';
-import { planTest } from '../plan-test.ts';
 import type { TestConfig } from '../config/test-config.ts';
+import { planTest } from '../plan-test.ts';
 
 const plan = (config: Partial<TestConfig>) =>
   planTest({ workload: 'broadcast', bin: `${process.execPath} -e 1`, nemesis: ['partition'], ...config });
@@ -36,9 +36,9 @@ it.each<[Partial<TestConfig>, string]>([
 });
 
 it('rejects a file that is not executable, and suggests the command to fix it', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-'));
-  onTestFinished(() => rm(folder, { recursive: true }));
-  const file = join(folder, 'node.py');
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const file = join(directory, 'node.py');
   await writeFile(file, '');
   expect(() => plan({ bin: `${file} --fast` })).toThrow(`chmod +x ${file}`);
   await chmod(file, 0o755);

@@ -24,7 +24,7 @@ type Program = Pick<ResolvedConfig, 'workload' | 'system' | 'latencyMs' | 'topol
 };
 
 /** Throws UsageError. */
-export function maelstromProgram(
+export function maelstromBinary(
   { bin, workload, system: other, latencyMs, topology }: Program,
   base: EnvironmentProvider,
   stream: Stream,

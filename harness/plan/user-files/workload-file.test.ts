@@ -8,12 +8,12 @@ import { invocations, simulate } from '../../run/generator/simulate.ts';
 import { planTest } from '../plan-test.ts';
 import { workloadFromFile } from './workload-file.ts';
 
-let folder = '';
-beforeAll(async () => void (folder = await mkdtemp(join(tmpdir(), 'faultline-workload-'))));
-afterAll(() => rm(folder, { recursive: true, force: true }));
+let directory = '';
+beforeAll(async () => void (directory = await mkdtemp(join(tmpdir(), 'faultline-workload-'))));
+afterAll(() => rm(directory, { recursive: true, force: true }));
 
 async function fileWith(name: string, text: string): Promise<string> {
-  const path = join(folder, name);
+  const path = join(directory, name);
   await writeFile(path, text);
   return path;
 }

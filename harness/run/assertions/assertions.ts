@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { Checker } from '../../../checkers/checker.ts';
-import { counted } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../checkers/plural.ts';
 
 export const assertionsPart = 'assertions';
 
@@ -105,7 +105,7 @@ export function assertionChecker(assertions: readonly Assertion[]): Checker {
         return [`${example.node} ${what} "${message}"${where}${example.details && `: ${example.details}`}`];
       });
       if (failed.length > 0) {
-        const more = failed.length > 3 ? [`${counted(failed.length - 3, 'more assertion')} failed`] : [];
+        const more = failed.length > 3 ? [`${plural(failed.length - 3, 'more assertion')} failed`] : [];
         return {
           validity: 'invalid',
           summary: [...failed.slice(0, 3), ...more].join('; '),

@@ -2,13 +2,13 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { formationFailure, quotesRepeatedLine } from './formation-failure.ts';
 import type { TestPlan } from '../test-plan.ts';
+import { formationFailure, quotesRepeatedLine } from './formation-failure.ts';
 
 async function messageFor(environment: string, logs: readonly string[], system = {}) {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-formation-'));
-  onTestFinished(() => rm(folder, { recursive: true, force: true }));
-  const nodes = logs.map((_, i) => ({ name: `n${i + 1}`, logFiles: [join(folder, `n${i + 1}.txt`)] }));
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-formation-'));
+  onTestFinished(() => rm(directory, { recursive: true, force: true }));
+  const nodes = logs.map((_, i) => ({ name: `n${i + 1}`, logFiles: [join(directory, `n${i + 1}.txt`)] }));
   await Promise.all(nodes.map(({ logFiles: [file = ''] }, i) => writeFile(file, logs[i] ?? '')));
   const plan = { system, environment: { name: environment } } as TestPlan;
   const { message } = formationFailure(plan, nodes, {
@@ -16,7 +16,7 @@ async function messageFor(environment: string, logs: readonly string[], system =
     reason: 'n1 did not serve',
     cause: undefined,
   });
-  return message.replace(`${folder}/`, '');
+  return message.replace(`${directory}/`, '');
 }
 
 it('quotes the most repeated line of any node, and points to its log', async () => {

@@ -4,8 +4,8 @@ import type { Node } from '../../core/environment.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { logTail } from '../../core/process/process-log.ts';
 import { mostRepeatedLine } from '../../core/process/repeated-line.ts';
-import { seeLog } from './start-errors.ts';
 import type { TestPlan } from '../test-plan.ts';
+import { seeLog } from './start-errors.ts';
 
 const scannedBytes = 256 * 1024;
 const maxLineLength = 400;

@@ -17,7 +17,7 @@ export function startError(
   const { node: name, code, lastWords } = exit;
   if (saysPortIsTaken(lastWords)) return portIsTaken(exit, ports, node);
   const words = errorLine(lastWords);
-  if (!notRun.includes(code) && !(cannotOpen.test(words) && namesProgram(words, node))) return undefined;
+  if (!notRun.includes(code) && !(cannotOpen.test(words) && namesProcess(words, node))) return undefined;
   return new EnvironmentError(
     `its process could not be started (exit code ${code})${words === '' ? '' : `: ${words}`}`,
     { node: name },
@@ -25,7 +25,7 @@ export function startError(
 }
 
 /** Whether an interpreter's error names a file on its command line. The store's data files are the store's own concern. */
-function namesProgram(words: string, node: Node | undefined): boolean {
+function namesProcess(words: string, node: Node | undefined): boolean {
   const files = (node?.argv ?? []).flatMap((word) => word.split(/\s+/)).filter((word) => /[/\\]/.test(word));
   return files.some((file) => !file.includes(node?.dataDirectory ?? '') && words.includes(file));
 }

@@ -2,7 +2,7 @@
 // would normally crash the process. Here they become notes on the run. An error in Faultline's own code ends the run
 // gracefully.
 
-import { resolve, relative, sep } from 'node:path';
+import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { clientCode } from '../../core/client-code.ts';
 import { placesOf, type SourceLine } from '../../core/error-place.ts';
@@ -16,7 +16,7 @@ const verdictCodes = [0, 1, 2];
 const failureCode = 3;
 
 const root = resolve(fileURLToPath(new URL('../../..', import.meta.url)));
-const ownFolders = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
+const ownDirectories = ['harness', 'cluster', 'checkers', 'workloads', 'reports', 'docker'];
 
 type Listener = (error: unknown) => void;
 const events = ['uncaughtException', 'unhandledRejection'] as const;
@@ -97,8 +97,8 @@ export class UncaughtErrors implements Disposable {
     const places = placesOf(error);
     const origin = clientCode.getStore();
     // Within a client call, an error from the bundle is an abort reason that the client did not handle.
-    const folders = origin === undefined ? [...ownFolders, 'bundle'] : ownFolders;
-    if (isOurs(places, folders, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
+    const directories = origin === undefined ? [...ownDirectories, 'bundle'] : ownDirectories;
+    if (isOurs(places, directories, this.#hasUserCode || origin !== undefined)) return this.#bug.abort(error);
     const message = errorText(error);
     const where = whereInClientCode(places, origin);
     // Numbers in messages may differ each time.
@@ -137,9 +137,13 @@ function atExit(code: number): void {
 }
 
 /** Skips stack frames in third-party packages, and attributes the error to their caller. */
-function isOurs(places: readonly SourceLine[], folders: readonly string[], hasUserCode: boolean): boolean {
-  const caller = places.find((place) => isIn(folders, place) || !isInPackage(place));
-  return caller === undefined ? !hasUserCode : isIn(folders, caller);
+function isOurs(
+  places: readonly SourceLine[],
+  directories: readonly string[],
+  hasUserCode: boolean,
+): boolean {
+  const caller = places.find((place) => isIn(directories, place) || !isInPackage(place));
+  return caller === undefined ? !hasUserCode : isIn(directories, caller);
 }
 
 /** The line in user code that threw; otherwise the line in a package, with the function that started the work. */
@@ -151,9 +155,9 @@ function whereInClientCode(places: readonly SourceLine[], origin: string | undef
   return `${line ?? ''}${own !== undefined || origin === undefined ? '' : `, started by ${origin}`}`;
 }
 
-function isIn(folders: readonly string[], { file }: SourceLine): boolean {
-  const [folder = '', ...rest] = relative(root, file).split(sep);
-  return rest.length > 0 && folders.includes(folder) && !rest.includes('testdata');
+function isIn(directories: readonly string[], { file }: SourceLine): boolean {
+  const [directory = '', ...rest] = relative(root, file).split(sep);
+  return rest.length > 0 && directories.includes(directory) && !rest.includes('testdata');
 }
 
 function isInPackage({ file }: SourceLine): boolean {

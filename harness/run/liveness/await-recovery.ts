@@ -9,8 +9,8 @@ import type { RunTime } from '../../core/time/run-time.ts';
 import type { NamedNemesis } from '../nemesis/compose.ts';
 import { failed, skipped } from '../nemesis/fault-context.ts';
 import type { FaultOutcome } from '../nemesis/nemesis.ts';
-import { isStalled, noProgress, trackProgress } from './progress-tracker.ts';
 import type { RecoveryPlan } from '../test-plan.ts';
+import { isStalled, noProgress, trackProgress } from './progress-tracker.ts';
 
 const pollMs = 100;
 const quotedLines = 3;

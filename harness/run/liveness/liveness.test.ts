@@ -6,10 +6,10 @@ import type { Call } from '../../../checkers/history/operation.ts';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
 import { kindsOfRun } from '../../campaigns/why/finding-of-run.ts';
-import { checkRunFolder } from '../../check/check-run-directory.ts';
+import { checkRunDirectory } from '../../check/check-run-directory.ts';
 import type { System } from '../../core/system.ts';
-import { planTest } from '../../plan/plan-test.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
+import { planTest } from '../../plan/plan-test.ts';
 import { runTest } from '../run-test.ts';
 
 /** The built-in register, which refuses some calls from its 100th on, for `outageMs`. */
@@ -52,14 +52,14 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
 }
 
 it('a cluster that stops committing is a violation, although it answers reads', async () => {
-  const { run, folder } = await runOn(stalling(writes));
+  const { run, directory } = await runOn(stalling(writes));
   expect(run.verdict.sentence).toMatch(
     /^INVALID: did not recover: \d+ writes attempted in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
   const again = (allow: string[]) =>
-    checkRunFolder(
-      folder.path,
+    checkRunDirectory(
+      directory.path,
       { read: {}, allow, timeMs: 60_000, memoryBytes: 2 ** 30 },
       { note: () => {} },
     );

@@ -15,7 +15,7 @@ describe('while all nodes but one are dead', () => {
     ['pause', 'pause', 'resume'],
     ['freeze', 'freeze', 'thaw'],
     ['slow', 'start-slow', 'stop-slow'],
-  ])('%s picks the one that runs', async (name, inject, repair) => {
+  ])('%s picks the one that runs', async (name, inject, heal) => {
     const context = new FakeCluster(5).context();
     await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n1', 'n2', 'n4', 'n5'] }, never);
     const { nemesis } = makeFault(name, context);
@@ -24,7 +24,7 @@ describe('while all nodes but one are dead', () => {
         status: 'applied',
         evidence: { targets: ['n3'] },
       });
-      await nemesis.invoke({ f: repair }, never);
+      await nemesis.invoke({ f: heal }, never);
     }
   });
 });
@@ -32,7 +32,7 @@ describe('while all nodes but one are dead', () => {
 it('a skipped injection is redrawn', () => {
   const generator = faultSchedule({
     injections: injectionsOn('inject', { impossible: 1, possible: 1 }),
-    repair: { f: 'repair' },
+    heal: { f: 'heal' },
     stream: Stream.of(1),
     intervalMs: 1_000,
     minimumFaultMs: 1_000,

@@ -15,7 +15,7 @@ const plan = (seed: number, name = 'kill', intervalMs = 10_000): OpGenerator =>
       { call: { f: name, value: 'one' }, weight: 3 },
       { call: { f: name, value: 'all' }, weight: 1, breaksQuorum: true },
     ],
-    repair: { f: `un${name}` },
+    heal: { f: `un${name}` },
     stream: Stream.of(seed).fork(name),
     intervalMs,
     minimumFaultMs: 2_000,
@@ -55,7 +55,7 @@ describe('the schedule of a fault', () => {
   });
 
   it('has waits of a range, where one is given', () => {
-    const options = { injections: [{ call: { f: 'kill' }, weight: 1 }], repair: { f: 'start' } };
+    const options = { injections: [{ call: { f: 'kill' }, weight: 1 }], heal: { f: 'start' } };
     const range = { intervalMs: 3_000, shortestWaitMs: 10, minimumFaultMs: 2_000 };
     const plan = faultSchedule({ ...options, ...range, stream: Stream.of(1) });
     const times = invocations(simulate(plan, { maxOps: 400, reply: taking(0) })).map(

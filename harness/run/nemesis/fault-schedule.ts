@@ -36,7 +36,7 @@ export interface ScheduleOptions {
    * weight.
    */
   readonly injections: readonly Injection[];
-  readonly repair: Call;
+  readonly heal: Call;
   readonly stream: Stream;
   /** The mean time from injection to heal, and from heal to the next injection. Each wait is 0.5 to 1.5 times this. */
   readonly intervalMs: number;
@@ -50,18 +50,18 @@ export function scheduled(
   { intervalMs, shortestWaitMs, minimumFaultMs = Math.min(2_000, intervalMs), targets }: FaultContext,
   stream: Stream,
   defaults: readonly Injection[],
-  repair: Call,
+  heal: Call,
 ): Pick<Fault, 'generator' | 'recovery'> {
   const injections = targets === undefined ? defaults : aimedAt(targets, defaults);
   const options = {
     injections,
-    repair,
+    heal,
     stream: stream.fork('schedule'),
     intervalMs,
     minimumFaultMs,
     ...(shortestWaitMs !== undefined && { shortestWaitMs }),
   };
-  return { generator: faultSchedule(options), recovery: sequence([repair]) };
+  return { generator: faultSchedule(options), recovery: sequence([heal]) };
 }
 
 /** Retry soon after a skipped injection, because the run proves nothing without the fault. */
@@ -97,9 +97,9 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       }
       if (!context.free.includes('nemesis')) return pending(self, Infinity);
       if (context.time < state.due) return pending(self, state.due);
-      const isRepaired = state.isInjected && !isFollowed(options, state.count);
-      const after = { count: state.count + (state.isInjected ? 1 : 0), isInjected: !isRepaired };
-      const call = isRepaired ? options.repair : choose(options, after.count).call;
+      const isHealed = state.isInjected && !isFollowed(options, state.count);
+      const after = { count: state.count + (state.isInjected ? 1 : 0), isInjected: !isHealed };
+      const call = isHealed ? options.heal : choose(options, after.count).call;
       const rest = scheduleFrom(options, { ...after, due: context.time + wait(options, after) });
       return { kind: 'op', op: { time: state.due, thread: 'nemesis', call }, rest };
     },
@@ -118,9 +118,9 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
   return self;
 }
 
-function isCompletionOf({ repair, injections }: ScheduleOptions, event: Op): boolean {
+function isCompletionOf({ heal, injections }: ScheduleOptions, event: Op): boolean {
   if (event.process !== 'nemesis' || event.type === 'invoke') return false;
-  return event.f === repair.f || injections.some(({ call }) => call.f === event.f);
+  return event.f === heal.f || injections.some(({ call }) => call.f === event.f);
 }
 
 /** For example because the chosen node was already dead. */

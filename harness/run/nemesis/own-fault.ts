@@ -112,7 +112,7 @@ function partsOf(
     return refused ?? (await onNodes(targets, (node) => start(node, signal)));
   }
 
-  async function repair(signal: AbortSignal): Promise<FaultOutcome> {
+  async function heal(signal: AbortSignal): Promise<FaultOutcome> {
     const outcome = await onNodes([...inForce], (node) => stopIfPossible(node, signal));
     if (outcome.status !== 'applied' || inForce.size === 0) return outcome;
     return { ...outcome, status: 'skipped', reason: `still active on ${[...inForce].join(', ')}` };
@@ -124,7 +124,7 @@ function partsOf(
       restoreOrder: restoreOrder.clocks,
       timeoutMs: 60_000,
       async invoke({ f, value }, signal) {
-        if (f === `stop-${name}`) return repair(signal);
+        if (f === `stop-${name}`) return heal(signal);
         const spec = parseTargets(value);
         return spec === undefined ? failed(`unknown targets ${JSON.stringify(value)}`) : inject(spec, signal);
       },

@@ -1,6 +1,6 @@
 // All faults by name.
 
-import type { Capability, NodeName, ProgramsHit } from '../../core/environment.ts';
+import type { Capability, NodeName, ProcessesHit } from '../../core/environment.ts';
 import { UsageError } from '../../core/errors.ts';
 import { allowedInstead } from '../../core/nearest-word.ts';
 import { groupFaults } from './administration/group-faults.ts';
@@ -125,7 +125,7 @@ export function killsProcess(name: string): boolean {
 }
 
 /** The targets whose processes these faults kill or pause. */
-export function programsHit(faults: readonly string[], targets: readonly NodeName[]): ProgramsHit {
+export function processesHit(faults: readonly string[], targets: readonly NodeName[]): ProcessesHit {
   const isPaused = faults.some((name) => faultTraits(name).effect === 'pauses');
   return { ended: faults.some(killsProcess) ? targets : [], paused: isPaused ? targets : [] };
 }

@@ -119,15 +119,15 @@ it('treats a node that throws or hangs as not leading, and still polls the other
   ]);
 });
 
-it('reports an unwritable folder once', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'faultline-leaders-'));
+it('reports an unwritable directory once', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'faultline-leaders-'));
   const reasons: string[] = [];
-  const write = leaderLines(folder, (reason) => reasons.push(reason));
+  const write = leaderLines(directory, (reason) => reasons.push(reason));
   write({ time: 1, wallMs: 2, node: 'n1', term: 3 });
-  expect(readFileSync(join(folder, leadersFile), 'utf8')).toBe(
+  expect(readFileSync(join(directory, leadersFile), 'utf8')).toBe(
     '{"time":1,"wallMs":2,"node":"n1","term":3}\n',
   );
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
   write({ time: 1, wallMs: 2 });
   write({ time: 1, wallMs: 2 });
   expect(reasons).toHaveLength(1);

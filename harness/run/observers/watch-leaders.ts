@@ -95,13 +95,16 @@ export function watchLeaders(options: WatchOptions): { stop(): Promise<void> } {
   };
 }
 
-/** Appends lines to the folder's leaders.jsonl. After the first failure `onError` is called and nothing more is written. */
-export function leaderLines(folder: string, onError: (reason: string) => void): (line: LeaderLine) => void {
+/** Appends lines to the directory's leaders.jsonl. After the first failure `onError` is called and nothing more is written. */
+export function leaderLines(
+  directory: string,
+  onError: (reason: string) => void,
+): (line: LeaderLine) => void {
   let broken = false;
   return (line) => {
     if (broken) return;
     try {
-      appendFileSync(join(folder, leadersFile), `${JSON.stringify(line)}\n`);
+      appendFileSync(join(directory, leadersFile), `${JSON.stringify(line)}\n`);
     } catch (error) {
       broken = true;
       onError(`cannot write ${leadersFile}: ${(error as Error).message}`);

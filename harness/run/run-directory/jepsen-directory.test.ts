@@ -5,16 +5,16 @@ import { expect, it } from 'vitest';
 import { historyOfJepsen } from './jepsen-directory.ts';
 
 it('finds the history of a test, also by the link to the latest one', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'jepsen-folder-'));
+  const directory = mkdtempSync(join(tmpdir(), 'jepsen-folder-'));
   try {
-    mkdirSync(join(folder, 'time'));
-    expect(historyOfJepsen(folder)).toBeUndefined();
-    writeFileSync(join(folder, 'time', 'jepsen.log'), '');
-    writeFileSync(join(folder, 'time', 'history.edn'), '');
-    symlinkSync('time', join(folder, 'latest'));
-    expect(historyOfJepsen(join(folder, 'time'))).toBe(join(folder, 'time', 'history.edn'));
-    expect(historyOfJepsen(folder)).toBe(join(folder, 'latest', 'history.edn'));
+    mkdirSync(join(directory, 'time'));
+    expect(historyOfJepsen(directory)).toBeUndefined();
+    writeFileSync(join(directory, 'time', 'jepsen.log'), '');
+    writeFileSync(join(directory, 'time', 'history.edn'), '');
+    symlinkSync('time', join(directory, 'latest'));
+    expect(historyOfJepsen(join(directory, 'time'))).toBe(join(directory, 'time', 'history.edn'));
+    expect(historyOfJepsen(directory)).toBe(join(directory, 'latest', 'history.edn'));
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 });

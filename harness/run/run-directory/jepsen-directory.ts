@@ -10,8 +10,10 @@ const names = ['history.edn', 'history.txt', 'jepsen.log', 'test.jepsen'].flatMa
 ]);
 
 /** The path of the history file; undefined if this is not a Jepsen directory. */
-export function historyOfJepsen(folder: string): string | undefined {
-  if (existsSync(join(folder, 'run.json'))) return undefined;
-  const files = [folder, join(folder, 'latest')].flatMap((place) => names.map((name) => join(place, name)));
+export function historyOfJepsen(directory: string): string | undefined {
+  if (existsSync(join(directory, 'run.json'))) return undefined;
+  const files = [directory, join(directory, 'latest')].flatMap((place) =>
+    names.map((name) => join(place, name)),
+  );
   return files.find((file) => existsSync(file));
 }

@@ -36,7 +36,7 @@ it('log files of the same name are all kept', async () => {
   expect(await readFile(join(kept, 'b-LOG.log'), 'utf8')).toMatch(/b\/LOG$/);
 });
 
-it('the data folder of a crashed node is kept, unless the run directory has it', async () => {
+it('the data directory of a crashed node is kept, unless the run directory has it', async () => {
   await writeFile(join(place, 'machine/core.7'), 'dump');
   const run = join(place, 'run');
   const notes: string[] = [];

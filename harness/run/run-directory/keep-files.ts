@@ -15,14 +15,14 @@ const maxBytes = 16 * 2 ** 20;
 export async function keepLogs(
   { logs }: System,
   nodes: readonly Node[],
-  folder: string,
+  directory: string,
   note: Note,
 ): Promise<void> {
   const ofNode = async (node: Node) => {
     const files = logs?.files?.(node) ?? [];
     for (const file of files) {
       const name = ownName(file, files).replace(/(?<!\.(?:txt|log))$/, '.log');
-      const to = resolve(folder, 'nodes', node.name, name === 'log.txt' ? 'own-log.txt' : name);
+      const to = resolve(directory, 'nodes', node.name, name === 'log.txt' ? 'own-log.txt' : name);
       const end = (run: Run) => run({ argv: ['tail', '-c', String(maxBytes), file] });
       if (to !== file) await keep(node, `its log ${file}`, end, to, note);
     }
@@ -43,13 +43,13 @@ tar -cz . | base64`;
 const packMs = 60_000;
 
 /** Includes core dumps. Needed in environments that delete node data. */
-export async function keepCrashedData(nodes: readonly Node[], folder: string, note: Note): Promise<void> {
+export async function keepCrashedData(nodes: readonly Node[], directory: string, note: Note): Promise<void> {
   for (const node of nodes) {
     const { name, dataDirectory } = node;
-    if (node.run === undefined || resolve(dataDirectory).startsWith(resolve(folder))) continue;
+    if (node.run === undefined || resolve(dataDirectory).startsWith(resolve(directory))) continue;
     const packed = async (run: Run) =>
       Buffer.from(await run({ argv: ['sh', '-c', pack, 'sh', dataDirectory] }, packMs), 'base64');
-    await keep(node, 'its data directory', packed, resolve(folder, 'nodes', name, 'data.tar.gz'), note);
+    await keep(node, 'its data directory', packed, resolve(directory, 'nodes', name, 'data.tar.gz'), note);
   }
 }
 

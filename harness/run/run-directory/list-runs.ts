@@ -1,4 +1,4 @@
-// Lists the runs below a folder, from their run.json files.
+// Lists the runs below a directory, from their run.json files.
 
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { join, relative } from 'node:path';
@@ -11,7 +11,7 @@ export interface RunListing {
   /** Absent for a single run. A gate has the workloads, systems and environments of all its tests, separated by commas. */
   readonly kind?: 'gate';
   readonly path: string;
-  /** Relative to the folder of runs: `<name>/<timestamp>`. */
+  /** Relative to the directory of runs: `<name>/<timestamp>`. */
   readonly id: string;
   /** ISO 8601; empty if unknown. */
   readonly startedAt: string;
@@ -26,10 +26,10 @@ export interface RunListing {
   readonly seed?: number;
 }
 
-/** Newest first; empty if the folder does not exist. */
+/** Newest first; empty if the directory does not exist. */
 export async function listRuns(root: string): Promise<RunListing[]> {
-  const folders = await runFolders(root);
-  const listings = await readMany(folders, (path) => runListing(root, path));
+  const found = await runDirectories(root);
+  const listings = await readMany(found, (path) => runListing(root, path));
   return listings.filter((run) => run !== undefined).sort(newestFirst);
 }
 
@@ -37,14 +37,16 @@ export function newestFirst(a: RunListing, b: RunListing): number {
   return a.startedAt < b.startedAt ? 1 : a.startedAt > b.startedAt ? -1 : a.id < b.id ? 1 : -1;
 }
 
-/** The folders that hold gates. The runs of `test --repeat` are stored as a gate too. */
+/** The directories that hold gates. The runs of `test --repeat` are stored as a gate too. */
 export const gateKinds: readonly string[] = ['gate', 'repeat'];
 
 /** The runs made by gates and repetitions: `gate/<timestamp>/<test>/<timestamp>`. */
 export async function listGateRuns(root: string): Promise<RunListing[]> {
-  const below = async (folders: readonly string[]): Promise<string[]> =>
+  const below = async (found: readonly string[]): Promise<string[]> =>
     (
-      await readMany(folders, async (folder) => (await directories(folder)).map((name) => join(folder, name)))
+      await readMany(found, async (directory) =>
+        (await directories(directory)).map((name) => join(directory, name)),
+      )
     ).flat();
   const series = await below(gateKinds.map((kind) => join(root, kind)));
   const runs = await below(await below(series));
@@ -52,7 +54,7 @@ export async function listGateRuns(root: string): Promise<RunListing[]> {
   return listings.filter((run) => run !== undefined);
 }
 
-/** The folder of the latest run. Throws UsageError if there is none. */
+/** The directory of the latest run. Throws UsageError if there is none. */
 export async function latestRun(root: string): Promise<string> {
   const linked = await realpath(join(root, 'latest')).catch(() => undefined);
   if (linked !== undefined) return linked;
@@ -63,13 +65,13 @@ export async function latestRun(root: string): Promise<string> {
   );
 }
 
-async function runFolders(root: string): Promise<string[]> {
+async function runDirectories(root: string): Promise<string[]> {
   const names = await directories(root);
   const runs = await readMany(names, async (name) => {
-    const folder = join(root, name);
-    // An unreadable folder is listed as a run, with the error.
-    const below = await directories(folder).catch(() => undefined);
-    return below === undefined ? [folder] : below.map((run) => join(folder, run));
+    const directory = join(root, name);
+    // An unreadable directory is listed as a run, with the error.
+    const below = await directories(directory).catch(() => undefined);
+    return below === undefined ? [directory] : below.map((run) => join(directory, run));
   });
   return runs.flat();
 }
@@ -85,7 +87,7 @@ export async function directories(path: string): Promise<string[]> {
   }
 }
 
-/** Undefined if the folder has neither a run.json nor a history. */
+/** Undefined if the directory has neither a run.json nor a history. */
 export async function runListing(root: string, path: string): Promise<RunListing | undefined> {
   const file = join(path, 'run.json');
   const id = relative(root, path);

@@ -11,7 +11,7 @@ import { liveClaims } from './live-leaders.ts';
 import { readLeaders } from './read-leaders.ts';
 
 export class LiveRun {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #checker: LiveChecker | undefined;
   readonly #counts: OperationCounts;
   #position = 0;
@@ -19,8 +19,8 @@ export class LiveRun {
   #broken: string | undefined;
 
   /** Without a checker, the history is not checked online. */
-  constructor(folder: string, checker: LiveChecker | undefined, bands: readonly FaultBand[]) {
-    this.#folder = folder;
+  constructor(directory: string, checker: LiveChecker | undefined, bands: readonly FaultBand[]) {
+    this.#directory = directory;
     this.#checker = checker;
     this.#counts = new OperationCounts(bands);
   }
@@ -28,7 +28,7 @@ export class LiveRun {
   /** Reads the new lines. Rejects if there is no history. */
   async follow(): Promise<void> {
     let rest = Buffer.alloc(0);
-    const file = createReadStream(join(this.#folder, 'history.jsonl'), { start: this.#position });
+    const file = createReadStream(join(this.#directory, 'history.jsonl'), { start: this.#position });
     for await (const chunk of file as AsyncIterable<Buffer>) {
       const bytes = Buffer.concat([rest, chunk]);
       const end = bytes.lastIndexOf('\n') + 1;
@@ -47,7 +47,7 @@ export class LiveRun {
       seconds,
       faults,
       nemesis: calls,
-      leaders: liveClaims(await readLeaders(this.#folder)),
+      leaders: liveClaims(await readLeaders(this.#directory)),
       verdict: this.#broken ?? this.#checker?.finish().sentence ?? 'checked at the end of the run',
     };
   }

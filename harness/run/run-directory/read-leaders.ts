@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import type { TestRun } from '../finished-run.ts';
 import { type LeaderLine, leadersFile } from '../observers/watch-leaders.ts';
-import { fileInFolder } from './file-in-directory.ts';
+import { fileInDirectory } from './file-in-directory.ts';
 
 const lineSchema = v.pipe(
   v.string(),
@@ -18,17 +18,17 @@ const lineSchema = v.pipe(
 );
 
 /** Adds the leadership claims that the explanation of a violation refers to. */
-export async function withLeaders(run: TestRun, folder: string): Promise<TestRun> {
+export async function withLeaders(run: TestRun, directory: string): Promise<TestRun> {
   if (run.result.validity !== 'invalid') return run;
-  return { ...run, watched: { leaders: await readLeaders(folder), logs: [] } };
+  return { ...run, watched: { leaders: await readLeaders(directory), logs: [] } };
 }
 
 /** Runs of earlier versions have no such file; the last line may be cut off. */
 export async function readLeaders(
-  folder: string,
+  directory: string,
   say: (text: string) => void = () => {},
 ): Promise<LeaderLine[]> {
-  const text = await readFile(await fileInFolder(folder, leadersFile), 'utf8').catch(
+  const text = await readFile(await fileInDirectory(directory, leadersFile), 'utf8').catch(
     (error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT') say(`${leadersFile} cannot be read: ${error.message}`);
       return '';

@@ -1,4 +1,4 @@
-// Reads a run from its folder, so that it can be checked again.
+// Reads a run from its directory, so that it can be checked again.
 
 import { existsSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
@@ -13,7 +13,7 @@ import { UsageError } from '../../core/errors.ts';
 import type { Assertion } from '../assertions/assertions.ts';
 import type { HarnessMeasures, HarnessProblem, PlanSummary, StageTiming } from '../finished-run.ts';
 import type { ForbiddenLine } from '../verdict/forbidden-lines.ts';
-import { fileInFolder } from './file-in-directory.ts';
+import { fileInDirectory } from './file-in-directory.ts';
 
 const bandSchema = v.object({
   name: v.string(),
@@ -102,7 +102,7 @@ export type SavedRun = Awaited<ReturnType<typeof readSavedRun>>;
 /** Throws UsageError if this is not a run directory, HistoryFileError if its history is malformed. */
 export async function readSavedRun(path: string) {
   const { verdict, completed, interrupted, ...run } = await readRunJson(path);
-  const { history, truncated } = await readRecorded(await fileInFolder(path, 'history.jsonl'));
+  const { history, truncated } = await readRecorded(await fileInDirectory(path, 'history.jsonl'));
   return {
     ...run,
     plan: run.plan as unknown as PlanSummary,
@@ -124,13 +124,13 @@ async function readRecorded(file: string): Promise<Pick<LoadedHistory, 'history'
   return found?.size === 0 ? { history: History.of([]) } : readHistoryFile(file, { strict: true });
 }
 
-async function readRunJson(folder: string): Promise<v.InferOutput<typeof runSchema>> {
-  const file = await fileInFolder(folder, 'run.json');
+async function readRunJson(directory: string): Promise<v.InferOutput<typeof runSchema>> {
+  const file = await fileInDirectory(directory, 'run.json');
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT')
-      throw new UsageError(`${folder}: its run.json cannot be read (${error.code})`);
-    const found = existsSync(folder) ? 'has no run.json, so it is not a run directory' : 'does not exist';
-    throw new UsageError(`${folder}: ${found}; give a run directory or a history file`);
+      throw new UsageError(`${directory}: its run.json cannot be read (${error.code})`);
+    const found = existsSync(directory) ? 'has no run.json, so it is not a run directory' : 'does not exist';
+    throw new UsageError(`${directory}: ${found}; give a run directory or a history file`);
   });
   let json: unknown;
   try {

@@ -5,7 +5,7 @@ import { execa } from 'execa';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseHistory } from '../../../checkers/formats/read-history-file.ts';
 import type { EnvironmentError } from '../../core/errors.ts';
-import { makeRunFolder, RunFolder } from './run-directory.ts';
+import { makeRunDirectory, RunDirectory } from './run-directory.ts';
 
 let disk: string;
 let isMounted: boolean;
@@ -32,11 +32,13 @@ describe('the run directory', () => {
     }
     writeFileSync(join(disk, 'filling'), Buffer.alloc(40_000));
     const errors: EnvironmentError[] = [];
-    const folder = new RunFolder(makeRunFolder(disk, 'run', new Date(0)), (error) => errors.push(error));
+    const directory = new RunDirectory(makeRunDirectory(disk, 'run', new Date(0)), (error) =>
+      errors.push(error),
+    );
     const written = 400;
     for (let index = 0; index < written; index++) {
       // Characters of several bytes, so that a partial write ends within one.
-      folder.record({
+      directory.record({
         index,
         type: 'invoke',
         process: index,
@@ -46,13 +48,13 @@ describe('the run directory', () => {
         value: 'ü',
       });
     }
-    folder.flush();
+    directory.flush();
     expect(errors[0]?.message).toMatch(/cannot write the history to .*ENOSPC/);
-    expect(statSync(join(folder.path, 'history.jsonl')).size).toBeGreaterThan(0);
+    expect(statSync(join(directory.path, 'history.jsonl')).size).toBeGreaterThan(0);
     rmSync(join(disk, 'filling'));
-    folder.flush();
-    folder.closeHistory();
-    const text = readFileSync(join(folder.path, 'history.jsonl'), 'utf8');
+    directory.flush();
+    directory.closeHistory();
+    const text = readFileSync(join(directory.path, 'history.jsonl'), 'utf8');
     const { history, truncated } = parseHistory(text, 'history.jsonl');
     expect(truncated).toBeUndefined();
     expect(history.length).toBe(written);

@@ -25,7 +25,7 @@ export interface RunKeeper {
   writeRun(run: object): void;
 }
 
-export class RunFolder implements RunKeeper {
+export class RunDirectory implements RunKeeper {
   readonly path: string;
   readonly #history: number;
   #waiting: string[] = [];
@@ -94,17 +94,17 @@ export class RunFolder implements RunKeeper {
   }
 
   write(path: string, content: ReportContent): Promise<void> {
-    return openRunFolder(this.path).write(path, content);
+    return openRunDirectory(this.path).write(path, content);
   }
 }
 
-/** Creates `<root>/<name>/<timestamp>/`, and the links `latest` in both folders above. Throws EnvironmentError. */
-export function makeRunFolder(root: string, name: string, startedAt: Date): string {
+/** Creates `<root>/<name>/<timestamp>/`, and the links `latest` in both directories above. Throws EnvironmentError. */
+export function makeRunDirectory(root: string, name: string, startedAt: Date): string {
   const stamp = stampOf(startedAt);
   for (let attempt = 0; ; attempt++) {
     const path = resolve(root, name, attempt === 0 ? stamp : `${stamp}-${attempt}`);
     try {
-      makeFolders(dirname(path));
+      makeDirectories(dirname(path));
       mkdirSync(path);
       link(path, join(resolve(root), name, 'latest'));
       link(path, join(resolve(root), 'latest'));
@@ -125,20 +125,20 @@ export function makeRunFolder(root: string, name: string, startedAt: Date): stri
 /** A text, or its parts as they are created. */
 type ReportContent = string | AsyncIterable<string>;
 
-export interface ReportFolder {
+export interface ReportDirectory {
   readonly path: string;
-  /** Rejects if the path is outside the folder, or if the file cannot be written. */
+  /** Rejects if the path is outside the directory, or if the file cannot be written. */
   write(path: string, content: ReportContent): Promise<void>;
 }
 
 /** An existing run directory. Its history is not changed. */
-export function openRunFolder(path: string): ReportFolder {
-  const folder = resolve(path);
+export function openRunDirectory(path: string): ReportDirectory {
+  const directory = resolve(path);
   return {
-    path: folder,
+    path: directory,
     async write(file, content) {
-      const target = resolve(folder, file);
-      if (!target.startsWith(folder + sep))
+      const target = resolve(directory, file);
+      if (!target.startsWith(directory + sep))
         throw new Error(`a report tried to write outside its run directory: ${file}`);
       await mkdir(dirname(target), { recursive: true });
       // Renamed when complete, so that an incomplete page does not replace another.
@@ -157,17 +157,17 @@ export function openRunFolder(path: string): ReportFolder {
 }
 
 /**
- * Creates a folder and those above it. Node's `recursive` option loops forever where a folder exists but cannot have subfolders, such as
+ * Creates a directory and those above it. Node's `recursive` option loops forever where a directory exists but cannot have subdirectories, such as
  * below /proc.
  */
-function makeFolders(path: string, attempts = 3): void {
+function makeDirectories(path: string, attempts = 3): void {
   try {
     mkdirSync(path);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST' && statSync(path).isDirectory()) return;
     if (code !== 'ENOENT' || attempts === 0) throw error;
-    makeFolders(dirname(path));
-    makeFolders(path, attempts - 1);
+    makeDirectories(dirname(path));
+    makeDirectories(path, attempts - 1);
   }
 }

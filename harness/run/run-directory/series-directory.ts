@@ -5,20 +5,20 @@ import { mkdir, realpath } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 
-/** Creates the folder, and the link `latest` beside it. Throws UsageError. */
-export async function createSeriesFolder(out: string, kind: string, startedAt: Date): Promise<string> {
-  const folder = join(out, kind, stampOf(startedAt));
+/** Creates the directory, and the link `latest` beside it. Throws UsageError. */
+export async function createSeriesDirectory(out: string, kind: string, startedAt: Date): Promise<string> {
+  const directory = join(out, kind, stampOf(startedAt));
   try {
-    await mkdir(folder, { recursive: true });
+    await mkdir(directory, { recursive: true });
   } catch (error) {
-    throw new UsageError(`--out ${out}: cannot create ${folder}: ${(error as Error).message}`);
+    throw new UsageError(`--out ${out}: cannot create ${directory}: ${(error as Error).message}`);
   }
-  // Without links on the file system, --resume needs the name of the folder.
-  link(folder, join(out, kind, 'latest'));
-  return folder;
+  // Without links on the file system, --resume needs the name of the directory.
+  link(directory, join(out, kind, 'latest'));
+  return directory;
 }
 
-/** The latest folder of this kind. Throws UsageError if there is none. */
+/** The latest directory of this kind. Throws UsageError if there is none. */
 export async function latestSeries(out: string, kind: string): Promise<string> {
   const path = await realpath(join(out, kind, 'latest')).catch(() => undefined);
   if (path === undefined)
@@ -41,7 +41,7 @@ export function replaceFile(path: string, content: string): void {
   renameSync(`${path}.new`, path);
 }
 
-/** The name of a folder, which sorts by time. */
+/** The name of a directory, which sorts by time. */
 export function stampOf(startedAt: Date): string {
   return startedAt.toISOString().replaceAll(':', '').replace('.', '-');
 }

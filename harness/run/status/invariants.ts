@@ -1,7 +1,8 @@
 // Checks the internal state that nodes reported: one leader per term, no regression, and equal hashes at equal indexes. Pure.
 
 import type { Checker } from '../../../checkers/checker.ts';
-import { counted, list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
 import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
 import { isSample, type StatusLine, type StatusSample } from './status-file.ts';
@@ -162,7 +163,7 @@ function whatHeld(samples: readonly StatusSample[]): string {
       ? [`equal hashes at ${compared.size} ${compared.size === 1 ? 'index' : 'indexes'}`]
       : []),
   ];
-  return `${counted(samples.length, 'status sample')}: ${held.length === 0 ? 'nothing to compare' : list(held)}`;
+  return `${plural(samples.length, 'status sample')}: ${held.length === 0 ? 'nothing to compare' : list(held)}`;
 }
 
 function at({ time }: StatusSample): string {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { UsageError } from '../../core/errors.ts';
 import type { NodeStatus } from '../../core/system.ts';
-import { fileInFolder } from '../run-directory/file-in-directory.ts';
+import { fileInDirectory } from '../run-directory/file-in-directory.ts';
 
 const fileName = 'status.jsonl';
 
@@ -40,11 +40,11 @@ const lineSchema = v.pipe(
 );
 
 /** After the first failure, `onError` is called and nothing more is written. */
-export function statusWriter(folder: string, onError: (error: Error) => void): (line: StatusLine) => void {
+export function statusWriter(directory: string, onError: (error: Error) => void): (line: StatusLine) => void {
   let isBroken = false;
   return (line) => {
     try {
-      if (!isBroken) appendFileSync(join(folder, fileName), `${JSON.stringify(line)}\n`);
+      if (!isBroken) appendFileSync(join(directory, fileName), `${JSON.stringify(line)}\n`);
     } catch (cause) {
       isBroken = true;
       onError(new Error(`cannot write ${fileName}: ${(cause as Error).message}`, { cause }));
@@ -53,8 +53,8 @@ export function statusWriter(folder: string, onError: (error: Error) => void): (
 }
 
 /** Undefined if the run took no samples. The last line may be truncated. Throws UsageError for another malformed line. */
-export async function readStatusLines(folder: string): Promise<readonly StatusLine[] | undefined> {
-  const file = await fileInFolder(folder, fileName);
+export async function readStatusLines(directory: string): Promise<readonly StatusLine[] | undefined> {
+  const file = await fileInDirectory(directory, fileName);
   const text = await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return undefined;
     throw new UsageError(`${file}: cannot be read (${error.code})`);

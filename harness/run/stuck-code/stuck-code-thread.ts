@@ -18,10 +18,10 @@ setInterval(() => {
   const [turns = 0, limit = 0] = shared;
   stuckSeconds = turns === seen ? stuckSeconds + 1 : 0;
   seen = turns;
-  if (limit > 0 && stuckSeconds === limit) endProgram();
+  if (limit > 0 && stuckSeconds === limit) stopProcess();
 }, 1_000);
 
-function endProgram(): void {
+function stopProcess(): void {
   setTimeout(() => process.kill(process.pid, 'SIGKILL'), 5_000);
   const files = new Map<string, string>();
   const session = new Session();

@@ -6,8 +6,8 @@ import type { Op } from '../../../checkers/history/operation.ts';
 import { linearizable } from '../../../checkers/linearizability/linearizable.ts';
 import { casRegister } from '../../../checkers/objects/register/cas-register-model.ts';
 import { stats } from '../../../checkers/stats.ts';
-import { adviceFor } from './advice.ts';
 import type { PlanSummary } from '../finished-run.ts';
+import { adviceFor } from './advice.ts';
 
 const plan = { nodes: ['n1', 'n2', 'n3'], faults: [], seed: 1 } as unknown as PlanSummary;
 

@@ -4,8 +4,8 @@ import type { UnknownReason } from '../../../checkers/checker.ts';
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { canonicalJson } from '../../../checkers/json.ts';
 import { shellWords } from '../../core/process/shell-words.ts';
-import type { Ending, PlanSummary, Repetition } from '../finished-run.ts';
 import { announcedAddressAdvice } from '../failures/formation-failure.ts';
+import type { Ending, PlanSummary, Repetition } from '../finished-run.ts';
 
 type Checked = Pick<Ending, 'result' | 'partial' | 'endedEarly' | 'plan' | 'repetition'>;
 

@@ -9,11 +9,11 @@ import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
 import { errorLine } from '../../core/process/process-log.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
-import { type CostLimits, withCosts } from './costs.ts';
-import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 import type { FaultBand } from '../nemesis/nemesis.ts';
 import { invariantChecker, invariants } from '../status/invariants.ts';
 import type { StatusLine } from '../status/status-file.ts';
+import { type CostLimits, withCosts } from './costs.ts';
+import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 
 export interface RunChecks {
   readonly checker: Checker;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Validity } from '../../../checkers/checker.ts';
-import { conclude } from './conclude.ts';
 import { exitCodeOf, worstExitCode } from '../exit-codes.ts';
 import type { Ending, PlanSummary } from '../finished-run.ts';
+import { conclude } from './conclude.ts';
 
 const ending = (validity: Validity, changes: Partial<Ending> = {}): Ending => ({
   result: { validity, summary: `the checker says ${validity}` },

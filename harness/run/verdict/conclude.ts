@@ -2,10 +2,10 @@
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { liveness } from '../../../checkers/faults/liveness.ts';
-import { counted } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { adviceFor, assumptionAdvice } from './advice.ts';
+import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion, Ending, Verdict } from '../finished-run.ts';
 import { faultsText } from '../nemesis/process/version-pair.ts';
+import { adviceFor, assumptionAdvice } from './advice.ts';
 
 /** Precedence: a violation, then a harness failure (which makes a valid result meaningless), then an interruption. */
 export function conclude(ending: Ending): Verdict {
@@ -84,9 +84,9 @@ function workloadSummary(result: CheckResult): string {
 }
 
 function circumstances({ operations, plan }: Ending): string {
-  const recorded = `${counted(operations, 'operation')} recorded`;
+  const recorded = `${plural(operations, 'operation')} recorded`;
   if (plan === undefined) return recorded;
   const names = plan.faults.map(({ name }) => name);
   const faults = `${names.length === 0 ? '' : 'faults: '}${faultsText(names, plan.upgrade)}`;
-  return `${recorded}, ${counted(plan.nodes.length, 'node')}, ${faults}, seed ${plan.seed}`;
+  return `${recorded}, ${plural(plan.nodes.length, 'node')}, ${faults}, seed ${plan.seed}`;
 }

@@ -7,14 +7,14 @@ import { History } from '../../../checkers/history/history.ts';
 import { findForbiddenLines, forbiddenLineChecker } from './forbidden-lines.ts';
 
 it('finds lines that must never be logged, with the lines around them', async () => {
-  const folder = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-logs-'));
   try {
     const lines = Array.from({ length: 40 }, (_, i) => (i === 20 ? 'panic: index 3' : `line ${i + 1}`));
-    await mkdir(join(folder, 'nodes/n1/data'), { recursive: true });
-    await mkdir(join(folder, 'nodes/n2'), { recursive: true });
-    await writeFile(join(folder, 'nodes/n1/log.txt'), 'all is well\n');
-    await writeFile(join(folder, 'nodes/n2/log.txt'), lines.join('\n'));
-    const found = await findForbiddenLines(folder, ['n1', 'n2', 'n3'], [/^panic:/g]);
+    await mkdir(join(directory, 'nodes/n1/data'), { recursive: true });
+    await mkdir(join(directory, 'nodes/n2'), { recursive: true });
+    await writeFile(join(directory, 'nodes/n1/log.txt'), 'all is well\n');
+    await writeFile(join(directory, 'nodes/n2/log.txt'), lines.join('\n'));
+    const found = await findForbiddenLines(directory, ['n1', 'n2', 'n3'], [/^panic:/g]);
     expect(found).toEqual([
       {
         node: 'n2',
@@ -30,6 +30,6 @@ it('finds lines that must never be logged, with the lines around them', async ()
       summary: 'n2 logged a forbidden line: panic: index 3 (nodes/n2/log.txt:21)',
     });
   } finally {
-    await rm(folder, { recursive: true });
+    await rm(directory, { recursive: true });
   }
 });

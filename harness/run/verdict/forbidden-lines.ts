@@ -24,18 +24,18 @@ const longest = 2_000;
 
 /** Reads the logs line by line, because they may be larger than memory. Only the first lines of each node are kept. */
 export async function findForbiddenLines(
-  folder: string,
+  directory: string,
   nodes: readonly string[],
   patterns: readonly RegExp[],
 ): Promise<ForbiddenLine[]> {
   const found: ForbiddenLine[] = [];
   for (const node of nodes) {
-    const entries = await readdir(join(folder, 'nodes', node), { withFileTypes: true }).catch(() => []);
+    const entries = await readdir(join(directory, 'nodes', node), { withFileTypes: true }).catch(() => []);
     const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
     let left = maxOfNode;
     for (const { name } of names.toSorted((a, b) => a.name.localeCompare(b.name))) {
       const file = `nodes/${node}/${name}`;
-      const lines = await scan(join(folder, file), patterns, left);
+      const lines = await scan(join(directory, file), patterns, left);
       found.push(...lines.map((line) => ({ node, file, ...line })));
       left -= lines.length;
     }

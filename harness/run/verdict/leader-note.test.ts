@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { HistoryBuilder } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
-import { leaderNote } from './leader-note.ts';
 import { kill } from '../nemesis/process/process-faults.ts';
+import { leaderNote } from './leader-note.ts';
 
 const second = 1e9;
 const plan = { nodes: ['n1', 'n2', 'n3'], faults: [kill.description.band] };

@@ -4,8 +4,8 @@ import { faultSpans } from '../../../checkers/faults/fault-spans.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import type { PlanSummary } from '../finished-run.ts';
 import { faultTraits } from '../nemesis/registry.ts';
-import { liveClaims } from '../run-directory/live-leaders.ts';
 import type { LeaderLine } from '../observers/watch-leaders.ts';
+import { liveClaims } from '../run-directory/live-leaders.ts';
 
 /** Undefined if leadership changed, no leader was observed, or no fault hit a leader. */
 export function leaderNote(

@@ -1,11 +1,12 @@
 // Compares two runs: verdict, settings, rates, latency and faults.
 
+import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { answerTimes } from '../../model/availability.ts';
 import { shadedSpans } from '../../model/fault-history.ts';
 import { latenciesOf, quantiles } from '../../model/performance.ts';
 import { runFacts, shareText } from '../../model/run-facts.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { html, prose } from '../escape.ts';
 import { badge } from '../icons.ts';

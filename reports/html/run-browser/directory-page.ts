@@ -11,7 +11,7 @@ export interface FoundFile {
   readonly bytes: number;
 }
 
-export function folderPage(id: string, files: readonly FoundFile[]): string {
+export function directoryPage(id: string, files: readonly FoundFile[]): string {
   const href = (path: string): string => path.split('/').map(encodeURIComponent).join('/');
   const body = html`<p class="crumbs"><a href="/">All runs</a></p>
 <p>${files.some(({ path }) => path === 'report.html') ? html`<a href="report.html">Report</a> · ` : undefined}<a href="live">Live view</a> · <a href="run.zip">All files (zip)</a></p>

@@ -62,7 +62,7 @@ ${
 
 function row(run: RunListing, i: number): Html[] {
   const started = run.startedAt.slice(0, 19).replace('T', ' ');
-  const folder = runPath(run.id);
+  const directory = runPath(run.id);
   const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
   const isLive = run.conclusion === 'unfinished' && run.kind !== 'gate';
   const { claim, story } = sentenceParts(run.sentence);
@@ -76,7 +76,7 @@ function row(run: RunListing, i: number): Html[] {
     run.kind === 'gate'
       ? html`<small class="quiet">gate</small>`
       : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
-    html`<a class="whole" href="${folder}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start time unknown' : started)} · <a href="${folder}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
+    html`<a class="whole" href="${directory}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start time unknown' : started)} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),
     html`<span class="claim">${prose(shortened(claim, 200))}</span>${story === '' ? undefined : html`<small class="quiet story">${prose(shortened(story, 200))}</small>`}`,
     html`<span class="whole">${prose(shortened(system, 60))}</span><br><small class="quiet">${prose(circumstances.join(' · '))}</small>`,

@@ -1,7 +1,8 @@
 // Availability and recovery: the effect of each fault, and the time to recover.
 
+import { plural } from '../../../checkers/plural.ts';
 import { answerTimes, aroundNanos, type FaultImpact, faultImpacts } from '../../model/availability.ts';
-import { countText, plural } from '../../text/safe-text.ts';
+import { countText } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { swatch } from '../pictures/fault-bands.ts';

@@ -1,12 +1,13 @@
 // The top of the page: icon, word, sentence, and the basis of the verdict.
 
+import { plural } from '../../../checkers/plural.ts';
 import type { TestRun } from '../../../harness/run/finished-run.ts';
 import { asSentence, capitalized } from '../../model/describe-violation.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
 import { isImported, isSimulated, operationTotals } from '../../model/run-facts.ts';
 import { uncheckedText } from '../../model/unchecked-operations.ts';
 import { withNpx } from '../../text/npx-commands.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentOfDay } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { conclusionLooks } from '../icons.ts';

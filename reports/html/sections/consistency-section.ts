@@ -10,10 +10,11 @@ import {
   guarantees,
 } from '../../../checkers/consistency/guarantees.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { plural } from '../../../checkers/plural.ts';
 import { capitalized } from '../../model/describe-violation.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
 import { keyText } from '../../text/operation-text.ts';
-import { countText, plural } from '../../text/safe-text.ts';
+import { countText } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Content, type Html, html, prose } from '../escape.ts';
 import { badge, guaranteeLook } from '../icons.ts';

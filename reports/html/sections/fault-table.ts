@@ -1,7 +1,8 @@
 // The fault schedule: the actions of the nemesis, their targets and their evidence.
 
+import { plural } from '../../../checkers/plural.ts';
 import { type FaultAction, faultTotals } from '../../model/fault-history.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { badge, faultLook } from '../icons.ts';

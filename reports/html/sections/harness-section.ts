@@ -1,6 +1,7 @@
 // The state of the harness during the run: its problems and stalls.
 
-import { countText, plural, safeLine, shortened } from '../../text/safe-text.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { countText, safeLine, shortened } from '../../text/safe-text.ts';
 import { durationText } from '../../text/time-text.ts';
 import { type Html, html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';

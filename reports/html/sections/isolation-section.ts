@@ -1,8 +1,8 @@
 // The verdict of a transactional history at each isolation level.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
-import { isJsonObject } from '../../../checkers/faults/fault-spans.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { isJsonObject } from '../../../checkers/json.ts';
 import { levels } from '../../../checkers/transactions/levels.ts';
 import { capitalized } from '../../model/describe-violation.ts';
 import { type Html, html } from '../escape.ts';

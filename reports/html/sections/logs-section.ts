@@ -1,9 +1,10 @@
 // The nodes' logs around the violations, merged by time with the steps of the nemesis and the violations.
 
+import { plural } from '../../../checkers/plural.ts';
 import { certainAt, counterexampleTitle } from '../../model/describe-violation.ts';
 import { historyBegan, logWindows } from '../../model/node-logs.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Content, code, type Html, html, prose } from '../escape.ts';
 import { swatch } from '../pictures/fault-bands.ts';

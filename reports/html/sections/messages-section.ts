@@ -1,8 +1,9 @@
 // Message traffic between nodes: a heat map of the links, and a table of message types.
 
+import { plural } from '../../../checkers/plural.ts';
 import { pushTo } from '../../../checkers/push-to.ts';
 import type { MessageCount } from '../../../harness/core/environment.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { type Html, html, prose, svgProse } from '../escape.ts';
 import { paint } from '../palette.ts';
 import { picture } from '../pictures/time-axis.ts';

@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import { liveness, type StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
+import { plural } from '../../../checkers/plural.ts';
 import {
   asSentence,
   counterexampleTitle,
@@ -15,7 +16,7 @@ import {
 import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
 import { drawnOperations } from '../../model/mentioned-operations.ts';
-import { countText, plural, shortened } from '../../text/safe-text.ts';
+import { countText, shortened } from '../../text/safe-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
 import { linkedProse, operationAddress } from '../operation-links.ts';

@@ -1,53 +1,53 @@
 // The disk as one program sees it. Operations take time, and their promises never settle after the program has ended.
 
 import type { Disk, DiskFile } from '../../../server/host.ts';
-import type { ProgramRun } from '../process-run.ts';
+import type { ProcessRun } from '../process-run.ts';
 import type { DiskMoment, VirtualDisk } from './virtual-disk.ts';
 
-export function programDisk(disk: VirtualDisk, programRun: ProgramRun): Disk {
-  const after = <T>(work: () => T): Promise<T> => programRun.later(disk.nameUs, work);
+export function processDisk(disk: VirtualDisk, processRun: ProcessRun): Disk {
+  const after = <T>(work: () => T): Promise<T> => processRun.later(disk.nameUs, work);
   return {
     makeDirectory: () => after(() => {}),
     exists: (path) => after(() => disk.has(path)),
     list: (directory) => after(() => disk.list(directory)),
-    open: (path) => after(() => programFile(disk, programRun, path)),
+    open: (path) => after(() => binaryFile(disk, processRun, path)),
     rename: (from, to) => after(() => disk.rename(from, to)),
     remove: (path) => after(() => disk.remove(path)),
     syncDirectory: (path) =>
-      programRun.later(disk.nextSyncUs(), () => {
+      processRun.later(disk.nextSyncUs(), () => {
         disk.checkSync('fsync', path);
         disk.syncDirectory(path);
       }),
-    lock: (directory) => after(() => disk.lock(directory, programRun)),
+    lock: (directory) => after(() => disk.lock(directory, processRun)),
   };
 }
 
-function programFile(disk: VirtualDisk, programRun: ProgramRun, path: string): DiskFile {
+function binaryFile(disk: VirtualDisk, processRun: ProcessRun, path: string): DiskFile {
   const file = disk.openFile(path);
   /** Changes only the cache of the operating system, which takes no time. */
   const atOnce = async (moment: DiskMoment, call: string, needsSpace: boolean, work: () => void) => {
-    if (programRun.isAlive) {
+    if (processRun.isAlive) {
       disk.checkChange(call, path, needsSpace);
       work();
       disk.onMoment(moment, path);
     }
     // A new promise for each call, because a shared one would keep all its waiters in memory.
-    if (!programRun.isAlive) await new Promise(() => {});
+    if (!processRun.isAlive) await new Promise(() => {});
   };
   return {
-    read: () => programRun.later(disk.nameUs, () => file.read()),
+    read: () => processRun.later(disk.nameUs, () => file.read()),
     write: (bytes, position) =>
       atOnce('write', 'write', position + bytes.length > file.size, () => file.write(bytes, position)),
     sync() {
       const covered = file.changes;
-      if (programRun.isAlive) disk.onMoment('sync', path);
-      return programRun.later(disk.nextSyncUs(), () => {
+      if (processRun.isAlive) disk.onMoment('sync', path);
+      return processRun.later(disk.nextSyncUs(), () => {
         disk.checkSync('fdatasync', path);
         file.sync(covered);
         disk.onMoment('synced', path);
       });
     },
     truncate: (size) => atOnce('truncate', 'ftruncate', size > file.size, () => file.truncate(size)),
-    close: () => programRun.later(0, () => {}),
+    close: () => processRun.later(0, () => {}),
   };
 }

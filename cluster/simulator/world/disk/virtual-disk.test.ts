@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import { Stream } from '../../../../harness/core/random.ts';
 import type { Disk } from '../../../server/host.ts';
 import { seededDecisions } from '../decisions.ts';
+import { ProcessRun } from '../process-run.ts';
 import { calmProfile } from '../profile.ts';
-import { ProgramRun } from '../process-run.ts';
 import { VirtualTime } from '../virtual-time.ts';
-import { programDisk } from './process-disk.ts';
+import { processDisk } from './process-disk.ts';
 import { VirtualDisk } from './virtual-disk.ts';
 
 interface Room {
   readonly time: VirtualTime;
   readonly disk: VirtualDisk;
   /** Starts a program, and returns its view of the disk. */
-  readonly start: () => { readonly programRun: ProgramRun; readonly own: Disk };
+  readonly start: () => { readonly processRun: ProcessRun; readonly own: Disk };
   /** Runs virtual time until the promise has settled. */
   readonly done: <T>(work: Promise<T>) => Promise<T>;
 }
@@ -30,8 +30,8 @@ function room(seed = 1): Room {
         throw error;
       };
       pid += 1;
-      const programRun = new ProgramRun({ time, pid, onError, onSettled() {} });
-      return { programRun, own: programDisk(disk, programRun) };
+      const processRun = new ProcessRun({ time, pid, onError, onSettled() {} });
+      return { processRun, own: processDisk(disk, processRun) };
     },
     done: (work) => time.runFor(work),
   };
@@ -51,10 +51,10 @@ async function written(own: Disk, contents: string): Promise<void> {
 describe('a virtual disk', () => {
   test('keeps what a killed program has written for the next one, synced or not', async () => {
     const { start, done } = room();
-    const { programRun, own } = start();
+    const { processRun, own } = start();
     const file = await done(own.open(path));
     await done(file.write(text('abc'), 2));
-    programRun.end('exit');
+    processRun.end('exit');
     const next = await done(start().own.open(path));
     expect(await done(next.read())).toEqual(text('\0\0abc'));
   });
@@ -65,12 +65,12 @@ describe('a virtual disk', () => {
     for (let seed = 0; seed < seeds; seed++) {
       for (const kind of ['careless', 'careful'] as const) {
         const { disk, start, done } = room(seed);
-        const { programRun, own } = start();
+        const { processRun, own } = start();
         const file = await done(own.open(path));
         await done(file.write(text('x'), 0));
         if (kind === 'careful') await done(file.sync());
         await done(own.syncDirectory('/data'));
-        programRun.end('power');
+        processRun.end('power');
         disk.losePower();
         if (disk.contents(path).toString() === 'x') survived[kind] += 1;
       }
@@ -238,19 +238,19 @@ describe('a virtual disk', () => {
     await expect(done(second.own.lock('/data'))).rejects.toThrow('/data: process 1 uses this data directory');
     lock.release();
     await done(second.own.lock('/data'));
-    second.programRun.end('exit');
+    second.processRun.end('exit');
     await done(start().own.lock('/data'));
   });
 
   test('a program that has ended gets no results, and its pending operations change nothing', async () => {
     const { time, disk, start, done } = room();
-    const { programRun, own } = start();
+    const { processRun, own } = start();
     await done(written(own, 'abc'));
     const file = await done(own.open(path));
     let heard = 0;
     const asked = [file.sync(), own.remove(path), own.open('/data/b')];
     for (const promise of asked) void promise.then(() => heard++);
-    programRun.end('exit');
+    processRun.end('exit');
     for (const promise of [file.write(text('x'), 0), file.close()]) void promise.then(() => heard++);
     time.after(1_000_000, () => {});
     await expect(time.run(() => false)).rejects.toThrow('deadlock');
@@ -262,10 +262,10 @@ describe('a virtual disk', () => {
   test('reports each step before the program learns of it, so that the program can be killed first', async () => {
     const { time, disk, start, done } = room();
     const seen: string[] = [];
-    const { programRun, own } = start();
+    const { processRun, own } = start();
     disk.onMoment = (moment, of) => {
       seen.push(`${moment} ${of}`);
-      if (moment === 'synced') programRun.end('power');
+      if (moment === 'synced') processRun.end('power');
     };
     const file = await done(own.open(path));
     await done(own.syncDirectory('/data'));

@@ -5,8 +5,8 @@ import { dirname } from 'node:path';
 import type { DirectoryLock } from '../../../server/host.ts';
 import { StorageError } from '../../../server/storage/storage-error.ts';
 import { type Decider, type Decisions, decidersOf } from '../decisions.ts';
+import type { ProcessRun } from '../process-run.ts';
 import { type DiskProfile, heavyTailed } from '../profile.ts';
-import type { ProgramRun } from '../process-run.ts';
 import { VirtualFile } from './virtual-file.ts';
 
 /** A change of names in a directory. It is applied to the durable names when the directory is synced. */
@@ -52,7 +52,7 @@ export class VirtualDisk {
   #names = new Map<string, VirtualFile>();
   #durable = new Map<string, VirtualFile>();
   #changes: NameChange[] = [];
-  readonly #holders = new Map<string, ProgramRun>();
+  readonly #holders = new Map<string, ProcessRun>();
   #syncs = 0;
   #losses = 0;
 
@@ -173,15 +173,15 @@ export class VirtualDisk {
     this.onMoment('directory-synced', directory);
   }
 
-  lock(directory: string, programRun: ProgramRun): DirectoryLock {
+  lock(directory: string, processRun: ProcessRun): DirectoryLock {
     const holder = this.#holders.get(directory);
     if (holder?.isAlive) {
       throw new StorageError(`${directory}: process ${holder.pid} uses this data directory`);
     }
-    this.#holders.set(directory, programRun);
+    this.#holders.set(directory, processRun);
     return {
       release: () => {
-        if (this.#holders.get(directory) === programRun) this.#holders.delete(directory);
+        if (this.#holders.get(directory) === processRun) this.#holders.delete(directory);
       },
     };
   }

@@ -1,7 +1,7 @@
 // The network as one program sees it: byte streams, and an HTTP server for clients.
 
 import type { Connection, ConnectionEvents, HostNetwork } from '../../../server/host.ts';
-import type { ProgramRun } from '../process-run.ts';
+import type { ProcessRun } from '../process-run.ts';
 import { Frame, splitFrames } from './frames.ts';
 import { serveHttp } from './virtual-http.ts';
 import type { VirtualNetwork } from './virtual-network.ts';
@@ -10,14 +10,14 @@ import type { End, EndEvents } from './virtual-stream.ts';
 /** Size of the operating system's send buffer. A writer only has to wait for bytes beyond it. */
 const socketBufferBytes = 128 * 1024;
 
-export function programNetwork(network: VirtualNetwork, name: string, programRun: ProgramRun): HostNetwork {
+export function processNetwork(network: VirtualNetwork, name: string, processRun: ProcessRun): HostNetwork {
   const connectionOf = (end: End<Frame>): Connection => ({
     get backlog() {
       return Math.max(0, end.bytesUnderWay - socketBufferBytes);
     },
     write: (bytes) => write(network, end, Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)),
     destroy() {
-      if (programRun.isAlive) end.close('closed', 'closed');
+      if (processRun.isAlive) end.close('closed', 'closed');
     },
   });
   const eventsOf = (events: ConnectionEvents): EndEvents<Frame> => ({
@@ -26,10 +26,10 @@ export function programNetwork(network: VirtualNetwork, name: string, programRun
   });
   return {
     listen: (address, accept) =>
-      programRun.later(0, () => {
+      processRun.later(0, () => {
         const ends = new Set<End<Frame>>();
         const stop = network.listen<Frame>(name, address, {
-          programRun,
+          processRun,
           accept(end) {
             ends.add(end);
             return eventsOf(accept(connectionOf(end)));
@@ -39,26 +39,26 @@ export function programNetwork(network: VirtualNetwork, name: string, programRun
           close() {
             stop();
             for (const end of ends) end.close('closed', 'ECONNRESET');
-            return programRun.later(0, () => {});
+            return processRun.later(0, () => {});
           },
         };
       }),
     connect: (address, events) =>
       connectionOf(
-        network.dial(name, programRun, address, { ...eventsOf(events), onOpen: () => events.onOpen() }),
+        network.dial(name, processRun, address, { ...eventsOf(events), onOpen: () => events.onOpen() }),
       ),
     serve: (address, { maxBodyBytes }, handler) =>
-      programRun.later(0, () =>
-        serveHttp(programRun, maxBodyBytes, handler, (listening) => network.listen(name, address, listening)),
+      processRun.later(0, () =>
+        serveHttp(processRun, maxBodyBytes, handler, (listening) => network.listen(name, address, listening)),
       ),
   };
 }
 
 /** If the sender ends meanwhile, the remaining frames are left out. */
 function write(network: VirtualNetwork, end: End<Frame>, written: Buffer): void {
-  const { out, programRun } = end;
+  const { out, processRun } = end;
   for (const bytes of splitFrames(written)) {
-    if (end.isClosed || !programRun.isAlive) return;
+    if (end.isClosed || !processRun.isAlive) return;
     const frame = new Frame(out.frames, bytes);
     out.frames += 1;
     const verdict = network.adversary?.(out, frame) ?? 'pass';

@@ -6,7 +6,7 @@ import type {
   HttpResult,
 } from '../../../../harness/core/http-transport.ts';
 import type { HttpReply, HttpRequest, Listener } from '../../../server/host.ts';
-import type { ProgramRun } from '../process-run.ts';
+import type { ProcessRun } from '../process-run.ts';
 import { connectionError } from './network-error.ts';
 import type { Listening } from './virtual-network.ts';
 import type { End, EndEvents } from './virtual-stream.ts';
@@ -95,7 +95,7 @@ export class HttpClient implements HttpChannel {
 
 /** Takes a port with `listen`, and answers requests. */
 export function serveHttp(
-  programRun: ProgramRun,
+  processRun: ProcessRun,
   maxBodyBytes: number,
   handler: (request: HttpRequest) => Promise<HttpReply>,
   listen: (listening: Listening<HttpMessage>) => () => void,
@@ -111,18 +111,18 @@ export function serveHttp(
   const answer = async (end: End<HttpMessage>, call: HttpCall): Promise<void> => {
     owe(end, 1);
     const reply = await handler(requestOf(call, maxBodyBytes));
-    if (!ends.has(end) || !programRun.isAlive) return;
+    if (!ends.has(end) || !processRun.isAlive) return;
     end.send(reply, headBytes + reply.body.length);
     owe(end, -1);
   };
   const stopListening = listen({
-    programRun,
+    processRun,
     accept(end) {
       ends.set(end, 0);
       return {
         onMessage(message) {
           if (!('method' in message)) return;
-          void answer(end, message).catch((error: unknown) => programRun.fail(error));
+          void answer(end, message).catch((error: unknown) => processRun.fail(error));
         },
         onClose() {
           ends.delete(end);
@@ -134,11 +134,11 @@ export function serveHttp(
   return {
     close() {
       stopListening();
-      if (ends.size === 0) return programRun.later(0, () => {});
+      if (ends.size === 0) return processRun.later(0, () => {});
       return new Promise((resolve) => {
         closed = resolve;
         for (const end of ends.keys()) owe(end, 0);
-        void programRun.later(closeTimeoutUs, () => {
+        void processRun.later(closeTimeoutUs, () => {
           for (const end of ends.keys()) end.close('closed', 'closed');
         });
       });

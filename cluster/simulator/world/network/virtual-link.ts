@@ -82,9 +82,9 @@ export class VirtualLink implements Link {
     const { rule } = this;
     const { dropProbability, reorderProbability, oddDelayUs } = this.#profile;
     const duplicateProbability = rule?.kind === 'duplicate' ? rule.share : this.#profile.duplicateProbability;
-    const isUsual =
+    const isTypical =
       dropProbability + reorderProbability + duplicateProbability === 0 && rule?.kind !== 'reorder';
-    if (isUsual || !isRaftFrame(frame)) return { isInOrder: true };
+    if (isTypical || !isRaftFrame(frame)) return { isInOrder: true };
     const { n } = frame;
     const lateUs = (): number =>
       this.#decider('odd-us').amount(n, (draw) => Math.floor(draw * oddDelayUs) + 1);

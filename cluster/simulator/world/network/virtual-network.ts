@@ -5,8 +5,8 @@ import type { Address, Link, LinkRule } from '../../../../harness/core/environme
 import type { HttpChannel } from '../../../../harness/core/http-transport.ts';
 import { checksum } from '../../../server/storage/checksum.ts';
 import type { Decisions } from '../decisions.ts';
+import { ProcessRun } from '../process-run.ts';
 import type { NetworkProfile } from '../profile.ts';
-import { ProgramRun } from '../process-run.ts';
 import type { VirtualTime } from '../virtual-time.ts';
 import { type Adversary, Frame, type FrameObserver } from './frames.ts';
 import { connectionError } from './network-error.ts';
@@ -19,7 +19,7 @@ export const clientsName = 'clients';
 
 /** Accepts connections to a port, for one run of a program. */
 export interface Listening<M> {
-  readonly programRun: ProgramRun;
+  readonly processRun: ProcessRun;
   accept(end: End<M>): EndEvents<M>;
 }
 
@@ -48,7 +48,7 @@ export class VirtualNetwork implements StreamNetwork {
   readonly #observers: FrameObserver[] = [];
   /** The initiating ends of all open connections. */
   readonly #dialed = new Set<End<unknown>>();
-  readonly #clients: ProgramRun;
+  readonly #clients: ProcessRun;
   #digest = 0;
 
   constructor(options: VirtualNetworkOptions) {
@@ -59,7 +59,7 @@ export class VirtualNetwork implements StreamNetwork {
     const onError = (error: unknown): void => {
       throw error;
     };
-    this.#clients = new ProgramRun({ time: this.time, pid: 0, onSettled() {}, onError });
+    this.#clients = new ProcessRun({ time: this.time, pid: 0, onSettled() {}, onError });
   }
 
   /** Digest of all deliveries, with their times and their content. */
@@ -145,19 +145,19 @@ export class VirtualNetwork implements StreamNetwork {
     const close = (): void => {
       if (ports.get(port) === listening) ports.delete(port);
     };
-    listening.programRun.atEnd(close);
+    listening.processRun.atEnd(close);
     return close;
   }
 
   /** Calls no event handler before it has returned. A failure is reported to `onClose`. */
   dial<M>(
     name: string,
-    programRun: ProgramRun,
+    processRun: ProcessRun,
     address: Address,
     events: EndEvents<M> & { onOpen(): void },
   ): End<M> {
     const isKnown = this.#places.has(address.host);
-    const near = new End<M>(this, programRun, this.link(name, isKnown ? address.host : name));
+    const near = new End<M>(this, processRun, this.link(name, isKnown ? address.host : name));
     near.events = events;
     this.#own(near);
     this.#dialed.add(near);
@@ -181,7 +181,7 @@ export class VirtualNetwork implements StreamNetwork {
     if (near.isClosed) return;
     const { out } = near;
     const listening = this.#place(host).ports.get(port) as Listening<M> | undefined;
-    const far = new End<M>(this, listening?.programRun ?? near.programRun, this.link(out.to, out.from));
+    const far = new End<M>(this, listening?.processRun ?? near.processRun, this.link(out.to, out.from));
     near.peer = far;
     far.peer = near;
     if (listening === undefined || out.rule?.kind === 'reset') {
@@ -189,13 +189,13 @@ export class VirtualNetwork implements StreamNetwork {
       return;
     }
     this.#own(far);
-    listening.programRun.run(() => {
+    listening.processRun.run(() => {
       far.events = listening.accept(far);
     });
     // TCP could not agree on a connection where one side is deaf. Here it can, so that a leader that hears nothing keeps sending.
     const passesCuts = true;
     far.sendNews(() => {
-      near.programRun.run(() => {
+      near.processRun.run(() => {
         if (!near.isClosed) events.onOpen();
       });
     }, passesCuts);
@@ -203,7 +203,7 @@ export class VirtualNetwork implements StreamNetwork {
 
   /** Closes the end when its program ends. */
   #own<M>(end: End<M>): void {
-    const forget = end.programRun.atEnd((how) => end.abandon(how === 'power'));
+    const forget = end.processRun.atEnd((how) => end.abandon(how === 'power'));
     end.onClosed = () => {
       forget();
       this.#dialed.delete(end);

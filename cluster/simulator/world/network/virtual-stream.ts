@@ -1,7 +1,7 @@
 // A connection between two stations, represented by its two ends. Everything that an end sends arrives in order, after a delay.
 // While the link is cut or the machine is off, TCP sends it again until it arrives or the connection is given up.
 
-import type { ProgramRun } from '../process-run.ts';
+import type { ProcessRun } from '../process-run.ts';
 import type { Cancel, VirtualTime } from '../virtual-time.ts';
 import type { VirtualLink } from './virtual-link.ts';
 
@@ -27,7 +27,7 @@ interface UnderWay {
 }
 
 export class End<M> {
-  readonly programRun: ProgramRun;
+  readonly processRun: ProcessRun;
   /** The link for everything that this end sends. */
   readonly out: VirtualLink;
   /** Set once the other machine has received the request for a connection. */
@@ -47,9 +47,9 @@ export class End<M> {
   #next: Cancel | undefined;
   #heldSinceUs: number | undefined;
 
-  constructor(network: StreamNetwork, programRun: ProgramRun, out: VirtualLink) {
+  constructor(network: StreamNetwork, processRun: ProcessRun, out: VirtualLink) {
     this.#network = network;
-    this.programRun = programRun;
+    this.processRun = processRun;
     this.out = out;
   }
 
@@ -168,7 +168,7 @@ export class End<M> {
       return;
     }
     this.#network.onArrival(this.out, message, bytes);
-    peer.programRun.run(() => {
+    peer.processRun.run(() => {
       if (!peer.isClosed) peer.events?.onMessage(message);
     });
   }
@@ -177,7 +177,7 @@ export class End<M> {
     this.sendNews(() => {
       const { peer } = this;
       if (peer === undefined) return;
-      peer.programRun.run(() => {
+      peer.processRun.run(() => {
         if (!peer.isClosed) peer.#shut(reason);
       });
     });
@@ -195,6 +195,6 @@ export class End<M> {
   #shut(reason: string, delayUs = 0): void {
     this.isClosed = true;
     this.onClosed();
-    this.#network.time.after(delayUs, () => this.programRun.run(() => this.events?.onClose(reason)));
+    this.#network.time.after(delayUs, () => this.processRun.run(() => this.events?.onClose(reason)));
   }
 }

@@ -2,8 +2,9 @@
 
 import type { Outcome } from '../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../checkers/json.ts';
+import { isJsonObject } from '../../../../checkers/json.ts';
 import type { Client } from '../../../../harness/core/system.ts';
-import { isObject, type JsonObject } from '../../../client/json-object.ts';
+import { type JsonObject } from '../../../client/json-object.ts';
 
 /** Answers the calls on one kind of object with requests to the register. */
 export type ObjectCalls = (register: Client) => Client['invoke'];
@@ -26,7 +27,7 @@ export async function transact(
   const outcome = await register.invoke({ f: 'txn', value: transaction }, signal);
   if (outcome.type !== 'ok') return { outcome };
   const { branch, results } = outcome.value as { branch: string; results: readonly Json[] };
-  return { held: branch === 'then', results: results.filter(isObject) };
+  return { held: branch === 'then', results: results.filter(isJsonObject) };
 }
 
 /** A call that certainly had no effect. */

@@ -123,7 +123,7 @@ function describeRow({ row, op, id }: OperationRow, counterexample: Counterexamp
     new RegExp(`\\boperation ${id}\\b`).test(named);
   if (!isNamed) {
     row.text = text;
-    row.isUsual = true;
+    row.isTypical = true;
     return;
   }
   const isEnd = id === counterexample?.culprit && op.type !== 'invoke';

@@ -19,20 +19,20 @@ export function traceLogs(world: World, trace: ColumnTrace): void {
   const firstOf = new Map<string, Index>();
 
   /** With the earlier entry of a command that a client has sent again. */
-  const entryText = ({ index, term, data, membership }: Entry): { text: string; isUsual: boolean } => {
+  const entryText = ({ index, term, data, membership }: Entry): { text: string; isTypical: boolean } => {
     if (membership !== undefined) {
       const { voters, outgoing } = membership;
       const old = outgoing === undefined ? '' : `${outgoing.join(', ')} and `;
-      return { text: `entry ${index}, voters ${old}${voters.join(', ')}`, isUsual: false };
+      return { text: `entry ${index}, voters ${old}${voters.join(', ')}`, isTypical: false };
     }
-    if (data === '') return { text: `entry ${index}, no-op of term ${term}`, isUsual: true };
+    if (data === '') return { text: `entry ${index}, no-op of term ${term}`, isTypical: true };
     const command = decodeCommand(data);
     const text = `entry ${index}, ${describeCommand(command)}`;
     const name = command.op === 'once' ? `${command.session} ${command.sequence}` : `entry ${index}`;
     const first = firstOf.get(name) ?? index;
     firstOf.set(name, first);
-    if (first === index) return { text, isUsual: true };
-    return { text: `${text} (retry of the command in entry ${first})`, isUsual: false };
+    if (first === index) return { text, isTypical: true };
+    return { text: `${text} (retry of the command in entry ${first})`, isTypical: false };
   };
 
   const leads = (name: string, term: number, { persist, apply }: Effects): void => {
@@ -44,9 +44,9 @@ export function traceLogs(world: World, trace: ColumnTrace): void {
         row.isDropped = true;
         if (entry.data === '' && entry.membership === undefined) continue;
       }
-      const { text, isUsual } = entryText(entry);
+      const { text, isTypical } = entryText(entry);
       const holders = world.machines.filter((machine) => has(machine, entry)).map((machine) => machine.name);
-      trace.add(name, `commits ${text} (on ${holders.join(', ')})`, isUsual);
+      trace.add(name, `commits ${text} (on ${holders.join(', ')})`, isTypical);
     }
   };
 

@@ -9,7 +9,7 @@ import { latestLeader } from '../../../../cluster/simulator/faults/links.ts';
 import { type FaultContext, installEventFaults } from '../../../../cluster/simulator/faults/registry.ts';
 import { type BrokenRule, watchRules } from '../../../../cluster/simulator/oracles/raft-oracle.ts';
 import { type SimOptions, simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
-import type { ProgramMaker } from '../../../../cluster/simulator/simulated-node.ts';
+import type { ProcessFactory } from '../../../../cluster/simulator/simulated-node.ts';
 import {
   calmProfile,
   lateNetwork,
@@ -174,7 +174,7 @@ function scenarioTrial(trial: Trial, { nodes, concurrency, seed, world, calls }:
  * Creates the node program. The simulated machine handles power loss, with torn writes, so the program's own handling is off.
  * A control runs with the settings of its mutant but without the bug.
  */
-function nodeOf({ isControl = false, keepEntries, chunkLength, mutant }: Trial): ProgramMaker {
+function nodeOf({ isControl = false, keepEntries, chunkLength, mutant }: Trial): ProcessFactory {
   return (args, environment) => async (context) => {
     const server = await runMutant(args, environment, context, (options) => ({
       ...options,

@@ -1,7 +1,7 @@
 // Runs trials of the built-in register in warm worker processes. Unlike a test, a trial writes no run directory and no
 // reports, which would take longer than the trial itself.
 
-import { programPath } from '../../../core/process/script-path.ts';
+import { scriptPath } from '../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../core/workers/worker-pool.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { Scenario } from './scenario.ts';
@@ -19,7 +19,7 @@ export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs'
 }
 
 export class TrialRunner implements AsyncDisposable {
-  readonly #pool = new WorkerPool<TrialTask, TrialSummary>(programPath('bundle/trial-worker.js'));
+  readonly #pool = new WorkerPool<TrialTask, TrialSummary>(scriptPath('bundle/trial-worker.js'));
 
   /** A trial whose worker crashes, or is stopped by `signal`, is a harness failure. */
   async run(task: TrialTask, signal?: AbortSignal): Promise<TrialSummary> {

@@ -1,6 +1,6 @@
 // One line for each saved finding: "lost-write: last invalid on 12 March, now valid in 20 of 20 runs".
 
-import { plural } from '../../../../reports/text/safe-text.ts';
+import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { TestCase } from '../gate.ts';
 

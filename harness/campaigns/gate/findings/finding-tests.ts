@@ -2,10 +2,10 @@
 // run that a seed produces.
 
 import { dirname, relative } from 'node:path';
-import { toArgv } from '../../../plan/flags/config-command.ts';
-import { configOfFinding } from '../../../plan/faults/saved-finding.ts';
-import { planConfig } from '../../../plan/plan-config.ts';
 import { without } from '../../../plan/config/saved-config.ts';
+import { configOfFinding } from '../../../plan/faults/saved-finding.ts';
+import { toArgv } from '../../../plan/flags/config-command.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
 import type { TestCase } from '../gate.ts';
 import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';

@@ -5,9 +5,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../../core/errors.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
-import { findConfig, foldersFrom, refuseAmongResults } from '../load-config.ts';
+import { directoriesFrom, findConfig, refuseAmongResults } from '../load-config.ts';
 
-const folderName = 'faultline-findings';
+const directoryName = 'faultline-findings';
 
 export interface NamedFinding {
   readonly name: string;
@@ -19,32 +19,32 @@ export interface NamedFinding {
  * Searches `start` and its ancestors, up to the repository root. Falls back to the configuration file's directory, or to
  * `start`.
  */
-export function findingsFolder(start: string): string {
-  for (const folder of foldersFrom(start)) {
-    const found = join(folder, folderName);
+export function findingsDirectory(start: string): string {
+  for (const directory of directoriesFrom(start)) {
+    const found = join(directory, directoryName);
     if (existsSync(found)) return found;
-    if (existsSync(join(folder, '.git'))) break;
+    if (existsSync(join(directory, '.git'))) break;
   }
   const config = findConfig(start);
-  return join(config === undefined ? resolve(start) : dirname(config), folderName);
+  return join(config === undefined ? resolve(start) : dirname(config), directoryName);
 }
 
-export function findingPath(folder: string, name: string): string {
+export function findingPath(directory: string, name: string): string {
   if (!/^[A-Za-z0-9][\w.-]{0,62}$/.test(name))
     throw new UsageError(
       `--name: ${JSON.stringify(name)}; allowed: letters, digits, "-", "_" and ".", such as lost-write`,
     );
-  return join(folder, `${name}.json`);
+  return join(directory, `${name}.json`);
 }
 
 /** Sorted by name. Throws a UsageError that names any malformed file. */
-export async function readFindings(folder: string): Promise<readonly NamedFinding[]> {
-  const files = (await readdir(folder).catch(() => [])).filter((file) => file.endsWith('.json')).sort();
+export async function readFindings(directory: string): Promise<readonly NamedFinding[]> {
+  const files = (await readdir(directory).catch(() => [])).filter((file) => file.endsWith('.json')).sort();
   // Like a configuration file, a finding can execute code.
-  if (files.length > 0) refuseAmongResults(folder);
+  if (files.length > 0) refuseAmongResults(directory);
   return Promise.all(
     files.map(async (file) => {
-      const path = join(folder, file);
+      const path = join(directory, file);
       return {
         name: basename(file, '.json'),
         path,

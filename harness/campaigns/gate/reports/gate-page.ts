@@ -10,7 +10,7 @@ import { asSentence } from '../../../../reports/model/describe-violation.ts';
 import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
-import { durationText } from '../../../plan/flags/duration.ts';
+import { formatDurationMs } from '../../../plan/flags/duration.ts';
 import {
   type GateVerdict,
   imagesOf,
@@ -81,7 +81,7 @@ ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) 
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
   [unitsOf(gate), tests.length],
-  ['Total run time', durationText(attempts.reduce((sum, { ms }) => sum + ms, 0))],
+  ['Total run time', formatDurationMs(attempts.reduce((sum, { ms }) => sum + ms, 0))],
   ['Retries after harness failures', retries],
 ])}
 ${images.length === 0 ? undefined : html`<p>Tested images: ${images.map((image) => html`${code(image)} `)}</p>`}
@@ -114,9 +114,9 @@ function testLink({ testCase, state, attempt }: TestOutcome): Html {
     : html`<a href="${reportOf(attempt.folder)}" aria-label="seed ${testCase.seed}: ${look.word}">${shown}</a>`;
 }
 
-/** Relative, so that the folder can be moved. */
-function reportOf(folder: string): string {
-  return `${folder.split('/').map(encodeURIComponent).join('/')}/report.html`;
+/** Relative, so that the directory can be moved. */
+function reportOf(directory: string): string {
+  return `${directory.split('/').map(encodeURIComponent).join('/')}/report.html`;
 }
 
 function testDetails(outcome: TestOutcome): Html {

@@ -11,20 +11,20 @@ const width = 80;
 const maxShownTests = 5;
 
 /** Has no trailing newline. `folder` is the gate's directory. */
-export function gateText(verdict: GateVerdict, folder: string): string {
+export function gateText(verdict: GateVerdict, directory: string): string {
   const { tests, sentence, findings, notes } = verdict;
   const troubled = troubledTests(tests);
   return [
     ...tableLines(tests),
     ...(findings.length === 0 ? [] : ['', ...findings]),
-    ...troubled.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, folder)]),
+    ...troubled.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, directory)]),
     ...(troubled.length > maxShownTests
       ? ['', `${troubled.length - maxShownTests} more in the report.`]
       : []),
     ...(notes.length === 0 ? [] : ['', ...notes.map((note) => `Note: ${note}`)]),
     '',
     wrappedText(sentence, width),
-    `Report: ${folder}/report.html`,
+    `Report: ${directory}/report.html`,
   ].join('\n');
 }
 
@@ -40,12 +40,12 @@ function tableLines(tests: readonly TestOutcome[]): readonly string[] {
   });
 }
 
-function testLines(checked: TestOutcome, folder: string): readonly string[] {
+function testLines(checked: TestOutcome, directory: string): readonly string[] {
   const { testCase, attempt } = checked;
   return [
     wrappedText(`${testName(testCase)}:`, width),
     ...explanationOf(checked).map((line) => wrappedText(`  ${safeLine(shortened(line, 400))}`, width)),
-    ...(attempt?.folder === undefined ? [] : [`  Report: ${folder}/${attempt.folder}/report.html`]),
+    ...(attempt?.folder === undefined ? [] : [`  Report: ${directory}/${attempt.folder}/report.html`]),
     `  Repeat: ${commandOf(testCase)}`,
     ...entryLines(checked.entries).map((line) => `  To accept it, add to expectedViolations: ${line}`),
   ];

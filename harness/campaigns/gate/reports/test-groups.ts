@@ -1,6 +1,6 @@
 // Names and descriptions of tests, shared by all gate reports.
 
-import { plural } from '../../../../reports/text/safe-text.ts';
+import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import { shellWords } from '../../../core/process/shell-words.ts';
 import { faultsText } from '../../../run/nemesis/process/version-pair.ts';

@@ -1,6 +1,6 @@
 // Available while a majority is connected: minorities are killed, paused and cut off in rounds, and then majorities.
 
-import { plural } from '../../../../reports/text/safe-text.ts';
+import { plural } from '../../../../checkers/plural.ts';
 import { type FaultRound, hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf, kindOfRound } from '../figures.ts';
 import { msText, spreadText } from '../measured-values.ts';

@@ -1,6 +1,6 @@
 // Derives a guarantee's status from the verdicts of its runs.
 
-import { plural } from '../../../../reports/text/safe-text.ts';
+import { plural } from '../../../../checkers/plural.ts';
 import type { Assessment, ExperimentResult, PromiseType } from '../scorecard.ts';
 
 /** The check where a run found a violation or came to no verdict; undefined: all are valid. */

@@ -1,9 +1,9 @@
 // Strong versus weak consistency: checks that the system is linearizable, and repeats the runs with weaker variants to show
 // what they give up and gain.
 
+import { plural } from '../../../../checkers/plural.ts';
 import { simEnvironment } from '../../../../cluster/simulator/simulated-environment.ts';
 import { systemNamed } from '../../../../cluster/systems/registry.ts';
-import { plural } from '../../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { roundsOf } from '../fault-rounds.ts';
 import { medianOf, valueText } from '../measured-values.ts';

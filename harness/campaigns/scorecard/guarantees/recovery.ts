@@ -1,7 +1,7 @@
 // Recovers from stable storage: all nodes fail at once, one after the other, fall behind, or lose their disks.
 
 import type { Json } from '../../../../checkers/json.ts';
-import { plural } from '../../../../reports/text/safe-text.ts';
+import { plural } from '../../../../checkers/plural.ts';
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf } from '../figures.ts';
 import { msText, spreadText } from '../measured-values.ts';
@@ -75,10 +75,10 @@ function assessRecovery(results: readonly ExperimentResult[]): Assessment {
     groups: figuresOf(
       rounds,
       ({ fault, hasMajority }) => (hasMajority ? undefined : labelsOfAll[fault]) ?? labels[fault] ?? fault,
-      ({ repair }) => repair.allServedMs ?? down.healthyMs,
+      ({ repair: heal }) => heal.allServedMs ?? down.healthyMs,
     ),
   };
-  const stuck = rounds.find(({ repair }) => repair.allServedMs === undefined);
+  const stuck = rounds.find(({ repair: heal }) => heal.allServedMs === undefined);
   if (stuck !== undefined) {
     const sentence = `not every node recovered within ${msText(down.healthyMs)} after ${stuck.fault} (${stuck.target})`;
     return { standing: 'broken', sentence, plot };
@@ -87,7 +87,7 @@ function assessRecovery(results: readonly ExperimentResult[]): Assessment {
   if (assessment.standing === 'not-shown') return assessment;
   const whole = rounds
     .filter(({ hasMajority }) => !hasMajority)
-    .flatMap(({ repair }) => repair.firstMs ?? []);
+    .flatMap(({ repair: heal }) => heal.firstMs ?? []);
   if (whole.length === 0) return { standing: 'not-shown', sentence: 'no fault stopped all nodes at once' };
   return {
     standing: 'held',

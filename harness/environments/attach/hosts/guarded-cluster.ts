@@ -3,11 +3,11 @@
 
 import { hostname, userInfo } from 'node:os';
 import { resolve } from 'node:path';
-import { DockerNet } from '../../../network/links/firewall-net.ts';
 import { Ledger, runMark } from '../../../core/clean-up/ledger.ts';
 import type { Capability, Environment, EnvironmentProvider, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { all } from '../../../core/settle-all.ts';
+import { FirewallNet } from '../../../network/links/firewall-net.ts';
 import type { GuardedShell } from './guarded-shell.ts';
 import type { HostAccess } from './host-access.ts';
 import { distinctAddresses, type HostFacts } from './host-facts.ts';
@@ -57,7 +57,7 @@ class JoinedNodes {
   readonly #entries: string[] = [];
   readonly #shells = new Map<NodeName, GuardedShell>();
   readonly #nodes = new Map<NodeName, HostNode>();
-  #net: DockerNet | undefined;
+  #net: FirewallNet | undefined;
 
   constructor(
     wanted: Wanted,
@@ -92,7 +92,7 @@ class JoinedNodes {
       await node.refuseOtherServer();
     });
     const nodes = names.map((name) => of(this.#nodes, name));
-    const net = new DockerNet({
+    const net = new FirewallNet({
       nodes,
       probe: probeHosts(
         (name) => of(this.#nodes, name).helper,
@@ -131,7 +131,7 @@ class JoinedNodes {
 
   async #open(name: NodeName): Promise<void> {
     const shell = await this.#access.open(name, {
-      onProgram: (pids) => this.#nodes.get(name)?.hasProcesses(pids),
+      onProcess: (pids) => this.#nodes.get(name)?.hasProcesses(pids),
       onLost: (reason, isGone) => {
         if (isGone && this.#net !== undefined) void this.#comeBack(name);
         else this.#isLost(reason);

@@ -12,7 +12,7 @@ import { commandLines, endOfScript, guardScript } from './host-script.ts';
 
 export interface ShellEvents {
   /** Called with the node's PIDs whenever they change. */
-  readonly onProgram: (pids: readonly number[]) => void;
+  readonly onProcess: (pids: readonly number[]) => void;
   /** Called once if the connection ends before it is closed. `isGone`: because the node does not exist any more. */
   readonly onLost: (reason: string, isGone: boolean) => void;
 }
@@ -142,7 +142,7 @@ export class GuardedShell implements Shell {
       if (this.#options.endsLate === true) this.#process.kill();
     } else if (this.#facts !== undefined) {
       if (!this.#commands.receive(line) && line.startsWith('program'))
-        this.#options.onProgram(pidsOf(line.slice(7)));
+        this.#options.onProcess(pidsOf(line.slice(7)));
     } else if (line === 'ready') {
       this.#facts = parseFacts(this.#lines);
       this.#onReady();

@@ -1,9 +1,9 @@
 // Parses the facts that a host reports before a run changes anything, and rejects unsuitable hosts. Pure.
 
-import { canonical } from '../../../network/firewall/address-family.ts';
 import type { Address, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
-import type { HostProgram } from './host-script.ts';
+import { canonical } from '../../../network/firewall/address-family.ts';
+import type { HostProcess } from './host-script.ts';
 
 export interface HostFacts {
   /** Where the connection of ssh comes from, and where it ends on the host. */
@@ -70,7 +70,7 @@ export function distinctAddresses(
 }
 
 /** Throws EnvironmentError if these hosts cannot be tested safely. */
-export function refuseHosts(hosts: ReadonlyMap<NodeName, HostFacts>, program: HostProgram): void {
+export function refuseHosts(hosts: ReadonlyMap<NodeName, HostFacts>, program: HostProcess): void {
   const distinct = distinctAddresses(hosts);
   for (const [name, { client, pids, ambiguous, holdConnection, loadState }] of hosts) {
     const refuse = (reason: string) => new EnvironmentError(`${name}: ${reason}`, { node: name });
@@ -103,7 +103,7 @@ export function refuseHosts(hosts: ReadonlyMap<NodeName, HostFacts>, program: Ho
 export function describeHost(
   name: NodeName,
   { server, restartPolicy, pids }: HostFacts,
-  program: HostProgram,
+  program: HostProcess,
 ): string {
   const what = program.service ?? program.process;
   const policy = restartPolicy === undefined ? '' : `, restarted by systemd (${restartPolicy})`;

@@ -1,14 +1,14 @@
 // The firewall of a host, with the rules of the Docker environment's helpers, over a shell.
 
-import { families } from '../../../network/firewall/address-family.ts';
-import { Firewalls } from '../../../network/firewall/firewalls.ts';
-import { abilities } from '../../../network/firewall/network-capabilities.ts';
-import type { Ask, Hello } from '../../../network/helper/protocol.ts';
-import type { CommandResult } from '../../../network/firewall/run-command.ts';
-import type { NetNode } from '../../../network/links/net-node.ts';
 import type { NodeName } from '../../../core/environment.ts';
 import { quoted, type Shell } from '../../../core/process/shell.ts';
 import { inTurn } from '../../../core/settle-all.ts';
+import { families } from '../../../network/firewall/address-family.ts';
+import { Firewalls } from '../../../network/firewall/firewalls.ts';
+import { abilities } from '../../../network/firewall/network-capabilities.ts';
+import type { CommandResult } from '../../../network/firewall/run-command.ts';
+import type { Ask, Hello } from '../../../network/helper/protocol.ts';
+import type { NetNode } from '../../../network/links/net-node.ts';
 
 /** Why the queues of a host's interfaces, which delay and limit packets, are never changed. */
 export const queuesAreLeftAlone =

@@ -1,11 +1,11 @@
 // A node on another machine, set up by other tooling. Faults signal its process, and its configured commands restart it.
 
-import type { NetNode } from '../../../network/links/net-node.ts';
-import { parseState } from '../../../core/process/process-states.ts';
-import type { Address, Node, NodeName, PortName, ProgramState, Signal } from '../../../core/environment.ts';
+import type { Address, Node, NodeName, PortName, ProcessState, Signal } from '../../../core/environment.ts';
 import { eventually } from '../../../core/process/os-process.ts';
+import { parseState } from '../../../core/process/process-states.ts';
 import { RunningNode, type RunningNodeParts, stateAfter } from '../../../core/process/running-node.ts';
 import { listenersAt, tcpSockets } from '../../../core/process/tcp-sockets.ts';
+import type { NetNode } from '../../../network/links/net-node.ts';
 import type { GuardedShell } from './guarded-shell.ts';
 import type { HostFirewall } from './host-firewall.ts';
 
@@ -104,7 +104,7 @@ export class HostNode extends RunningNode implements Node, NetNode {
     );
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     // Without a process name, no fault can affect the process.
     if (this.#parts.program === undefined) return 'running';
     try {

@@ -1,4 +1,4 @@
-// The shell functions of a host, run by the shell of this machine. Programs and firewall are stand-ins in a folder.
+// The shell functions of a host, run by the shell of this machine. Programs and firewall are stand-ins in a directory.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -22,20 +22,20 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { HostNode, type HostPlace } from './host-node.ts';
 import { commandLines, guardScript, hostFunctions } from './host-script.ts';
 
-let folder: string;
+let directory: string;
 let program: string;
 const opened: (() => void)[] = [];
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'faultline-host-'));
+  directory = mkdtempSync(join(tmpdir(), 'faultline-host-'));
   // The name by which the functions find its processes.
-  program = `fl${folder.slice(-6)}`;
-  copyFileSync('/bin/sleep', join(folder, program));
+  program = `fl${directory.slice(-6)}`;
+  copyFileSync('/bin/sleep', join(directory, program));
   // A firewall whose rules are the lines of a file.
   writeFileSync(
-    join(folder, 'iptables'),
+    join(directory, 'iptables'),
     `#!/bin/sh
-rules=${folder}/rules
+rules=${directory}/rules
 case "$*" in
   *-S*) cat $rules ;;
   *-D*) grep -q INPUT $rules && echo '-N FAULTLINE' > $rules ;;
@@ -43,14 +43,14 @@ case "$*" in
 esac
 `,
   );
-  chmodSync(join(folder, 'iptables'), 0o755);
-  writeFileSync(join(folder, 'rules'), '');
+  chmodSync(join(directory, 'iptables'), 0o755);
+  writeFileSync(join(directory, 'rules'), '');
 });
 
 afterEach(() => {
   for (const close of opened.splice(0)) close();
   for (const { pid } of processes()) process.kill(pid, 'SIGKILL');
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(directory, { recursive: true, force: true });
 });
 
 /** The processes of the server. */
@@ -68,32 +68,32 @@ function processes(): readonly { readonly pid: number; readonly isStopped: boole
 
 /** Starts the program in a cgroup, as systemd does. */
 function installSystemctl(): void {
-  const group = join(folder, 'db.service');
+  const group = join(directory, 'db.service');
   writeFileSync(
-    join(folder, 'systemctl'),
+    join(directory, 'systemctl'),
     `#!/bin/sh
 case "$*" in
   'show -p ControlGroup db') echo ControlGroup=/db.service ;;
   '--no-block start db')
     mkdir -p ${group}
-    ${join(folder, program)} 600 >/dev/null 2>&1 &
+    ${join(directory, program)} 600 >/dev/null 2>&1 &
     echo $! > ${group}/cgroup.procs ;;
 esac
 `,
   );
-  chmodSync(join(folder, 'systemctl'), 0o755);
+  chmodSync(join(directory, 'systemctl'), 0o755);
 }
 
 /** A host that is held by a run, which sends heartbeats unless it is silent. */
 function host(mark: string, { service, isSilent = false }: { service?: string; isSilent?: boolean } = {}) {
-  const start = `${join(folder, program)} 600`;
+  const start = `${join(directory, program)} 600`;
   const functions = hostFunctions(
     { mark, owner: `the run ${mark}` },
     service === undefined ? { process: program, startCommand: start } : { service },
-    { folder: join(folder, 'held'), cgroups: folder },
+    { directory: join(directory, 'held'), cgroups: directory },
   );
   const shell = spawn('sh', ['-c', guardScript(functions)], {
-    env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` },
+    env: { ...process.env, PATH: `${directory}:${process.env['PATH']}` },
     stdio: ['pipe', 'pipe', 'ignore'],
   });
   shell.stdin.on('error', () => undefined);
@@ -153,11 +153,11 @@ test('signals act on the program, and their effect is seen', { timeout: 60_000 }
 
 test('signals reach what the program has started in another session', { timeout: 60_000 }, async () => {
   // The program is a shell, and its server has another name.
-  copyFileSync('/bin/sh', join(folder, program));
-  copyFileSync('/bin/sleep', join(folder, 'server'));
+  copyFileSync('/bin/sh', join(directory, program));
+  copyFileSync('/bin/sleep', join(directory, 'server'));
   const { run, line } = host('a4');
   await line(/^ready$/);
-  const start = `${join(folder, program)} -c "setsid ${join(folder, 'server')} 600 & wait"`;
+  const start = `${join(directory, program)} -c "setsid ${join(directory, 'server')} 600 & wait"`;
   await run(`${start} </dev/null >/dev/null 2>&1 &`);
   await expect.poll(() => run('find_program; set -- $pids; echo $#')).toEqual(['2', '0']);
   const [, server] = (await run('find_program; printf "%s\\n" $pids')) as [string, string];
@@ -208,9 +208,9 @@ test('signals do not reach another process with the same name', { timeout: 60_00
   await line(/^ready$/);
   await run('start_and_wait 1000');
   // Its own children belong to it.
-  const inner = `${join(folder, program)} 600`;
+  const inner = `${join(directory, program)} 600`;
   expect(await run('find_program; list_ambiguous | wc -l')).toEqual(['0', '0']);
-  const other = spawn(join(folder, program), ['601'], { stdio: 'ignore' });
+  const other = spawn(join(directory, program), ['601'], { stdio: 'ignore' });
   await expect.poll(processes).toHaveLength(2);
   expect(await run('find_program; list_ambiguous')).toEqual([
     expect.stringContaining(inner),
@@ -224,11 +224,11 @@ test('signals do not reach another process with the same name', { timeout: 60_00
 
 test('signals reach several programs by their names', { timeout: 60_000 }, async () => {
   const server = `s${program.slice(1)}`;
-  copyFileSync('/bin/sleep', join(folder, server));
+  copyFileSync('/bin/sleep', join(directory, server));
   const { run, line } = host('a6');
   await line(/^ready$/);
   await run(`process=${program},${server}; start_and_wait 1000`);
-  const other = spawn(join(folder, server), ['600'], { stdio: 'ignore' });
+  const other = spawn(join(directory, server), ['600'], { stdio: 'ignore' });
   const both = `process=${program},${server}`;
   await expect.poll(() => run(`${both}; find_program; set -- $pids; echo $#`)).toEqual(['2', '0']);
   const ended = once(other, 'exit');
@@ -256,14 +256,18 @@ test.each([[['']], [['systemd']], [['unified']], [['unified', 'systemd']]])(
   { timeout: 60_000 },
   async (roots) => {
     installSystemctl();
-    const { pid } = spawn(join(folder, program), ['600'], { stdio: 'ignore' });
+    const { pid } = spawn(join(directory, program), ['600'], { stdio: 'ignore' });
     for (const root of roots) {
-      mkdirSync(join(folder, root, 'db.service'), { recursive: true });
-      writeFileSync(join(folder, root, 'db.service/cgroup.procs'), `${pid}\n`);
+      mkdirSync(join(directory, root, 'db.service'), { recursive: true });
+      writeFileSync(join(directory, root, 'db.service/cgroup.procs'), `${pid}\n`);
     }
-    const functions = hostFunctions({ mark: 'a7', owner: 'a test' }, { service: 'db' }, { cgroups: folder });
+    const functions = hostFunctions(
+      { mark: 'a7', owner: 'a test' },
+      { service: 'db' },
+      { cgroups: directory },
+    );
     const { stdout } = await execa('sh', ['-c', `${functions}\nfind_program; echo $pids`], {
-      env: { PATH: `${folder}:${process.env['PATH']}` },
+      env: { PATH: `${directory}:${process.env['PATH']}` },
     });
     expect(stdout).toBe(String(pid));
   },
@@ -274,12 +278,12 @@ test('rules and pauses end with the connection', { timeout: 60_000 }, async () =
   await line(/^ready$/);
   await run('start_and_wait 1000');
   await run('signal_program STOP paused 1000');
-  await run(`echo > "$held/firewall-iptables"; echo '-A INPUT -j FAULTLINE' > ${folder}/rules`);
+  await run(`echo > "$held/firewall-iptables"; echo '-A INPUT -j FAULTLINE' > ${directory}/rules`);
   end();
   await line(/^undone$/);
   await expect.poll(processes).toEqual([expect.objectContaining({ isStopped: false })]);
-  expect(readFileSync(join(folder, 'rules'), 'utf8')).toBe('');
-  expect(existsSync(join(folder, 'held'))).toBe(false);
+  expect(readFileSync(join(directory, 'rules'), 'utf8')).toBe('');
+  expect(existsSync(join(directory, 'held'))).toBe(false);
 });
 
 test('a connection without heartbeats counts as lost', { timeout: 60_000 }, async () => {

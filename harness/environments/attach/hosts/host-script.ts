@@ -5,7 +5,7 @@
 import { quoted } from '../../../core/process/shell.ts';
 
 /** The process under test on each host. Without one, only network faults are possible. */
-export interface HostProgram {
+export interface HostProcess {
   /** The unit of systemd that starts and stops it. */
   readonly service?: string;
   /** Without systemd: the names of its processes, separated by commas, and the commands that start and stop it. */
@@ -23,7 +23,7 @@ export interface HostRun {
   readonly owner: string;
 }
 
-export const heldFolder = '/run/faultline-ssh';
+export const heldDirectory = '/run/faultline-ssh';
 
 const functions = `
 PATH=$PATH:/usr/sbin:/sbin LC_ALL=C
@@ -344,11 +344,11 @@ guard() {
 /** The functions with the settings of a run. `folder` and `cgroups` replace the system's paths in tests. */
 export function hostFunctions(
   { mark, owner }: HostRun,
-  { service = '', process = '', startCommand = '', stopCommand = '', pod = '' }: HostProgram,
-  { folder = heldFolder, cgroups = '/sys/fs/cgroup' } = {},
+  { service = '', process = '', startCommand = '', stopCommand = '', pod = '' }: HostProcess,
+  { directory = heldDirectory, cgroups = '/sys/fs/cgroup' } = {},
 ): string {
   const settings = {
-    held: folder,
+    held: directory,
     cgroups,
     mark,
     owner,

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import type { NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { type HostFacts, parseFacts } from './host-facts.ts';
-import { endOfScript, type HostProgram, hostFunctions } from './host-script.ts';
+import { endOfScript, type HostProcess, hostFunctions } from './host-script.ts';
 import { explainSsh, rootCommand, type SshSettings, sshArguments } from './ssh-command.ts';
 
 const timeoutMs = 60_000;
@@ -13,7 +13,7 @@ const noRun = { mark: '', owner: '' };
 /** Throws EnvironmentError if it cannot be reached. */
 export async function lookAtHost(
   host: NodeName,
-  program: HostProgram,
+  program: HostProcess,
   settings: SshSettings,
 ): Promise<HostFacts> {
   return parseFacts(await linesOf(host, `${hostFunctions(noRun, program)}\nprint_facts`, settings));
@@ -32,7 +32,7 @@ export async function endRunOn(
   return (await linesOf(host, `${hostFunctions(noRun, {})}\n${command}`, settings))[0];
 }
 
-const repairs = `for file in "$held"/*; do
+const heals = `for file in "$held"/*; do
   case \${file##*/} in
     firewall-*) echo 'remove the firewall rules' ;;
     undo-paused) echo 'resume the process' ;;
@@ -41,8 +41,8 @@ const repairs = `for file in "$held"/*; do
 done`;
 
 /** What {@link endRunOn} would do. Empty if there is no run. Changes nothing. */
-export async function repairsOn(host: NodeName, settings: SshSettings): Promise<readonly string[]> {
-  const command = `[ ! -d "$held" ] || { echo "end the run of $(cat "$held/owner")"; ${repairs}; }`;
+export async function healsOn(host: NodeName, settings: SshSettings): Promise<readonly string[]> {
+  const command = `[ ! -d "$held" ] || { echo "end the run of $(cat "$held/owner")"; ${heals}; }`;
   return [...new Set(await linesOf(host, `${hostFunctions(noRun, {})}\n${command}`, settings))];
 }
 

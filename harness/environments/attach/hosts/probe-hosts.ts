@@ -1,12 +1,12 @@
 // Probes links between nodes on other machines: one opens a connection to another, and the firewall of the receiver counts its packets. So each
 // direction is seen separately.
 
+import type { Link, NodeName } from '../../../core/environment.ts';
+import { linkName } from '../../../core/links.ts';
 import { probesOf } from '../../../network/firewall/firewall-rules.ts';
 import { trafficName } from '../../../network/links/counted-traffic.ts';
 import type { ProbeLinks } from '../../../network/links/firewall-net.ts';
 import type { Expectation, ProbeVerdict } from '../../../network/links/link-evidence.ts';
-import type { Link, NodeName } from '../../../core/environment.ts';
-import { linkName } from '../../../core/links.ts';
 import type { Greeting } from './greeting.ts';
 import type { HostFirewall } from './host-firewall.ts';
 

@@ -11,7 +11,7 @@ import { freePort } from '../../../core/process/free-port.ts';
 import { greetingAt } from './greeting.ts';
 import { GuardedShell } from './guarded-shell.ts';
 import type { HostAccess } from './host-access.ts';
-import { type HostProgram, type HostRun, hostFunctions } from './host-script.ts';
+import { type HostProcess, type HostRun, hostFunctions } from './host-script.ts';
 import { explainSsh, rootCommand, type SshSettings, sshArguments } from './ssh-command.ts';
 import { hostUndo } from './undo-host.ts';
 
@@ -30,7 +30,7 @@ export async function sshAccess(
   names: readonly NodeName[],
   run: HostRun,
   settings: SshSettings,
-  program: HostProgram,
+  program: HostProcess,
 ): Promise<HostAccess> {
   const sockets = await mkdtemp(join(tmpdir(), 'faultline-ssh-'));
   const shells = new Map<NodeName, GuardedShell>();

@@ -5,13 +5,13 @@ import { all } from '../../../core/settle-all.ts';
 import { joinCluster } from './guarded-cluster.ts';
 import { describeHost, refuseHosts } from './host-facts.ts';
 import { queuesAreLeftAlone } from './host-firewall.ts';
-import { type HostProgram, heldFolder } from './host-script.ts';
+import { type HostProcess, heldDirectory } from './host-script.ts';
 import { lookAtHost } from './look-at-host.ts';
 import { sshAccess } from './ssh-access.ts';
 import type { SshSettings } from './ssh-command.ts';
 
 export interface HostsOptions extends SshSettings {
-  readonly program: HostProgram;
+  readonly program: HostProcess;
   /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
 }
@@ -45,7 +45,7 @@ export function sshHosts(options: HostsOptions): EnvironmentProvider {
         );
         refuseHosts(facts, program);
         const lines = [...facts].map(([name, its]) => describeHost(name, its, program));
-        return { lines, beside: [`the directory ${heldFolder} on each host`], areOurs: false };
+        return { lines, beside: [`the directory ${heldDirectory} on each host`], areOurs: false };
       },
     },
     never: lacks,

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { probePort } from '../../../network/helper/protocol.ts';
 import { GuardedShell, type ShellEvents } from '../hosts/guarded-shell.ts';
-import { type HostRun, heldFolder, hostFunctions, readScript } from '../hosts/host-script.ts';
+import { type HostRun, heldDirectory, hostFunctions, readScript } from '../hosts/host-script.ts';
 import { explainKubectl, type KubectlSettings, kubectl, kubectlCommand } from './kubectl.ts';
 import { type Pod, podsOf } from './pods.ts';
 
@@ -92,20 +92,20 @@ export async function healPod(pod: Pod, settings: HelperSettings): Promise<strin
   const find = async () => (await podsOf(settings)).find(({ name }) => name === helperName(pod));
   const helper = await find();
   if (helper === undefined) return undefined;
-  const script = `cat ${heldFolder}/owner; echo > ${heldFolder}/end`;
+  const script = `cat ${heldDirectory}/owner; echo > ${heldDirectory}/end`;
   const owner = await kubectl(settings, 'exec', helper.name, '--', 'sh', '-c', script).catch(() => '');
   const limit = performance.now() + endTimeoutMs;
   while ((await find())?.phase === 'Running' && performance.now() < limit) await sleep(500);
   await removeHelper(pod, settings);
   // A new one undoes what is left if the guard was killed.
-  const nothing = { onProgram: () => undefined, onLost: () => undefined };
+  const nothing = { onProcess: () => undefined, onLost: () => undefined };
   const shell = await openHelper(pod, { mark: 'heal', owner: 'faultline heal' }, settings, nothing);
   await shell.close();
   return owner.trim() || 'a crashed run';
 }
 
 /** What {@link healPod} would do. Empty if there is no run. Changes nothing. */
-export async function repairsOfPod(pod: Pod, settings: HelperSettings): Promise<readonly string[]> {
+export async function healsOfPod(pod: Pod, settings: HelperSettings): Promise<readonly string[]> {
   const helper = (await podsOf(settings)).find(({ name }) => name === helperName(pod));
   return helper === undefined ? [] : [`remove the pod ${helper.name}, with the firewall rules and signals`];
 }

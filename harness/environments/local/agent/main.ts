@@ -10,12 +10,12 @@ import type { AgentProtocol, AskOf, Places } from '../agent-protocol.ts';
 import { directConnections } from './direct-connections.ts';
 import { FreePorts } from './free-ports.ts';
 import { createNetwork, type Network } from './network.ts';
-import { Programs } from './node-processes.ts';
+import { NodeProcesses } from './node-processes.ts';
 import { runCommand } from './run-command.ts';
 
 interface Cluster {
   readonly network: Network;
-  readonly programs: Programs;
+  readonly programs: NodeProcesses;
 }
 
 let cluster: Cluster | undefined;
@@ -23,7 +23,7 @@ let cluster: Cluster | undefined;
 async function up({ nodes, ports: names, seed, portRange, directory, owner }: AskOf<'up'>): Promise<Places> {
   const network = await createNetwork(nodes, names, seed, new FreePorts(portRange));
   const onExit = (event: object) => void process.stdout.write(jsonLine(event));
-  cluster = { network, programs: new Programs(Ledger.open(directory, owner), onExit) };
+  cluster = { network, programs: new NodeProcesses(Ledger.open(directory, owner), onExit) };
   return network.places;
 }
 

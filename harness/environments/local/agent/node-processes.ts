@@ -8,7 +8,7 @@ import { acceptsConnections } from '../../../core/process/accepts-connections.ts
 import {
   eventually,
   killGroup,
-  livingOfProgram,
+  liveProcesses,
   livingWithVariable,
   type ProcessIdentity,
   type ProcessRow,
@@ -28,7 +28,7 @@ interface Program {
   readonly identity: ProcessIdentity;
   /** The value of {@link nodeVariable} in its environment. */
   readonly mark: string;
-  /** The node's folder. */
+  /** The node's directory. */
   readonly directory: string;
   /** The harness has sent a terminating signal. */
   exitExpected: boolean;
@@ -42,7 +42,7 @@ const nodeVariable = 'FAULTLINE_NODE';
 /** How long processes may take to disappear after SIGKILL. */
 const killTimeoutMs = 5_000;
 
-export class Programs {
+export class NodeProcesses {
   /** Each node's latest process, kept after it exits because its children may still be alive. */
   readonly #programs = new Map<NodeName, Program>();
   readonly #ledger: Ledger;
@@ -67,7 +67,7 @@ export class Programs {
         node,
       });
     }
-    if (former !== undefined) await endProgram(former);
+    if (former !== undefined) await stopProcess(former);
     for (const [name, port] of ports) {
       if (await acceptsConnections({ host: loopback, port })) {
         throw new EnvironmentError(`${node}: its port ${port} (${name}) is in use by another process`, {
@@ -118,7 +118,7 @@ export class Programs {
     const ended = await Promise.all(
       [...this.#programs.values()].map(async (program) => {
         program.exitExpected = true;
-        return (await endProgram(program)) ? [] : [`${program.node}: PID ${program.identity.pid}`];
+        return (await stopProcess(program)) ? [] : [`${program.node}: PID ${program.identity.pid}`];
       }),
     );
     return { leftovers: ended.flat() };
@@ -179,10 +179,10 @@ export class Programs {
 }
 
 function processesOf({ identity, mark, directory }: Program): readonly ProcessRow[] {
-  return livingOfProgram(identity, livingWithVariable(nodeVariable, mark, directory, identity));
+  return liveProcesses(identity, livingWithVariable(nodeVariable, mark, directory, identity));
 }
 
-async function endProgram(program: Program): Promise<boolean> {
+async function stopProcess(program: Program): Promise<boolean> {
   const areGone = await signalProcesses(() => processesOf(program), 'SIGKILL', killTimeoutMs);
   return areGone && eventually(() => program.over, killTimeoutMs);
 }

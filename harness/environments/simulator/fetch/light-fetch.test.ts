@@ -186,8 +186,8 @@ describe('lightFetch', () => {
     const { url } = await serve(ok(''));
     const nodeFetch = vi.fn(async () => new Response());
     const light = lightFetch(nodeFetch);
-    const usual = getGlobalDispatcher();
-    onTestFinished(() => setGlobalDispatcher(usual));
+    const defaults = getGlobalDispatcher();
+    onTestFinished(() => setGlobalDispatcher(defaults));
     setGlobalDispatcher(new Agent());
     await light(url);
     expect(nodeFetch).toHaveBeenCalledOnce();

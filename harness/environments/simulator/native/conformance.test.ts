@@ -6,9 +6,9 @@ import {
   builds,
   buildTimeoutMs,
   canSimulate,
-  compileTestProgram,
+  compileTestBinary,
   type Simulated,
-  type TestProgram,
+  type TestBinary,
 } from './simulator.fixture.ts';
 
 /** What the simulator prints where it differs from Linux, or where Linux depends on the host. The manual lists these. */
@@ -25,10 +25,10 @@ function byProbe(lines: readonly string[]): Record<string, string> {
 }
 
 describe.skipIf(!canSimulate()).each(builds)('system calls in the simulator%s', (build) => {
-  let program: TestProgram;
+  let program: TestBinary;
   let simulated: Simulated;
   beforeAll(async () => {
-    program = await compileTestProgram('conformance', build);
+    program = await compileTestBinary('conformance', build);
     simulated = await program.simulate(['simulated']);
   }, buildTimeoutMs);
   afterAll(() => program[Symbol.asyncDispose]());

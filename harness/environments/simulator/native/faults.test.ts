@@ -5,14 +5,14 @@ import {
   builds,
   buildTimeoutMs,
   canSimulate,
-  compileTestProgram,
-  type TestProgram,
+  compileTestBinary,
+  type TestBinary,
 } from './simulator.fixture.ts';
 
 describe.skipIf(!canSimulate()).each(builds)('faults in the simulator%s', (build) => {
-  let program: TestProgram;
+  let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestProgram('faults', build);
+    program = await compileTestBinary('faults', build);
   }, buildTimeoutMs);
   afterAll(() => program[Symbol.asyncDispose]());
 

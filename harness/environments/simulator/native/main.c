@@ -95,9 +95,9 @@ static void raiseFileLimit(void) {
 }
 
 static int simulate(void) {
-  char hidden[280], lab[280];
+  char hidden[280], controller[280];
   snprintf(hidden, sizeof hidden, "%s/.machines", options.root);
-  snprintf(lab, sizeof lab, "%s/lab", options.root);
+  snprintf(controller, sizeof controller, "%s/controller", options.root);
   if (mkdir(hidden, 0755) != 0 && errno != EEXIST) failCall(hidden);
   if (options.trace != NULL) openTrace(options.trace);
   runSeed = readNumber("--seed", options.seed, 0, UINT64_MAX);
@@ -111,7 +111,7 @@ static int simulate(void) {
   openOutputs(hidden);
   openNetwork();
   prepareCalls();
-  const int status = runUntilEnd(startFirstProgram(options.program, lab));
+  const int status = runUntilEnd(startFirstProcess(options.program, controller));
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);
   passOutput();
   closeTrace();

@@ -43,10 +43,10 @@ export async function ensureBuild(build: string): Promise<void> {
 }
 
 /** A C program of `testdata/`, compiled into a temporary directory. */
-export interface TestProgram extends AsyncDisposable {
+export interface TestBinary extends AsyncDisposable {
   readonly directory: string;
   readonly path: string;
-  /** Runs it on the machine `lab`, and throws if it fails. */
+  /** Runs it on the machine `controller`, and throws if it fails. */
   simulate(args: readonly string[], seed?: number): Promise<Simulated>;
 }
 
@@ -55,7 +55,7 @@ export interface Simulated {
   readonly facts: SimulationFacts;
 }
 
-export async function compileTestProgram(name: string, build = ''): Promise<TestProgram> {
+export async function compileTestBinary(name: string, build = ''): Promise<TestBinary> {
   await ensureBuild(build);
   const directory = await mkdtemp(join(tmpdir(), `faultline-${name}-`));
   const path = join(directory, name);

@@ -19,26 +19,26 @@ interface Run {
 }
 
 describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (build) => {
-  let folder: string;
+  let directory: string;
   beforeAll(async () => {
     await ensureBuild(build);
-    folder = await mkdtemp(join(tmpdir(), 'faultline-simulator-'));
+    directory = await mkdtemp(join(tmpdir(), 'faultline-simulator-'));
     await execa('cc', [
       '-O1',
       '-D_GNU_SOURCE',
       '-pthread',
       '-o',
-      join(folder, 'calls'),
+      join(directory, 'calls'),
       at('testdata/calls.c'),
     ]);
   }, buildTimeoutMs);
-  afterAll(() => rm(folder, { recursive: true, force: true }));
+  afterAll(() => rm(directory, { recursive: true, force: true }));
 
   async function run(program: string, seed = 1, more: readonly string[] = []): Promise<Run> {
-    const name = join(folder, `${program}-${seed}`);
-    const values = { seed, out: name, summary: `${name}.json`, keep: folder, 'longest-loop': 1 };
+    const name = join(directory, `${program}-${seed}`);
+    const values = { seed, out: name, summary: `${name}.json`, keep: directory, 'longest-loop': 1 };
     const flags = Object.entries(values).flatMap(([flag, value]) => [`--${flag}`, String(value)]);
-    const end = await execa(simulator + build, [...flags, ...more, '--', join(folder, 'calls'), program], {
+    const end = await execa(simulator + build, [...flags, ...more, '--', join(directory, 'calls'), program], {
       reject: false,
       extendEnv: false,
       env: { PATH: '/usr/bin:/bin' },
@@ -87,9 +87,9 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
     [
       'machine',
       [
-        'lab 6.1.0',
+        'controller 6.1.0',
         '127.0.0.1 localhost',
-        '10.0.0.100 lab',
+        '10.0.0.100 controller',
         expect.any(String),
         'changed 1700000000',
         'outside -1',
@@ -136,7 +136,7 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
       ],
     ],
     [
-      'folders',
+      'directories',
       [
         'n1 10.0.0.1',
         'n2 10.0.0.2',
@@ -222,7 +222,7 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
   });
 
   it('works in a container, where namespaces cannot be made', async () => {
-    const root = join(folder, 'root');
+    const root = join(directory, 'root');
     await mkdir(root);
     const { lines, code } = await run('network', 1, ['--no-namespaces', '--root', root]);
     expect({ code, lines }).toEqual({ code: 0, lines: (await run('network')).lines });
@@ -239,7 +239,7 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
   it('a long calculation is interrupted, and the run says that it may not repeat', async () => {
     const { lines, summary } = await run('calculation');
     expect(lines).toEqual(['done 1']);
-    expect(summary).toMatchObject({ repeatable: false, loopOn: 'lab' });
+    expect(summary).toMatchObject({ repeatable: false, loopOn: 'controller' });
   });
 
   it.each([

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { programPath } from '../../../core/process/script-path.ts';
+import { scriptPath } from '../../../core/process/script-path.ts';
 import {
   builds,
   buildTimeoutMs,
   canSimulate,
-  compileTestProgram,
-  type TestProgram,
+  compileTestBinary,
+  type TestBinary,
 } from './simulator.fixture.ts';
 
 const isLong = process.env['FAULTLINE_LONG'] === '1';
@@ -33,9 +33,9 @@ const patterns = [
 ];
 
 describe.skipIf(!canSimulate()).each(builds)('25 power losses in a row%s', (build) => {
-  let program: TestProgram;
+  let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestProgram('stores', build);
+    program = await compileTestBinary('stores', build);
   }, buildTimeoutMs);
   afterAll(() => program[Symbol.asyncDispose]());
 
@@ -55,9 +55,9 @@ describe.skipIf(!canSimulate()).each(builds)('25 power losses in a row%s', (buil
 });
 
 describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => {
-  let program: TestProgram;
+  let program: TestBinary;
   beforeAll(async () => {
-    program = await compileTestProgram('stores');
+    program = await compileTestBinary('stores');
     await copyFile(
       fileURLToPath(new URL('testdata/set-store.mjs', import.meta.url)),
       join(program.directory, 'set-store.mjs'),
@@ -84,7 +84,7 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
       '-j',
       '1',
     ];
-    return execa(process.execPath, [programPath('harness/cli/main.ts'), 'fuzz', ...flags], {
+    return execa(process.execPath, [scriptPath('harness/cli/main.ts'), 'fuzz', ...flags], {
       cwd: await mkdtemp(join(program.directory, 'fuzz-')),
       reject: false,
       all: true,

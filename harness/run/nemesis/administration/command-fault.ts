@@ -18,7 +18,7 @@ import { type FaultDescription, type FaultOutcome, restoreOrder } from '../nemes
 
 const ORDER_MS = 10_000;
 
-export interface Orders {
+export interface AdminCommands {
   /** The call that starts the fault. */
   inject(call: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome>;
   /** The call that ends the fault. */
@@ -35,9 +35,9 @@ interface OrderSettings {
 }
 
 /** `ordersOf` returns undefined if the system does not support these commands. */
-export function orderFault(
+export function commandFault(
   description: FaultDescription,
-  ordersOf: (context: FaultContext) => Orders | undefined,
+  commandsOf: (context: FaultContext) => AdminCommands | undefined,
   { timeoutMs = 20_000, injections, recovery }: OrderSettings = {},
 ): FaultType {
   const { from, to } = description.band;
@@ -47,7 +47,7 @@ export function orderFault(
     description,
     make(context) {
       const stream = context.stream.fork(`nemesis/${description.name}`);
-      const orders = ordersOf(context);
+      const commands = commandsOf(context);
       const unsupported = skipped(`${context.system.name} does not support this fault in this configuration`);
       let injected = 0;
       return {
@@ -57,11 +57,11 @@ export function orderFault(
           timeoutMs,
           restoreOrder: restoreOrder.dead,
           async invoke(call, signal) {
-            if (orders === undefined) return unsupported;
-            if (call.f === settle) return orders.settle(signal, call);
-            return orders.inject(call, stream.fork('targets').fork(injected++).source(), signal);
+            if (commands === undefined) return unsupported;
+            if (call.f === settle) return commands.settle(signal, call);
+            return commands.inject(call, stream.fork('targets').fork(injected++).source(), signal);
           },
-          restore: async () => orders?.restore?.() ?? skipped('there is nothing to undo'),
+          restore: async () => commands?.restore?.() ?? skipped('there is nothing to undo'),
         },
         ...scheduled(context, stream, injections ?? defaults, { f: settle }),
         ...(recovery && { recovery: sequence([recovery]) }),
@@ -81,12 +81,12 @@ export async function giveOrder(
   if (refused !== undefined) return refused;
   const { timer } = context;
   const begun = timer.now();
-  const order = async (late: AbortSignal): Promise<FaultOutcome> => {
+  const command = async (late: AbortSignal): Promise<FaultOutcome> => {
     await act(late);
     return { status: 'applied', evidence: { ...evidence, ms: elapsedMs(timer, begun) } };
   };
   try {
-    return (await withTimeout(timer, ORDER_MS, order, signal)) ?? skipped('timed out', evidence);
+    return (await withTimeout(timer, ORDER_MS, command, signal)) ?? skipped('timed out', evidence);
   } catch (error) {
     return skipped(reasonOf(error), evidence);
   }

@@ -4,7 +4,7 @@
 import { type Details, type FaultContext, type FaultType, runningNodes, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { giveOrder, orderFault } from './command-fault.ts';
+import { commandFault, giveOrder } from './command-fault.ts';
 
 const traits = {
   ...commandTraits(({ shards }) => shards !== undefined, 'the built-in register with --groups 4'),
@@ -12,7 +12,7 @@ const traits = {
   effect: 'other',
 } as const;
 
-const moveShard: FaultType = orderFault(
+const moveShard: FaultType = commandFault(
   {
     name: 'move-shard',
     about: 'moves a shard to another Raft group and back (--groups 4)',
@@ -40,7 +40,7 @@ const moveShard: FaultType = orderFault(
   },
 );
 
-const leaveGroup: FaultType = orderFault(
+const leaveGroup: FaultType = commandFault(
   {
     name: 'leave-group',
     about: 'removes a Raft group, so that the others take over its shards, then adds it back (--groups 4)',
@@ -76,7 +76,7 @@ const leaveGroup: FaultType = orderFault(
   },
 );
 
-const stopGroup: FaultType = orderFault(
+const stopGroup: FaultType = commandFault(
   {
     name: 'stop-group',
     about: 'stops a Raft group on all nodes while the others keep serving, then restarts it (--groups 4)',

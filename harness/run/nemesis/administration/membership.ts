@@ -25,7 +25,7 @@ import {
 } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
-import { type Orders, orderFault } from './command-fault.ts';
+import { type AdminCommands, commandFault } from './command-fault.ts';
 
 const TIMEOUT_MS = 60_000;
 const SHRINK_MS = 15_000;
@@ -41,7 +41,7 @@ const minVoters = 2;
  * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`, and `{f: 'grow', value?: 'patient'}`, which restores the full size;
  * with `patient` it waits for a leader.
  */
-export const membership: FaultType = orderFault(
+export const membership: FaultType = commandFault(
   {
     name: 'membership',
     about: 'removes a node from the cluster, then adds it again as a new, empty member',
@@ -55,7 +55,7 @@ export const membership: FaultType = orderFault(
   },
   (context) => {
     const { administration } = context.system;
-    return changesMembers(administration) ? new MembershipOrders(context, administration) : undefined;
+    return changesMembers(administration) ? new MembershipCommands(context, administration) : undefined;
   },
   {
     timeoutMs: TIMEOUT_MS,
@@ -73,7 +73,7 @@ export function changesMembers(
   return administration?.remove !== undefined;
 }
 
-class MembershipOrders implements Orders {
+class MembershipCommands implements AdminCommands {
   readonly #context: FaultContext;
   readonly #administration: Membership;
   /** Nodes that were removed, or may have been. */

@@ -109,7 +109,7 @@ describe('the installation of a snapshot', () => {
     expect(cluster.nodes.map(({ program }) => program)).toEqual(['dead', 'running', 'running']);
   });
 
-  it.each(['settle-snapshots', 'restore'])('is completed after an interruption by %s', async (repair) => {
+  it.each(['settle-snapshots', 'restore'])('is completed after an interruption by %s', async (heal) => {
     const cluster = threeLedBy('n2');
     const { nemesis } = makeFault('snapshot', cluster.administered());
     const n3 = cluster.nodes[2];
@@ -121,8 +121,7 @@ describe('the installation of a snapshot', () => {
     });
     expect(n3.program).toBe('dead');
     Reflect.deleteProperty(n3, 'start');
-    const outcome =
-      repair === 'restore' ? await nemesis.restore() : await nemesis.invoke({ f: repair }, never);
+    const outcome = heal === 'restore' ? await nemesis.restore() : await nemesis.invoke({ f: heal }, never);
     expect(outcome).toMatchObject({ status: 'applied', evidence: { started: { n3: { now: 'running' } } } });
   });
 });

@@ -24,9 +24,9 @@ import {
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { actOnNodes } from '../process/act-on-nodes.ts';
-import { startProgram } from '../process/start-process.ts';
+import { startProcess } from '../process/start-process.ts';
 import { chooseTargets, parseTargets, type TargetSpec } from '../targets.ts';
-import { type Orders, orderFault } from './command-fault.ts';
+import { type AdminCommands, commandFault } from './command-fault.ts';
 
 /** How long the node stays down while clients keep writing. */
 const DOWN_MS = 1_000;
@@ -40,7 +40,7 @@ const TIMEOUT_MS = 40_000;
  * Calls: `{f: 'install-snapshot', value?: targets}`, which makes one of these nodes install a snapshot;
  * `{f: 'take-snapshot', value: targets}`; and `{f: 'settle-snapshots'}`, which reports the snapshots of all nodes.
  */
-export const snapshot: FaultType = orderFault(
+export const snapshot: FaultType = commandFault(
   {
     name: 'snapshot',
     about: 'makes nodes take a snapshot, and a lagging node install one',
@@ -59,7 +59,7 @@ export const snapshot: FaultType = orderFault(
   },
   (context) => {
     const snapshots = context.system.administration?.snapshots;
-    return snapshots && new SnapshotOrders(context, snapshots);
+    return snapshots && new SnapshotCommands(context, snapshots);
   },
   {
     timeoutMs: TIMEOUT_MS,
@@ -72,7 +72,7 @@ export const snapshot: FaultType = orderFault(
   },
 );
 
-class SnapshotOrders implements Orders {
+class SnapshotCommands implements AdminCommands {
   readonly #context: FaultContext;
   readonly #snapshots: Snapshots;
   /** Killed, and not started again yet. */
@@ -188,7 +188,7 @@ class SnapshotOrders implements Orders {
   async #restart(signal: AbortSignal): Promise<FaultOutcome> {
     if (this.#stopped === undefined) return skipped('no node is stopped');
     const context = this.#context;
-    const act = (node: Node, late: AbortSignal) => startProgram(node, context, late);
+    const act = (node: Node, late: AbortSignal) => startProcess(node, context, late);
     const acted = await actOnNodes(context, [this.#stopped], { action: 'start', act }, signal);
     const { seen, nothingLeft: _, ...outcome } = acted;
     // Skipped if another fault has started the node, or keeps it dead and will start it later.

@@ -4,10 +4,10 @@
 import { type FaultType, runningLeaders, runningMembers, skipped } from '../fault-context.ts';
 import { commandTraits } from '../fault-traits.ts';
 import { parseTargets } from '../targets.ts';
-import { giveOrder, orderFault } from './command-fault.ts';
+import { commandFault, giveOrder } from './command-fault.ts';
 
 /** Calls: `{f: 'transfer-leader', value?: [to]}` and `{f: 'settle-leader'}`, which reports the leaders. */
-export const transfer: FaultType = orderFault(
+export const transfer: FaultType = commandFault(
   {
     name: 'transfer',
     about: 'transfers leadership to a random node',
@@ -31,8 +31,8 @@ export const transfer: FaultType = orderFault(
           const [to] = random.shuffle(running.filter(({ name }) => name !== leader && isAllowed(name)));
           if (leader === undefined) return skipped('no node claims to be the leader');
           if (to === undefined) return skipped('no other node is running');
-          const order = async (late: AbortSignal) => administration.handOver?.(to, running, late);
-          return giveOrder(context, f, { targets: [to.name], from: leader }, signal, order);
+          const command = async (late: AbortSignal) => administration.handOver?.(to, running, late);
+          return giveOrder(context, f, { targets: [to.name], from: leader }, signal, command);
         },
         async settle(signal) {
           const leaders = await runningLeaders(context, signal);

@@ -49,12 +49,12 @@ interface Expected {
  */
 export function clockFault(description: FaultDescription, injections: readonly Injection[]): FaultType {
   const { from, to } = description.band;
-  const [repair = ''] = to;
+  const [heal = ''] = to;
   return {
     description,
     make(context) {
       const stream = context.stream.fork(`nemesis/${description.name}`);
-      const clocks = new NodeClocks(context, repair, stream);
+      const clocks = new NodeClocks(context, heal, stream);
       return {
         ...description,
         nemesis: {
@@ -62,13 +62,13 @@ export function clockFault(description: FaultDescription, injections: readonly I
           timeoutMs: TIMEOUT_MS,
           restoreOrder: restoreOrder.clocks,
           async invoke({ f, value }, signal) {
-            const call = parseClockCall(value ?? (f === repair ? 'all' : undefined));
+            const call = parseClockCall(value ?? (f === heal ? 'all' : undefined));
             if (call !== undefined) return clocks.perform(f, call, signal);
             return failed(`expected targets or an amount, but got ${JSON.stringify(value)}`);
           },
           restore: () => clocks.restore(),
         },
-        ...scheduled(context, stream, injections, { f: repair, value: 'all' }),
+        ...scheduled(context, stream, injections, { f: heal, value: 'all' }),
       };
     },
   };
@@ -76,20 +76,20 @@ export function clockFault(description: FaultDescription, injections: readonly I
 
 class NodeClocks {
   readonly #context: FaultContext;
-  readonly #repair: string;
+  readonly #heal: string;
   readonly #stream: Stream;
   /** The current rate of each clock that was changed and not yet confirmed to be reset. */
   readonly #changed = new Map<NodeName, number>();
   #invocations = 0;
 
-  constructor(context: FaultContext, repair: string, stream: Stream) {
+  constructor(context: FaultContext, heal: string, stream: Stream) {
     this.#context = context;
-    this.#repair = repair;
+    this.#heal = heal;
     this.#stream = stream;
   }
 
   async restore(): Promise<FaultOutcome> {
-    const outcome = await this.perform(this.#repair, { targets: 'all' }, new AbortController().signal);
+    const outcome = await this.perform(this.#heal, { targets: 'all' }, new AbortController().signal);
     // This is the last chance to reset a clock.
     return this.#changed.size > 0 ? { ...outcome, status: 'failed' } : outcome;
   }
@@ -98,7 +98,7 @@ class NodeClocks {
     const begun = this.#context.timer.now();
     const draws = this.#stream.fork('harm').fork(this.#invocations++);
     const { nodes: targets, note } = await chooseNodes(this.#context, call.targets, draws.source(), signal);
-    const refused = f === this.#repair ? undefined : await recordIntent(this.#context, { f, targets });
+    const refused = f === this.#heal ? undefined : await recordIntent(this.#context, { f, targets });
     if (refused !== undefined) return refused;
     const seen = await Promise.all(
       this.#context.environment.nodes.map(async (node) => {
@@ -135,10 +135,10 @@ class NodeClocks {
       const state = await node.state();
       this.#context.nodeStates.observe(node.name, state);
       const notRunning = state === 'running' ? undefined : `it is ${state}`;
-      const obstacle = f === this.#repair ? this.#context.nodeStates.outOfReach(node.name) : notRunning;
+      const obstacle = f === this.#heal ? this.#context.nodeStates.outOfReach(node.name) : notRunning;
       if (obstacle !== undefined) return { status: 'skipped', reason: obstacle };
       if (signal.aborted) return { status: 'skipped', reason: 'interrupted' };
-      if (f === this.#repair) return await this.#reset(node, signal);
+      if (f === this.#heal) return await this.#reset(node, signal);
       const random = draws.fork(node.name).source();
       if (f === 'bump-clock') return await this.#bump(node, call.byMs ?? drawBump(random), signal);
       if (f === 'strobe-clock') return await this.#strobe(node, call, random, signal);
@@ -250,7 +250,7 @@ class NodeClocks {
   #combine(f: string, outcomes: readonly (readonly [NodeName, NodeOutcome])[]) {
     const joined = joinOutcomes(outcomes);
     const left = outcomes.filter(([name, { status }]) => status === 'skipped' && this.#changed.has(name));
-    if (f !== this.#repair || left.length === 0 || joined.status === 'failed') return joined;
+    if (f !== this.#heal || left.length === 0 || joined.status === 'failed') return joined;
     return { status: 'skipped' as const, reason: `still skewed: ${reasonsOf(left, 'skipped')}` };
   }
 }

@@ -8,7 +8,7 @@ import { type Details, type FaultContext, reasonOf, runningNodes } from '../faul
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes, Postponed } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { startProgram } from '../process/start-process.ts';
+import { startProcess } from '../process/start-process.ts';
 import { cutEnd, type Damage, flipBit, putBack, undoDamage } from './damage.ts';
 import { matchesPattern } from './matches-pattern.ts';
 import { shellFiles } from './shell-files.ts';
@@ -46,16 +46,16 @@ export const corrupt = nodeFault({
       const damage = await damageFile(node, context, signal, random);
       damages.set(node, damage);
       context.nodeStates.set(node.name, 'behind', hasCopies(context));
-      const started = await startProgram(node, context, signal).catch(async (error: unknown) => {
+      const started = await startProcess(node, context, signal).catch(async (error: unknown) => {
         if (!(error instanceof Postponed)) return refusal(error);
-        if (!signal.aborted) await mend(node, context, signal);
+        if (!signal.aborted) await heal(node, context, signal);
         throw error;
       });
       damages.set(node, { ...damage, isRefused: (await node.state()) === 'dead' });
       return { ...damage.evidence, ...started };
     },
   },
-  repair: { action: 'mend', act: mend },
+  heal: { action: 'mend', act: heal },
 });
 
 /** Without replicas, no store can detect that its data is outdated. */
@@ -89,7 +89,7 @@ async function damageFile(
   if (how === 0) return flipBit(files, random.pick(old), random);
   if (how === 1) return cutEnd(files, random.pick(old), random);
   for (const { path } of old) await files.keep(path);
-  await startProgram(node, context, signal);
+  await startProcess(node, context, signal);
   await context.timer.sleep(agingMs, signal);
   await node.signal('SIGKILL');
   const current = await list();
@@ -104,7 +104,7 @@ async function damageFile(
  * Undoes the corruption if the file has not changed since. Otherwise the node rejoins without data, if the system can
  * replace nodes.
  */
-async function mend(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
+async function heal(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const { environment, system, timer } = context;
   const { administration } = system;
   const damage = damages.get(node);
@@ -115,7 +115,7 @@ async function mend(node: Node, context: FaultContext, signal: AbortSignal): Pro
   if (undone)
     context.nodeStates.set(node.name, 'behind', hasCopies(context) && damage.isRefused !== undefined);
   if (undone || !changesMembers(administration)) {
-    const started = await startProgram(node, context, signal).catch(refusal);
+    const started = await startProcess(node, context, signal).catch(refusal);
     if ((await node.state()) !== 'dead') return { undone, ...started };
     return { undone, staysDown: 'it does not start with its damaged data' };
   }

@@ -8,23 +8,23 @@ import { verifyDisk, verifyShare } from './verify-machine.ts';
 
 /** The calls of each fault, and the state of a node between them. */
 const faults = [
-  { name: 'kill', inject: 'kill', repair: 'start', activeFaults: ['n2: dead'] },
-  { name: 'pause', inject: 'pause', repair: 'resume', activeFaults: ['n2: paused'] },
-  { name: 'freeze', inject: 'freeze', repair: 'thaw', activeFaults: ['n2: paused', 'n2: frozen'] },
-  { name: 'power', inject: 'power-off', repair: 'power-on', activeFaults: ['n2: dead', 'n2: off'] },
-  { name: 'terminate', inject: 'terminate', repair: 'start-terminated', activeFaults: ['n2: dead'] },
-  { name: 'crash-loop', inject: 'crash-loop', repair: 'end-crash-loop', activeFaults: ['n2: dead'] },
-  { name: 'slow-cpu', inject: 'limit-cpu', repair: 'unlimit-cpu', activeFaults: ['n2: slow'] },
-  { name: 'disk-full', inject: 'fill-disk', repair: 'free-disk', activeFaults: ['n2: full', 'n2: excused'] },
+  { name: 'kill', inject: 'kill', heal: 'start', activeFaults: ['n2: dead'] },
+  { name: 'pause', inject: 'pause', heal: 'resume', activeFaults: ['n2: paused'] },
+  { name: 'freeze', inject: 'freeze', heal: 'thaw', activeFaults: ['n2: paused', 'n2: frozen'] },
+  { name: 'power', inject: 'power-off', heal: 'power-on', activeFaults: ['n2: dead', 'n2: off'] },
+  { name: 'terminate', inject: 'terminate', heal: 'start-terminated', activeFaults: ['n2: dead'] },
+  { name: 'crash-loop', inject: 'crash-loop', heal: 'end-crash-loop', activeFaults: ['n2: dead'] },
+  { name: 'slow-cpu', inject: 'limit-cpu', heal: 'unlimit-cpu', activeFaults: ['n2: slow'] },
+  { name: 'disk-full', inject: 'fill-disk', heal: 'free-disk', activeFaults: ['n2: full', 'n2: excused'] },
   {
     name: 'disk-read-only',
     inject: 'make-read-only',
-    repair: 'make-writable',
+    heal: 'make-writable',
     activeFaults: ['n2: read-only', 'n2: excused'],
   },
 ] as const;
 
-describe.each(faults)('the $name fault', ({ name, inject, repair, activeFaults }) => {
+describe.each(faults)('the $name fault', ({ name, inject, heal, activeFaults }) => {
   const hit = { f: inject, value: ['n2'] };
 
   it('is applied and healed, and both are verified', async () => {
@@ -35,7 +35,7 @@ describe.each(faults)('the $name fault', ({ name, inject, repair, activeFaults }
       evidence: { targets: ['n2'], nodes: { n2: { status: 'applied', was: 'running' } } },
     });
     expect(cluster.activeFaults()).toEqual(activeFaults);
-    expect(await nemesis.invoke({ f: repair }, never)).toMatchObject({
+    expect(await nemesis.invoke({ f: heal }, never)).toMatchObject({
       status: 'applied',
       evidence: { nodes: { n1: { status: 'skipped' }, n2: { status: 'applied', now: 'running' } } },
     });
@@ -52,7 +52,7 @@ describe.each(faults)('the $name fault', ({ name, inject, repair, activeFaults }
     expect(cluster.activeFaults()).toEqual([]);
     expect(await nemesis.invoke(hit, never)).toMatchObject({ status: 'applied' });
     cluster.node('n2').stubborn = true;
-    expect(await nemesis.invoke({ f: repair }, never)).toMatchObject({ status: 'failed' });
+    expect(await nemesis.invoke({ f: heal }, never)).toMatchObject({ status: 'failed' });
     cluster.node('n2').stubborn = false;
     expect(await nemesis.restore()).toMatchObject({ status: 'applied' });
     expect(cluster.activeFaults()).toEqual([]);
@@ -76,9 +76,9 @@ describe.each(faults)('the $name fault', ({ name, inject, repair, activeFaults }
   it('alternates between injecting and healing, starting with the leader', () => {
     const { generator, recovery } = makeFault(name, new FakeCluster(5).context());
     const ops = invocations(simulate(generator, { maxOps: 6 }));
-    expect(ops.map(({ f }) => f)).toEqual([inject, repair, inject, repair, inject, repair]);
+    expect(ops.map(({ f }) => f)).toEqual([inject, heal, inject, heal, inject, heal]);
     expect(ops[0]?.value).toBe('primaries');
-    expect(invocations(simulate(recovery)).map(({ f, value }) => [f, value])).toEqual([[repair, 'all']]);
+    expect(invocations(simulate(recovery)).map(({ f, value }) => [f, value])).toEqual([[heal, 'all']]);
   });
 });
 
@@ -139,7 +139,7 @@ describe('single faults', () => {
     ['disk-read-only', 'make-read-only', 'make-writable'],
   ])(
     '%s: an exit that it causes is expected, and only the heal restarts the process',
-    async (name, inject, repair) => {
+    async (name, inject, heal) => {
       const cluster = new FakeCluster(3);
       const context = cluster.context();
       const kill = makeFault('kill', context).nemesis;
@@ -156,7 +156,7 @@ describe('single faults', () => {
         evidence: { nodes: { n2: { reason: expect.stringMatching(/^its disk is (full|read-only)$/) } } },
       });
       expect(await power.invoke({ f: 'power-on' }, never)).toMatchObject({ status: 'skipped' });
-      expect(await nemesis.invoke({ f: repair }, never)).toMatchObject({
+      expect(await nemesis.invoke({ f: heal }, never)).toMatchObject({
         status: 'applied',
         evidence: { nodes: { n2: { was: 'dead', now: 'running', ready: true } } },
       });

@@ -6,7 +6,7 @@ import { anySystem } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { restartIfDead, startProgram } from '../process/start-process.ts';
+import { restartIfDead, startProcess } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
 import { verifyDisk, verifyShare } from './verify-machine.ts';
 
@@ -24,7 +24,7 @@ export const freeze = nodeFault({
   colour: '#B9A0E9',
   restoreOrder: restoreOrder.paused,
   inject: { action: 'freeze', act: (node) => requireCapability(node, 'freezer').freeze() },
-  repair: { action: 'thaw', act: (node) => requireCapability(node, 'freezer').thaw() },
+  heal: { action: 'thaw', act: (node) => requireCapability(node, 'freezer').thaw() },
 });
 
 /** The machine loses its network, its processes and its memory. */
@@ -50,12 +50,12 @@ export const power = nodeFault({
       return disk ? { lost: disk.lost.length > 0 ? disk.lost : 'nothing' } : undefined;
     },
   },
-  repair: {
+  heal: {
     action: 'power-on',
     async act(node, context, signal) {
       // The machine is still on if it was another fault that killed the process.
       if (context.nodeStates.has(node.name, 'off')) await requireCapability(node, 'power').on();
-      return startProgram(node, context, signal);
+      return startProcess(node, context, signal);
     },
   },
 });
@@ -88,7 +88,7 @@ export const slowCpu = nodeFault({
       return verifyShare(share, await requireCapability(node, 'cpu').limit(share));
     },
   },
-  repair: {
+  heal: {
     action: 'unlimit-cpu',
     act: async (node) => verifyShare(undefined, await requireCapability(node, 'cpu').limit(undefined)),
   },
@@ -117,7 +117,7 @@ export const diskFull = nodeFault({
       return verifyDisk('not writable', await requireCapability(node, 'disk').fill());
     },
   },
-  repair: {
+  heal: {
     action: 'free-disk',
     async act(node, context, signal) {
       const seen = verifyDisk('writable', await requireCapability(node, 'disk').free());
@@ -151,7 +151,7 @@ export const diskReadOnly = nodeFault({
       return refused === undefined ? seen : { ...seen, start: refused };
     },
   },
-  repair: {
+  heal: {
     action: 'make-writable',
     async act(node, context, signal) {
       const disk = requireCapability(node, 'disk');

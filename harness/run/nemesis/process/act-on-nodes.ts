@@ -2,7 +2,7 @@
 // counts only if the operating system shows the requested state.
 
 import type { Json } from '../../../../checkers/json.ts';
-import type { Node, ProgramState } from '../../../core/environment.ts';
+import type { Node, ProcessState } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   type Details,
@@ -58,7 +58,7 @@ async function actOnNode(
   signal: AbortSignal,
 ): Promise<NodeOutcome> {
   const begun = timer.now();
-  let was: ProgramState | undefined;
+  let was: ProcessState | undefined;
   try {
     was = await node.state();
     const expected = states.observe(node.name, was);

@@ -23,16 +23,16 @@ import { halves } from '../network/grudges.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
 import { crashAsItStarts } from './process-faults.ts';
-import { startProgram } from './start-process.ts';
+import { startProcess } from './start-process.ts';
 
-const [inject, repair] = ['crash-voter', 'end-crash-voter'] as const;
+const [injectCall, healCall] = ['crash-voter', 'end-crash-voter'] as const;
 
 /** Shorter than most election timeouts. Some servers need seconds of CPU time for each start. */
 const maxLifeMs = 100;
 const maxLives = 3;
 
 const description: FaultDescription = {
-  name: inject,
+  name: injectCall,
   about: 'crashes a voter between two competing vote requests, to expose votes that were not persisted',
   needs: [],
   whyUnsupported: anySystem,
@@ -41,7 +41,7 @@ const description: FaultDescription = {
   effect: 'kills',
   storeOwes: 'recovery',
   onRunningCluster: startsTooSlowly,
-  band: { name: inject, from: [inject], to: [repair], colour: '#D7A0E9' },
+  band: { name: injectCall, from: [injectCall], to: [healCall], colour: '#D7A0E9' },
 };
 
 export const crashVoter: FaultType = { description, make };
@@ -49,8 +49,8 @@ export const crashVoter: FaultType = { description, make };
 /** Calls: `{f: 'crash-voter', value: targets}` and `{f: 'end-crash-voter'}`. */
 function make(context: FaultContext): Fault {
   const { environment, system, timer } = context;
-  const links = cutLinks(context, inject);
-  const stream = context.stream.fork(`nemesis/${inject}`);
+  const links = cutLinks(context, injectCall);
+  const stream = context.stream.fork(`nemesis/${injectCall}`);
   let invocations = 0;
 
   async function start(spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
@@ -61,7 +61,7 @@ function make(context: FaultContext): Fault {
     const chosen: Details = { targets, ...(note !== undefined && { note }) };
     const candidates = nodeNames(environment).filter((name) => !targets.includes(name));
     if (targets.length === 0 || candidates.length < 2) return skipped('it needs two candidates', chosen);
-    const refused = await recordIntent(context, { f: inject, targets });
+    const refused = await recordIntent(context, { f: injectCall, targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
     const cut = () => links.cut(halves(candidates), []);
@@ -97,7 +97,7 @@ function make(context: FaultContext): Fault {
 
   async function stop(signal: AbortSignal): Promise<FaultOutcome> {
     const healed = await heal();
-    const act = (node: Node, late: AbortSignal) => startProgram(node, context, late);
+    const act = (node: Node, late: AbortSignal) => startProcess(node, context, late);
     const {
       seen,
       nothingLeft: _,
@@ -120,15 +120,15 @@ function make(context: FaultContext): Fault {
   return {
     ...description,
     nemesis: {
-      fs: [inject, repair],
+      fs: [injectCall, healCall],
       restoreOrder: restoreOrder.net,
       async invoke({ f, value }, signal) {
-        if (f === repair) return stop(signal);
+        if (f === healCall) return stop(signal);
         const spec = parseTargets(value);
         return spec === undefined ? failed(`unknown targets ${JSON.stringify(value)}`) : start(spec, signal);
       },
       restore: () => stop(new AbortController().signal),
     },
-    ...scheduled(context, stream, injectionsOn(inject, { one: 1 }), { f: repair }),
+    ...scheduled(context, stream, injectionsOn(injectCall, { one: 1 }), { f: healCall }),
   };
 }

@@ -22,7 +22,7 @@ describe('one of several processes', () => {
   it.each([
     ['kill', 'start'],
     ['pause', 'resume'],
-  ])('is hit by %s, and the node keeps running', async (harm, repair) => {
+  ])('is hit by %s, and the node keeps running', async (harm, heal) => {
     const { cluster, done, context } = withPrograms();
     const { nemesis } = makeFault(harm, context);
     const value: Json = { targets: 'primaries', program: 'agent' };
@@ -31,11 +31,11 @@ describe('one of several processes', () => {
       evidence: { targets: ['n2'], nodes: { n2: { status: 'applied', program: 'agent' } } },
     });
     expect(cluster.states()).toBe('running running running');
-    expect(await nemesis.invoke({ f: repair, value: 'all' }, never)).toMatchObject({
+    expect(await nemesis.invoke({ f: heal, value: 'all' }, never)).toMatchObject({
       status: 'applied',
       evidence: { nodes: { n1: { status: 'skipped' }, n2: { status: 'applied', program: 'agent' } } },
     });
-    expect(done).toEqual([`${harm} agent of n2`, `${repair} agent of n2`]);
+    expect(done).toEqual([`${harm} agent of n2`, `${heal} agent of n2`]);
     expect(await nemesis.restore()).toMatchObject({ status: 'skipped' });
   });
 

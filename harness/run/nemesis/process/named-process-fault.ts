@@ -3,7 +3,7 @@
 import type { Json } from '../../../../checkers/json.ts';
 import type { Node } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
-import type { ProgramAction } from '../../../core/system.ts';
+import type { ProcessAction } from '../../../core/system.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
   chooseNodes,
@@ -17,21 +17,21 @@ import {
 import type { FaultOutcome } from '../nemesis.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 
-export interface ProgramTarget {
+export interface ProcessTarget {
   readonly targets: TargetSpec;
   readonly program: string;
 }
 
 /** The value of a call such as `{ targets: 'primaries', program: 'agent' }`. */
-export function parseProgramTarget(value: Json | undefined): ProgramTarget | undefined {
+export function parseProcessTarget(value: Json | undefined): ProcessTarget | undefined {
   const { targets, program } = Object(value) as { readonly targets?: Json; readonly program?: Json };
   const spec = parseTargets(targets);
   return spec === undefined || typeof program !== 'string' ? undefined : { targets: spec, program };
 }
 
-export interface ProgramActions {
-  readonly inject: ProgramAction;
-  readonly repair: ProgramAction;
+export interface ProcessActions {
+  readonly inject: ProcessAction;
+  readonly heal: ProcessAction;
 }
 
 interface Hit {
@@ -39,20 +39,20 @@ interface Hit {
   readonly program: string;
 }
 
-export function programFault(context: FaultContext, { inject, repair }: ProgramActions) {
+export function namedProcessFault(context: FaultContext, { inject, heal }: ProcessActions) {
   const { environment, nodeStates, system, timer } = context;
   /** The processes that were hit, or may have been. */
   const hit = new Map<string, Hit>();
 
-  async function act({ node, program }: Hit, action: ProgramAction): Promise<NodeOutcome> {
+  async function act({ node, program }: Hit, action: ProcessAction): Promise<NodeOutcome> {
     const state = nodeStates.state(node.name);
     if (state !== 'running') return { status: 'skipped', reason: `it is ${state}` };
     const begun = timer.now();
     try {
       const isHit = await system.programs?.act(node, program, action);
-      if (action === 'pause' && isHit !== false) nodeStates.pausedPrograms(node.name).add(program);
-      else if (action !== 'start') nodeStates.pausedPrograms(node.name).delete(program);
-      if (action === repair) hit.delete(`${node.name}/${program}`);
+      if (action === 'pause' && isHit !== false) nodeStates.pausedProcesses(node.name).add(program);
+      else if (action !== 'start') nodeStates.pausedProcesses(node.name).delete(program);
+      if (action === heal) hit.delete(`${node.name}/${program}`);
       else if (isHit === false) return { status: 'skipped', reason: `${program} is dead` };
       return { status: 'applied', program, ms: elapsedMs(timer, begun) };
     } catch (error) {
@@ -60,7 +60,7 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
     }
   }
 
-  async function actOn(chosen: readonly Hit[], action: ProgramAction): Promise<FaultOutcome> {
+  async function actOn(chosen: readonly Hit[], action: ProcessAction): Promise<FaultOutcome> {
     const seen = await Promise.all(
       chosen.map(async (one) => [one.node.name, await act(one, action)] as const),
     );
@@ -70,7 +70,7 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
   }
 
   return {
-    async inject({ targets: spec, program }: ProgramTarget, random: Random, signal: AbortSignal) {
+    async inject({ targets: spec, program }: ProcessTarget, random: Random, signal: AbortSignal) {
       const { nodes: targets } = await chooseNodes(context, spec, random, signal);
       const refused = await recordIntent(context, { f: inject, targets });
       if (refused !== undefined) return refused;
@@ -84,16 +84,16 @@ export function programFault(context: FaultContext, { inject, repair }: ProgramA
       return { ...outcome, evidence: { program, ...outcome.evidence } };
     },
     /** Resolves to undefined if there is nothing to heal. */
-    repair: async () => (hit.size === 0 ? undefined : actOn([...hit.values()], repair)),
+    heal: async () => (hit.size === 0 ? undefined : actOn([...hit.values()], heal)),
   };
 }
 
 /** Combines the heal outcomes of a fault that hit both whole nodes and individual processes. */
-export function joinRepairs(ofNodes: FaultOutcome, ofPrograms: FaultOutcome | undefined): FaultOutcome {
-  if (ofPrograms === undefined) return ofNodes;
+export function joinHeals(ofNodes: FaultOutcome, perProcess: FaultOutcome | undefined): FaultOutcome {
+  if (perProcess === undefined) return ofNodes;
   const { nothingLeft: _left, ...evidence } = ofNodes.evidence;
-  const nodes = { ...ofNodes.evidence.nodes, ...ofPrograms.evidence.nodes };
-  const [worst] = [ofNodes, ofPrograms].filter(({ status }) => status === 'failed');
-  const { evidence: _, ...outcome } = worst ?? (ofNodes.status === 'applied' ? ofNodes : ofPrograms);
+  const nodes = { ...ofNodes.evidence.nodes, ...perProcess.evidence.nodes };
+  const [worst] = [ofNodes, perProcess].filter(({ status }) => status === 'failed');
+  const { evidence: _, ...outcome } = worst ?? (ofNodes.status === 'applied' ? ofNodes : perProcess);
   return { ...outcome, evidence: { ...evidence, nodes } };
 }

@@ -16,8 +16,13 @@ import { hostInjections } from '../hosts.ts';
 import type { Fault, FaultDescription, FaultOutcome } from '../nemesis.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
+import {
+  joinHeals,
+  namedProcessFault,
+  type ProcessActions,
+  parseProcessTarget,
+} from './named-process-fault.ts';
 import type { NodeAction } from './node-states.ts';
-import { joinRepairs, type ProgramActions, parseProgramTarget, programFault } from './named-process-fault.ts';
 
 export interface NodeFault extends Omit<FaultDescription, 'band'> {
   readonly colour: string;
@@ -30,9 +35,9 @@ export interface NodeFault extends Omit<FaultDescription, 'band'> {
   /** Its call takes targets. */
   readonly inject: NodeCall;
   /** Its call also takes targets, and defaults to all nodes. */
-  readonly repair: NodeCall;
+  readonly heal: NodeCall;
   /** The actions on one of several processes of a node. If it is absent, the fault hits all of them. */
-  readonly ofPrograms?: ProgramActions;
+  readonly perProcess?: ProcessActions;
 }
 
 export interface NodeCall {
@@ -57,15 +62,15 @@ const breakingQuorum: readonly unknown[] = ['majority', 'all'];
 const minorityWeights = { one: 2, minority: 1 };
 
 export function nodeFault(fault: NodeFault): FaultType {
-  const { colour, inject, repair, restoreOrder: _order, losesData: _loses, ofPrograms, ...traits } = fault;
-  if ((traits.targets === 'processes') !== (ofPrograms !== undefined))
+  const { colour, inject, heal, restoreOrder: _order, losesData: _loses, perProcess, ...traits } = fault;
+  if ((traits.targets === 'processes') !== (perProcess !== undefined))
     throw new TypeError(
       `the fault ${fault.name} must have ofPrograms if and only if its targets are processes`,
     );
   const band = {
     name: fault.name,
     from: [inject.f ?? inject.action],
-    to: [repair.f ?? repair.action],
+    to: [heal.f ?? heal.action],
     colour,
   };
   const description = { ...traits, band };
@@ -75,9 +80,9 @@ export function nodeFault(fault: NodeFault): FaultType {
 function makeNodeFault(fault: NodeFault, description: FaultDescription, context: FaultContext): Fault {
   const { environment, timer } = context;
   const stream = context.stream.fork(`nemesis/${fault.name}`);
-  const [injectName = '', repairName = ''] = [...description.band.from, ...description.band.to];
+  const [injectName = '', healName = ''] = [...description.band.from, ...description.band.to];
   const losesData = fault.losesData?.(context) === true;
-  const programs = fault.ofPrograms && programFault(context, fault.ofPrograms);
+  const programs = fault.perProcess && namedProcessFault(context, fault.perProcess);
   let invocations = 0;
 
   async function perform(
@@ -86,7 +91,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     signal: AbortSignal,
     isLast = false,
   ): Promise<FaultOutcome> {
-    const { action, act, require } = f === injectName ? fault.inject : fault.repair;
+    const { action, act, require } = f === injectName ? fault.inject : fault.heal;
     const begun = timer.now();
     const invocation = invocations++;
     // The minority that may lose data is the same for all faults.
@@ -119,25 +124,25 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     return { ...outcome, evidence };
   }
 
-  async function repairAll(spec: TargetSpec, signal: AbortSignal, isLast = false): Promise<FaultOutcome> {
-    const ofNodes = await perform(repairName, spec, signal, isLast);
-    return joinRepairs(ofNodes, await programs?.repair());
+  async function healAll(spec: TargetSpec, signal: AbortSignal, isLast = false): Promise<FaultOutcome> {
+    const ofNodes = await perform(healName, spec, signal, isLast);
+    return joinHeals(ofNodes, await programs?.heal());
   }
 
   return {
     ...description,
     nemesis: {
-      fs: [injectName, repairName],
+      fs: [injectName, healName],
       restoreOrder: fault.restoreOrder,
       async invoke({ f, value }, signal) {
-        const one = parseProgramTarget(value);
+        const one = parseProcessTarget(value);
         if (programs !== undefined && one !== undefined)
           return programs.inject(one, stream.fork('targets').fork(invocations++).source(), signal);
-        const spec = parseTargets(value, f === repairName ? 'all' : undefined);
+        const spec = parseTargets(value, f === healName ? 'all' : undefined);
         if (spec === undefined) return failed(`unknown targets ${JSON.stringify(value)}`);
-        return f === repairName ? repairAll(spec, signal) : perform(f, spec, signal);
+        return f === healName ? healAll(spec, signal) : perform(f, spec, signal);
       },
-      restore: () => repairAll('all', new AbortController().signal, losesData),
+      restore: () => healAll('all', new AbortController().signal, losesData),
     },
     ...scheduled(
       context,
@@ -150,7 +155,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
               breakingQuorum.includes(each.call.value) ? { ...each, breaksQuorum: true } : each,
             ),
           ],
-      { f: repairName, value: 'all' },
+      { f: healName, value: 'all' },
     ),
   };
 }

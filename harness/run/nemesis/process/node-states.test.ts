@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { ProgramState } from '../../../core/environment.ts';
+import type { ProcessState } from '../../../core/environment.ts';
 import { type Condition, type NodeAction, nodeStates, permission } from './node-states.ts';
 
-const states: ProgramState[] = ['running', 'paused', 'dead'];
+const states: ProcessState[] = ['running', 'paused', 'dead'];
 const actions: NodeAction[] = ['kill', 'start', 'pause', 'resume'];
 
 describe('node states', () => {
@@ -10,7 +10,7 @@ describe('node states', () => {
     const table = actions.map((action) => states.map((state) => permission(state, action)));
     const no = (reason: string) => ({ allowed: false, reason });
     const healthy = { allowed: false, reason: 'it is running', isHealthy: true };
-    const to = (state: ProgramState) => ({ allowed: true, to: state });
+    const to = (state: ProcessState) => ({ allowed: true, to: state });
     expect(table).toEqual([
       [to('dead'), no('it is paused'), no('it is dead')],
       [healthy, no('it is paused'), to('running')],
@@ -23,7 +23,7 @@ describe('node states', () => {
     const having = (...conditions: Condition[]) => {
       return (condition: Condition) => conditions.includes(condition);
     };
-    const reason = (state: ProgramState, action: NodeAction, ...conditions: Condition[]) => {
+    const reason = (state: ProcessState, action: NodeAction, ...conditions: Condition[]) => {
       const answer = permission(state, action, having(...conditions));
       return answer.allowed ? `→ ${answer.to}` : answer.reason;
     };

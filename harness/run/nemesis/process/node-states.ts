@@ -1,7 +1,7 @@
 // What the faults of a run have done to each node, shared by all faults so that they do not contradict each other: a dead node is
 // not paused, a paused one not killed, and a running one, or one with a full disk, not started.
 
-import type { NodeName, ProgramState } from '../../../core/environment.ts';
+import type { NodeName, ProcessState } from '../../../core/environment.ts';
 
 export type NodeAction = keyof typeof rules;
 
@@ -21,12 +21,12 @@ export type Condition =
 export type Permission =
   | {
       readonly allowed: true;
-      readonly to: ProgramState;
+      readonly to: ProcessState;
       /**
        * An alternative result: a process may exit or keep running if its disk is full, its data is corrupt, or its node was
        * removed.
        */
-      readonly or?: ProgramState;
+      readonly or?: ProcessState;
     }
   | {
       readonly allowed: false;
@@ -42,7 +42,7 @@ interface Refusal {
 interface Rule {
   /** The result for each state, one of two possible results, or why the action is refused. */
   readonly from: Readonly<
-    Record<ProgramState, ProgramState | readonly [ProgramState, ProgramState] | Refusal>
+    Record<ProcessState, ProcessState | readonly [ProcessState, ProcessState] | Refusal>
   >;
   /** Refused while one of these holds. */
   readonly unless?: readonly Condition[];
@@ -59,7 +59,7 @@ const paused: Refusal = { reason: 'it is paused' };
 const dead: Refusal = { reason: 'it is dead' };
 
 /** A paused process is not killed, because the later resume would find nothing to resume. */
-const fromRunning = (to: ProgramState | readonly [ProgramState, ProgramState]): Rule['from'] => ({
+const fromRunning = (to: ProcessState | readonly [ProcessState, ProcessState]): Rule['from'] => ({
   running: to,
   paused,
   dead,
@@ -122,7 +122,7 @@ const present: Readonly<Record<Condition, string>> = {
 };
 
 export function permission(
-  state: ProgramState,
+  state: ProcessState,
   action: NodeAction,
   has: (condition: Condition) => boolean = () => false,
 ): Permission {
@@ -147,8 +147,8 @@ export type NodeStates = ReturnType<typeof nodeStates>;
 export function nodeStates(nodes: readonly NodeName[]) {
   const known = new Map<
     NodeName,
-    { state: ProgramState; readonly conditions: Set<Condition>; readonly pausedPrograms: Set<string> }
-  >(nodes.map((name) => [name, { state: 'running', conditions: new Set(), pausedPrograms: new Set() }]));
+    { state: ProcessState; readonly conditions: Set<Condition>; readonly pausedProcesses: Set<string> }
+  >(nodes.map((name) => [name, { state: 'running', conditions: new Set(), pausedProcesses: new Set() }]));
   const of = (name: NodeName) => {
     const found = known.get(name);
     if (found === undefined) throw new Error(`no such node: ${name}`);
@@ -160,11 +160,11 @@ export function nodeStates(nodes: readonly NodeName[]) {
      * Records the state that the operating system reports. If it is unexpected, because the process stopped, started or
      * exited without a fault, returns the expected state.
      */
-    observe(name: NodeName, seen: ProgramState): ProgramState | undefined {
+    observe(name: NodeName, seen: ProcessState): ProcessState | undefined {
       const node = of(name);
       const expected = node.state;
       node.state = seen;
-      if (seen === 'dead') node.pausedPrograms.clear();
+      if (seen === 'dead') node.pausedProcesses.clear();
       // A running process proves that its machine is neither frozen nor off, and that it was allowed to start.
       if (seen === 'running')
         for (const over of [...outOfReach, 'behind'] as const) node.conditions.delete(over);
@@ -175,7 +175,7 @@ export function nodeStates(nodes: readonly NodeName[]) {
     allows: (name: NodeName, action: NodeAction): boolean =>
       permission(of(name).state, action, (condition) => of(name).conditions.has(condition)).allowed,
     /** For nodes with several processes: the ones that are paused while the others run. */
-    pausedPrograms: (name: NodeName): Set<string> => of(name).pausedPrograms,
+    pausedProcesses: (name: NodeName): Set<string> => of(name).pausedProcesses,
     /** `behind` is set while the process is down. */
     set: (name: NodeName, condition: 'behind' | 'removed', holds: boolean) =>
       void (holds ? of(name).conditions.add(condition) : of(name).conditions.delete(condition)),

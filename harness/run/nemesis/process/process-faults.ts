@@ -7,7 +7,7 @@ import type { Details, FaultContext } from '../fault-context.ts';
 import { anySystem, startsTooSlowly } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { nodeFault } from './node-fault.ts';
-import { startProgram } from './start-process.ts';
+import { startProcess } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
 
 /** SIGKILL does not lose unsynced writes: they stay in the page cache of the machine. */
@@ -24,8 +24,8 @@ export const kill = nodeFault({
   colour: '#E9A4A0',
   restoreOrder: restoreOrder.dead,
   inject: { action: 'kill', act: (node) => node.signal('SIGKILL') },
-  repair: { action: 'start', act: startProgram },
-  ofPrograms: { inject: 'kill', repair: 'start' },
+  heal: { action: 'start', act: startProcess },
+  perProcess: { inject: 'kill', heal: 'start' },
 });
 
 /** SIGTERM exercises a process's shutdown code. */
@@ -42,7 +42,7 @@ export const terminate = nodeFault({
   colour: '#E9C0A0',
   restoreOrder: restoreOrder.dead,
   inject: { action: 'terminate', act: terminateNode },
-  repair: { action: 'start', f: 'start-terminated', act: startProgram },
+  heal: { action: 'start', f: 'start-terminated', act: startProcess },
 });
 
 /** A paused node continues as if no time had passed. */
@@ -59,8 +59,8 @@ export const pause = nodeFault({
   colour: '#A0B1E9',
   restoreOrder: restoreOrder.paused,
   inject: { action: 'pause', act: (node) => node.signal('SIGSTOP') },
-  repair: { action: 'resume', act: (node) => node.signal('SIGCONT') },
-  ofPrograms: { inject: 'pause', repair: 'resume' },
+  heal: { action: 'resume', act: (node) => node.signal('SIGCONT') },
+  perProcess: { inject: 'pause', heal: 'resume' },
 });
 
 /** Long enough to hit any point between reading the data and casting the first vote. */
@@ -87,7 +87,7 @@ export const crashLoop = nodeFault({
       return crashAsItStarts(node, context, lives, signal, random);
     },
   },
-  repair: { action: 'start', f: 'end-crash-loop', act: startProgram },
+  heal: { action: 'start', f: 'end-crash-loop', act: startProcess },
 });
 
 interface Lives {

@@ -6,7 +6,7 @@ import { awaitReplication } from './await-replication.ts';
 const READY_MS = 3_000;
 
 /** Starts a node's process on its data, and waits until it is ready. Throws Postponed if its data is outdated and it has to wait. */
-export async function startProgram(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
+export async function startProcess(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const isBehind = context.nodeStates.has(node.name, 'behind');
   const waited = isBehind ? await awaitReplication(context, node, signal) : {};
   const begun = context.timer.now();
@@ -36,7 +36,7 @@ export async function restartIfDead(
 ): Promise<Details> {
   let seen: Details = {};
   if ((await node.state()) === 'running') seen = await awaitReady(node, context, signal);
-  if ((await node.state()) === 'dead') seen = await startProgram(node, context, signal);
+  if ((await node.state()) === 'dead') seen = await startProcess(node, context, signal);
   node.excuseExits(context.nodeStates.has(node.name, 'damaged'));
   return seen;
 }

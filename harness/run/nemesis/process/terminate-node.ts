@@ -3,7 +3,7 @@ import type { FaultContext } from '../fault-context.ts';
 
 /** Sends SIGTERM. A paused process could not handle it, so it is resumed first, as service managers do. */
 export async function terminateNode(node: Node, { nodeStates, system }: FaultContext): Promise<void> {
-  const paused = nodeStates.pausedPrograms(node.name);
+  const paused = nodeStates.pausedProcesses(node.name);
   for (const program of paused) await system.programs?.act(node, program, 'resume');
   paused.clear();
   await node.signal('SIGTERM');

@@ -18,7 +18,7 @@ import {
 } from '../fault-context.ts';
 import { type FaultOutcome, restoreOrder } from '../nemesis.ts';
 import { retrySkipped } from '../retry-skipped.ts';
-import { startProgram } from './start-process.ts';
+import { startProcess } from './start-process.ts';
 import { terminateNode } from './terminate-node.ts';
 import { parseVersionPair, type VersionPair } from './version-pair.ts';
 
@@ -116,7 +116,7 @@ function mover(context: FaultContext, releases: Releases) {
       if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
     });
     releases.choose(node, version);
-    const details = await startProgram(node, context, signal);
+    const details = await startProcess(node, context, signal);
     const now = await node.state();
     context.nodeStates.observe(node.name, now);
     return { status: 'applied', before, version, now, ...details };

@@ -14,7 +14,7 @@ import type {
   Node,
   NodeClock,
   NodeName,
-  ProgramState,
+  ProcessState,
   Signal,
 } from '../../../core/environment.ts';
 import { linkName, linksOf, refusedLinks } from '../../../core/links.ts';
@@ -124,7 +124,7 @@ export class FakeNode implements Node {
   readonly name: NodeName;
   readonly dataDirectory = '/nowhere';
   readonly logFiles = [];
-  program: ProgramState = 'running';
+  program: ProcessState = 'running';
   machine: 'up' | 'frozen' | 'off' = 'up';
   share: number | undefined;
   full = false;
@@ -232,7 +232,7 @@ export class FakeNode implements Node {
     await this.act(signal, () => this.#become('up', state));
   }
 
-  async state(): Promise<ProgramState> {
+  async state(): Promise<ProcessState> {
     return this.program;
   }
 
@@ -269,7 +269,7 @@ export class FakeNode implements Node {
     return !this.data.equals(Buffer.alloc(100, 'data'));
   }
 
-  #become(machine: FakeNode['machine'], program: ProgramState): void {
+  #become(machine: FakeNode['machine'], program: ProcessState): void {
     this.machine = machine;
     this.program = program;
   }

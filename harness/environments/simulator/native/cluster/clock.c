@@ -16,8 +16,8 @@ enum { PAGE = 4096, PAGES_BEFORE_MACHINES = 2 };
 volatile u64 *virtualTime;
 static char path[256];
 
-void openClocks(const char *folder) {
-  snprintf(path, sizeof path, "%s/time", folder);
+void openClocks(const char *directory) {
+  snprintf(path, sizeof path, "%s/time", directory);
   const size_t size = (size_t)(PAGES_BEFORE_MACHINES + MAX_MACHINES) * PAGE;
   const int file = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0777);
   if (file < 0 || fchmod(file, 0777) != 0 || ftruncate(file, (off_t)size) != 0) failCall(path);

@@ -59,8 +59,8 @@ static inline struct timespec timespecOf(u64 nanoseconds) {
   return (struct timespec){(time_t)(nanoseconds / SECONDS), (long)(nanoseconds % SECONDS)};
 }
 
-/** Creates the clock file in `folder`, which all processes map. */
-void openClocks(const char *folder);
+/** Creates the clock file in `directory`, which all processes map. */
+void openClocks(const char *directory);
 const char *clockFile(void);
 /** The offset of a machine's clock in that file. */
 u64 clockOffset(int machine);

@@ -114,7 +114,7 @@ static int traffic(Command *command) {
 static int freezeOrThaw(const Command *command, bool isFrozen) {
   Machine *machine;
   for (int i = 0; i < command->count; i++) {
-    if (!readMachine(command->words[i], &machine) || isLab(machine)) return INVALID;
+    if (!readMachine(command->words[i], &machine) || isControllerMachine(machine)) return INVALID;
     setFrozen(machine, isFrozen);
     expectMoment(now()); // its timers may be due
   }
@@ -129,7 +129,7 @@ static int thaw(Command *command) {
 
 static int killPrograms(Command *command) {
   Machine *machine;
-  if (command->count != 1 || !readMachine(command->words[0], &machine) || isLab(machine)) return INVALID;
+  if (command->count != 1 || !readMachine(command->words[0], &machine) || isControllerMachine(machine)) return INVALID;
   forgetTriggers(machine);
   killMachine(machine);
   return DONE;
@@ -187,7 +187,7 @@ static int monotonicRate(Command *command) {
 static int prepareDisks(Command *command) {
   Machine *machine;
   for (int i = 0; i < command->count; i++) {
-    if (!readMachine(command->words[i], &machine) || isLab(machine)) return INVALID;
+    if (!readMachine(command->words[i], &machine) || isControllerMachine(machine)) return INVALID;
     prepareDisk(machine);
   }
   return command->count > 0 ? DONE : INVALID;

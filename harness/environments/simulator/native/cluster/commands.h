@@ -1,4 +1,4 @@
-// Commands from processes on `lab`. Opening `/sim/COMMAND` executes the command, and reading it returns the reply.
+// Commands from processes on the controller. Opening `/sim/COMMAND` executes the command, and reading it returns the reply.
 #ifndef CLUSTER_COMMANDS_H
 #define CLUSTER_COMMANDS_H
 

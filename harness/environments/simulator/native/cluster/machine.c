@@ -8,7 +8,7 @@
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
 
-enum { FIRST_PORT = 32768, LAST_PORT = 60999, LAST_BYTE_OF_LAB = 100 };
+enum { FIRST_PORT = 32768, LAST_PORT = 60999, CONTROLLER_LAST_BYTE = 100 };
 
 Machine machines[MAX_MACHINES];
 int machineCount;
@@ -26,7 +26,7 @@ Machine *machineNamed(const char *name) {
   Machine *machine = &machines[machineCount];
   *machine = (Machine){
       .number = machineCount,
-      .address = htonl(0x0a000000u + (uint32_t)(machineCount == 0 ? LAST_BYTE_OF_LAB : machineCount)),
+      .address = htonl(0x0a000000u + (uint32_t)(machineCount == 0 ? CONTROLLER_LAST_BYTE : machineCount)),
       .random = draw(&randomState),
       .nextPort = FIRST_PORT,
       .clock = clockOfMachine(machineCount),
@@ -48,7 +48,7 @@ Machine *machineAt(Machine *from, uint32_t address) {
   return NULL;
 }
 
-bool isLab(const Machine *machine) {
+bool isControllerMachine(const Machine *machine) {
   return machine->number == 0;
 }
 

@@ -1,4 +1,4 @@
-// The machines in the simulated cluster. The first is `lab`, which runs the command given on the command line.
+// The machines in the simulated cluster. The first is `controller`, which runs the command given on the command line.
 #ifndef CLUSTER_MACHINE_H
 #define CLUSTER_MACHINE_H
 
@@ -32,7 +32,7 @@ Machine *machineNamed(const char *name);
 Machine *existingMachine(const char *name);
 /** Resolves an address as seen from `from`. Returns NULL if no machine has it. */
 Machine *machineAt(Machine *from, uint32_t address);
-bool isLab(const Machine *machine);
+bool isControllerMachine(const Machine *machine);
 /** `10.0.0.2`, valid until the next call. */
 const char *addressText(const Machine *machine);
 /** Starts a machine that was off: it gets a new boot ID, and its monotonic clock starts again. */

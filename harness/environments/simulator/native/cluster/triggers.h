@@ -5,8 +5,8 @@
 #include "cluster/machine.h"
 
 typedef enum {
-  SENDS,               // a message has been sent to a machine other than `lab`
-  REPLIES,             // a reply has been sent to `lab`, where the clients run
+  SENDS,               // a message has been sent to a machine other than `controller`
+  REPLIES,             // a reply has been sent to `controller`, where the clients run
   WRITES,              // a file has been written, but not synced
   SYNCS,               // a sync is about to begin
   MULTI_SECTOR_WRITES, // a write that a power loss can tear

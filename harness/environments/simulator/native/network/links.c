@@ -26,7 +26,7 @@ u64 arrivalOver(const Machine *from, const Machine *to, size_t bytes) {
   Link *link = linkBetween(from, to);
   const Rule *rule = &link->rule;
   u64 at = now() + MIN_LATENCY + draw(&randomState) % MORE_LATENCY;
-  if (!isLab(from) && !isLab(to) && draw(&randomState) % ONE_IN_LATE == 0) at += draw(&randomState) % LATEST;
+  if (!isControllerMachine(from) && !isControllerMachine(to) && draw(&randomState) % ONE_IN_LATE == 0) at += draw(&randomState) % LATEST;
   if (rule->delay > 0) at += rule->delay;
   if (rule->jitter > 0) {
     const u64 most = rule->jitter < rule->delay ? rule->jitter : rule->delay; // never into the past

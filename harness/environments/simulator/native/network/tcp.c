@@ -338,7 +338,7 @@ void resetAfterReboot(const Machine *machine) {
     End *end = endNumbered(i);
     if (end->machine != machine || !end->hasLostPower) continue;
     end->hasLostPower = false;
-    if (resetsIdlePeers || isLab(end->peer->machine) || !end->connection->isOpen) sendReset(end);
+    if (resetsIdlePeers || isControllerMachine(end->peer->machine) || !end->connection->isOpen) sendReset(end);
   }
 }
 
@@ -350,8 +350,8 @@ static bool isAbortiveClose(const End *end) {
 }
 
 static void noticeSend(Machine *from, const Machine *to) {
-  noticeEvent(from, isLab(to) ? REPLIES : SENDS);
-  if (!isLab(to) || from->disk == NULL || !isAwaited(from, UNSYNCED_REPLIES)) return;
+  noticeEvent(from, isControllerMachine(to) ? REPLIES : SENDS);
+  if (!isControllerMachine(to) || from->disk == NULL || !isAwaited(from, UNSYNCED_REPLIES)) return;
   if (hasUnsyncedChanges(from->disk) && !isSyncing(from, NULL)) noticeEvent(from, UNSYNCED_REPLIES);
 }
 

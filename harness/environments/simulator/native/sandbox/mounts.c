@@ -32,7 +32,7 @@ void useMounts(void) {
   hasMounts = true;
 }
 
-static void makeFolders(const char *path) {
+static void makeDirectories(const char *path) {
   char part[4096];
   snprintf(part, sizeof part, "%s", path);
   for (char *slash = strchr(part + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
@@ -45,7 +45,7 @@ static void makeFolders(const char *path) {
 static void showAgain(const char *path, int original) {
   char source[64];
   struct stat file;
-  makeFolders(path);
+  makeDirectories(path);
   if (fstat(original, &file) != 0) failCall(path);
   if (S_ISDIR(file.st_mode)) {
     if (mkdir(path, 0755) != 0 && errno != EEXIST) failCall(path);
@@ -57,9 +57,9 @@ static void showAgain(const char *path, int original) {
   close(original);
 }
 
-static bool isBelow(const char *path, const char *folder) {
-  const size_t length = strlen(folder);
-  return strncmp(path, folder, length) == 0 && path[length] == '/';
+static bool isBelow(const char *path, const char *directory) {
+  const size_t length = strlen(directory);
+  return strncmp(path, directory, length) == 0 && path[length] == '/';
 }
 
 void mountMemory(const char *path, const char *mode) {
@@ -79,30 +79,30 @@ static void mountRun(void) {
   typedef struct {
     char name[256];
     struct stat file;
-  } Folder;
-  Folder *folders = NULL;
+  } Directory;
+  Directory *directories = NULL;
   int count = 0;
   DIR *run = opendir("/run");
   if (run == NULL) return;
   for (const struct dirent *entry; (entry = readdir(run)) != NULL;) {
-    Folder folder;
-    snprintf(folder.name, sizeof folder.name, "%s", entry->d_name);
-    if (entry->d_name[0] == '.' || fstatat(dirfd(run), entry->d_name, &folder.file, AT_SYMLINK_NOFOLLOW) != 0) continue;
-    if (!S_ISDIR(folder.file.st_mode)) continue;
-    folders = grow(folders, count, sizeof *folders);
-    folders[count++] = folder;
+    Directory directory;
+    snprintf(directory.name, sizeof directory.name, "%s", entry->d_name);
+    if (entry->d_name[0] == '.' || fstatat(dirfd(run), entry->d_name, &directory.file, AT_SYMLINK_NOFOLLOW) != 0) continue;
+    if (!S_ISDIR(directory.file.st_mode)) continue;
+    directories = grow(directories, count, sizeof *directories);
+    directories[count++] = directory;
   }
   closedir(run);
   mountMemory("/run", "mode=755");
   for (int i = 0; i < count; i++) {
     char path[300];
-    snprintf(path, sizeof path, "/run/%s", folders[i].name);
+    snprintf(path, sizeof path, "/run/%s", directories[i].name);
     if (mkdir(path, 0755) != 0 && errno == EEXIST) continue; // it was kept
-    if (chmod(path, folders[i].file.st_mode & 07777) != 0) failCall(path);
-    if (chown(path, folders[i].file.st_uid, folders[i].file.st_gid) != 0 && errno != EINVAL && errno != EPERM)
+    if (chmod(path, directories[i].file.st_mode & 07777) != 0) failCall(path);
+    if (chown(path, directories[i].file.st_uid, directories[i].file.st_gid) != 0 && errno != EINVAL && errno != EPERM)
       failCall(path);
   }
-  free(folders);
+  free(directories);
 }
 
 int openMounts(void) {

@@ -63,12 +63,12 @@ void keepRights(void) {
     if (prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, rights[i], 0, 0) != 0) failCall("PR_CAP_AMBIENT_RAISE");
 }
 
-/** Returns a descriptor of the folder, which stays reachable when something is mounted over its path. */
+/** Returns a descriptor of the directory, which stays reachable when something is mounted over its path. */
 static int openOut(const char *out) {
   if (mkdir(out, 0777) != 0 && errno != EEXIST) failCall(out);
-  const int folder = open(out, O_PATH | O_DIRECTORY | O_CLOEXEC);
-  if (folder < 0) failCall(out);
-  return folder;
+  const int directory = open(out, O_PATH | O_DIRECTORY | O_CLOEXEC);
+  if (directory < 0) failCall(out);
+  return directory;
 }
 
 static bool runTool(char *const arguments[]) {
@@ -85,25 +85,25 @@ static bool runTool(char *const arguments[]) {
 
 static void copyTo(int out, const char *root) {
   char from[300], to[64];
-  snprintf(from, sizeof from, "%s/lab/.", root);
+  snprintf(from, sizeof from, "%s/controller/.", root);
   snprintf(to, sizeof to, "/proc/self/fd/%d/", out);
   fcntl(out, F_SETFD, 0); // `cp` inherits it
   if (!runTool((char *[]){"cp", "-a", from, to, NULL}))
-    fail("cannot copy the run's files out of %s/lab", root);
+    fail("cannot copy the run's files out of %s/controller", root);
 }
 
 /** Removes the files of this run or an earlier one. */
 static void removeFiles(const char *root) {
-  char lab[300], hidden[300];
-  snprintf(lab, sizeof lab, "%s/lab", root);
+  char controller[300], hidden[300];
+  snprintf(controller, sizeof controller, "%s/controller", root);
   snprintf(hidden, sizeof hidden, "%s/.machines", root);
-  if (!runTool((char *[]){"rm", "-rf", lab, hidden, NULL})) fail("cannot empty %s", root);
+  if (!runTool((char *[]){"rm", "-rf", controller, hidden, NULL})) fail("cannot empty %s", root);
 }
 
-static void makeLab(const char *root) {
+static void makeControllerDirectory(const char *root) {
   char path[300];
   umask(0);
-  snprintf(path, sizeof path, "%s/lab", root);
+  snprintf(path, sizeof path, "%s/controller", root);
   if (mkdir(path, 0777) != 0 && errno != EEXIST) failCall(path);
   umask(022);
 }
@@ -155,9 +155,9 @@ void tryNamespaces(const char *root) {
 }
 
 int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
-  const int folder = openOut(out);
+  const int directory = openOut(out);
   enterNamespaces(root);
-  makeLab(root);
+  makeControllerDirectory(root);
   useMounts();
   inner = forkInto(CLONE_NEWPID | CLONE_NEWNS);
   if (inner < 0) failCall("create a PID namespace");
@@ -166,7 +166,7 @@ int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
     _exit(simulate());
   }
   const int code = awaitEnd();
-  copyTo(folder, root);
+  copyTo(directory, root);
   return code;
 }
 
@@ -175,11 +175,11 @@ bool hasFixedProcessNumbers(void) {
 }
 
 int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
-  const int folder = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  const int directory = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   // All runs use the same path, so they must run one at a time.
   if (place < 0 || flock(place, LOCK_EX) != 0) failCall(root);
   removeFiles(root);
-  makeLab(root);
+  makeControllerDirectory(root);
   inner = fork();
   if (inner < 0) failCall("fork");
   if (inner == 0) {
@@ -187,7 +187,7 @@ int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
     _exit(simulate());
   }
   const int code = awaitEnd();
-  copyTo(folder, root);
+  copyTo(directory, root);
   removeFiles(root);
   return code;
 }

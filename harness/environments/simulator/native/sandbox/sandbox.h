@@ -10,7 +10,7 @@ void tryNamespaces(const char *root);
 void keepRights(void);
 /**
  * Runs `simulate` as the first process in new namespaces, where `root` is an empty directory. Afterward, copies
- * `root/lab` to `out`. Returns the exit code of `simulate`.
+ * `root/controller` to `out`. Returns the exit code of `simulate`.
  */
 int runInSandbox(const char *root, const char *out, int (*simulate)(void));
 /** Whether PIDs are the same in every run, as they are in a private PID namespace. Call it inside `simulate`. */

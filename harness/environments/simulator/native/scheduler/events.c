@@ -12,14 +12,14 @@ typedef struct {
 
 static Event *heap; // a binary min-heap by time
 static int count;
-static u64 orders;
+static u64 sequence;
 
 static int isBefore(const Event *a, const Event *b) {
   return a->at < b->at || (a->at == b->at && a->order < b->order);
 }
 
 void scheduleEvent(u64 at, void (*happen)(void *, u64), void *subject, u64 detail) {
-  const Event event = {at, ++orders, happen, subject, detail};
+  const Event event = {at, ++sequence, happen, subject, detail};
   heap = grow(heap, count, sizeof *heap);
   int place = count++;
   for (int parent; place > 0 && isBefore(&event, &heap[parent = (place - 1) / 2]); place = parent)

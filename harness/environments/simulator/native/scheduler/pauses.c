@@ -57,6 +57,6 @@ static bool isPaused(const Machine *machine) {
 }
 
 u64 delayForPause(const Machine *from, const Machine *to) {
-  if (!isLate(from, to) || isLab(from) || !isPaused(to)) return 0;
+  if (!isLate(from, to) || isControllerMachine(from) || !isPaused(to)) return 0;
   return LATEST_THREAD + draw(&randomState) % (LATEST_MESSAGE - LATEST_THREAD);
 }

@@ -24,7 +24,7 @@ extern int maxLoopSeconds;
  */
 void refuseEndlessLoop(u64 duration);
 bool canAnyRun(void);
-/** Runs until the first process on `lab` exits, and returns its `waitpid` status. */
+/** Runs until the first process on the controller exits, and returns its `waitpid` status. */
 int runUntilEnd(Process *first);
 
 #endif

@@ -14,9 +14,9 @@ static int files[2] = {-1, -1}; // for standard output and standard error
 static off_t passed[2];
 static pid_t owner;
 
-static int openOutput(const char *folder, const char *name) {
+static int openOutput(const char *directory, const char *name) {
   char path[300];
-  snprintf(path, sizeof path, "%s/%s", folder, name);
+  snprintf(path, sizeof path, "%s/%s", directory, name);
   const int file = open(path, O_RDWR | O_CREAT | O_TRUNC | O_APPEND | O_CLOEXEC, 0666);
   if (file < 0) failCall(path);
   return file;
@@ -29,9 +29,9 @@ static bool areJoined(void) {
          output.st_ino == errors.st_ino;
 }
 
-void openOutputs(const char *folder) {
-  files[0] = openOutput(folder, "output");
-  files[1] = areJoined() ? -1 : openOutput(folder, "errors");
+void openOutputs(const char *directory) {
+  files[0] = openOutput(directory, "output");
+  files[1] = areJoined() ? -1 : openOutput(directory, "errors");
   owner = getpid();
   atexit(passOutput);
 }

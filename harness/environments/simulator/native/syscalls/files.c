@@ -29,8 +29,8 @@ enum { MAX_ANSWER = 1 << 18, MAX_PATH = 65536, PROC_ROOT = 1 };
 static char answerFile[256];
 static time_t realStart;
 
-void prepareFiles(const char *folder) {
-  snprintf(answerFile, sizeof answerFile, "%s/answer", folder);
+void prepareFiles(const char *directory) {
+  snprintf(answerFile, sizeof answerFile, "%s/answer", directory);
   realStart = time(NULL);
 }
 
@@ -45,9 +45,9 @@ static void openText(Thread *thread, const char *text, int size) {
   pinned = thread; // before another program replaces the file
 }
 
-static int textOf(Thread *thread, const char *path, u64 flags, char *text) {
+static int readOrExecute(Thread *thread, const char *path, u64 flags, char *text) {
   if (strncmp(path, "/sim/", 5) == 0) {
-    if (!isLab(thread->process->machine)) return NO_SUCH_FILE;
+    if (!isControllerMachine(thread->process->machine)) return NO_SUCH_FILE;
     return executeCommand(path + 5, text, MAX_ANSWER);
   }
   if ((flags & (O_WRONLY | O_RDWR | O_DIRECTORY | O_PATH)) != 0) return REAL_FILE;
@@ -73,7 +73,7 @@ void callOpen(Thread *thread) {
   const OpenArguments call = openArguments(thread);
   if (!readText(thread, call.path, path, sizeof path)) return;
   traceOpen(path);
-  const int size = textOf(thread, path, call.flags, text);
+  const int size = readOrExecute(thread, path, call.flags, text);
   if (size >= 0)
     openText(thread, text, size);
   else if (size == NO_SUCH_FILE)

@@ -4,8 +4,8 @@
 
 #include "scheduler/thread.h"
 
-/** `folder` is hidden from users, and holds the substitute files. */
-void prepareFiles(const char *folder);
+/** `directory` is hidden from users, and holds the substitute files. */
+void prepareFiles(const char *directory);
 
 void callOpen(Thread *thread);
 void callStat(Thread *thread);

@@ -24,7 +24,7 @@ void refuseUnsupported(Thread *thread, const char *what, int error) {
   char buffer[1024];
   Text entry = {buffer, sizeof buffer, 0};
   answerCall(thread, -error);
-  if (isLab(machine)) return;
+  if (isControllerMachine(machine)) return;
   appendText(&entry, "{\"node\":");
   appendQuoted(&entry, machine->name);
   appendText(&entry, ",\"program\":");

@@ -53,7 +53,7 @@ static void waitFor(long ms) {
 }
 
 /** Carries out an order of the simulator, and prints its answer. */
-static int order(const char *text) {
+static int command(const char *text) {
   char path[256], answer[512];
   snprintf(path, sizeof path, "/sim/%s", text);
   const int file = open(path, O_RDONLY);
@@ -480,14 +480,14 @@ static void client(void) {
 }
 
 static void network(void) {
-  order("machines n1 n2");
+  command("machines n1 n2");
   const pid_t first = startOn("n1", "serve"), second = startOn("n2", "client");
   waitFor(3000);
-  say("drop", order("drop n2>n1"));
+  say("drop", command("drop n2>n1"));
   waitFor(5000);
-  say("heal", order("heal"));
+  say("heal", command("heal"));
   say("client", endOf(second));
-  order("traffic");
+  command("traffic");
   kill(first, SIGKILL);
   say("server", endOf(first));
 }
@@ -510,7 +510,7 @@ static void edgeClient(void) {
 }
 
 static void edges(void) {
-  order("machines n1 n2");
+  command("machines n1 n2");
   startOn("n1", "serve");
   say("client", endOf(startOn("n2", "edgeClient")));
 }
@@ -539,13 +539,13 @@ static void sendNumbers(void) {
 }
 
 static void cutStream(void) {
-  order("machines n1 n2");
+  command("machines n1 n2");
   const pid_t receiver = startOn("n1", "receiveNumbers"), sender = startOn("n2", "sendNumbers");
   waitFor(1100);
   for (int i = 0; i < 20; i++) {
-    order("drop n2>n1");
+    command("drop n2>n1");
     waitFor(10);
-    order("heal");
+    command("heal");
     waitFor(10);
   }
   endOf(sender);
@@ -554,12 +554,12 @@ static void cutStream(void) {
 
 /** What was lost comes late, and the answers stay in order. */
 static void lossyStream(void) {
-  order("machines n1");
+  command("machines n1");
   const pid_t child = startOn("n1", "serve");
   waitFor(2000);
   const int connection = connectTo("10.0.0.1");
-  say("wrong share", order("loss 1 lab>n1"));
-  say("loss", order("loss 0.3 lab>n1"));
+  say("wrong share", command("loss 1 controller>n1"));
+  say("loss", command("loss 0.3 controller>n1"));
   int late = 0;
   for (int i = 0; i < 50; i++) {
     char answer[64];
@@ -568,28 +568,28 @@ static void lossyStream(void) {
     late += milliseconds(CLOCK_MONOTONIC) - start >= 200;
   }
   say("some are late", late > 5 && late < 30);
-  order("heal");
+  command("heal");
   ask(connection, 1000);
   kill(child, SIGKILL);
 }
 
 static void resets(void) {
-  order("machines n1");
+  command("machines n1");
   const pid_t child = startOn("n1", "serve");
   char byte;
   waitFor(2000);
   const int connection = connectTo("10.0.0.1");
   ask(connection, 1000);
-  order("reset lab>n1");
+  command("reset controller>n1");
   say("read", read(connection, &byte, 1) < 0 ? -errno : 0);
   say("new", connectTo("10.0.0.1"));
-  order("heal");
+  command("heal");
   say("healed", connectTo("10.0.0.1") > 0);
   const struct sockaddr_in address = addressOf("10.0.0.1");
   const int opening = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
   for (int i = 0; i < 2; i++) {
     say("opening", connect(opening, (const void *)&address, sizeof address) == 0 ? 0 : -errno);
-    order("reset lab>n1");
+    command("reset controller>n1");
   }
   kill(child, SIGKILL);
 }
@@ -614,10 +614,10 @@ static void gossip(void) {
 }
 
 static void datagrams(void) {
-  order("machines n1 n2");
+  command("machines n1 n2");
   const pid_t first = startOn("n1", "gossip"), second = startOn("n2", "gossip");
   waitFor(2500);
-  order("drop n1>n2");
+  command("drop n1>n2");
   endOf(first);
   endOf(second);
 }
@@ -630,16 +630,16 @@ static void clockOnMachine(void) {
 }
 
 static void clockFaults(void) {
-  order("machines n1");
+  command("machines n1");
   pid_t child = startOn("n1", "clockOnMachine");
   waitFor(5000);
-  order("clock n1 -2000");
+  command("clock n1 -2000");
   endOf(child);
-  order("clock n1");
-  order("rate n1 2");
+  command("clock n1");
+  command("rate n1 2");
   endOf(startOn("n1", "clockOnMachine"));
-  order("rate n1 1");
-  order("monotonic-rate n1 2");
+  command("rate n1 1");
+  command("monotonic-rate n1 2");
   const long start = milliseconds(CLOCK_MONOTONIC);
   endOf(startOn("n1", "clockOnMachine"));
   say("took", (milliseconds(CLOCK_MONOTONIC) - start + 50) / 100);
@@ -648,12 +648,12 @@ static void clockFaults(void) {
 static void leaveFile(void) {
   say("files of others", access("/tmp/left", F_OK) == 0);
   close(open("/tmp/left", O_WRONLY | O_CREAT, 0600));
-  say("order", order("heal"));
+  say("order", command("heal"));
 }
 
-static void folders(void) {
-  order("machines n1 n2");
-  say("wrong order", order("heel"));
+static void directories(void) {
+  command("machines n1 n2");
+  say("wrong order", command("heel"));
   close(open("/tmp/left", O_WRONLY | O_CREAT, 0600));
   endOf(startOn("n1", "leaveFile"));
   endOf(startOn("n2", "leaveFile"));
@@ -661,13 +661,13 @@ static void folders(void) {
 }
 
 static void freeze(void) {
-  order("machines n1");
+  command("machines n1");
   const pid_t child = startOn("n1", "clocks");
   waitFor(1000);
-  order("freeze n1");
+  command("freeze n1");
   waitFor(7200000);
   say("ended", waitpid(child, NULL, WNOHANG));
-  order("thaw n1");
+  command("thaw n1");
   say("end", endOf(child));
 }
 
@@ -690,7 +690,7 @@ static void heartbeats(void) {
 }
 
 static void pauses(void) {
-  order("machines n1 n2");
+  command("machines n1 n2");
   const pid_t paused = startOn("n1", "pausedServer");
   waitFor(100);
   const int connection = connectTo("10.0.0.1");
@@ -717,10 +717,10 @@ static void pauses(void) {
 }
 
 static void replies(void) {
-  order("machines n1");
+  command("machines n1");
   const pid_t server_ = startOn("n1", "serve");
   waitFor(2000);
-  order("at n1 replies 2: kill n1");
+  command("at n1 replies 2: kill n1");
   const int connection = connectTo("10.0.0.1");
   ask(connection, 1000);
   ask(connection, 1000);
@@ -788,15 +788,15 @@ static void mapFile(void) {
 }
 
 static void power(void) {
-  order("machines n1");
-  say("without a disk", order("power n1 off"));
-  order("disk n1");
+  command("machines n1");
+  say("without a disk", command("power n1 off"));
+  command("disk n1");
   endOf(startOn("n1", "configure"));
-  order("disk n1");
+  command("disk n1");
   endOf(startOn("n1", "mapFile"));
   const pid_t child = startOn("n1", "store");
   waitFor(1000);
-  say("off", order("power n1 off"));
+  say("off", command("power n1 off"));
   say("store", endOf(child));
   show("log");
   show("state");
@@ -804,7 +804,7 @@ static void power(void) {
   show("configuration");
   struct stat mapped;
   say("mapped", stat("mapped", &mapped) == 0 ? mapped.st_size : -errno);
-  order("power n1 on");
+  command("power n1 on");
   say("again", endOf(startOn("n1", "leaveFile")));
 }
 
@@ -824,25 +824,25 @@ static void syncMapped(void) {
 }
 
 static void otherSyncs(void) {
-  order("machines n1");
+  command("machines n1");
   for (int i = 0; i < 8; i++) {
-    order("disk n1");
+    command("disk n1");
     endOf(startOn("n1", i < 4 ? "writeSynced" : "syncMapped"));
-    order("power n1 off");
+    command("power n1 off");
     show("journal");
     unlink("journal");
-    order("power n1 on");
+    command("power n1 on");
   }
 }
 
 /** Killed between a write and its sync. */
 static void moments(void) {
-  order("machines n1");
-  order("disk n1");
-  order("at n1 writes 4: kill n1");
+  command("machines n1");
+  command("disk n1");
+  command("at n1 writes 4: kill n1");
   say("store", endOf(startOn("n1", "store")));
   show("log");
-  order("at n1 syncs 3: power n1 off");
+  command("at n1 syncs 3: power n1 off");
   say("store", endOf(startOn("n1", "store")));
   show("state");
 }
@@ -1023,7 +1023,7 @@ int main(int count, char **arguments) {
       PROGRAM(clocks),         PROGRAM(randomness),  PROGRAM(threads),   PROGRAM(signals),    PROGRAM(pipes),
       PROGRAM(readiness),      PROGRAM(locks),       PROGRAM(machine),   PROGRAM(serve),      PROGRAM(client),
       PROGRAM(network),        PROGRAM(resets),      PROGRAM(gossip),    PROGRAM(datagrams),  PROGRAM(freeze),
-      PROGRAM(clockOnMachine), PROGRAM(clockFaults), PROGRAM(leaveFile), PROGRAM(folders),    PROGRAM(replies),
+      PROGRAM(clockOnMachine), PROGRAM(clockFaults), PROGRAM(leaveFile), PROGRAM(directories),    PROGRAM(replies),
       PROGRAM(unsimulated),    PROGRAM(store),       PROGRAM(power),     PROGRAM(moments),    PROGRAM(loop),
       PROGRAM(deadlock),       PROGRAM(systemFiles), PROGRAM(readers),   PROGRAM(clockLoops),
       PROGRAM(signalDescriptor), PROGRAM(cutStream), PROGRAM(lossyStream),

@@ -1,5 +1,5 @@
 // What processes see of faults, which cannot be compared with the real kernel without root: `faults NAME`. Each
-// scenario runs on `lab` and starts its parts on other machines.
+// scenario runs on the controller and starts its parts on other machines.
 
 #include <arpa/inet.h>
 #include <errno.h>
@@ -193,7 +193,7 @@ int main(int count, char **arguments) {
   };
   self = arguments[0];
   argument = count > 2 ? arguments[2] : "";
-  COMMAND("machines n1 n2"); // only `lab` can give commands
+  COMMAND("machines n1 n2"); // only `controller` can give commands
   COMMAND("disk n1");
   for (size_t i = 0; i < sizeof programs / sizeof *programs; i++) {
     if (strcmp(arguments[1], programs[i].name) != 0) continue;

@@ -1,7 +1,7 @@
 // A durable set of numbers, in one correct and one broken form for each storage pattern.
 //
 //   stores serve PATTERN right|wrong HOST PORT   answers the lines `add N` and `read`
-//   stores crash PATTERN right|wrong             on `lab`: cuts the server's power again and again, and prints whether
+//   stores crash PATTERN right|wrong             on the controller: cuts the server's power again and again, and prints whether
 //                                                an acknowledged number was lost
 
 #include <arpa/inet.h>

@@ -45,7 +45,7 @@ static void setLimits(void) {
   setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
 }
 
-_Noreturn static void becomeProgram(char *const arguments[], const char *folder) {
+_Noreturn static void becomeProgram(char *const arguments[], const char *directory) {
   const int nothing = open("/dev/null", O_RDONLY);
   dup2(nothing, STDIN_FILENO);
   useOutputs();
@@ -55,7 +55,7 @@ _Noreturn static void becomeProgram(char *const arguments[], const char *folder)
   setLimits();
   trapCounter();
   keepRights();
-  if (chdir(folder) != 0) failCall(folder);
+  if (chdir(directory) != 0) failCall(directory);
   if (ptrace(PTRACE_TRACEME) != 0) failCall("PTRACE_TRACEME");
   raise(SIGSTOP);
   installFilter();
@@ -64,22 +64,22 @@ _Noreturn static void becomeProgram(char *const arguments[], const char *folder)
   _exit(SIMULATOR_FAILED);
 }
 
-Process *startFirstProgram(char *const arguments[], const char *folder) {
+Process *startFirstProcess(char *const arguments[], const char *directory) {
   int status;
   hasFixedAddresses = personality(ADDR_NO_RANDOMIZE) != -1; // all programs inherit it
-  Machine *lab = machineNamed("lab");
+  Machine *controller = machineNamed("controller");
   const pid_t pid = fork();
   if (pid < 0) failCall("fork");
   if (pid == 0) {
-    enterMounts(lab->mounts);
-    becomeProgram(arguments, folder);
+    enterMounts(controller->mounts);
+    becomeProgram(arguments, directory);
   }
   awaitStop(pid, &status);
   const long events =
       PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK | PTRACE_O_TRACEEXEC | PTRACE_O_TRACESECCOMP;
   if (ptrace(PTRACE_SETOPTIONS, pid, 0, PTRACE_O_TRACESYSGOOD | PTRACE_O_EXITKILL | events) != 0)
     failCall("trace the first process");
-  Process *process = addProcess(pid, lab, NULL);
+  Process *process = addProcess(pid, controller, NULL);
   addThread(pid, process);
   return process;
 }
@@ -92,11 +92,11 @@ static u64 environmentOf(const Thread *thread) {
   return stack + 8 * (count + 2);
 }
 
-/** Only processes on `lab` can start a process on another machine. */
+/** Only processes on the controller can start a process on another machine. */
 static Machine *wantedMachine(const Thread *thread) {
   Machine *current = thread->process->machine;
   char text[sizeof machineVariable + MACHINE_NAME_SIZE];
-  if (!isLab(current)) return current;
+  if (!isControllerMachine(current)) return current;
   u64 variable;
   for (u64 at = environmentOf(thread); readMemory(thread, at, &variable, 8) && variable != 0; at += 8) {
     const size_t length = sizeof machineVariable - 1;
@@ -108,23 +108,23 @@ static Machine *wantedMachine(const Thread *thread) {
 
 static void moveTo(const Injection *injection, Machine *machine) {
   Thread *thread = injection->thread;
-  char path[64], folder[4096];
+  char path[64], directory[4096];
   if (machine == thread->process->machine) return;
   trace("process %d moves to %s", thread->process->number, machine->name);
   thread->process->machine = machine;
   thread->process->startedAt = readClock(machine->clock, CLOCK_MONOTONIC);
   if (machine->mounts < 0) return;
   snprintf(path, sizeof path, "/proc/%d/cwd", thread->tid);
-  const ssize_t length = readlink(path, folder, sizeof folder - 1);
+  const ssize_t length = readlink(path, directory, sizeof directory - 1);
   if (length < 0) failCall(path);
-  folder[length] = 0;
+  directory[length] = 0;
   snprintf(path, sizeof path, "/proc/%d/fd/%d", getpid(), machine->mounts);
   const u64 place = scratchMemory(thread, path, sizeof path);
   const long mounts = injectCall(injection, SYS_open, place, O_RDONLY | O_CLOEXEC, 0, 0, 0, 0);
   const long result = mounts < 0 ? mounts : injectCall(injection, SYS_setns, (u64)mounts, 0, 0, 0, 0, 0);
   if (result < 0) fail("%s cannot move to %s: %s", programName(thread), machine->name, strerror((int)-result));
   injectCall(injection, SYS_close, (u64)mounts, 0, 0, 0, 0, 0);
-  injectCall(injection, SYS_chdir, scratchMemory(thread, folder, (size_t)length + 1), 0, 0, 0, 0, 0);
+  injectCall(injection, SYS_chdir, scratchMemory(thread, directory, (size_t)length + 1), 0, 0, 0, 0, 0);
 }
 
 /** Uses a file rather than an inherited descriptor, because some processes close all unknown descriptors. */

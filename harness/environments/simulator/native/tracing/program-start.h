@@ -7,8 +7,8 @@
 /** False if ASLR cannot be disabled, which is the default in containers. Runs then differ. */
 extern bool hasFixedAddresses;
 
-/** Starts the first process on `lab`, with `folder` as its working directory. */
-Process *startFirstProgram(char *const arguments[], const char *folder);
+/** Starts the first process on the controller, with `directory` as its working directory. */
+Process *startFirstProcess(char *const arguments[], const char *directory);
 /** Called just after exec. Moves the process to its machine, and gives it simulated time and randomness. */
 void startProgram(Thread *thread);
 
