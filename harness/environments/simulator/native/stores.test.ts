@@ -21,6 +21,8 @@ const patterns = [
   'append',
   'other-file',
   'dsync',
+  'dsync-header',
+  'dsync-trailer',
   'torn-tail',
   'group-commit',
   'directory-sync',

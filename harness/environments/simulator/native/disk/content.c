@@ -53,11 +53,15 @@ static void readRange(int descriptor, Range range, char *to) {
   memset(to + length, 0, size - (size_t)length);
 }
 
+static void keepChange(File *file, Change change) {
+  file->changes = grow(file->changes, file->changeCount, sizeof change);
+  file->changes[file->changeCount++] = change;
+}
+
 static void addChange(File *file, Change change) {
   change.sequence = nextSequence(file->disk);
   change.time = now();
-  file->changes = grow(file->changes, file->changeCount, sizeof change);
-  file->changes[file->changeCount++] = change;
+  keepChange(file, change);
 }
 
 /** Brings a part of the shadow up to date. With `logsChanges`, each sector that differed becomes a change. */
@@ -76,8 +80,7 @@ static void compareChunk(File *file, Range chunk, off_t fileSize, bool logsChang
     addChange(file, (Change){.range = {chunk.start + (off_t)first, chunk.start + (off_t)end},
                              .sizeBefore = fileSize,
                              .sizeAfter = fileSize,
-                             .oldBytes = memcpy(allocate(end - first), known + first, end - first),
-                             .isMapped = true});
+                             .oldBytes = memcpy(allocate(end - first), known + first, end - first)});
   }
 }
 
@@ -155,20 +158,68 @@ void endChange(off_t length, bool overlapsSync) {
   compareWithShadow(file, change.range, false);
 }
 
-void syncContent(File *file, u64 sequence, Range range) {
-  // Undoing a store that stays unsynced must not undo a later write that is durable.
-  for (int i = 0; i < file->changeCount && file->changes[i].sequence <= sequence; i++)
-    if (!file->changes[i].isMapped) range = WHOLE_FILE;
+void endJournaledChange(off_t length) {
+  pending.change.isJournaled = true;
+  endChange(length, false);
+}
+
+static void dropChangesUpTo(File *file, u64 sequence) {
   int kept = 0;
   for (int i = 0; i < file->changeCount; i++) {
-    const Change change = file->changes[i];
-    const bool isCovered = !change.isMapped || (change.range.start < range.end && change.range.end > range.start);
-    if (change.sequence <= sequence && isCovered)
-      free(change.oldBytes);
+    if (file->changes[i].sequence <= sequence)
+      free(file->changes[i].oldBytes);
     else
-      file->changes[kept++] = change;
+      file->changes[kept++] = file->changes[i];
   }
   file->changeCount = kept;
+}
+
+/** Returns a part of a write, for a file whose first `durableSize` bytes exist on disk: an append there fills a hole. */
+static Change partOfWrite(const Change *write, Range range, off_t durableSize) {
+  Change part = *write;
+  part.range = range;
+  part.sizeBefore = maxOffset(write->sizeBefore, durableSize);
+  part.sizeAfter = maxOffset(part.sizeBefore, range.end);
+  const off_t length = minOffset(range.end, part.sizeBefore) - range.start;
+  const off_t overwritten = minOffset(range.end, write->sizeBefore) - range.start;
+  part.oldBytes = length > 0 ? allocate((size_t)length) : NULL;
+  if (overwritten > 0) memcpy(part.oldBytes, write->oldBytes + (range.start - write->range.start), (size_t)overwritten);
+  return part;
+}
+
+/** Cuts `range` out of the writes up to `sequence`, so that undoing them leaves it alone. */
+static void syncWrites(File *file, u64 sequence, Range range) {
+  Change *const changes = file->changes;
+  const int count = file->changeCount;
+  off_t size = 0;
+  for (int i = 0; i < count && changes[i].sequence <= sequence; i++) size = changes[i].sizeAfter;
+  if (range.start >= size) return;
+  const off_t durableSize = minOffset(range.end, size);
+  file->changes = NULL;
+  file->changeCount = 0;
+  for (int i = 0; i < count; i++) {
+    const Change *change = &changes[i];
+    const Range before = {change->range.start, minOffset(change->range.end, range.start)};
+    const Range after = {maxOffset(change->range.start, range.end), change->range.end};
+    const bool overlaps = change->range.start < range.end && change->range.end > range.start;
+    if (change->sequence > sequence || (!overlaps && change->sizeBefore >= durableSize)) {
+      keepChange(file, *change);
+      continue;
+    }
+    if (before.start < before.end) keepChange(file, partOfWrite(change, before, durableSize));
+    if (after.start < after.end) keepChange(file, partOfWrite(change, after, durableSize));
+    free(change->oldBytes);
+  }
+  free(changes);
+}
+
+void syncContent(File *file, u64 sequence, Range range) {
+  const bool isWholeFile = range.start == 0 && range.end == INT64_MAX;
+  u64 committed = 0; // sizes reach the disk in order, so a journaled change takes the earlier changes with it
+  for (int i = 0; i < file->changeCount && file->changes[i].sequence <= sequence; i++)
+    if (isWholeFile || file->changes[i].isJournaled) committed = file->changes[i].sequence;
+  dropChangesUpTo(file, committed);
+  syncWrites(file, sequence, range);
 }
 
 void syncContentOlderThan(File *file, u64 time) {

@@ -17,8 +17,8 @@ typedef struct {
   u64 sequence, time;
   Range range;
   off_t sizeBefore, sizeAfter;
-  char *oldBytes; // of the part of `range` below `sizeBefore`
-  bool isMapped;  // a store through a shared mapping, within one sector
+  char *oldBytes;   // of the part of `range` below `sizeBefore`
+  bool isJournaled; // a truncation or an allocation, which a sync of any part of the file commits
   bool overlapsSync;
 } Change;
 
@@ -43,13 +43,15 @@ void adoptFile(Disk *disk, const struct stat *status);
 void beginChange(File *file, int descriptor, Range range);
 /** Call this just afterward. `length` is how much of the range changed, or negative if the call failed. */
 void endChange(off_t length, bool overlapsSync);
+/** Like `endChange`, for a truncation or an allocation. */
+void endJournaledChange(off_t length);
 
 void trackMapping(File *file, int descriptor);
 /** Adds the stores through mappings since the last call to the changes. */
 void findMappedWrites(File *file, Range range);
 void forgetMapping(File *file);
 
-/** Makes the changes up to `sequence` durable. Stores through mappings outside of `range` may stay unsynced. */
+/** Makes the changes up to `sequence` durable within `range`, and the file at least long enough to hold them. */
 void syncContent(File *file, u64 sequence, Range range);
 void syncContentOlderThan(File *file, u64 time);
 /** Takes files without changes or mappings off the disk's list. */

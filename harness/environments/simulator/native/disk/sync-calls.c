@@ -5,7 +5,6 @@
 #include <sys/mman.h>
 
 #include "cluster/triggers.h"
-#include "disk/content.h"
 #include "disk/names.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
@@ -66,15 +65,17 @@ static void waitForSync(Thread *thread, Sync sync) {
   park(thread, ON_DISK, now() + MIN_SYNC_TIME + draw(&randomState) % MORE_SYNC_TIME, finishSync);
 }
 
-static Sync syncOf(Inode *inode) {
-  return (Sync){.targetCount = 1, .targets = {{inode, WHOLE_FILE}}};
+/** The kernel writes back whole pages. */
+static Sync syncOf(Inode *inode, Range range) {
+  const off_t end = range.end > INT64_MAX - BLOCK ? INT64_MAX : (range.end + BLOCK - 1) / BLOCK * BLOCK;
+  return (Sync){.targetCount = 1, .targets = {{inode, {range.start / BLOCK * BLOCK, end}}}};
 }
 
 void callSyncFile(Thread *thread) {
   ARGUMENTS(thread, descriptor);
   struct stat status;
   CLOSED_AT_END file = thread->process->machine->disk == NULL ? -1 : borrowDescriptor(thread, (int)args.descriptor);
-  waitForSync(thread, file >= 0 && fstat(file, &status) == 0 ? syncOf(inodeFor(&status)) : (Sync){0});
+  waitForSync(thread, file >= 0 && fstat(file, &status) == 0 ? syncOf(inodeFor(&status), WHOLE_FILE) : (Sync){0});
 }
 
 void callSyncDisk(Thread *thread) {
@@ -111,12 +112,12 @@ void callMsync(Thread *thread) {
   if ((args.flags & MS_SYNC) != 0) waitForSync(thread, sync);
 }
 
-void syncAfterWrite(Thread *thread, Inode *inode) {
-  waitForSync(thread, syncOf(inode));
+void syncAfterWrite(Thread *thread, Inode *inode, Range written) {
+  waitForSync(thread, syncOf(inode, written));
 }
 
-void syncAtOnce(Inode *inode) {
-  Sync sync = syncOf(inode);
+void syncAtOnce(Inode *inode, Range range) {
+  Sync sync = syncOf(inode, range);
   startSync(inode->file->disk, &sync);
   completeSync(inode->file->disk, &sync);
 }

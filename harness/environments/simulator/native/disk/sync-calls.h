@@ -2,7 +2,7 @@
 #ifndef DISK_SYNC_CALLS_H
 #define DISK_SYNC_CALLS_H
 
-#include "disk/inodes.h"
+#include "disk/content.h"
 #include "scheduler/thread.h"
 
 /** `fsync` and `fdatasync`. */
@@ -11,10 +11,10 @@ void callSyncFile(Thread *thread);
 void callSyncDisk(Thread *thread);
 void callMsync(Thread *thread);
 
-/** Blocks the thread on a sync of this file, as after a write with O_DSYNC. */
-void syncAfterWrite(Thread *thread, Inode *inode);
-/** Syncs a file without taking time. */
-void syncAtOnce(Inode *inode);
+/** Blocks the thread on a sync of the pages that hold `written`, as after a write with O_DSYNC. */
+void syncAfterWrite(Thread *thread, Inode *inode, Range written);
+/** Syncs the pages that hold `range` without taking time. */
+void syncAtOnce(Inode *inode, Range range);
 /** Whether a thread of the machine waits for a sync that includes this file; NULL: for any sync. */
 bool isSyncing(const Machine *machine, const Inode *inode);
 

@@ -77,7 +77,7 @@ static File *modifyFile(const Thread *thread, const struct stat *status) {
   Inode *inode = inodeFor(status);
   markModified(machine, inode);
   if (inode->file == NULL || inode->file->disk == machine->disk) return inode->file;
-  syncAtOnce(inode); // the controller changes a node's file
+  syncAtOnce(inode, WHOLE_FILE); // the controller changes a node's file
   return NULL;
 }
 
@@ -87,7 +87,7 @@ static void finishWrite(Thread *thread, long result) {
   endChange(result, isSyncing(machine, pending.inode));
   noticeEvent(machine, WRITES);
   if (pending.offset / SECTOR != (pending.offset + result - 1) / SECTOR) noticeEvent(machine, MULTI_SECTOR_WRITES);
-  if (pending.isSynchronous) syncAfterWrite(thread, pending.inode);
+  if (pending.isSynchronous) syncAfterWrite(thread, pending.inode, (Range){pending.offset, pending.offset + result});
 }
 
 static void beginWrite(Thread *thread) {
@@ -152,12 +152,15 @@ void trackSubmittedWrite(const Thread *thread, const struct iocb *request) {
     if (hasParts && !readMemory(thread, request->aio_buf + i * sizeof part, &part, sizeof part)) break;
     writePart(thread, file, borrowed, part, offset);
   }
-  if (appends || isSynchronous(openFlags, (u64)request->aio_rw_flags)) syncAtOnce(file->inode);
+  if (appends)
+    syncAtOnce(file->inode, WHOLE_FILE);
+  else if (isSynchronous(openFlags, (u64)request->aio_rw_flags))
+    syncAtOnce(file->inode, (Range){request->aio_offset, offset});
 }
 
 static void finishTruncate(Thread *thread, long result) {
   (void)thread;
-  endChange(result < 0 ? -1 : INT64_MAX, false);
+  endJournaledChange(result < 0 ? -1 : INT64_MAX);
 }
 
 static int openTruncated(const Thread *thread) {
@@ -194,7 +197,7 @@ static void finishFallocate(Thread *thread, long result) {
     CLOSED_AT_END borrowed = borrowDescriptor(thread, (int)args.descriptor);
     if (ftruncate(borrowed, end) != 0) setResult(thread, -errno);
   }
-  endChange(result == 0 ? changed : -1, false);
+  endJournaledChange(result == 0 ? changed : -1);
 }
 
 static void beginFallocate(Thread *thread) {

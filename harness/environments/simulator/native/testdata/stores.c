@@ -193,6 +193,22 @@ static void saveHeader(void) {
   fdatasync(file);
 }
 
+/** Wrong: expects the header's O_DSYNC write to sync the record too, which holds only within the first page. */
+static void saveSynchronousHeader(void) {
+  const int synchronous = open("data", O_WRONLY | O_DSYNC);
+  writeRecords(isRight ? synchronous : file, count - 1, 1, SECTOR + (count - 1) * RECORD);
+  require(pwrite(synchronous, &count, sizeof count, 0) == sizeof count);
+  close(synchronous);
+}
+
+/** Wrong: expects an O_DSYNC write at the end of the file to sync the record before it. */
+static void saveSynchronousTrailer(void) {
+  const int synchronous = open("data", O_WRONLY | O_DSYNC);
+  writeRecords(isRight ? synchronous : file, count - 1, 1, (count - 1) * RECORD);
+  require(pwrite(synchronous, "end", 3, 2 * CAPACITY) == 3);
+  close(synchronous);
+}
+
 static const struct {
   const char *name;
   void (*recover)(void), (*save)(void);
@@ -200,6 +216,8 @@ static const struct {
     {"append", recoverLog, saveAppend},
     {"other-file", recoverLog, saveOtherFile},
     {"dsync", recoverLog, saveSynchronous},
+    {"dsync-header", recoverHeader, saveSynchronousHeader},
+    {"dsync-trailer", recoverLog, saveSynchronousTrailer},
     {"torn-tail", recoverTornTail, saveAtEnd},
     {"group-commit", recoverGroups, saveInGroup},
     {"directory-sync", recoverLog, saveDirectorySync},
