@@ -1,7 +1,7 @@
 // Settings that have no effect in a test. Scripts pass the same settings to different tests, so this is a warning; only a combination
 // that can never lead to a verdict is rejected.
 
-import { allWorkloads, smallestSize } from '../../../workloads/registry.ts';
+import { allWorkloads, smallestSize, type WorkloadSize } from '../../../workloads/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import { givenSettings, type TestConfig, withDefaults } from '../config/test-config.ts';
 import { defaultFaultsOf } from '../faults/default-faults.ts';
@@ -26,6 +26,19 @@ export function refuseEndlessWarmUp(config: TestConfig): void {
   );
 }
 
+/** Observed rather than declared, so that a new workload cannot get it wrong. */
+function usesOpsPerKey(make: (size: WorkloadSize) => unknown): boolean {
+  let isUsed = false;
+  make({
+    ...smallestSize,
+    get opsPerKey() {
+      isUsed = true;
+      return smallestSize.opsPerKey;
+    },
+  });
+  return isUsed;
+}
+
 function traitsOf(config: TestConfig): TestTraits {
   const { environment, workload, bin, nemesis = defaultFaultsOf(config) } = withDefaults(config);
   const entry = allWorkloads.find(({ name }) => name === workload);
@@ -39,7 +52,7 @@ function traitsOf(config: TestConfig): TestTraits {
       name: entry?.name ?? built?.name,
       isPrebuilt: typeof workload === 'object',
       usesRegisters: entry && entry.object === 'register',
-      replacesKeys: entry && entry.defaultOpsPerKey !== undefined,
+      replacesKeys: entry && usesOpsPerKey(entry.make),
       checksLiveness: built && built.progressCalls !== undefined,
       hasFinalReads: built && built.finalGenerator !== undefined,
     },

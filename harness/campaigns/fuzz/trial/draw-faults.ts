@@ -33,6 +33,17 @@ export const trialFaults: readonly string[] = [
   ...eventFaultNames,
 ];
 
+/** Registered faults that trials never have, with the reason. A new fault belongs here or in `trialFaults`. */
+export const excludedFaults: Readonly<Record<string, string>> = {
+  'long-delay': 'late-kind delays messages past the election timeout',
+  'crash-voter': 'crash-after-vote hits the same moment exactly',
+  'slow-cpu': 'the simulated register uses no CPU time',
+  upgrade: 'the register has one version',
+  'stop-group': 'it needs several Raft groups, and trials of the correct register have one',
+  'move-shard': 'it needs several Raft groups, and trials of the correct register have one',
+  'leave-group': 'it needs several Raft groups, and trials of the correct register have one',
+};
+
 /** The faults for a condition. If there are no others to choose from, the mutant has no effect without them. */
 const faultsFor: Partial<Record<Condition, readonly string[]>> = {
   'crash at an event': [
@@ -49,7 +60,7 @@ const faultsFor: Partial<Record<Condition, readonly string[]>> = {
   transfers: ['cut-at-handover'],
 };
 
-/** Orders that a cluster of several groups does not take. */
+/** Commands that a cluster of several groups does not support. */
 const ofOneGroup: readonly string[] = ['transfer', 'snapshot', 'membership', 'change-voters'];
 
 export interface DrawnFaults {
