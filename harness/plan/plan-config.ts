@@ -10,7 +10,12 @@ import { toCommand } from './flags/config-command.ts';
 import { planTest } from './plan-test.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
-import { isStoreFile, isSystemFile, systemFromFile } from './user-files/system-file.ts';
+import {
+  isStoreFile,
+  isSystemFile,
+  rejectMissingExtension,
+  systemFromFile,
+} from './user-files/system-file.ts';
 import { workloadFromFile } from './user-files/workload-file.ts';
 
 export interface PlannedTest {
@@ -55,6 +60,7 @@ function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {
 async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'>> {
   const { system, environment, followLeader } = withDefaults(config);
   const path = typeof system === 'string' ? system : undefined;
+  if (path !== undefined) rejectMissingExtension(path);
   if (followLeader && !(await isStoreFile(path)))
     throw new UsageError('--follow-leader needs an adapter, such as --system ./my-store.mjs');
   if (!isSystemFile(path)) return {};

@@ -1,11 +1,13 @@
 // A system under test from a user's file: its default export is a store, or a whole System.
 
+import { existsSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Store } from '../../../cluster/adapter/adapter.ts';
 import { storeSystem } from '../../../cluster/adapter/adapter-system.ts';
 import { labelCalls } from '../../../cluster/adapter/label-calls.ts';
 import { validateStore } from '../../../cluster/adapter/validate-adapter.ts';
+import { systemNamed } from '../../../cluster/systems/registry.ts';
 import { UsageError } from '../../core/errors.ts';
 import type { System } from '../../core/system.ts';
 import { isOfRunningNodes } from '../running-cluster.ts';
@@ -14,6 +16,16 @@ import { defaultExportOf } from './user-file.ts';
 /** Names of built-in systems have neither a path nor an extension. */
 export function isSystemFile(name: string | undefined): name is string {
   return name !== undefined && (/[/\\]/.test(name) || /\.[cm]?[jt]s$/.test(name));
+}
+
+/** Throws UsageError if `name` is not a built-in system but an adapter file without its extension. */
+export function rejectMissingExtension(name: string): void {
+  if (isSystemFile(name) || systemNamed(name) !== undefined) return;
+  const file = ['mjs', 'js', 'ts', 'mts', 'cjs']
+    .map((extension) => `./${name}.${extension}`)
+    .find(existsSync);
+  if (file !== undefined)
+    throw new UsageError(`--system: '${name}' is not a built-in system; did you mean --system ${file}?`);
 }
 
 /** Whether the file exports an adapter rather than a whole System. Throws UsageError if it cannot be loaded. */
