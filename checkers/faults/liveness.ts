@@ -28,14 +28,11 @@ export function livenessResult(history: History, isAllowed: boolean): CheckResul
   );
   if (call === undefined) return undefined;
   const details = call.outcome.evidence as Partial<StallEvidence>;
-  const { timeoutMs, attempts = 0, lastLines = {} } = details;
+  const { timeoutMs, attempts = 0 } = details;
   if (timeoutMs === undefined) return undefined;
   const excuse = isAllowed ? `use --allow ${liveness} to accept this` : details.excuse;
-  const logged = Object.entries(lastLines).flatMap(([node, lines]) =>
-    lines.slice(-1).map((line) => `; ${node} last logged: ${line}`),
-  );
   const stall = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after all faults were healed, and none succeeded`;
-  if (excuse === undefined) return { validity: 'invalid', summary: stall + logged.join(''), details };
-  const summary = `${stall} (not a violation, because ${excuse})${logged.join('')}`;
+  if (excuse === undefined) return { validity: 'invalid', summary: stall, details };
+  const summary = `${stall} (not a violation, because ${excuse})`;
   return { validity: 'unknown', summary, details, lacks: [{ of: 'recovery' }] };
 }

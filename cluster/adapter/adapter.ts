@@ -49,6 +49,8 @@ export interface StoreNode extends StoreEndpoint {
    * Throws if the address is unknown.
    */
   readonly reach: (address: string) => { readonly host: string; readonly port: number; readonly url: string };
+  /** Adds a mark for this node to the report's timeline. Call the returned function to extend the mark to a period. */
+  readonly mark: (text: string) => () => void;
   /** Runs a command on the node's machine and returns its output. Throws if the command fails. */
   readonly run: (argv: readonly string[], timeoutMs?: number) => Promise<string>;
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { clockOf } from '../../reports/model/log-times.ts';
 import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
+import { readMarks } from '../run/observers/node-marks.ts';
 import type { LeaderLine } from '../run/observers/watch-leaders.ts';
 import type { NodeLog, WatchedNodes } from '../run/observers/watched-nodes.ts';
 import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
@@ -25,7 +26,15 @@ export async function readWatchedNodes(
     const messages = began === undefined ? [] : await readMessages(run, directory, began.ms);
     const logs = await readLogs(run, leaders, directory);
     const statuses = (await readStatusLines(directory))?.filter(isSample);
-    return { leaders, logs, ...(statuses && { statuses }), ...(messages.length > 0 && { messages }) };
+    const marks =
+      began && (await Promise.all(run.plan.nodes.map((node) => readMarks(directory, node, began.ms))));
+    return {
+      leaders,
+      logs,
+      ...(statuses && { statuses }),
+      ...(messages.length > 0 && { messages }),
+      ...(marks && { marks: marks.flat() }),
+    };
   } catch (error) {
     say(`the node logs cannot be read: ${(error as Error).message}`);
     return { leaders, logs: [] };

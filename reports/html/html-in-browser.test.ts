@@ -36,6 +36,26 @@ function watchedRun(): TestRun {
 }
 
 describeInBrowser('the page in a browser', ({ open, emptyPage }) => {
+  it('on a phone, the row labels of a counterexample stay in place while it scrolls', async () => {
+    const { page } = await open(watchedRun());
+    await page.setViewportSize({ width: 280, height: 700 });
+    const scroller = page.locator('#violation .on-narrow .scroll').first();
+    const label = scroller.locator('.row-names text').first();
+    const before = await label.boundingBox();
+    expect(
+      await scroller.evaluate((element) => (element.scroll(500, 0), element.scrollLeft)),
+    ).toBeGreaterThan(10);
+    expect(await label.textContent()).toMatch(/^process \d+/);
+    expect((await label.boundingBox())?.x).toBeCloseTo(before?.x ?? Number.NaN, 0);
+  });
+
+  it("the timeline shows the adapter's marks as text", async () => {
+    const marks = [{ node: 'n2', text: '<b>compaction</b>', from: 1e6, to: 5e6 }];
+    const { page, incidents } = await open({ ...validRun(), watched: { leaders: [], logs: [], marks } });
+    expect(await page.locator('#explorer [data-mark] text').textContent()).toBe('<b>compaction</b>');
+    expect(incidents).toEqual([]);
+  });
+
   it('a violation is shown in the title, banner, text, picture and table, without a request or an error', async () => {
     const run = watchedRun();
     const { page, incidents } = await open(run);

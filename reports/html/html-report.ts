@@ -2,6 +2,7 @@
 // and without its script, which only adds a way to explore. A section that fails is replaced by a note, and the verdict is
 // always shown.
 
+import { liveness } from '../../checkers/faults/liveness.ts';
 import type { Conclusion, TestRun } from '../../harness/run/finished-run.ts';
 import { isImported } from '../model/run-facts.ts';
 import type { Report } from '../report.ts';
@@ -80,10 +81,12 @@ const diagnosis = ['checks', 'faults', 'isolation', 'nodes', 'performance', 'rep
 /** The sections that are open, in order. The cause of the verdict comes first. */
 function openSections({ verdict, result }: TestRun): readonly string[] {
   const violated = ['invariants', 'assertions'].filter((id) => result.parts?.[id]?.validity === 'invalid');
+  const logs = result.parts?.[liveness] === undefined ? [] : ['logs'];
+  const details = result.counterexamples === undefined ? overview : evidence;
   const orders: Record<Conclusion, readonly string[]> = {
     valid: overview,
-    violation: ['violation', ...violated, ...(result.counterexamples === undefined ? overview : evidence)],
-    unknown: diagnosis,
+    violation: ['violation', ...violated, ...details.slice(0, 2), ...logs, ...details.slice(2)],
+    unknown: [...diagnosis, ...logs],
     'harness-failure': ['harness', ...overview],
     interrupted: overview,
   };

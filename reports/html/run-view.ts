@@ -3,6 +3,7 @@
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '../model/fault-history.ts';
+import { type MissedRecovery, missedRecovery } from '../model/missed-recovery.ts';
 import { type RunFacts, runFacts } from '../model/run-facts.ts';
 import { Operations } from '../timeline/operations.ts';
 import { pageData } from '../timeline/page-data.ts';
@@ -29,6 +30,10 @@ export class RunView {
 
   get spans(): readonly ShadedSpan[] {
     return (this.#spans ??= shadedSpans(this.run.history, this.run.plan.faults));
+  }
+
+  get missedRecovery(): MissedRecovery | undefined {
+    return missedRecovery(this.run.history);
   }
 
   get operations(): Operations {

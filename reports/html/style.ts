@@ -86,6 +86,10 @@ ul.plain,.warnings{list-style:none;margin:2px 0;padding:0}
 .scroll:focus-visible,a:focus-visible,summary:focus-visible{outline:2px solid var(--accent);outline-offset:2px}
 .picture{display:block;height:auto;max-width:none}
 .picture.fit{width:100%;min-width:820px}
+.pinned{display:grid;width:max-content;min-width:100%}
+.pinned>*{grid-area:1/1}
+.pinned>.row-names{position:sticky;left:0;width:0;pointer-events:none}
+.pinned>.row-names>svg.picture{position:absolute;height:100%;width:auto;min-width:0;max-width:none;background:none}
 .on-narrow{display:none}
 .on-narrow .picture{min-width:100%}
 .swatch{vertical-align:-1px;flex:none}

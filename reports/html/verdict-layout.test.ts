@@ -146,3 +146,26 @@ describeInBrowser('a violation in a browser', ({ open }) => {
     await page.close();
   });
 });
+
+it('warns in the header of a valid run if most operations did not succeed', async () => {
+  const header = async (failures: number) => {
+    const types = ['ok', 'ok', ...Array<'fail'>(failures).fill('fail')] as const;
+    const write = { process: 0, f: 'write', key: 'k', value: 1 };
+    const read = { process: 0, f: 'read', key: 'k' };
+    const ops = types.flatMap((type, i) =>
+      i === 1
+        ? [
+            { ...read, type: 'invoke' as const },
+            { ...read, type, value: 1 },
+          ]
+        : [
+            { ...write, type: 'invoke' as const },
+            { ...write, type },
+          ],
+    );
+    const [page] = htmlReport.render(await checked(ops, { checker: 'linearizable', model: 'register' }));
+    return /<header.*<\/header>/s.exec(String(page?.content))?.[0];
+  };
+  expect(await header(6)).toContain('Only 25.0 % of the operations succeeded');
+  expect(await header(2)).not.toContain('operations succeeded');
+});

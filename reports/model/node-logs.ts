@@ -1,4 +1,4 @@
-// Selects the parts of the nodes' logs for a report: those around the violations. Lines are passed one by one, so that logs of
+// Selects the parts of the nodes' logs for a report: those around the violations or a missed recovery. Lines are passed one by one, so that logs of
 // any size need little memory.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
@@ -6,6 +6,7 @@ import type { LeaderLine } from '../../harness/run/observers/watch-leaders.ts';
 import type { LogLine } from '../../harness/run/observers/watched-nodes.ts';
 import { certainAt } from './describe-violation.ts';
 import { type Aligned, aligned, type ClockSample, stampOf } from './log-times.ts';
+import { missedRecovery } from './missed-recovery.ts';
 
 export const shownViolations = 3;
 /** The time shown before the first operation of a violation and after its last, in nanoseconds. */
@@ -33,6 +34,13 @@ export function logWindows({ history, result }: TestRun): LogWindow[] {
       to: Math.min(Math.max(found.to, certain), certain + longest) + aroundViolation,
     };
   });
+  const missed = missedRecovery(history);
+  // The cause of a stall is usually logged near the heal. Later lines tend to repeat, and the verdict quotes the last ones.
+  if (missed !== undefined)
+    windows.push({
+      from: Math.max(0, missed.healedAt - aroundViolation),
+      to: Math.min(missed.deadline, missed.healedAt + longest),
+    });
   const merged: LogWindow[] = [];
   for (const window of windows.sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);

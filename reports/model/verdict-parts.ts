@@ -8,6 +8,7 @@ import { asSentence, reductionText, type ViolationSection, violationSections } f
 import { faultActions, faultTotals } from './fault-history.ts';
 import { forbiddenLogExcerpts } from './forbidden-lines.ts';
 import { isImported, operationTotals, type RunFacts, runFacts } from './run-facts.ts';
+import { stallLogs } from './stall-logs.ts';
 import { uncheckedText } from './unchecked-operations.ts';
 
 /** A paragraph, or a list with a title. All text is safe to print. */
@@ -44,6 +45,10 @@ export function repeatedSections({ evidence, because }: Counterexample): Violati
 export function incidentParts({ problems, notes = [], result }: TestRun): Part[] {
   return [
     ...forbiddenLogExcerpts(result).flatMap(({ place, lines }) => excerptOf(safeLine(place), lines)),
+    ...list(
+      'Last log lines',
+      stallLogs(result).map(({ node, lines }) => `on ${node}: ${lines.at(-1)}`),
+    ),
     ...list(
       'Harness problems',
       problems.map(

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { decimalsFor, durationText, momentText } from './time-text.ts';
+import { durationText, momentText, sequenceLabels } from './time-text.ts';
 
 describe('times in words', () => {
-  it('a time is in seconds, with enough decimals to distinguish close times', () => {
+  it('a time is in seconds, or is the distance from a time in the same millisecond', () => {
     expect(momentText(12_304_000_000)).toBe('12.304 s');
-    expect(decimalsFor([0, 1_000_000, 3_000_000])).toBe(3);
-    expect(decimalsFor([0, 1_000_000, 1_020_000])).toBe(5);
-    expect(decimalsFor([5, 6])).toBe(9);
-    expect(decimalsFor([7, 7])).toBe(3);
+    expect(sequenceLabels([1_394_221_700, 1_394_243_700, 1_396_000_000])).toEqual([
+      '1.394 s',
+      '+22 µs',
+      '1.396 s',
+    ]);
   });
 
   it('a duration has three digits and a suitable unit', () => {

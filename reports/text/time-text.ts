@@ -2,21 +2,19 @@
 
 const nanosPerSecond = 1_000_000_000;
 
-/** A time of the run: `12.304 s`. Use {@link decimalsFor} for `decimals` if close times must differ. */
+/** A time of the run: `12.304 s`. */
 export function momentText(nanos: number, decimals = 3): string {
   return `${(nanos / nanosPerSecond).toFixed(decimals)} s`;
 }
 
-/** The smallest number of decimals of a second (3 to 9) that distinguishes these times in nanoseconds. */
-export function decimalsFor(moments: Iterable<number>): number {
-  const sorted = [...new Set(moments)].sort((a, b) => a - b);
-  let closest = Infinity;
-  for (let i = 1; i < sorted.length; i++)
-    closest = Math.min(closest, (sorted[i] ?? 0) - (sorted[i - 1] ?? 0));
-  for (let decimals = 3; decimals < 9; decimals++) {
-    if (closest >= 10 ** (9 - decimals)) return decimals;
-  }
-  return 9;
+/** Labels for ascending times. A time in the same millisecond as its predecessor is shown as the distance from it: `+22 µs`. */
+export function sequenceLabels(times: readonly number[]): string[] {
+  return times.map((time, i) => {
+    const previous = times[i - 1];
+    return previous !== undefined && momentText(previous) === momentText(time)
+      ? `+${durationText(time - previous)}`
+      : momentText(time);
+  });
 }
 
 /** A duration with three digits and a suitable unit: `840 µs`, `3.21 ms`, `14.2 s`, `2 min 5 s`. */

@@ -66,6 +66,15 @@ export interface PageData {
     readonly from: number;
     readonly to: number;
   }[];
+  /** The adapter's own marks, in order of their start. */
+  readonly marks: readonly {
+    readonly node: string;
+    readonly text: string;
+    readonly from: number;
+    readonly to: number;
+  }[];
+  /** Present if the cluster did not recover in time. */
+  readonly deadline?: { readonly at: number; readonly sentence: string };
   /** `operations` are positions in the columns, the culprit's first. */
   readonly violations: readonly { readonly sentence: string; readonly operations: readonly number[] }[];
   readonly linearizations: readonly KeyLinearization[];

@@ -12,7 +12,10 @@ import { keyLinearizations } from './key-linearizations.ts';
 import { type OpData, outcomes, type PageData } from './operations.ts';
 
 /** If a run has more than `limit` operations, the page has those around the first violation, and says so. */
-export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): PageData {
+export function pageData(
+  { run, facts, spans, missedRecovery: missed }: RunView,
+  limit = 1_000_000,
+): PageData {
   const { history, plan, result } = run;
   const found = result.counterexamples ?? [];
   const center = facts.invocations.indexOf(found[0]?.culprit ?? 0);
@@ -35,6 +38,11 @@ export function pageData({ run, facts, spans }: RunView, limit = 1_000_000): Pag
       from: microseconds(from),
       to: microseconds(Math.min(to, facts.end)),
     })),
+    marks: (run.watched?.marks ?? [])
+      .filter(({ from }) => from <= facts.end)
+      .map((mark) => ({ ...mark, from: microseconds(mark.from), to: microseconds(mark.to) }))
+      .sort((a, b) => a.from - b.from),
+    ...(missed && { deadline: { at: microseconds(missed.deadline), sentence: missed.sentence } }),
     violations: found.map(({ sentence, operations, culprit }) => ({
       sentence,
       operations: [...new Set([culprit, ...operations.map(({ id }) => id)])].flatMap(

@@ -8,8 +8,10 @@ import { type Html, html, svgProse } from '../html/escape.ts';
 import { type Color, paint } from '../html/palette.ts';
 import { faultBands, fitting, lanesHeight } from '../html/pictures/fault-bands.ts';
 import { drawing, frame, gridLines, pathData, place, timeMarks } from '../html/pictures/time-axis.ts';
-import { violationMarks } from '../html/pictures/violation-marks.ts';
+import { deadlineMark, violationMarks } from '../html/pictures/violation-marks.ts';
+import { keyText } from '../text/operation-text.ts';
 import { momentText } from '../text/time-text.ts';
+import { markLanes, markLanesHeight } from './mark-lanes.ts';
 import { operationLabel, operationSentence } from './operation-labels.ts';
 import { type Operations, type OutcomeName, outcomes } from './operations.ts';
 import type { Rows } from './rows.ts';
@@ -38,13 +40,14 @@ const head = 18;
 
 export function timelinePicture(operations: Operations, view: TimelineView): Html {
   const { rows, firstRow = 0, width = frame.width, framed } = view;
-  const { spans, violations } = operations.data;
+  const { spans, violations, deadline } = operations.data;
   const scale = timelineScale(operations, view, width);
   const count = Math.min(rowLimit, rows.names.length - firstRow);
   const bands = spans
     .filter(({ from, to }) => to >= view.from && from <= view.to)
     .map((span) => ({ ...span, from: span.from * 1000, to: span.to * 1000 }));
-  const top = head + 4 + lanesHeight(bands);
+  const nodeMarks = operations.data.marks.filter(({ from, to }) => to >= view.from && from <= view.to);
+  const top = head + 4 + lanesHeight(bands) + markLanesHeight(nodeMarks);
   const defaultHeight = rows.lanes === 1 ? (count > 16 ? 19 : 25) : Math.min(72, 13 * rows.lanes);
   const rowHeight = framed === undefined ? defaultHeight : Math.max(5, Math.min(14, 160 / count));
   const bottom = top + count * rowHeight;
@@ -57,11 +60,13 @@ export function timelinePicture(operations: Operations, view: TimelineView): Htm
     const at = culprit === undefined ? Number.NaN : (operations.end[culprit] as number);
     return at >= view.from && at <= view.to ? [{ x: scale.time(at), sentence }] : [];
   });
+  const hasDeadline = deadline !== undefined && deadline.at >= view.from && deadline.at <= view.to;
   const content = html`${gridLines(timesOf(layout), { top, bottom, width })}
 ${faultBands(bands, { left: scale.left, right: scale.right, top: head, bottom, x: (nanos) => scale.time(nanos / 1000) })}
+${markLanes(nodeMarks, scale, head + lanesHeight(bands))}
 ${rowTitles(layout, rows.kind === 'thread' ? processNames(layout, drawn) : rows.names.slice(firstRow, firstRow + count))}
 ${framed === undefined && drawn.length <= barLimit ? bars(layout, drawn) : columns(layout, drawn)}
-${framed === undefined ? marked(layout) : frameAround(layout, drawn, framed, bottom)}${violationMarks(marks, bottom)}`;
+${framed === undefined ? marked(layout) : frameAround(layout, drawn, framed, bottom)}${violationMarks(marks, bottom)}${hasDeadline ? deadlineMark({ x: scale.time(deadline.at), sentence: deadline.sentence }, bottom) : undefined}`;
   const label = `Timeline of ${plural(drawn.length, 'operation')} in ${plural(count, 'row')}, ${momentText(view.from * 1000)} to ${momentText(view.to * 1000)}`;
   return drawing(label, width, Math.ceil(bottom) + 24, content);
 }
@@ -77,7 +82,7 @@ interface Layout {
 }
 
 function timesOf({ scale, view }: Layout): { x: number; text: string }[] {
-  const preferred = Math.max(2, Math.floor((scale.right - scale.left) / 80));
+  const preferred = Math.max(2, Math.floor((scale.right - scale.left) / 90));
   const marks = timeMarks(view.from * 1000, view.to * 1000, preferred);
   return marks.map(({ time, text }) => ({ x: scale.time(time / 1000), text }));
 }
@@ -137,7 +142,9 @@ function bars(layout: Layout, drawn: readonly number[]): Html[] {
     const lane = (rows.row[op] as number) * 256 + (rows.lane[op] as number);
     const room = (nextLeft.get(lane) ?? layout.scale.right) - box.x - box.width;
     nextLeft.set(lane, box.x);
-    const text = box.height < 11 ? '' : operationLabel(layout.operations, op, 16);
+    const key = rows.kind === 'key' ? undefined : layout.operations.key(op);
+    const label = box.height < 11 ? '' : operationLabel(layout.operations, op, 16);
+    const text = key === undefined || label === '' ? label : `${keyText(key, 12)}: ${label}`;
     const needed = text.length * characterWidth + 8;
     const x = needed <= box.width ? box.x + 5 : needed <= room ? box.x + box.width + 4 : undefined;
     return bar(layout, op, box, x === undefined ? undefined : { text, x });

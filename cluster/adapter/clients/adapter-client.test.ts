@@ -12,6 +12,7 @@ const address = '127.0.0.1:1';
 const ports = { client: address, peer: address };
 const at: StoreNode = {
   settings: {},
+  mark: () => () => {},
   name: 'n1',
   node: 'n1',
   number: 1,

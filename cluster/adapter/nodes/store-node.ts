@@ -2,6 +2,7 @@
 
 import type { Address, Node } from '../../../harness/core/environment.ts';
 import { EnvironmentError } from '../../../harness/core/errors.ts';
+import { addMark } from '../../../harness/run/observers/node-marks.ts';
 import type { StoreNode, StorePorts } from '../adapter.ts';
 
 export interface StartFacts extends Pick<StoreNode, 'isNew' | 'rejoins' | 'version' | 'settings'> {
@@ -48,6 +49,8 @@ export function storeNode(
     },
     data: node.dataDirectory,
     ...start,
+    // Adapters written in JavaScript may pass any value.
+    mark: (text: unknown) => addMark(node, String(text)),
     async run(argv, timeoutMs) {
       if (node.run === undefined) {
         throw new EnvironmentError(`${node.name}: this environment cannot run commands on the node`, {

@@ -5,8 +5,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { Call } from '../../../checkers/history/operation.ts';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import { registerSystem } from '../../../cluster/systems/register/register-system.ts';
+import { htmlReport } from '../../../reports/html/html-report.ts';
+import { verdictText } from '../../../reports/model/verdict-text.ts';
 import { kindsOfRun } from '../../campaigns/why/finding-of-run.ts';
 import { checkRunDirectory } from '../../check/check-run-directory.ts';
+import { readWatchedNodes } from '../../check/read-watched-nodes.ts';
 import type { System } from '../../core/system.ts';
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import { planTest } from '../../plan/plan-test.ts';
@@ -51,10 +54,25 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
   return runTest(planTest({ workload: 'register', environment: 'sim', system, ...size, ...config }));
 }
 
+it('the report of a stall has the node logs, and marks the deadline in its charts', async () => {
+  const { run, directory } = await runOn(stalling(writes));
+  const watched = await readWatchedNodes(run, directory.path, expect.unreachable);
+  const [page] = htmlReport.render({ ...run, watched });
+  const sections = String(page?.content).match(/<section.*?<\/section>/gs) ?? [];
+  const marked = sections.filter((section) => section.includes('data-deadline'));
+  expect(marked.map((section) => /id="(\w+)"/.exec(section)?.[1])).toEqual([
+    'nodes',
+    'performance',
+    'timeline',
+  ]);
+  expect(sections.find((section) => section.includes('id="logs"'))).toContain('<code class="log">');
+  expect(verdictText(run)).toMatch(/Last log lines:\n  - On n1: /);
+});
+
 it('a cluster that stops committing is a violation, although it answers reads', async () => {
   const { run, directory } = await runOn(stalling(writes));
   expect(run.verdict.sentence).toMatch(
-    /^INVALID: did not recover: \d+ writes attempted in the 10 s after all faults were healed, and none succeeded; n1 last logged: /,
+    /^INVALID: did not recover: \d+ writes attempted in the 10 s after all faults were healed, and none succeeded \(/,
   );
   expect(kindsOfRun(run)).toEqual(['liveness']);
   const again = (allow: string[]) =>

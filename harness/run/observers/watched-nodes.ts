@@ -11,6 +11,15 @@ export interface WatchedNodes {
   readonly statuses?: readonly StatusSample[];
   /** The messages that concern the first violation, in order of their arrival or loss. */
   readonly messages?: readonly SeenMessage[];
+  readonly marks?: readonly NodeMark[];
+}
+
+/** A moment or period that the adapter marked with `node.mark()`. Times are nanoseconds since the start of the history. */
+export interface NodeMark {
+  readonly node: string;
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
 }
 
 /** A message between nodes, or to a service. Times are nanoseconds since the start of the history. */

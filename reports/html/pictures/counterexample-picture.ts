@@ -6,7 +6,7 @@ import type { Operation } from '../../../checkers/history/operation.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
 import { laidOut, nodesOfProcess } from '../../model/text-diagram.ts';
 import { keyText, operationText, outcomeOf } from '../../text/operation-text.ts';
-import { decimalsFor, momentText } from '../../text/time-text.ts';
+import { momentText, sequenceLabels } from '../../text/time-text.ts';
 import type { PictureInput } from '../../violations/violation-kinds.ts';
 import { type Html, html, svgProse } from '../escape.ts';
 import { operationAddress } from '../operation-links.ts';
@@ -23,6 +23,7 @@ interface Layout {
 
 const defaultLayout: Layout = { gutter: 92, rowHeight: 58 };
 const narrow: Layout = { gutter: 14, rowHeight: 66 };
+const narrowNamesWidth = 300;
 const barHeight = 32;
 const characterWidth = 7.6;
 /** The width of a character in the name of a process. */
@@ -63,14 +64,13 @@ function diagram(
   const times = operations.flatMap(({ invokedAt, completedAt }) =>
     [invokedAt, completedAt].filter(Number.isFinite).map((at) => history.time(at)),
   );
-  const decimals = decimalsFor(times);
   const labels = labelsOf(operations, isNarrow);
   // A bar has room for its badge and its label, and events are far enough apart for their times.
   const hasBadge = (id: number): boolean => id === found.culprit || rankOf(id, found) !== -1;
   const widths = new Map(
     [...labels].map(([id, label]) => [id, Math.max(11, label.length + (hasBadge(id) ? 5 : 1))]),
   );
-  const gap = momentText(Math.max(...times), decimals).length * 0.85 + 1.8;
+  const gap = Math.max(8, momentText(Math.max(...times)).length) * 0.85 + 1.8;
   const { begin, end, right } = laidOut(operations, widths, gap);
   const x = (column: number): number => place(gutter + 14 + column * characterWidth);
   const active = bands.filter((span) => span.from <= Math.max(...times) && span.to >= Math.min(...times));
@@ -105,15 +105,22 @@ function diagram(
     const share = after.time === before.time ? 1 : (nanos - before.time) / (after.time - before.time);
     return before.x + share * (after.x - before.x);
   };
+  const timeLabels = sequenceLabels(events.map(({ time }) => time));
   const content = html`${faultBands(active, { left: gutter, right: width, top: 6, bottom, x: placeOfTime })}
-${processes.map((process) => html`<path d="M${gutter} ${middleOf(process)}H${width}" stroke-dasharray="1 5" fill="none" ${paint({ stroke: 'muted' })}/>${(isNarrow ? nameAbove : nameBeside)(process, bars, middleOf(process), gutter)}`)}
-<g font-size="11" text-anchor="middle" ${paint({ fill: 'muted' })}>${events.map((event) => html`<path d="M${event.x} ${event.y}V${bottom + 4}" stroke-opacity="0.45" stroke-dasharray="2 3" ${paint({ stroke: 'muted' })}/><text x="${event.x}" y="${bottom + 18}">${momentText(event.time, decimals)}</text>`)}</g>
+${processes.map((process) => html`<path d="M${gutter} ${middleOf(process)}H${width}" stroke-dasharray="1 5" fill="none" ${paint({ stroke: 'muted' })}/>`)}
+<g font-size="11" text-anchor="middle" ${paint({ fill: 'muted' })}>${events.map((event, i) => html`<path d="M${event.x} ${event.y}V${bottom + 4}" stroke-opacity="0.45" stroke-dasharray="2 3" ${paint({ stroke: 'muted' })}/><text x="${event.x}" y="${bottom + 18}">${timeLabels[i]}</text>`)}</g>
 ${bars.map((bar) => barPicture(bar, found))}
 ${arrow(bars, found, arrowFrom)}`;
   const label = `${operations.length} operations of ${processes.length} processes in order of time: ${bars
     .map((bar) => `process ${bar.operation.process}: ${bar.label}`)
     .join('; ')}`;
-  return linkedPicture(label, width, bottom + 30, content, isNarrow);
+  const names = processes.map((process) =>
+    (isNarrow ? nameAbove : nameBeside)(process, bars, middleOf(process), gutter),
+  );
+  return linkedPicture(label, width, bottom + 30, content, isNarrow, {
+    width: isNarrow ? narrowNamesWidth : gutter,
+    content: html`<g stroke-width="4" stroke-linejoin="round" paint-order="stroke" ${paint({ stroke: 'surface' })}>${names}</g>`,
+  });
 }
 
 /** A few operations have room for longer values. Keys are shown if they differ. */

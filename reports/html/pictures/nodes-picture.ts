@@ -2,6 +2,7 @@
 
 import type { NodeFaultKind } from '../../../checkers/faults/node-faults.ts';
 import type { ShadedSpan } from '../../model/fault-history.ts';
+import type { MissedRecovery } from '../../model/missed-recovery.ts';
 import type { NodeStrip } from '../../model/node-timelines.ts';
 import { durationText, momentText } from '../../text/time-text.ts';
 import { type Html, html, svgProse } from '../escape.ts';
@@ -9,7 +10,7 @@ import { legend } from '../legend.ts';
 import { type Color, paint } from '../palette.ts';
 import { faultBands, fitting, lanesHeight } from './fault-bands.ts';
 import { frame, picture, place, type TimeAxis, timeAxis, timeGrid } from './time-axis.ts';
-import { type Mark, violationMarks } from './violation-marks.ts';
+import { deadlineMark, type Mark, violationMarks } from './violation-marks.ts';
 
 const laneHeight = 16;
 const barHeight = 13;
@@ -55,6 +56,7 @@ export function nodesPicture(
   spans: readonly ShadedSpan[],
   marks: readonly Mark[],
   end: number,
+  missed?: MissedRecovery,
 ): Html {
   const axis = timeAxis(0, end);
   const rows = strips.map(({ node, ...strip }) => ({ node, bars: barsOf(strip) }));
@@ -80,7 +82,7 @@ ${bars.map((bar) => barPicture(bar, axis, y + drawn.indexOf(stateLooks[bar.kind]
 ${violationMarks(
   marks.map((mark) => ({ ...mark, x: axis.x(mark.x) })),
   bottom,
-)}`;
+)}${missed && deadlineMark({ x: axis.x(missed.deadline), sentence: missed.sentence }, bottom)}`;
   return html`${picture(`${rows.length} nodes over the run: ${drawn.join(', ')}`, frame.width, bottom + 24, content)}
 ${legend(used.map((look) => [box(look, 1, 3, 28), look.meaning]))}`;
 }

@@ -1,5 +1,6 @@
 // Maps times of the run to positions in a picture, and draws the grid with its labels.
 
+import { momentText } from '../../text/time-text.ts';
 import { Html, html } from '../escape.ts';
 import { paint } from '../palette.ts';
 
@@ -54,13 +55,22 @@ export function place(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Round times in nanoseconds between two moments, about `preferred` of them, with as many decimals as needed to distinguish them. */
+/**
+ * About `preferred` round times between two moments, in nanoseconds. Ticks that are less than a millisecond apart are labeled with
+ * their offset from the last whole millisecond: `1.394 s`, `+200 µs`, `+400 µs`.
+ */
 export function timeMarks(from: number, to: number, preferred: number): { time: number; text: string }[] {
   const seconds = ticks(from / 1e9, to / 1e9, preferred);
   // A lone mark needs as many as if there were others.
   const step = tickStep(from / 1e9, to / 1e9, preferred) || 1;
   const decimals = Math.min(9, Math.max(0, -Math.floor(Math.log10(step) + 1e-9)));
-  return seconds.map((s) => ({ time: s * 1e9, text: `${s.toFixed(decimals)} s` }));
+  return seconds.map((s, i) => {
+    const time = Math.round(s * 1e9);
+    if (decimals <= 3) return { time, text: momentText(time, decimals) };
+    const offset = time % 1e6;
+    const whole = i === 0 || offset === 0 ? momentText(time - offset) : '';
+    return { time, text: `${whole} ${offset === 0 ? '' : `+${offset / 1e3} µs`}`.trim() };
+  });
 }
 
 /** Vertical grid lines from `top` to `bottom` with the times below them. */
@@ -101,23 +111,30 @@ export function picture(label: string, width: number, height: number, content: H
   );
 }
 
-/** A picture that contains links. If it is only a little too wide for the page, it shrinks instead of scrolling. */
+/**
+ * A picture that contains links. If it is only a little too wide for the page, it shrinks instead of scrolling. `rowNames` are drawn
+ * over its left edge, and stay in place while it scrolls.
+ */
 export function linkedPicture(
   label: string,
   width: number,
   height: number,
   content: Html,
   isNarrow: boolean,
+  rowNames?: { readonly width: number; readonly content: Html },
 ): Html {
   const scale = isNarrow ? reduced : Math.max(reduced, Math.min(scaleFor(width), contentWidth / width));
-  return scrolling(label, drawing(label, width, height, content, { scale, role: 'group' }));
+  const main = drawing(label, width, height, content, { scale, role: 'group' });
+  if (rowNames === undefined) return scrolling(label, main);
+  const names = drawing('Row names', rowNames.width, height, rowNames.content, { scale });
+  return scrolling(label, html`<div class="pinned">${main}<div class="row-names">${names}</div></div>`);
 }
 
 function scaleFor(width: number): number {
   return width <= smallPicture ? enlarged : 1;
 }
 
-/** The same picture for a wide screen and for a phone, of which the page shows the one that fits. */
+/** Draws a picture twice, for a wide screen and for a phone. The page shows the one that fits. */
 export function forEachScreen(draw: (isNarrow: boolean) => Html): Html {
   return html`<div class="on-wide">${draw(false)}</div>
 <div class="on-narrow">${draw(true)}</div>`;

@@ -1,4 +1,4 @@
-// Marks the time at which each violation became certain: a line through all rows with a cross at the top.
+// Vertical lines through a chart: the time at which each violation became certain, and the recovery deadline.
 
 import { type Html, html } from '../escape.ts';
 import { paint } from '../palette.ts';
@@ -17,6 +17,11 @@ export function violationMarks(marks: readonly Mark[], bottom: number): Html {
       ({ x, sentence }) =>
         html`<g><title>${sentence.slice(0, 300)}</title><path d="M${place(x)} 17V${bottom}" stroke-width="1.5" fill="none" ${paint({ stroke: 'bad' })}/>${cross(place(x), 9)}</g>`,
     )}`;
+}
+
+/** The picture must reserve 18 pixels above its rows for the label. */
+export function deadlineMark({ x, sentence }: Mark, bottom: number): Html {
+  return html`<g data-deadline><title>${sentence}</title><path d="M${place(x)} 4V${bottom}" stroke-width="1.5" stroke-dasharray="5 3" fill="none" ${paint({ stroke: 'bad' })}/><text x="${place(x - 5)}" y="13" text-anchor="end" font-size="11" font-weight="600" ${paint({ fill: 'bad' })}>recovery deadline</text></g>`;
 }
 
 /** The symbol for the operation that has no position in any order. */

@@ -57,11 +57,14 @@ function datesText(run: TestRun): string {
   return madeAt === undefined ? ` · ${simulated}` : ` · ${momentOfDay(madeAt)} (${simulated})`;
 }
 
-function warnings({ run, actions }: RunView): Html | undefined {
+function warnings({ run, actions, facts }: RunView): Html | undefined {
   const { plan, verdict, problems, notes = [] } = run;
   const [advice, ...otherAdvice] = verdict.advice ?? [];
   const unapplied = faultTotals(actions, plan.faults).filter(({ applied }) => applied === 0);
   const lines = [
+    verdict.conclusion === 'valid' &&
+      facts.outcomes.ok * 2 < facts.operations &&
+      html`<strong>Only ${operationTotals(facts).okShare} of the operations succeeded</strong>: the verdict says little about the others. See <a href="#operations">Operations</a> for the errors.`,
     unapplied.length > 0 &&
       html`<strong>Requested but never applied</strong>: ${prose(unapplied.map(({ name }) => shortened(name, 60)).join(', '))}. See <a href="#faults">Faults</a>.`,
     advice !== undefined &&

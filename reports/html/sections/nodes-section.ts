@@ -10,7 +10,7 @@ import type { RunView } from '../run-view.ts';
 const maxNodes = 25;
 
 /** Undefined if nothing is known about any node. */
-export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined {
+export function nodes({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
   const { history, result, watched } = run;
   const strips = timelinesOf(run);
   const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);
@@ -20,7 +20,7 @@ export function nodes({ run, facts: { end }, spans }: RunView): Html | undefined
     sentence: found.sentence,
   }));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
-  return html`${nodesPicture(shown, spans, marks, end)}
+  return html`${nodesPicture(shown, spans, marks, end, missedRecovery)}
 <p class="quiet">${shown.length < strips.length ? `${shown.length} of ${strips.length} nodes. ` : ''}Each fault is drawn from its injection until it was healed. ${
     watched?.leaders.length
       ? 'Leadership is as each node reported it, up to half a second late; if two nodes claim it, the one with the lower term has been deposed.'

@@ -17,6 +17,7 @@ import {
   type Scale,
   type ValueScale,
 } from '../pictures/value-lines.ts';
+import { deadlineMark } from '../pictures/violation-marks.ts';
 import type { RunView } from '../run-view.ts';
 import { folded } from '../table.ts';
 
@@ -64,18 +65,19 @@ interface Chart extends ValueScale {
   readonly points?: (x: Scale, y: Scale) => Html;
 }
 
-function chart({ facts, spans }: RunView, content: Chart): Html {
+function chart({ facts, spans, missedRecovery: missed }: RunView, content: Chart): Html {
   const { label, lines, points } = content;
   const { x, left, right } = timeAxis(0, facts.end);
-  const top = 14 + lanesHeight(spans);
+  const lanesTop = missed === undefined ? 4 : 18;
+  const top = lanesTop + 10 + lanesHeight(spans);
   const bottom = top + plotHeight;
   const drawn = plot(lines, content, x, { bottom, height: plotHeight }, points && ((y) => points(x, y)));
   return picture(
     label,
     frame.width,
     bottom + 24,
-    html`${timeGrid(timeAxis(0, facts.end), top, bottom)}${faultBands(spans, { left, right, top: 4, bottom, x })}
-${drawn}`,
+    html`${timeGrid(timeAxis(0, facts.end), top, bottom)}${faultBands(spans, { left, right, top: lanesTop, bottom, x })}
+${drawn}${missed && deadlineMark({ x: x(missed.deadline), sentence: missed.sentence }, bottom)}`,
   );
 }
 

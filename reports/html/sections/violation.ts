@@ -2,7 +2,6 @@
 // that repeats them is collapsed, as are the other violations.
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
-import { liveness, type StallEvidence } from '../../../checkers/faults/liveness.ts';
 import type { Operation } from '../../../checkers/history/operation.ts';
 import { plural } from '../../../checkers/plural.ts';
 import {
@@ -16,6 +15,7 @@ import {
 import { forbiddenLogExcerpts } from '../../model/forbidden-lines.ts';
 import { invalidKeysWithoutCounterexample } from '../../model/key-verdicts.ts';
 import { drawnOperations } from '../../model/mentioned-operations.ts';
+import { stallLogs } from '../../model/stall-logs.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { shownViolation } from '../../violations/violation-kinds.ts';
 import { type Html, html, prose } from '../escape.ts';
@@ -52,12 +52,9 @@ ${otherKeys > 0 ? html`<p>${plural(otherKeys, 'more key')} ${otherKeys === 1 ? '
 function withoutCounterexample(view: RunView): Html | undefined {
   const { result, verdict } = view.run;
   if (result.validity !== 'invalid') return undefined;
-  const stall = result.parts?.[liveness]?.details as Partial<StallEvidence> | undefined;
   const logs = [
     ...logExcerpts(view),
-    ...Object.entries(stall?.lastLines ?? {}).flatMap(([node, lines]) =>
-      lines.length === 0 ? [] : logExcerpt(`End of the log of ${node}`, lines),
-    ),
+    ...stallLogs(result).map(({ node, lines }) => logExcerpt(`Last log lines of ${node}`, lines)),
   ];
   const isInBanner = verdict.sentence.includes(result.summary);
   if (isInBanner && logs.length === 0) return undefined;
