@@ -1,0 +1,38 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  long-tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "24"
+      - uses: mamba-org/setup-micromamba@v2
+      - run: sudo --preserve-env env "PATH=$PATH" FAULTLINE_LONG=1 .ci/run
+
+  known-bugs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    # The benchmark tests the versions that Debian 12 ships, and the simulator needs ptrace and namespaces.
+    container:
+      image: node:24-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v2
+      - run: apt-get update && apt-get install -y musl-tools
+      - run: npm ci
+      - run: npm run --silent bench:known-bugs | tee known-bugs.txt
+        shell: bash
+      - if: always()
+        run: sed 's/^/    /' known-bugs.txt >> "$GITHUB_STEP_SUMMARY"
