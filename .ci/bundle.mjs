@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { build } from 'rolldown';
+import { writePackageFilter } from './package-files.mjs';
 
 const dist = join(import.meta.dirname, '../dist');
 const out = join(dist, 'bundle');
@@ -44,17 +45,17 @@ const replacements = [
 ];
 
 /** The licenses of the bundled packages, which must be distributed with them. */
-const licences = {
-  name: 'licences',
+const licenses = {
+  name: 'licenses',
   generateBundle(_, files) {
     const modules = Object.values(files).flatMap(({ moduleIds = [] }) => moduleIds);
-    const folders = modules.flatMap(
+    const directories = modules.flatMap(
       (id) => /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(id) ?? [],
     );
-    const texts = [...new Set(folders)].toSorted().flatMap((folder) => {
-      const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
-      const { name, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-      return `${name}: ${file === undefined ? license : readFileSync(join(folder, file), 'utf8')}`;
+    const texts = [...new Set(directories)].toSorted().flatMap((directory) => {
+      const file = readdirSync(directory).find((name) => /^licen[cs]e/i.test(name));
+      const { name, license } = JSON.parse(readFileSync(join(directory, 'package.json'), 'utf8'));
+      return `${name}: ${file === undefined ? license : readFileSync(join(directory, file), 'utf8')}`;
     });
     this.emitFile({ type: 'asset', fileName: 'LICENSES.txt', source: texts.join('\n\n') });
   },
@@ -81,7 +82,7 @@ const { output } = await build({
   },
   platform: 'node',
   external: ['dockerode', 'vitest'],
-  plugins: [addresses, ...replacements, licences],
+  plugins: [addresses, ...replacements, licenses],
   logLevel: 'warn',
   checks: { ineffectiveDynamicImport: false },
   output: {
@@ -110,10 +111,10 @@ const { output } = await build({
   },
 });
 
-/** Removes files from earlier builds, which would otherwise end up in the package. */
-function removeOthers(folder, files, before) {
-  const written = new Set(files.map(({ fileName }) => join(folder, fileName)));
-  for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
+/** Removes files from earlier builds. */
+function removeOthers(directory, files, before) {
+  const written = new Set(files.map(({ fileName }) => join(directory, fileName)));
+  for (const entry of readdirSync(directory, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);
     if (entry.isFile() && !written.has(path) && statSync(path).mtimeMs < before) rmSync(path);
   }
@@ -124,13 +125,17 @@ removeOthers(out, output, Date.now() - 3_600_000);
 
 /** The processes that make up a cluster. Node images contain these bundles, and no npm packages. */
 const programs = ['cluster/server/main', 'docker/helper/main', 'harness/environments/local/agent/main'];
-const programsFolder = join(dist, 'programs');
-const joined = await build({
+const programsDirectory = join(dist, 'programs');
+const programBundles = await build({
   input: Object.fromEntries(programs.map((program) => [program, join(dist, `${program}.js`)])),
   platform: 'node',
-  plugins: [licences],
+  plugins: [licenses],
   logLevel: 'warn',
   // The directory is not emptied first, because a running cluster may restart its nodes.
-  output: { dir: programsFolder, comments: false, chunkFileNames: 'shared/[name].js' },
+  output: { dir: programsDirectory, comments: false, chunkFileNames: 'shared/[name].js' },
 });
-removeOthers(programsFolder, joined.output, Date.now());
+removeOthers(programsDirectory, programBundles.output, Date.now());
+
+const chunksIn = (directory, files) =>
+  files.map(({ fileName, moduleIds = [] }) => ({ path: join(directory, fileName), moduleIds }));
+writePackageFilter(dist, [...chunksIn(out, output), ...chunksIn(programsDirectory, programBundles.output)]);

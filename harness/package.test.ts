@@ -71,6 +71,27 @@ describe('the packed package', () => {
     expect(stdout).toContain('register');
   });
 
+  it('leaves out modules that are only needed in the bundles', () => {
+    const shipped = (file: string) => existsSync(join(directory, 'node_modules/faultline/dist', file));
+    const loadedByPath = ['checkers/linearizability/threads/check-thread.js', 'docker/reaper/main.js'];
+    expect(loadedByPath.filter(shipped)).toEqual(loadedByPath);
+    expect(['harness/cli/test-command.js', 'harness/cli/test-command.d.ts'].filter(shipped)).toEqual([]);
+  });
+
+  it("tests the example store that init writes, and writes the run's report", async () => {
+    const bin = join(directory, 'node_modules/faultline', manifest.bin.faultline);
+    const faultline = (line: string) =>
+      execa('node', [bin, ...line.split(' ')], { cwd: directory, reject: false });
+    expect((await faultline('init')).exitCode).toBe(0);
+    const { stdout, stderr } = await faultline(
+      'test register --system ./store.mjs --nodes 1 --nemesis none --time-limit 3s',
+    );
+    // A busy machine may complete too few operations for a valid verdict.
+    expect(stdout).toMatch(/^(?:VALID|UNKNOWN): /);
+    expect(stderr).not.toMatch(/cannot find|ENOENT/i);
+    expect(await readFile(join(directory, 'faultline-runs/latest/report.html'), 'utf8')).toContain('<script');
+  });
+
   it('has a library entry that checks a history', async () => {
     await writeFile(
       join(directory, 'check.js'),
@@ -161,7 +182,7 @@ describe('the packed package', () => {
     expect(bad.stdout).toContain("Type 'string' is not assignable to type 'number'");
   }, 60_000);
 
-  it('names its licence', () => {
+  it('names its license', () => {
     expect(manifest.license).toBe('MIT');
   });
 });

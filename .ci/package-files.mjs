@@ -1,0 +1,52 @@
+// Chooses the compiled files that go into the package. Commands run from the bundles, so an unbundled module is needed only if it is
+// loaded by path, as a worker thread or a script, and a declaration file only if the types of an entry point refer to it.
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+
+const imports = /(?:\bfrom|\bimport)\s*\(?\s*["'](\.[^"']+)["']/g;
+const paths = /["']([\w./-]+)\.[jt]s["']/g;
+
+/** Writes `dist/.npmignore`. `chunks` are the output files of the bundler, by absolute path, with the modules that they contain. */
+export function writePackageFilter(dist, chunks) {
+  const root = dirname(dist);
+  const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const bundled = new Set(
+    chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => id.startsWith(dist + sep))),
+  );
+  const modules = closure(
+    [join(root, bin.faultline), ...[...bundled].flatMap((id) => loadedByPath(id, dist))],
+    '.js',
+  );
+  const types = closure(
+    Object.values(exports).map((entry) => join(root, entry.types)),
+    '.d.ts',
+  );
+  const shipped = [...chunks.map(({ path }) => path), ...modules, ...types, join(dist, 'reports/client.js')];
+  const exceptions = shipped.map((file) => `!/${relative(dist, file).replaceAll(sep, '/')}`);
+  const lines = ['*.js', '*.d.ts', '*.tsbuildinfo', '*-sanitized', ...new Set(exceptions)];
+  writeFileSync(join(dist, '.npmignore'), `${lines.join('\n')}\n`);
+}
+
+/** The compiled modules whose path is a string in this module. A model passes its own URL to the checker's threads. */
+function loadedByPath(module, dist) {
+  const code = readFileSync(module, 'utf8').replaceAll(imports, '');
+  const named = [...code.matchAll(paths)].flatMap(([, path]) =>
+    [dirname(module), dist].map((base) => join(base, `${path}.js`)),
+  );
+  const isModel = module.startsWith(join(dist, 'checkers/objects')) && code.includes('import.meta.url');
+  const isUnbundled = (file) => !file.startsWith(join(dist, 'bundle')) && existsSync(file);
+  return [...named.filter(isUnbundled), ...(isModel ? [module] : [])];
+}
+
+/** The files and everything that they import. */
+function closure(files, extension) {
+  const found = new Set(files);
+  for (const file of found) {
+    for (const [, specifier] of readFileSync(file, 'utf8').matchAll(imports)) {
+      const imported = join(dirname(file), specifier.replace(/\.[jt]s$/, extension));
+      if (existsSync(imported)) found.add(imported);
+    }
+  }
+  return found;
+}
