@@ -7,7 +7,11 @@ import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Command, Node, NodeName, PortName, Signal } from '../../harness/core/environment.ts';
-import { identityOf, livingInGroup, type ProcessIdentity } from '../../harness/core/process/os-process.ts';
+import {
+  identityOf,
+  liveProcessesInGroup,
+  type ProcessIdentity,
+} from '../../harness/core/process/os-process.ts';
 import { bundledScriptPath } from '../../harness/core/process/script-path.ts';
 
 const loopback = '127.0.0.1';
@@ -105,7 +109,7 @@ export class LoopbackNode implements Node {
 }
 
 async function groupEnd(leader: ProcessIdentity): Promise<void> {
-  while (livingInGroup(leader).length > 0) await sleep(5);
+  while (liveProcessesInGroup(leader).length > 0) await sleep(5);
 }
 
 /** Creates the nodes without starting them. Their files are in the directory. */

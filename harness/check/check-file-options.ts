@@ -1,4 +1,5 @@
-// How a recording is checked. The options are plain data, so that another process can get them.
+// Options for checking a recording. They are plain data, so that they can be sent to a worker
+// process.
 
 import { type Budget, budget } from '../../checkers/checker.ts';
 import type { ReadOptions } from '../../checkers/formats/read-history-file.ts';
@@ -32,7 +33,7 @@ export interface CheckFileOptions {
   readonly memoryBytes: number;
 }
 
-/** Receives notes and orders besides the verdict. */
+/** Receives the notes and linearizations that a check produces besides its verdict. */
 export interface CheckListener {
   note(text: string, line?: number): void;
   readonly orders?: OnOrder | undefined;
@@ -40,7 +41,7 @@ export interface CheckListener {
   readonly interrupted?: (() => boolean) | undefined;
 }
 
-/** Gets each key's linearization as ids of operations. */
+/** Receives each key's linearization as operation IDs. */
 export type OnOrder = (key: string | undefined, order: Int32Array) => void;
 
 export function budgetOf({ timeMs, memoryBytes }: CheckFileOptions, { interrupted }: CheckListener): Budget {

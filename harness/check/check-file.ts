@@ -1,4 +1,4 @@
-// The verdict on one of many histories, as plain data.
+// Checks one of many histories, and returns the verdict as plain data.
 
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import { resultsJson } from '../../reports/files/results-json.ts';
@@ -9,7 +9,7 @@ import { checkRecording } from './check-recording.ts';
 
 export type FileVerdict =
   | { readonly code: number; readonly sentence: string; readonly results: string; readonly notes: string[] }
-  /** Why it could not be checked. */
+  /** Why the file could not be checked. */
   | { readonly error: string; readonly notes: string[] }
   /** Why there is no verdict, even though the file may be well-formed. */
   | { readonly undecided: string; readonly notes: string[] };

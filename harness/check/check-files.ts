@@ -14,7 +14,7 @@ import type { CheckFileOptions } from './check-file-options.ts';
 import type { CheckTask } from './check-worker.ts';
 
 /** Below this total size, starting processes takes longer than checking. */
-const WORTH_PROCESSES_BYTES = 2 ** 20;
+const MIN_PARALLEL_BYTES = 2 ** 20;
 
 /** Checks every file and prints a line for each; files that could not be checked come last. */
 export async function checkFiles(
@@ -23,17 +23,17 @@ export async function checkFiles(
   json: boolean,
 ): Promise<number> {
   const results: object[] = [];
-  const refused: string[] = [];
+  const errors: string[] = [];
   const codes: number[] = [];
-  const noted = new Map<string, string[]>();
+  const pathsByNote = new Map<string, string[]>();
   // If the output pipe is closed early, the process must not exit with 0.
   process.exitCode = exitCodes.unknown;
-  for await (const [given, verdict] of inOrder(paths, options, json)) {
+  for await (const [given, verdict] of checkInOrder(paths, options, json)) {
     const path = inputName(given);
-    for (const note of verdict.notes) noted.set(note, [...(noted.get(note) ?? []), path]);
+    for (const note of verdict.notes) pathsByNote.set(note, [...(pathsByNote.get(note) ?? []), path]);
     if ('error' in verdict) {
       codes.push(exitCodes.usage);
-      refused.push(verdict.error);
+      errors.push(verdict.error);
       results.push({ file: path, error: verdict.error });
     } else {
       const isUndecided = 'undecided' in verdict;
@@ -48,11 +48,12 @@ export async function checkFiles(
     process.exitCode = worstExitCode([...codes, exitCodes.unknown]);
   }
   if (json) process.stdout.write(`${JSON.stringify(results, undefined, 2)}\n`);
-  for (const [note, of] of noted) {
-    const whose = of.length === 1 ? of[0] : `${of[0]} and ${of.length - 1} more`;
-    process.stderr.write(`${safeLine(`${whose}: ${note}`)}\n`);
+  for (const [note, notedPaths] of pathsByNote) {
+    const label =
+      notedPaths.length === 1 ? notedPaths[0] : `${notedPaths[0]} and ${notedPaths.length - 1} more`;
+    process.stderr.write(`${safeLine(`${label}: ${note}`)}\n`);
   }
-  for (const message of refused) process.stderr.write(`faultline: ${singleLine(message)}\n`);
+  for (const message of errors) process.stderr.write(`faultline: ${singleLine(message)}\n`);
   // Never resolves if the pipe was closed, because the process then exits. Node.js reports that only after all synchronous
   // output, which may include every verdict, so exit code 0 has to wait for this.
   await new Promise<void>((resolve) => {
@@ -64,23 +65,23 @@ export async function checkFiles(
 }
 
 /** Yields the verdicts in path order, each as soon as it and all earlier ones are known. */
-async function* inOrder(
+async function* checkInOrder(
   paths: readonly string[],
   options: CheckFileOptions,
   json: boolean,
 ): AsyncGenerator<[path: string, verdict: FileVerdict]> {
-  const count = (await totalBytes(paths)) < WORTH_PROCESSES_BYTES ? 0 : jobsForAllCores();
-  if (count === 0) {
+  const workers = (await totalBytes(paths)) < MIN_PARALLEL_BYTES ? 0 : jobsForAllCores();
+  if (workers === 0) {
     for (const path of paths) yield [path, await checkFile(path, options, json)];
     return;
   }
-  // The memory budget is shared.
-  const share = { ...options, memoryBytes: options.memoryBytes / count };
+  // The workers split the memory budget.
+  const workerOptions = { ...options, memoryBytes: options.memoryBytes / workers };
   await using pool = new WorkerPool<CheckTask, FileVerdict>(scriptPath('bundle/check-worker.js'));
-  yield* mapConcurrently(paths, count, async (path): Promise<[string, FileVerdict]> => {
+  yield* mapConcurrently(paths, workers, async (path): Promise<[string, FileVerdict]> => {
     // Workers have no standard input.
-    if (path === standardStream) return [path, await checkFile(path, share, json)];
-    const outcome = await pool.run({ path, options: share, json });
+    if (path === standardStream) return [path, await checkFile(path, workerOptions, json)];
+    const outcome = await pool.run({ path, options: workerOptions, json });
     return [
       path,
       'result' in outcome ? outcome.result : { undecided: crashReason(outcome.crash), notes: [] },

@@ -36,13 +36,13 @@ import {
   defaultModel,
   hasTransactions,
   isKeyValueHistory,
-  refuseUnknownCalls,
+  rejectUnknownCalls,
 } from './suggest-models.ts';
 import { suggestingWeakerCheck } from './suggest-weaker-check.ts';
 import { reportReadOptions, reportSearchOptions } from './unused-options.ts';
 
 /** For larger files, reports include values only for the transactions in violations. */
-const largeBytes = 4 * 2 ** 20;
+const largeFileBytes = 4 * 2 ** 20;
 
 export async function checkHistoryFile(
   path: string,
@@ -51,7 +51,7 @@ export async function checkHistoryFile(
 ): Promise<TestRun> {
   const { model, checker, spec } = requested;
   if (model !== undefined) await requestedModel(model);
-  else if (checker === undefined && spec === undefined) return checkByItsCalls(path, requested, listener);
+  else if (checker === undefined && spec === undefined) return inferModelAndCheck(path, requested, listener);
   return checkRecorded(path, await readRecorded(path, requested), requested, listener);
 }
 
@@ -64,7 +64,7 @@ async function readRecorded(path: string, { read, checker }: CheckFileOptions): 
 }
 
 /** Throws a UsageError if several models fit. */
-async function checkByItsCalls(
+async function inferModelAndCheck(
   path: string,
   options: CheckFileOptions,
   listener: CheckListener,
@@ -72,7 +72,12 @@ async function checkByItsCalls(
   if (path !== standardStream && !existsSync(path))
     throw new UsageError(`${path}: does not exist; give a run directory or a history file`);
   const { format, keyed } = options.read;
-  if (format === undefined && keyed !== true && path !== standardStream && statSync(path).size > largeBytes) {
+  if (
+    format === undefined &&
+    keyed !== true &&
+    path !== standardStream &&
+    statSync(path).size > largeFileBytes
+  ) {
     const { checkTransactionLines } = await import('./check-transaction-file.ts');
     const run = await checkTransactionLines(path, options, listener);
     if (run !== undefined) return run;
@@ -93,14 +98,18 @@ async function checkByItsCalls(
     return checkRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
   }
   const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
-  if (model === undefined) throw noTransactions(path, loaded, options);
+  if (model === undefined) throw modelRequiredError(path, loaded, options);
   listener.note(`checked as a ${model}; use --model to override`);
   if (consistency === undefined) return checkRecorded(path, recorded, { ...options, model }, listener);
   const spec = requireLevel({ checker: 'linearizable', model }, consistency) as ConsistencyChecker;
   return checkRecorded(path, recorded, { ...options, spec }, listener);
 }
 
-function noTransactions(path: string, loaded: LoadedHistory, { consistency }: CheckFileOptions): UsageError {
+function modelRequiredError(
+  path: string,
+  loaded: LoadedHistory,
+  { consistency }: CheckFileOptions,
+): UsageError {
   const name = inputName(path);
   const allowed = checkersOf(loaded);
   return new UsageError(
@@ -156,7 +165,7 @@ async function checkRecorded(
       : suggestingWeakerCheck(exact, object);
   const run = await checkLoadedHistory(path, loaded, checker, model?.name ?? checker.name, options, listener);
   // In a valid history, every result was understood.
-  if (run.result.validity !== 'valid') refuseUnknownCalls(path, loaded, checkedBy);
+  if (run.result.validity !== 'valid') rejectUnknownCalls(path, loaded, checkedBy);
   return run;
 }
 
@@ -165,7 +174,7 @@ function hasReads(history: History): boolean {
   return ['read', 'get'].some((f) => columns.f.includes(dictionary.intern(f)));
 }
 
-/** The model, or the object whose checker it is. */
+/** The name of the model, or of the object that the checker is for. */
 function objectOf(spec: BuiltInChecker): string {
   return spec.checker === 'linearizable' || spec.checker === 'consistency' ? spec.model : spec.checker;
 }

@@ -16,7 +16,7 @@ import { budgetOf, type CheckFileOptions, type CheckListener, repetitionOf } fro
 
 const transactionChecker: TransactionChecker['checker'] = 'transactions';
 
-/** `model`: the name of what checks it. */
+/** `model` is the name of the model or checker. */
 export async function checkLoadedHistory(
   path: string,
   { history: recorded, truncated, notes, areClientsUnknown }: LoadedHistory,
@@ -69,7 +69,7 @@ function foreignPlan(path: string, model: string, options: CheckFileOptions, his
     environment: 'none',
     system: { name: 'unknown' },
     nodes: [...nodes].sort(),
-    // Unknown, because it is not recorded which process followed which.
+    // Unknown, because the history does not record which process replaced which.
     concurrency: 0,
     rate: 0,
     timeLimitMs: 0,
@@ -99,7 +99,7 @@ function repeatCommand(path: string, model: string, options: CheckFileOptions): 
   ]);
 }
 
-/** `model`: the name of what checks the history; undefined for the checker of a run. */
+/** `model` is the name of the model or checker; undefined for a run's own checker. */
 export function checkerFlags(
   model: string | undefined,
   { checker, spec, consistency, allow }: CheckFileOptions,

@@ -25,7 +25,10 @@ import type { TestRun } from '../run/finished-run.ts';
 import { budgetOf, type CheckFileOptions, type CheckListener } from './check-file-options.ts';
 import { checkLoadedHistory } from './check-loaded-history.ts';
 
-/** Checks a long file in JSON lines without its history as a whole; undefined if it has no transactions. */
+/**
+ * Checks a large JSON Lines file without loading the whole history; undefined if it has no
+ * transactions.
+ */
 export async function checkTransactionLines(
   path: string,
   options: CheckFileOptions,
@@ -35,7 +38,7 @@ export async function checkTransactionLines(
   if (lines === undefined) return undefined;
   const { table, events, cutLine } = lines;
   setInitial(table, initialOf(options, listener));
-  refuseInitialList(table, options);
+  rejectInitialList(table, options);
   const analysis = checkTransactions(table, isolationLevel(options), budgetOf(options, listener));
   const history = historyOfEvents(events, table, violatingTransactions(analysis));
   const truncated = cutLine === undefined ? {} : { truncated: { line: cutLine, text: '' } };
@@ -50,7 +53,7 @@ export function checkLoadedTransactions(
   listener: CheckListener,
 ): Promise<TestRun> {
   const table = tableOf(path, loaded, initialOf(options, listener));
-  refuseInitialList(table, options);
+  rejectInitialList(table, options);
   const runCheck = loaded.areClientsUnknown === true ? checkWithoutClients : checkTransactions;
   const analysis = runCheck(table, isolationLevel(options), budgetOf(options, listener));
   return report(path, loaded, analysis, options, listener);
@@ -94,7 +97,7 @@ function initialOf(
   return initial?.value ?? null;
 }
 
-function refuseInitialList({ dataType }: TransactionTable, { initial }: CheckFileOptions): void {
+function rejectInitialList({ dataType }: TransactionTable, { initial }: CheckFileOptions): void {
   const value = typeof initial === 'object' ? initial.value : null;
   if (dataType === 'lists' && value !== null && !sameValue(value, []))
     throw new UsageError('--initial: lists in transactions always start empty; remove the flag');

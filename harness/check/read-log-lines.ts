@@ -5,13 +5,13 @@ import { arrivalsFile } from '../run/observers/watch-logs.ts';
 
 export interface ArrivedLine {
   readonly text: string;
-  /** Milliseconds since 1970 by the controller's clock; undefined if it was not watched. */
+  /** Milliseconds since 1970 by the controller's clock; undefined if the log was not watched. */
   readonly arrivedMs?: number;
 }
 
 const lineFeed = 10;
 
-/** The lines of a node's log with the times of their arrival. */
+/** Yields the lines of a node's log with their arrival times. */
 export async function* readLogLines(file: string): AsyncGenerator<ArrivedLine> {
   const arrivals = file.endsWith('/log.txt') ? readArrivals(join(dirname(file), arrivalsFile)) : [];
   let next = 0;
@@ -41,7 +41,7 @@ function readArrivals(file: string): { readonly wallMs: number; readonly bytes: 
   try {
     text = readFileSync(file, 'utf8');
   } catch {
-    // Runs of earlier versions, and logs that were not watched, have none.
+    // Runs from earlier versions, and logs that were not watched, have no arrivals file.
     return [];
   }
   return text.split('\n').flatMap((line) => {

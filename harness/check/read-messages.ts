@@ -10,18 +10,18 @@ import type { SeenMessage } from '../run/observers/watched-nodes.ts';
 import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
 import { readLogLines } from './read-log-lines.ts';
 
-const shownOfBody = 200;
+const maxBodyLength = 200;
 
-/** `beganMs`: the start of the history, in milliseconds since 1970. */
+/** `startMs`: the start of the history, in milliseconds since 1970. */
 export async function readMessages(
   run: TestRun,
   directory: string,
-  beganMs: number,
+  startMs: number,
 ): Promise<readonly SeenMessage[]> {
   const file = await fileInDirectory(directory, messagesFile);
   const relevant = new RelevantMessages(run);
   if (relevant.isFull || !existsSync(file)) return [];
-  const timeOf = (ms: number): number => (ms - beganMs) * 1e6;
+  const timeOf = (ms: number): number => (ms - startMs) * 1e6;
   for await (const { text } of readLogLines(file)) {
     const { src, dest, body, cutOff, sentMs, arrivedMs } = Object(
       parseJson(text),
@@ -34,7 +34,7 @@ export async function readMessages(
       to: dest,
       time: timeOf(sentMs),
       ...(arrivedMs !== undefined && { arrived: timeOf(arrivedMs) }),
-      text: (cutOff ?? JSON.stringify(body)).slice(0, shownOfBody),
+      text: (cutOff ?? JSON.stringify(body)).slice(0, maxBodyLength),
     };
     relevant.offer(seen, body);
     if (relevant.isFull) break;

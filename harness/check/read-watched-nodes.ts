@@ -18,9 +18,9 @@ import { readMessages } from './read-messages.ts';
 export async function readWatchedNodes(
   run: TestRun,
   directory: string,
-  say: (text: string) => void,
+  warn: (text: string) => void,
 ): Promise<WatchedNodes> {
-  const leaders = await readLeaders(directory, say);
+  const leaders = await readLeaders(directory, warn);
   try {
     const began = historyBegan(run, leaders);
     const messages = began === undefined ? [] : await readMessages(run, directory, began.ms);
@@ -36,12 +36,12 @@ export async function readWatchedNodes(
       ...(marks && { marks: marks.flat() }),
     };
   } catch (error) {
-    say(`the node logs cannot be read: ${(error as Error).message}`);
+    warn(`the node logs cannot be read: ${(error as Error).message}`);
     return { leaders, logs: [] };
   }
 }
 
-/** Line by line: a log may be larger than memory. */
+/** Reads line by line, because a log may be larger than memory. */
 async function readLogs(run: TestRun, leaders: readonly LeaderLine[], directory: string): Promise<NodeLog[]> {
   const windows = logWindows(run);
   const began = historyBegan(run, leaders);
@@ -58,10 +58,10 @@ async function readLogs(run: TestRun, leaders: readonly LeaderLine[], directory:
   return logs;
 }
 
-/** Files directly in the node's directory; its data are in directories below. */
+/** The log files directly in the node's directory. Subdirectories hold its data. */
 async function logFiles(directory: string, node: string): Promise<string[]> {
-  const place = await fileInDirectory(directory, join('nodes', node));
-  const entries = await readdir(place, { withFileTypes: true }).catch(() => []);
+  const nodeDirectory = await fileInDirectory(directory, join('nodes', node));
+  const entries = await readdir(nodeDirectory, { withFileTypes: true }).catch(() => []);
   const names = entries.filter((entry) => entry.isFile() && /\.(?:txt|log)$/.test(entry.name));
   return names.map(({ name }) => `nodes/${node}/${name}`).sort();
 }

@@ -17,7 +17,7 @@ export async function temporaryFile(name: string, text: string): Promise<string>
   return join(directory, name);
 }
 
-/** The verdict or the refusal, followed by a line for each note. */
+/** The verdict or the error, followed by a line for each note. */
 export async function checkPath(path: string, flags = ''): Promise<string> {
   const notes: string[] = [];
   try {

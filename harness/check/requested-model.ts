@@ -25,14 +25,17 @@ export async function requestedModel(name: string): Promise<ModelEntry> {
     : modelOf(name);
 }
 
-/** The model with the requested initial value. Throws UsageError where it cannot start from it. */
+/**
+ * The model with the requested initial value. Throws UsageError if the model cannot start from that
+ * value.
+ */
 export function startOf(model: ModelEntry, initial: CheckFileOptions['initial']): Model<unknown> {
   if (initial === 'unknown') {
     if (model.makeFromUnknown !== undefined) return model.makeFromUnknown();
-    const able = models.filter(({ makeFromUnknown }) => makeFromUnknown !== undefined);
+    const supporting = models.filter(({ makeFromUnknown }) => makeFromUnknown !== undefined);
     throw new UsageError(
       `--initial: a ${model.name} cannot start from an unknown value; allowed: a JSON value, ` +
-        `or unknown with --model ${able.map(({ name }) => name).join(' or ')}`,
+        `or unknown with --model ${supporting.map(({ name }) => name).join(' or ')}`,
     );
   }
   return withInitialFlag(() => model.make(initial?.value));
@@ -43,7 +46,7 @@ export function bankFrom(initial: NonNullable<CheckFileOptions['initial']>): Obj
   return initial === 'unknown' ? bankTotal : withInitialFlag(() => bankTotalFrom(initial.value));
 }
 
-function withInitialFlag<Made>(make: () => Made): Made {
+function withInitialFlag<Result>(make: () => Result): Result {
   try {
     return make();
   } catch (error) {

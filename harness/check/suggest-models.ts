@@ -13,8 +13,8 @@ import { type BuiltInChecker, objectCheckers, refusalsOf } from '../../checkers/
 import { operationNumber } from '../../reports/model/operation-numbers.ts';
 import { inputName } from '../plan/flags/input-name.ts';
 
-/** Throws a HistoryFileError if a call, or the form of its result, is unknown to what checks the history. */
-export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {
+/** Throws a HistoryFileError if the checker does not know a call or the form of its result. */
+export function rejectUnknownCalls(path: string, loaded: LoadedHistory, spec: BuiltInChecker): void {
   const { history, lineOf } = loaded;
   const refuses = refusalsOf(spec);
   const found = refuses && refusedOperation(history, refuses);
@@ -33,7 +33,7 @@ export function refuseUnknownCalls(path: string, loaded: LoadedHistory, spec: Bu
  */
 export function defaultModel(loaded: LoadedHistory): string | undefined {
   const register = ['register', 'cas-register'].find((model) =>
-    knowsCalls(loaded, { checker: 'linearizable', model }),
+    supportsCalls(loaded, { checker: 'linearizable', model }),
   );
   const [only, ...others] = register === undefined ? fittingCheckers(loaded) : [register];
   return others.length === 0 && modelNamed(only ?? '') !== undefined ? only : undefined;
@@ -41,7 +41,7 @@ export function defaultModel(loaded: LoadedHistory): string | undefined {
 
 /** Whether the history has calls or versions that only the kv checker understands. Plain gets, puts and deletes are a register's. */
 export function isKeyValueHistory(loaded: LoadedHistory): boolean {
-  if (!knowsCalls(loaded, { checker: 'kv' })) return false;
+  if (!supportsCalls(loaded, { checker: 'kv' })) return false;
   const { history } = withKnownCalls(loaded, '', 'kv');
   const isBeyondRegisters = ({ f, type, value }: Op): boolean => {
     if (f === 'put' && type === 'ok') {
@@ -53,7 +53,7 @@ export function isKeyValueHistory(loaded: LoadedHistory): boolean {
   return history.opsWhere(isBeyondRegisters).length > 0;
 }
 
-function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
+function supportsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
   const refuses = refusalsOf(spec);
   try {
     const { history } = withKnownCalls(
@@ -69,13 +69,13 @@ function knowsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {
   }
 }
 
-/** Models by name, and workloads as a flag. */
+/** The models (by name) and workloads (as `--workload` flags) that support every call. */
 function fittingCheckers(loaded: LoadedHistory): readonly string[] {
   const names = models
     .map(({ name }) => name)
-    .filter((name) => knowsCalls(loaded, { checker: 'linearizable', model: name }));
+    .filter((name) => supportsCalls(loaded, { checker: 'linearizable', model: name }));
   const workloads = objectCheckers.filter(
-    (name) => !names.includes(name) && knowsCalls(loaded, { checker: name }),
+    (name) => !names.includes(name) && supportsCalls(loaded, { checker: name }),
   );
   return [...names, ...workloads.map((name) => `--workload ${name}`)];
 }

@@ -3,7 +3,7 @@
 import { type Checker, withDeadline } from '../../checkers/checker.ts';
 import { type BuiltInChecker, builtInChecker } from '../../checkers/registry.ts';
 
-const maxMs = 2_000;
+const timeoutMs = 2_000;
 
 interface WeakerCheck {
   readonly spec: BuiltInChecker;
@@ -17,7 +17,7 @@ function eventual(model: string, workloads: string): WeakerCheck {
   };
 }
 
-/** By the name of a model or of an object's checker. */
+/** Keyed by the name of a model or of an object's checker. */
 const weakerChecks: Readonly<Record<string, WeakerCheck>> = {
   counter: eventual('counter', 'g-counter'),
   set: eventual('set', 'g-set'),
@@ -37,7 +37,7 @@ export function suggestingWeakerCheck(checker: Checker, object: string): Checker
       if (result.validity !== 'invalid') return result;
       const other = await builtInChecker(weaker.spec, { threads: 0 })?.check(
         history,
-        withDeadline(maxMs, budget),
+        withDeadline(timeoutMs, budget),
       );
       return other?.validity === 'valid'
         ? { ...result, summary: `${result.summary}; ${weaker.advice}` }

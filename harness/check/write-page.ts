@@ -5,14 +5,14 @@ import { UsageError } from '../core/errors.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { openRunDirectory } from '../run/run-directory/run-directory.ts';
 
-/** Throws UsageError for names that are not a page's, because an existing file is replaced. */
+/** Throws UsageError unless the name ends in .html, because an existing file is overwritten. */
 export function pageFile(path: string): string {
   if (/[^/\\]\.html?$/i.test(path)) return path;
   const found = path === '' ? 'the name is empty' : `${path} is not an HTML file name`;
   throw new UsageError(`--report: ${found}; allowed: a file that ends in .html`);
 }
 
-/** Throws UsageError where it cannot be written. */
+/** Throws UsageError if the page cannot be written. */
 export async function writePage(run: TestRun, path: string): Promise<void> {
   // Loaded when used, because most checks write no page.
   const { htmlReport } = await import('../../reports/html/html-report.ts');

@@ -38,8 +38,8 @@ export interface ContractSubject {
   readonly provider: EnvironmentProvider;
   /** The command that runs the test server on a node. Its ports are `client` and `peer`. */
   command(node: Node, nodes: readonly Node[]): Command;
-  /** Sends a request to the `client` port. Throws if there is no reply within `limitMs`. */
-  ask(node: Node, request: ContractRequest, limitMs: number): Promise<unknown>;
+  /** Sends a request to the `client` port. Throws if there is no reply within `timeoutMs`. */
+  ask(node: Node, request: ContractRequest, timeoutMs: number): Promise<unknown>;
   /** Set if a new connection over a link with a reset rule appears as refused. */
   readonly resetsFirstPacket?: boolean;
   /** Tests that do not apply to this environment: maps each title to the reason. */
@@ -54,11 +54,11 @@ interface Heard {
 }
 
 const names = ['n1', 'n2', 'n3'];
-const answerMs = 20_000;
+const replyTimeoutMs = 20_000;
 /** A link counts as silent if nothing arrives for this long. */
 const silenceMs = 150;
 /** Polling settings for events that must eventually happen. */
-const soon = { limitMs: 30_000, everyMs: 10 };
+const polling = { timeoutMs: 30_000, everyMs: 10 };
 
 export function environmentContract(subject: ContractSubject): void {
   const cluster = new ContractCluster(subject);
@@ -74,10 +74,10 @@ export function environmentContract(subject: ContractSubject): void {
     });
 
     testNodes(cluster);
-    testPrograms(cluster);
+    testProcesses(cluster);
     testCuts(cluster);
     testLinkRules(cluster);
-    testEnd(cluster);
+    testTeardown(cluster);
   });
 }
 
@@ -123,33 +123,33 @@ class ContractCluster {
       signal: new AbortController().signal,
       onUnexpectedExit: (exit) => this.exits.push(exit),
     });
-  readonly nodeAt = (index: number, where: Environment = this.environment): Node => {
-    const node = where.nodes[index];
+  readonly nodeAt = (index: number, environment: Environment = this.environment): Node => {
+    const node = environment.nodes[index];
     if (node === undefined) throw new Error(`no node ${index}`);
     return node;
   };
   readonly time = (): RunTime => this.environment.time ?? realTime;
   readonly nowMs = () => this.time().now() / nanosPerMs;
   readonly sleep = (ms: number) => this.time().sleep(ms);
-  /** Retries `look` until it does not throw. */
-  readonly eventually = async (look: () => Promise<unknown>): Promise<void> => {
-    const begun = this.nowMs();
+  /** Retries `check` until it does not throw. */
+  readonly eventually = async (check: () => Promise<unknown>): Promise<void> => {
+    const startMs = this.nowMs();
     for (;;) {
       try {
-        await look();
+        await check();
         return;
       } catch (error) {
-        if (this.nowMs() - begun > soon.limitMs) throw error;
-        await this.sleep(soon.everyMs);
+        if (this.nowMs() - startMs > polling.timeoutMs) throw error;
+        await this.sleep(polling.everyMs);
       }
     }
   };
-  readonly ask = (node: Node, request: ContractRequest) => this.subject.ask(node, request, answerMs);
+  readonly ask = (node: Node, request: ContractRequest) => this.subject.ask(node, request, replyTimeoutMs);
   readonly heardBy = async (node: Node) => (await this.ask(node, { do: 'heard' })) as Heard;
   readonly textsHeardBy = async (node: Node) => (await this.heardBy(node)).heard.map(({ text }) => text);
   readonly textsAnsweredTo = async (node: Node) => (await this.heardBy(node)).answers.map(({ text }) => text);
-  readonly start = async (node: Node, where: Environment = this.environment) => {
-    await node.start(this.subject.command(node, where.nodes));
+  readonly start = async (node: Node, environment: Environment = this.environment) => {
+    await node.start(this.subject.command(node, environment.nodes));
     await this.eventually(() => this.ask(node, { do: 'hello' }));
   };
   /** Returns the connection's number. */
@@ -157,10 +157,10 @@ class ContractCluster {
     from: Node,
     to: Node,
     text: string,
-    more: { fresh?: boolean; end?: boolean } = {},
+    options: { fresh?: boolean; end?: boolean } = {},
   ) => {
-    const said = await this.ask(from, { do: 'say', to: to.name, text, ...more });
-    return (said as { connection: number }).connection;
+    const reply = await this.ask(from, { do: 'say', to: to.name, text, ...options });
+    return (reply as { connection: number }).connection;
   };
   /** Keeps traffic flowing from one node to the other while `work` runs. */
   readonly whileTalking = async <Result>(from: Node, to: Node, work: () => Promise<Result>) => {
@@ -173,16 +173,16 @@ class ContractCluster {
     };
     const talking = talk();
     try {
-      await this.isHeard(to, 'talk 0');
+      await this.expectHeard(to, 'talk 0');
       return await work();
     } finally {
       done.abort();
       await talking;
     }
   };
-  readonly isHeard = (node: Node, text: string) =>
+  readonly expectHeard = (node: Node, text: string) =>
     this.eventually(async () => expect(await this.textsHeardBy(node), `${node.name} hears`).toContain(text));
-  readonly isAnswered = (node: Node, text: string) =>
+  readonly expectAnswered = (node: Node, text: string) =>
     this.eventually(async () => expect(await this.textsAnsweredTo(node)).toContain(text));
   readonly it = (title: string, body: (nodes: [Node, Node, Node]) => Promise<void>) => {
     const reason = this.subject.skips?.[title];
@@ -196,7 +196,7 @@ const grudge = (...entries: [Node, Node[]][]): Grudge =>
 const link = (from: NodeName, to: NodeName) => [{ from, to }];
 
 function testNodes(cluster: ContractCluster): void {
-  const { it, say, whileTalking, isHeard, isAnswered } = cluster;
+  const { it, say, whileTalking, expectHeard, expectAnswered } = cluster;
 
   it('returns the nodes in the requested order, all running', async (nodes) => {
     expect(nodes.map(({ name }) => name)).toEqual(names);
@@ -223,16 +223,16 @@ function testNodes(cluster: ContractCluster): void {
       for (const to of nodes.filter((other) => other !== from)) {
         const text = `${from.name} greets ${to.name}`;
         await say(from, to, text);
-        await isHeard(to, text);
-        await isAnswered(from, `${to.name} heard ${text}`);
+        await expectHeard(to, text);
+        await expectAnswered(from, `${to.name} heard ${text}`);
       }
     }
   });
 
   it('forwards a half-close while the other side keeps sending', async ([n1, n2]) => {
     await say(n1, n2, 'last words', { fresh: true, end: true });
-    await isAnswered(n1, 'n2 heard last words');
-    await isAnswered(n1, 'goodbye');
+    await expectAnswered(n1, 'n2 heard last words');
+    await expectAnswered(n1, 'goodbye');
   });
 
   it('names the node whose process cannot be started', async ([n1]) => {
@@ -250,7 +250,7 @@ function testNodes(cluster: ContractCluster): void {
   });
 }
 
-function testPrograms(cluster: ContractCluster): void {
+function testProcesses(cluster: ContractCluster): void {
   const { it, subject, exits, eventually, ask, start } = cluster;
 
   it('reports a killed process as dead, not as an unexpected exit', async ([n1]) => {
@@ -306,12 +306,22 @@ function testPrograms(cluster: ContractCluster): void {
 }
 
 function testCuts(cluster: ContractCluster): void {
-  const { it, sleep, eventually, start, say, heardBy, textsHeardBy, textsAnsweredTo, isHeard, isAnswered } =
-    cluster;
+  const {
+    it,
+    sleep,
+    eventually,
+    start,
+    say,
+    heardBy,
+    textsHeardBy,
+    textsAnsweredTo,
+    expectHeard,
+    expectAnswered,
+  } = cluster;
 
   it('cuts established connections and new ones, silently, and no others', async ([n1, n2, n3]) => {
     await say(n1, n2, 'before the cut');
-    await isHeard(n2, 'before the cut');
+    await expectHeard(n2, 'before the cut');
     const evidence = await cluster.environment.net.cut(grudge([n1, [n2]], [n2, [n1]]));
     expect(evidence.verified).toBe(true);
     expect(Object.keys(evidence.seen).sort()).toEqual(['n1→n2', 'n2→n1']);
@@ -320,7 +330,7 @@ function testCuts(cluster: ContractCluster): void {
     await say(n1, n2, 'on a new connection', { fresh: true });
     await say(n2, n1, 'from the other side');
     await say(n1, n3, 'to a third');
-    await isAnswered(n1, 'n3 heard to a third');
+    await expectAnswered(n1, 'n3 heard to a third');
     await sleep(silenceMs);
     const all = [...(await textsHeardBy(n2)), ...(await textsHeardBy(n1))];
     expect(all).not.toContain('on the old connection');
@@ -331,7 +341,7 @@ function testCuts(cluster: ContractCluster): void {
 
   it('delivers data sent during a cut after the heal', async ([n1, n2]) => {
     await say(n1, n2, 'old connection');
-    await isHeard(n2, 'old connection');
+    await expectHeard(n2, 'old connection');
     await cluster.environment.net.cut(grudge([n2, [n1]]));
     await say(n1, n2, 'late on the old one');
     await say(n1, n2, 'late on a new one', { fresh: true });
@@ -339,31 +349,31 @@ function testCuts(cluster: ContractCluster): void {
     expect(await textsHeardBy(n2)).not.toContain('late on the old one');
     const healed = await cluster.environment.net.heal();
     expect(healed.verified).toBe(true);
-    await isHeard(n2, 'late on the old one');
-    await isHeard(n2, 'late on a new one');
+    await expectHeard(n2, 'late on the old one');
+    await expectHeard(n2, 'late on a new one');
   });
 
   it('cuts one direction only', async ([n1, n2]) => {
     await say(n1, n2, 'we are connected');
-    await isAnswered(n1, 'n2 heard we are connected');
+    await expectAnswered(n1, 'n2 heard we are connected');
     const evidence = await cluster.environment.net.cut(grudge([n1, [n2]]));
     expect(evidence).toMatchObject({ verified: true, seen: { 'n2→n1': expect.any(String) } });
     // Use the existing connection: without a proxy, a handshake cannot complete over a one-way cut.
     await say(n1, n2, 'you cannot answer');
-    await isHeard(n2, 'you cannot answer');
+    await expectHeard(n2, 'you cannot answer');
     await say(n2, n1, 'you cannot hear');
     await sleep(silenceMs);
     expect(await textsAnsweredTo(n1)).not.toContain('n2 heard you cannot answer');
     expect(await textsHeardBy(n1)).not.toContain('you cannot hear');
     await cluster.environment.net.heal();
-    await isAnswered(n1, 'n2 heard you cannot answer');
-    await isHeard(n1, 'you cannot hear');
+    await expectAnswered(n1, 'n2 heard you cannot answer');
+    await expectHeard(n1, 'you cannot hear');
   });
 
   it("hides a process's exit behind a cut until it is healed", async ([n1, n2]) => {
     const connection = await say(n1, n2, 'are you there', { fresh: true });
     const brokenOnes = async () => (await heardBy(n1)).broken.map((broken) => broken.connection);
-    await isAnswered(n1, 'n2 heard are you there');
+    await expectAnswered(n1, 'n2 heard are you there');
     await cluster.environment.net.cut(grudge([n1, [n2]]));
     await n2.signal('SIGKILL');
     await sleep(silenceMs);
@@ -380,16 +390,16 @@ function testCuts(cluster: ContractCluster): void {
     await sleep(silenceMs);
     expect(await textsHeardBy(n2)).not.toContain('born into a cut');
     await cluster.environment.net.heal();
-    await isHeard(n2, 'born into a cut');
+    await expectHeard(n2, 'born into a cut');
   });
 }
 
 function testLinkRules(cluster: ContractCluster): void {
-  const { it, nowMs, eventually, ask, say, heardBy, textsHeardBy, isHeard, isAnswered } = cluster;
+  const { it, nowMs, eventually, ask, say, heardBy, textsHeardBy, expectHeard, expectAnswered } = cluster;
 
   it('resets connections, old and new', async ([n1, n2]) => {
     const old = await say(n1, n2, 'before the reset', { fresh: true });
-    await isAnswered(n1, 'n2 heard before the reset');
+    await expectAnswered(n1, 'n2 heard before the reset');
     const evidence = await cluster.environment.net.shape(link('n1', 'n2'), { kind: 'reset' });
     expect(evidence.verified).toBe(true);
     // A firewall sends a reset only in response to traffic.
@@ -398,17 +408,17 @@ function testLinkRules(cluster: ContractCluster): void {
     await eventually(async () =>
       expect(await broken()).toContainEqual({ connection: old, code: 'ECONNRESET' }),
     );
-    const young = await say(n1, n2, 'after the reset', { fresh: true });
+    const fresh = await say(n1, n2, 'after the reset', { fresh: true });
     const code = cluster.subject.resetsFirstPacket === true ? 'ECONNREFUSED' : 'ECONNRESET';
-    await eventually(async () => expect(await broken()).toContainEqual({ connection: young, code }));
+    await eventually(async () => expect(await broken()).toContainEqual({ connection: fresh, code }));
     expect((await cluster.environment.net.shape(link('n1', 'n2'), undefined)).verified).toBe(true);
     await say(n1, n2, 'whole again', { fresh: true });
-    await isHeard(n2, 'whole again');
+    await expectHeard(n2, 'whole again');
   });
 
   it('delays traffic on established connections, and preserves its order', async ([n1, n2]) => {
     await say(n1, n2, 'without delay');
-    await isAnswered(n1, 'n2 heard without delay');
+    await expectAnswered(n1, 'n2 heard without delay');
     const rule = { kind: 'delay', delayMs: 200, jitterMs: 50 } as const;
     const reason = cluster.environment.lacks('delay');
     if (reason !== undefined) {
@@ -417,27 +427,27 @@ function testLinkRules(cluster: ContractCluster): void {
       return;
     }
     expect((await cluster.environment.net.shape(link('n1', 'n2'), rule)).verified).toBe(true);
-    const begun = nowMs();
+    const startMs = nowMs();
     for (const text of ['first', 'second', 'third']) await say(n1, n2, `delayed ${text}`);
     const early = await textsHeardBy(n2);
     // On a busy machine, sending alone may have taken as long as the delay.
-    if (nowMs() - begun < 145) expect(early).not.toContain('delayed first');
-    await isHeard(n2, 'delayed first');
-    expect(nowMs() - begun).toBeGreaterThan(145);
-    await isHeard(n2, 'delayed third');
+    if (nowMs() - startMs < 145) expect(early).not.toContain('delayed first');
+    await expectHeard(n2, 'delayed first');
+    expect(nowMs() - startMs).toBeGreaterThan(145);
+    await expectHeard(n2, 'delayed third');
     const texts = (await textsHeardBy(n2)).filter((text) => text.startsWith('delayed'));
     expect(texts).toEqual(['delayed first', 'delayed second', 'delayed third']);
     await say(n2, n1, 'the other way is fast');
-    await isAnswered(n2, 'n1 heard the other way is fast');
+    await expectAnswered(n2, 'n1 heard the other way is fast');
   });
 
   it('limits the bandwidth from one node to another', async ([n1, n2]) => {
     const rule = { kind: 'limit', bytesPerSecond: 100_000 } as const;
     expect((await cluster.environment.net.shape(link('n1', 'n2'), rule)).verified).toBe(true);
-    const begun = nowMs();
+    const startMs = nowMs();
     await ask(n1, { do: 'shout', to: 'n2', bytes: 60_000 });
-    await isHeard(n2, '60000 characters');
-    expect(nowMs() - begun).toBeGreaterThan(500);
+    await expectHeard(n2, '60000 characters');
+    expect(nowMs() - startMs).toBeGreaterThan(500);
   });
 
   it('verifies on every link that a heal took effect, as often as it is asked', async () => {
@@ -450,7 +460,7 @@ function testLinkRules(cluster: ContractCluster): void {
   });
 }
 
-function testEnd(cluster: ContractCluster): void {
+function testTeardown(cluster: ContractCluster): void {
   const { it, subject, exits, up, start } = cluster;
 
   it('frees everything on disposal, which is idempotent', async () => {

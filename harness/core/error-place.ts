@@ -12,13 +12,13 @@ export interface SourceLine {
 export function placesOf(error: unknown): readonly SourceLine[] {
   const { stack } = Object(error) as { stack?: unknown };
   if (typeof stack !== 'string') return [];
-  return stack.split('\n').flatMap((line) => placeOf(/^\s+at (.+)$/.exec(line)?.[1] ?? '') ?? []);
+  return stack.split('\n').flatMap((line) => parseFrame(/^\s+at (.+)$/.exec(line)?.[1] ?? '') ?? []);
 }
 
-/** `call` is a stack frame: `name (file:line:column)`, or just `file:line:column`. */
-function placeOf(call: string): SourceLine | undefined {
-  const [, place = call.replace(/^async /, '')] = /\(([^()]*)\)$/.exec(call) ?? [];
-  const [, file = '', line = ''] = /^((?:file:|\/|[A-Za-z]:\\).*):(\d+):\d+$/.exec(place) ?? [];
+/** `frame` is a stack frame: `name (file:line:column)`, or just `file:line:column`. */
+function parseFrame(frame: string): SourceLine | undefined {
+  const [, location = frame.replace(/^async /, '')] = /\(([^()]*)\)$/.exec(frame) ?? [];
+  const [, file = '', line = ''] = /^((?:file:|\/|[A-Za-z]:\\).*):(\d+):\d+$/.exec(location) ?? [];
   if (file === '') return undefined;
   return { file: file.startsWith('file:') ? fileURLToPath(file) : file, line: Number(line) };
 }

@@ -5,7 +5,7 @@ import type { Address } from './environment.ts';
 export interface HttpRequest {
   readonly method: 'GET' | 'PUT' | 'POST';
   readonly path: string;
-  /** JSON. */
+  /** The request body, as JSON text. */
   readonly body?: string;
 }
 

@@ -21,10 +21,10 @@ describe('a link', () => {
 
   it('stays in use while a fault silences it', () => {
     const use = used(0, 1_000);
-    use.silence(true, 1_100);
-    use.silence(true, 2_000);
+    use.setBlocked(true, 1_100);
+    use.setBlocked(true, 2_000);
     expect(use.isInUse(20_000)).toBe(true);
-    use.silence(false, 20_000);
+    use.setBlocked(false, 20_000);
     expect(use.isInUse(20_500)).toBe(true);
     expect(use.isInUse(25_000)).toBe(false);
   });

@@ -4,10 +4,10 @@
 import type { Link, LinkRule, NodeName } from './environment.ts';
 
 /** Even a continuous sender can pause for this long. */
-const pauseMs = 100;
+const minIdleMs = 100;
 
 /** Longer than a heartbeat interval. */
-const silentMs = 700;
+const maxHeartbeatAgeMs = 700;
 
 export interface LinkAge extends Link {
   readonly ageMs: number;
@@ -20,7 +20,7 @@ export interface LinkAge extends Link {
 export function likelyLeaders(links: readonly LinkAge[]): readonly NodeName[] {
   const partners = new Map<NodeName, Set<NodeName>>();
   for (const { from, to, ageMs } of links) {
-    if (ageMs > silentMs) continue;
+    if (ageMs > maxHeartbeatAgeMs) continue;
     for (const [node, other] of [
       [from, to],
       [to, from],
@@ -28,15 +28,15 @@ export function likelyLeaders(links: readonly LinkAge[]): readonly NodeName[] {
       partners.set(node, (partners.get(node) ?? new Set()).add(other));
     }
   }
-  const centres = [...partners].filter(([, others]) => others.size > 1).map(([node]) => node);
-  return centres.length === 1 ? centres : [];
+  const centers = [...partners].filter(([, others]) => others.size > 1).map(([node]) => node);
+  return centers.length === 1 ? centers : [];
 }
 
 /** Tracks the traffic on one link. All times are in milliseconds on the same clock. */
 export class LinkUse {
   #firstMs: number | undefined;
   #lastMs = 0;
-  #silencedAtMs: number | undefined;
+  #blockedAtMs: number | undefined;
 
   /** Records traffic from the system. The harness's probes do not count. */
   carried(nowMs: number): void {
@@ -50,14 +50,14 @@ export class LinkUse {
   }
 
   /** Records the start or end of a rule that blocks all traffic. The blocked period does not count as idle time. */
-  silence(isSilenced: boolean, nowMs: number): void {
-    if (isSilenced) this.#silencedAtMs ??= nowMs;
-    else if (this.#silencedAtMs !== undefined) {
-      const silentMs = nowMs - this.#silencedAtMs;
-      this.#silencedAtMs = undefined;
+  setBlocked(isBlocked: boolean, nowMs: number): void {
+    if (isBlocked) this.#blockedAtMs ??= nowMs;
+    else if (this.#blockedAtMs !== undefined) {
+      const blockedMs = nowMs - this.#blockedAtMs;
+      this.#blockedAtMs = undefined;
       if (this.#firstMs === undefined) return;
-      this.#firstMs += silentMs;
-      this.#lastMs += silentMs;
+      this.#firstMs += blockedMs;
+      this.#lastMs += blockedMs;
     }
   }
 
@@ -72,8 +72,8 @@ export class LinkUse {
    */
   isInUse(nowMs: number): boolean {
     if (this.#firstMs === undefined) return false;
-    const untilMs = this.#silencedAtMs ?? nowMs;
-    return untilMs - this.#lastMs <= Math.max(pauseMs, this.#lastMs - this.#firstMs);
+    const untilMs = this.#blockedAtMs ?? nowMs;
+    return untilMs - this.#lastMs <= Math.max(minIdleMs, this.#lastMs - this.#firstMs);
   }
 }
 
@@ -88,17 +88,17 @@ export function whyUnused(
   inUse: readonly Link[],
 ): string | undefined {
   const used = new Set(inUse.map(({ from, to }) => `${from}→${to}`));
-  const speaking = new Set(inUse.flatMap(({ from, to }) => [from, to]));
+  const activeNodes = new Set(inUse.flatMap(({ from, to }) => [from, to]));
   const hasEffect = ({ from, to }: Link) =>
-    used.has(`${from}→${to}`) || (rule !== 'drop' && speaking.has(from) && speaking.has(to));
+    used.has(`${from}→${to}`) || (rule !== 'drop' && activeNodes.has(from) && activeNodes.has(to));
   if (links.length === 0 || links.some(hasEffect)) return undefined;
   const nodes = [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byNumber);
-  return `${listed(nodes)} were not using the links between them`;
+  return `${listText(nodes)} were not using the links between them`;
 }
 
-/** n2 before n10. */
+/** Sorts n2 before n10. */
 const byNumber = new Intl.Collator('en', { numeric: true }).compare;
 
-function listed(nodes: readonly NodeName[]): string {
+function listText(nodes: readonly NodeName[]): string {
   return nodes.length < 2 ? nodes.join('') : `${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
 }

@@ -26,8 +26,8 @@ export function nearestWord(word: string, words: readonly string[]): string | un
   let minDistance = Infinity;
   for (const candidate of words) {
     const distance = editDistance(typed, candidate.toLowerCase());
-    const bearable = Math.ceil(Math.max(typed.length, candidate.length) / 3);
-    if (distance < minDistance && distance <= bearable && distance < candidate.length) {
+    const maxDistance = Math.ceil(Math.max(typed.length, candidate.length) / 3);
+    if (distance < minDistance && distance <= maxDistance && distance < candidate.length) {
       nearest = candidate;
       minDistance = distance;
     }
@@ -35,8 +35,8 @@ export function nearestWord(word: string, words: readonly string[]): string | un
   if (nearest !== undefined) return nearest;
   if (typed.length < 2) return undefined;
   const byLength = words.toSorted((a, b) => a.length - b.length);
-  const begins = (part: string) => part.toLowerCase().startsWith(typed);
-  return byLength.find(begins) ?? byLength.find((candidate) => candidate.split('-').some(begins));
+  const hasPrefix = (part: string) => part.toLowerCase().startsWith(typed);
+  return byLength.find(hasPrefix) ?? byLength.find((candidate) => candidate.split('-').some(hasPrefix));
 }
 
 /** Lists the alternatives to an unknown word. The closest match comes first, because the list can be long. */

@@ -2,5 +2,5 @@
 
 import { nodeComplaint } from './node-version.ts';
 
-const complaint = nodeComplaint(process.versions.node);
-if (complaint !== undefined) throw new Error(`faultline: ${complaint}`);
+const message = nodeComplaint(process.versions.node);
+if (message !== undefined) throw new Error(`faultline: ${message}`);

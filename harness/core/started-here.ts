@@ -33,14 +33,14 @@ function ownKey(): Buffer {
   const file = join(recordDirectory(), 'key');
   if (!existsSync(file)) {
     mkdirSync(recordDirectory(), { recursive: true, mode: 0o700 });
-    const complete = `${file}-${process.pid}`;
-    writeFileSync(complete, randomBytes(32), { mode: 0o600 });
+    const temporary = `${file}-${process.pid}`;
+    writeFileSync(temporary, randomBytes(32), { mode: 0o600 });
     try {
-      linkSync(complete, file);
+      linkSync(temporary, file);
     } catch {
       // Another process won the race.
     }
-    rmSync(complete);
+    rmSync(temporary);
   }
   return readFileSync(file);
 }

@@ -20,8 +20,8 @@ export function unknownName(
     const names = isLong ? `see ${listedBy}` : `allowed: ${allowed.join(', ')}`;
     return new UsageError(`${what}: a name is missing; ${names}`);
   }
-  const instead = isLong ? `see ${listedBy}${didYouMean(name, allowed)}` : allowedInstead(name, allowed);
-  return new UsageError(`${what}: unknown '${name}'; ${instead}`);
+  const suggestion = isLong ? `see ${listedBy}${didYouMean(name, allowed)}` : allowedInstead(name, allowed);
+  return new UsageError(`${what}: unknown '${name}'; ${suggestion}`);
 }
 
 /** The entry with this name. Throws UsageError if there is none. */

@@ -7,7 +7,7 @@ import {
   eventually,
   killGroup,
   killWithVariable,
-  livingInGroup,
+  liveProcessesInGroup,
   type ProcessIdentity,
   stateOf,
 } from '../process/os-process.ts';
@@ -91,30 +91,30 @@ async function directoriesWithLedger(directory: string, depth: number): Promise<
       },
     );
   });
-  const below: string[] = [];
+  const directories: string[] = [];
   // Links are not followed: `latest` points to a run that is also found by its own name.
   for (const entry of entries.filter((entry) => entry.isDirectory()))
-    below.push(...(await directoriesWithLedger(join(directory, entry.name), depth + 1)));
-  return below.sort();
+    directories.push(...(await directoriesWithLedger(join(directory, entry.name), depth + 1)));
+  return directories.sort();
 }
 
 async function cleanRun(
   directory: string,
   undoers: Readonly<Record<string, Undoer>>,
-  { isOurs = () => true, dryRun = false }: CleanOptions,
+  { isOurs: shouldClean = () => true, dryRun = false }: CleanOptions,
 ): Promise<CleanedRun> {
   const open = unsettledEntries(directory);
-  const entries = isOurs(open) ? open : [];
-  const here = entries.filter(isOwn);
-  if (here.some((entry) => stateOf(entry.owner) !== 'dead'))
+  const entries = shouldClean(open) ? open : [];
+  const ownEntries = entries.filter(isOwn);
+  if (ownEntries.some((entry) => stateOf(entry.owner) !== 'dead'))
     return { directory, state: 'live', removed: [], left: [] };
-  if (here.length === 0)
+  if (ownEntries.length === 0)
     return { directory, state: entries.length > 0 ? 'elsewhere' : 'clean', removed: [], left: [] };
-  if (dryRun) return { directory, state: 'clean', removed: here.map(({ what }) => what), left: [] };
+  if (dryRun) return { directory, state: 'clean', removed: ownEntries.map(({ what }) => what), left: [] };
   const removed: string[] = [];
   const left: { what: string; why: string }[] = [];
   using ledger = Ledger.open(directory);
-  for (const entry of here.toReversed()) {
+  for (const entry of ownEntries.toReversed()) {
     try {
       const what = await undo(entry, directory, undoers);
       if (what !== undefined) removed.push(what);
@@ -124,7 +124,7 @@ async function cleanRun(
     }
   }
   if (left.length > 0) return { directory, state: 'dirty', removed, left };
-  return { directory, state: here.length < entries.length ? 'elsewhere' : 'clean', removed, left };
+  return { directory, state: ownEntries.length < entries.length ? 'elsewhere' : 'clean', removed, left };
 }
 
 async function undo(
@@ -132,23 +132,27 @@ async function undo(
   directory: string,
   undoers: Readonly<Record<string, Undoer>>,
 ): Promise<string | undefined> {
-  if (undo.kind === 'end-group') return endGroup(what, undo);
-  if (undo.kind === 'end-marked') return endMarked(what, undo.mark, directory);
+  if (undo.kind === 'end-group') return killRecordedGroup(what, undo);
+  if (undo.kind === 'end-marked') return killMarkedProcesses(what, undo.mark, directory);
   const undoer = undoers[undo.kind];
   if (undoer === undefined) throw new EnvironmentError(`this version cannot undo "${undo.kind}"`);
   return undoer(undo);
 }
 
-/** A group whose leader is dead cannot be identified safely. `endMarked` finds its remaining members by the run's mark. */
-async function endGroup(what: string, leader: ProcessIdentity): Promise<string | undefined> {
+/** A group whose leader is dead cannot be identified safely. `killMarkedProcesses` finds its remaining members by the run's mark. */
+async function killRecordedGroup(what: string, leader: ProcessIdentity): Promise<string | undefined> {
   if (stateOf(leader) === 'dead') return undefined;
   killGroup(leader);
-  const gone = await eventually(() => livingInGroup(leader).length === 0, killTimeoutMs);
+  const gone = await eventually(() => liveProcessesInGroup(leader).length === 0, killTimeoutMs);
   if (!gone) throw new EnvironmentError(`process group ${leader.pid} survived SIGKILL`);
   return `${what} (process group ${leader.pid})`;
 }
 
-async function endMarked(what: string, mark: string, directory: string): Promise<string | undefined> {
+async function killMarkedProcesses(
+  what: string,
+  mark: string,
+  directory: string,
+): Promise<string | undefined> {
   const { found, areGone } = await killWithVariable(markVariable, mark, killTimeoutMs, directory);
   if (found.length === 0) return undefined;
   const pids = found.map(({ pid }) => pid).join(', ');

@@ -68,7 +68,7 @@ const lineSchema = v.union([
 ]);
 
 const flush = promisify(fdatasync);
-let entriesMade = 0;
+let entryCount = 0;
 
 /** Several processes of a run may append to the same file, each with its own Ledger. */
 export class Ledger implements Disposable {
@@ -88,10 +88,10 @@ export class Ledger implements Disposable {
 
   /** Appends an entry and returns its id. The line is written at once, and flushed to disk when the promise resolves. */
   async record(what: string, undo: Undo): Promise<string> {
-    const id = `${process.pid}-${++entriesMade}`;
+    const id = `${process.pid}-${++entryCount}`;
     const at = new Date().toISOString();
     const entry: LedgerEntry = { id, what, undo, owner: this.#owner, host: this.#host, at };
-    const seal = isForeign(undo) ? sealOf(wordsOf(undo)) : undefined;
+    const seal = isForeign(undo) ? sealOf(canonicalForm(undo)) : undefined;
     await this.#write(seal === undefined ? entry : { ...entry, seal });
     return id;
   }
@@ -134,7 +134,8 @@ export function unsettledEntries(directory: string): readonly LedgerEntry[] {
  */
 export function isOwn({ undo, host, seal }: LedgerEntry): boolean {
   return (
-    host === hostIdentity() && (!isForeign(undo) || (seal !== undefined && seal === sealOf(wordsOf(undo))))
+    host === hostIdentity() &&
+    (!isForeign(undo) || (seal !== undefined && seal === sealOf(canonicalForm(undo))))
   );
 }
 
@@ -143,7 +144,7 @@ function isForeign({ kind }: Undo): boolean {
 }
 
 /** A canonical form that survives a round trip through JSON. */
-function wordsOf(undo: Undo): unknown {
+function canonicalForm(undo: Undo): unknown {
   return Object.entries(undo)
     .filter(([, value]) => value !== undefined)
     .sort(([a], [b]) => (a < b ? -1 : 1));

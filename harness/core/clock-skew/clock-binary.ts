@@ -1,4 +1,5 @@
-// `faultline-clock`, the program in native/ that skews the wall clock of any process by patching its vDSO.
+// `faultline-clock`, the binary built from native/ that skews the wall clock of any process by
+// patching its vDSO.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -8,7 +9,7 @@ export const clockBinary: string = scriptPath('harness/core/clock-skew/faultline
 
 const canRunHere = process.platform === 'linux' && process.arch === 'x64';
 
-/** Why this installation lacks the binary; undefined if it has it. */
+/** Why this installation lacks the binary; undefined if the binary exists. */
 export function whyNotBuilt(): string | undefined {
   if (existsSync(clockBinary)) return undefined;
   return canRunHere

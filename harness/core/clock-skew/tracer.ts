@@ -10,23 +10,23 @@ export interface Tracer {
   /** A command prefix that runs the command with the skewed clock. Startup errors are reported on file descriptor 3. */
   readonly launcher: readonly string[];
   readonly send: SendCommand;
-  /** Restores and releases the processes that it has attached to. */
+  /** Restores and releases the processes that the tracer has attached to. */
   stop(): Promise<void>;
 }
 
-/** `address` is its control socket's address. Throws EnvironmentError. */
+/** `address` is the address of the tracer's control socket. Throws EnvironmentError. */
 export async function startTracer(binary: string, address = `@faultline-${randomUUID()}`): Promise<Tracer> {
   // In its own process group, so that Ctrl-C does not reach it.
   const child = spawn(binary, ['serve', address], { detached: true });
-  const ended = new Promise<string>((resolve) => {
+  const exited = new Promise<string>((resolve) => {
     child.on('error', ({ message }) => resolve(message));
     child.on('exit', () => resolve(''));
   });
   child.stdin.on('error', () => undefined);
-  // It closes its output when it is ready.
+  // The tracer closes its output when it is ready.
   const [errors] = await Promise.all([text(child.stderr), text(child.stdout)]);
   if (child.pid === undefined || errors !== '')
-    throw new EnvironmentError(`faultline-clock cannot start: ${errors.trim() || (await ended)}`);
+    throw new EnvironmentError(`faultline-clock cannot start: ${errors.trim() || (await exited)}`);
   return {
     launcher: [binary, 'run', address, '3'],
     send: (command) =>
@@ -38,7 +38,7 @@ export async function startTracer(binary: string, address = `@faultline-${random
       }),
     async stop() {
       child.stdin.end();
-      await ended;
+      await exited;
     },
   };
 }

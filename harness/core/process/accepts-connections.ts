@@ -13,15 +13,15 @@ export function acceptsConnections(
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const socket = connect({ host, port, ...(signal && { signal }) });
-    const answer = (accepts: boolean) => {
+    const settle = (accepts: boolean) => {
       resolve(accepts);
       socket.destroy();
     };
     socket.once('connect', () => {
-      if (openForMs === 0) return answer(true);
-      socket.once('data', () => answer(true));
-      socket.once('close', () => answer(false));
-      socket.setTimeout(openForMs, () => answer(true));
+      if (openForMs === 0) return settle(true);
+      socket.once('data', () => settle(true));
+      socket.once('close', () => settle(false));
+      socket.setTimeout(openForMs, () => settle(true));
     });
     socket.once('error', (error) => {
       if (signal?.aborted === true) reject(error);

@@ -4,13 +4,13 @@ import type { NodeName } from '../environment.ts';
 import { EnvironmentError } from '../errors.ts';
 import { errorLine } from './process-log.ts';
 
-/** `how`: such as `exit code 1`. */
+/** `status` describes how the command failed, such as `exit code 1`. */
 export function commandError(
   node: NodeName,
   [file = '']: readonly string[],
-  how: string,
+  status: string,
   output: string,
 ): EnvironmentError {
   const line = errorLine(output);
-  return new EnvironmentError(`${node}: ${file}: ${how}${line === '' ? '' : `: ${line}`}`, { node });
+  return new EnvironmentError(`${node}: ${file}: ${status}${line === '' ? '' : `: ${line}`}`, { node });
 }

@@ -10,8 +10,8 @@ const defaultMiB = 8192;
 export const diskTimeoutMs = 60_000;
 
 /**
- * Mounts a new disk at `folder`, writable by user 1000, and prints its device. `image` is the path for the backing file,
- * which is unlinked immediately.
+ * Returns a script that mounts a new disk at `directory`, writable by user 1000, and prints its
+ * device. `image` is the path for the backing file, which is unlinked immediately.
  */
 export function makeLossyDisk(image: string, directory: string, sizeMiB = defaultMiB): string {
   const [file, mount] = [quoted(image), quoted(directory)];
@@ -31,8 +31,8 @@ my $how = pack "L", 2;
 ioctl $disk, 0x8004587d, $how or die "$!\\n"`;
 
 /**
- * Discards all unsynced data and remounts the disk. Fails if a file written just beforehand survives. The disk must not be
- * in use.
+ * Returns a script that discards all unsynced data and remounts the disk. The script fails if a
+ * file written just beforehand survives. The disk must not be in use.
  */
 export function losePower(directory: string): string {
   const mount = quoted(directory);

@@ -10,8 +10,8 @@ import {
   isAlive,
   killGroup,
   killWithVariable,
-  livingInGroup,
-  livingWithVariable,
+  liveProcessesInGroup,
+  liveProcessesWithVariable,
   type ProcessIdentity,
   procTable,
   psTable,
@@ -87,7 +87,7 @@ test('a process with another start time is neither found nor killed', async () =
   const { identity } = sleeper();
   const former = { pid: identity.pid, startedAt: 'long ago' };
   expect(stateOf(former)).toBe('dead');
-  expect(livingInGroup(former)).toEqual([]);
+  expect(liveProcessesInGroup(former)).toEqual([]);
   killGroup(former);
   expect(await eventually(() => stateOf(identity) !== 'running', 50)).toBe(false);
   killGroup(identity);
@@ -97,7 +97,7 @@ test('a process with another start time is neither found nor killed', async () =
 test('processes are found by the full value of an environment variable', () => {
   const { identity } = sleeper({ env: { FAULTLINE_TRIAL: 'abc' } });
   sleeper({ env: { FAULTLINE_TRIAL: 'abcd' } });
-  expect(livingWithVariable('FAULTLINE_TRIAL', 'abc').map(({ pid }) => pid)).toEqual([identity.pid]);
+  expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'abc').map(({ pid }) => pid)).toEqual([identity.pid]);
 });
 
 test.runIf(process.platform === 'linux')(
@@ -114,10 +114,10 @@ test.runIf(process.platform === 'linux')(
     const overwritten = inDirectory({ env: {} });
     inDirectory({ env: { PATH: '/bin' } });
     inDirectory({ env: {}, cwd: tmpdir() });
-    expect(livingWithVariable('FAULTLINE_TRIAL', 'none', directory).map(({ pid }) => pid)).toEqual([
+    expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none', directory).map(({ pid }) => pid)).toEqual([
       overwritten,
     ]);
-    expect(livingWithVariable('FAULTLINE_TRIAL', 'none')).toEqual([]);
+    expect(liveProcessesWithVariable('FAULTLINE_TRIAL', 'none')).toEqual([]);
   },
 );
 

@@ -72,7 +72,7 @@ export function stateOf(process: ProcessIdentity): ProcessState {
  * The live processes in the group that `leader` leads or led. If another process now has the leader's PID, the group is
  * gone, because the kernel does not reuse a PID while it identifies a process group.
  */
-export function livingInGroup(leader: ProcessIdentity): readonly ProcessRow[] {
+export function liveProcessesInGroup(leader: ProcessIdentity): readonly ProcessRow[] {
   if (isReused(leader)) return [];
   return table.all().filter((row) => row.group === leader.pid && isAlive(row));
 }
@@ -86,8 +86,8 @@ export function liveProcesses(
   others: readonly ProcessIdentity[],
 ): readonly ProcessRow[] {
   const children = new Map<number, ProcessRow[]>();
-  const living = table.all().filter(isAlive);
-  for (const row of living) children.set(row.parent, [...(children.get(row.parent) ?? []), row]);
+  const alive = table.all().filter(isAlive);
+  for (const row of alive) children.set(row.parent, [...(children.get(row.parent) ?? []), row]);
   const found = new Map<number, ProcessRow>();
   const add = (row: ProcessRow): void => {
     if (found.has(row.pid)) return;
@@ -96,27 +96,28 @@ export function liveProcesses(
   };
   const known = new Set(others.map(({ pid }) => pid));
   const group = isReused(leader) ? undefined : leader.pid;
-  living.filter((row) => row.group === group || known.has(row.pid)).forEach(add);
+  alive.filter((row) => row.group === group || known.has(row.pid)).forEach(add);
   return [...found.values()];
 }
 
 /**
- * The live processes whose environment contains `NAME=value`, in any process group. Linux only; elsewhere the result is
- * empty.
+ * The live processes whose environment contains `NAME=value`, in any process group. Linux only;
+ * elsewhere the result is empty.
  *
- * `folder` also finds processes that have lost their environment. Redis, PostgreSQL and others overwrite it with a process
- * title, but still work in their node's directory. `sudo` and `env -i` clear it, but their output still goes to the node's
- * log. `ancestor` speeds up the search by skipping processes that are older than it.
+ * `directory` also finds processes that have lost their environment. Redis, PostgreSQL and others
+ * overwrite it with a process title, but still work in their node's directory. `sudo` and `env -i`
+ * clear it, but their output still goes to the node's log. `ancestor` speeds up the search by
+ * skipping processes that are older than it.
  */
-export function livingWithVariable(
+export function liveProcessesWithVariable(
   name: string,
   value: string,
   directory?: string,
   ancestor?: ProcessIdentity,
 ): readonly ProcessIdentity[] {
   if (process.platform !== 'linux') return [];
-  const wanted = `${name}=${value}`;
-  const place = directory === undefined ? undefined : realPath(directory);
+  const assignment = `${name}=${value}`;
+  const realDirectory = directory === undefined ? undefined : realPath(directory);
   const oldest = Number(ancestor?.startedAt ?? 0);
   return allPids().flatMap((pid) => {
     const row = procTable.read(pid);
@@ -124,9 +125,10 @@ export function livingWithVariable(
     const environment = readOrUndefined(`/proc/${pid}/environ`);
     if (environment === undefined) return [];
     const isFound =
-      environment.split('\0').includes(wanted) ||
-      (place !== undefined &&
-        ((!/(?:^|\0)\w+=/.test(environment) && isIn(place, `/proc/${pid}/cwd`)) || writesInto(place, pid)));
+      environment.split('\0').includes(assignment) ||
+      (realDirectory !== undefined &&
+        ((!/(?:^|\0)\w+=/.test(environment) && isIn(realDirectory, `/proc/${pid}/cwd`)) ||
+          writesInto(realDirectory, pid)));
     return isFound ? [row] : [];
   });
 }
@@ -141,12 +143,12 @@ export async function killWithVariable(
   timeoutMs: number,
   directory?: string,
 ): Promise<{ readonly found: readonly ProcessIdentity[]; readonly areGone: boolean }> {
-  const found = livingWithVariable(name, value, directory);
+  const found = liveProcessesWithVariable(name, value, directory);
   for (const { pid } of found) send(pid, 'SIGKILL');
   const areGone = await eventually(
     () =>
-      found.every((one) => stateOf(one) === 'dead') &&
-      livingWithVariable(name, value, directory).length === 0,
+      found.every((identity) => stateOf(identity) === 'dead') &&
+      liveProcessesWithVariable(name, value, directory).length === 0,
     timeoutMs,
   );
   return { found, areGone };
@@ -175,16 +177,19 @@ export function send(target: number, signal: NodeJS.Signals): boolean {
 export function hostIdentity(): string {
   const boot = readOrUndefined('/proc/sys/kernel/random/boot_id');
   if (boot === undefined) return `init ${psTable.read(1)?.startedAt ?? 'unknown'}`;
-  return `${boot.trim()} ${namespaceOfPids()}`;
+  return `${boot.trim()} ${pidNamespace()}`;
 }
 
-/** Polls until `met` returns true; false if that takes longer than `timeoutMs`. */
-export async function eventually(met: () => boolean | Promise<boolean>, timeoutMs: number): Promise<boolean> {
+/** Polls until `condition` returns true; false if that takes longer than `timeoutMs`. */
+export async function eventually(
+  condition: () => boolean | Promise<boolean>,
+  timeoutMs: number,
+): Promise<boolean> {
   const deadline = performance.now() + timeoutMs;
-  const pauseMs = process.platform === 'linux' ? 3 : 25;
-  while (!(await met())) {
+  const pollIntervalMs = process.platform === 'linux' ? 3 : 25;
+  while (!(await condition())) {
     if (performance.now() > deadline) return false;
-    await sleep(pauseMs);
+    await sleep(pollIntervalMs);
   }
   return true;
 }
@@ -241,13 +246,13 @@ function ps(selection: readonly string[]): readonly ProcessRow[] {
     const [pid, parent, group, state, ...start] = line.trim().split(/\s+/);
     if (state === undefined) return [];
     const startedAt = start.join(' ');
-    // `ps` shows a process as dead only after its last thread ended.
+    // `ps` shows a process as dead only after its last thread has exited.
     const ids = { pid: Number(pid), parent: Number(parent), group: Number(group) };
     return [{ ...ids, state: state.charAt(0), threads: 1, startedAt }];
   });
 }
 
-function namespaceOfPids(): string {
+function pidNamespace(): string {
   try {
     return readlinkSync('/proc/self/ns/pid');
   } catch {
@@ -255,7 +260,7 @@ function namespaceOfPids(): string {
   }
 }
 
-/** Undefined for a process that has ended, or that belongs to another user. */
+/** Reads a /proc file; undefined if the process has exited or belongs to another user. */
 export function readOrUndefined(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');

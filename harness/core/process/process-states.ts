@@ -1,4 +1,5 @@
-// Shell scripts that read or change the state of a node's program within its machine. They run in the node's container only.
+// Shell scripts that read or change the state of a node's processes. They run in the node's
+// container only.
 
 import type { ProcessState, Signal } from '../environment.ts';
 import { stateLetterFunction } from './state-letter.ts';
@@ -8,7 +9,7 @@ import { stateLetterFunction } from './state-letter.ts';
  * and `docker exec` commands have other sessions, whose leaders have no parent in the container. Reads /proc, since images
  * may lack `ps`.
  */
-const findProgram = `${stateLetterFunction}
+const findProcessesFunction = `${stateLetterFunction}
 find_program() {
   others=' ' pids= letters=
   for stat in /proc/[0-9]*/stat; do
@@ -29,7 +30,7 @@ find_program() {
 `;
 
 /** A script that prints the state. */
-export const stateScript = `${findProgram}find_program
+export const stateScript = `${findProcessesFunction}find_program
 echo "$letters"`;
 
 export function parseState(output: string): ProcessState {
@@ -39,7 +40,7 @@ export function parseState(output: string): ProcessState {
 }
 
 /** The state letters that show that a signal took effect. Exited processes have none. */
-const obeyed: Readonly<Record<Signal, string>> = {
+const lettersAfterSignal: Readonly<Record<Signal, string>> = {
   SIGKILL: '',
   SIGTERM: '',
   SIGINT: '',
@@ -53,14 +54,14 @@ const obeyed: Readonly<Record<Signal, string>> = {
  */
 export function signalScript(signal: Signal, timeoutMs: number): string {
   const rounds = Math.ceil(timeoutMs / 20);
-  return `${findProgram}find_program
+  return `${findProcessesFunction}find_program
 [ -n "$pids" ] || exit 1
 round=0 sent=' '
 while [ $round -lt ${rounds} ]; do
   fresh= waits=
   for pid in $pids; do
     letter=\${letters%"\${letters#?}"} letters=\${letters#?}
-    case $letter in ${obeyed[signal] || "''"}) continue ;; esac
+    case $letter in ${lettersAfterSignal[signal] || "''"}) continue ;; esac
     case $sent in *" $pid "*) waits=yes ;; *) fresh="$fresh $pid" ;; esac
   done
   [ -n "$waits$fresh" ] || break

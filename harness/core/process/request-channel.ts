@@ -25,10 +25,10 @@ export function jsonLine(message: object): string {
 }
 
 /** The server side: handles one request line, and returns the reply line. */
-export async function replyTo(line: string, answer: (ask: never) => Promise<unknown>): Promise<string> {
+export async function replyTo(line: string, handle: (ask: never) => Promise<unknown>): Promise<string> {
   const { id, ask } = JSON.parse(line) as { readonly id: number; readonly ask: never };
   try {
-    return jsonLine({ id, result: (await answer(ask)) ?? null });
+    return jsonLine({ id, result: (await handle(ask)) ?? null });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     // JSON.stringify omits `node` if it is undefined.
@@ -42,19 +42,19 @@ export async function replyTo(line: string, answer: (ask: never) => Promise<unkn
 interface RequestChannelOptions {
   readonly stdin: Writable;
   readonly stdout: Readable;
-  /** The name of the program, for errors, and its node if it belongs to one. */
+  /** The process's name, for errors, and its node if it belongs to one. */
   readonly name: string;
   readonly node?: string;
   /** Prepended to errors that the other process returns. */
   readonly errorPrefix?: string;
   /** Receives messages that are not replies. Returns false if the message is unknown. */
   readonly onEvent?: (message: unknown) => boolean;
-  /** Called once when the program can no longer be used, before the open requests are rejected. */
+  /** Called once when the process can no longer be used, before the open requests are rejected. */
   readonly onLost: (error: EnvironmentError) => void;
 }
 
-/** Allowed in addition to the time that the request itself takes. */
-const answerTimeoutMs = 10_000;
+/** The time allowed for a reply, in addition to the time that the request itself takes. */
+const replyTimeoutMs = 10_000;
 
 export class RequestChannel<All extends Protocol<All>> {
   readonly #options: RequestChannelOptions;
@@ -64,7 +64,7 @@ export class RequestChannel<All extends Protocol<All>> {
 
   constructor(options: RequestChannelOptions) {
     this.#options = options;
-    // A failed write means that the program has ended, which is reported by `lose`.
+    // A failed write means that the process has exited, which `lose` reports.
     options.stdin.on('error', () => undefined);
     const lines = createInterface({ input: options.stdout });
     lines.on('error', () => undefined);
@@ -86,7 +86,7 @@ export class RequestChannel<All extends Protocol<All>> {
   ): Promise<All[Kind]['reply']> {
     if (this.#lost !== undefined) throw this.#lost;
     const id = ++this.#lastId;
-    const timeoutMs = answerTimeoutMs + extraMs;
+    const timeoutMs = replyTimeoutMs + extraMs;
     let timer: NodeJS.Timeout | undefined;
     try {
       return await new Promise<All[Kind]['reply']>((resolve, reject) => {
@@ -103,7 +103,10 @@ export class RequestChannel<All extends Protocol<All>> {
     }
   }
 
-  /** Rejects all open and future requests. `reason` continues a sentence about the program. */
+  /**
+   * Rejects all open and future requests. In the error message, `reason` follows the process's
+   * name.
+   */
   lose(reason: string): void {
     if (this.#lost !== undefined) return;
     this.#lost = this.#error(reason);

@@ -29,7 +29,7 @@ export abstract class RunningNode {
   /** The next exit is caused by a fault. */
   protected endIsExpected = false;
   readonly #parts: RunningNodeParts;
-  #exitsAreExcused = false;
+  #exitsAreExpected = false;
 
   constructor(name: NodeName, parts: RunningNodeParts) {
     this.name = name;
@@ -53,7 +53,7 @@ export abstract class RunningNode {
   }
 
   excuseExits(excused: boolean): void {
-    this.#exitsAreExcused = excused;
+    this.#exitsAreExpected = excused;
   }
 
   /**
@@ -65,16 +65,16 @@ export abstract class RunningNode {
     restartPolicy: string | undefined,
     lastWords: () => Promise<string | undefined>,
   ): Promise<void> {
-    const isExpected = this.endIsExpected || this.#exitsAreExcused;
+    const isExpected = this.endIsExpected || this.#exitsAreExpected;
     this.endIsExpected = false;
     if (isExpected) return;
     if (restartPolicy !== undefined) {
-      const how = code === null ? 'unexpectedly' : `with exit code ${code}`;
-      return this.#parts.note(`${this.name} exited ${how}; its restart policy is "${restartPolicy}"`);
+      const status = code === null ? 'unexpectedly' : `with exit code ${code}`;
+      return this.#parts.note(`${this.name} exited ${status}; its restart policy is "${restartPolicy}"`);
     }
-    const words = await lastWords();
-    if (words !== undefined)
-      this.#parts.onUnexpectedExit({ node: this.name, code, signal: null, lastWords: words });
+    const tail = await lastWords();
+    if (tail !== undefined)
+      this.#parts.onUnexpectedExit({ node: this.name, code, signal: null, lastWords: tail });
   }
 
   protected error(reason: string): EnvironmentError {

@@ -25,7 +25,7 @@ export function wholeFlag(flag: string, text: string, min = 1): number {
 }
 
 /** The usage exit code of harness/run/exit-codes.ts, which this directory may not import. */
-const misuse = 254;
+const usageExitCode = 254;
 
 /** Prints a UsageError as one line on stderr and sets the exit code. Other errors are bugs and keep their stack. */
 export async function reportUsageErrors(work: () => Promise<void>): Promise<void> {
@@ -34,6 +34,6 @@ export async function reportUsageErrors(work: () => Promise<void>): Promise<void
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     process.stderr.write(`${error.message}\n`);
-    process.exitCode = misuse;
+    process.exitCode = usageExitCode;
   }
 }

@@ -1,9 +1,12 @@
-// Finds the compiled file for one of Faultline's programs. Tests that run from the sources start the compiled programs too, since
-// Node 20 cannot run TypeScript.
+// Finds the compiled file for one of Faultline's scripts. Tests that run from the sources start the
+// compiled scripts too, since Node 20 cannot run TypeScript.
 
 import { fileURLToPath } from 'node:url';
 
-/** `relative` is the path of the program's source from the root of the repository, e.g. `cluster/server/main.ts`. */
+/**
+ * `relative` is the script's source path, relative to the repository root, e.g.
+ * `cluster/server/main.ts`.
+ */
 export function scriptPath(relative: string): string {
   const compiled = relative.replace(/\.ts$/, '.js');
   const here = import.meta.url;

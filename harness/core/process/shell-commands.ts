@@ -4,7 +4,7 @@
 import type { EnvironmentError } from '../errors.ts';
 import type { ShellResult } from './shell.ts';
 
-interface Running {
+interface PendingCommand {
   stdout: string;
   finish(result: ShellResult): void;
   fail(reason: string): void;
@@ -12,9 +12,9 @@ interface Running {
 
 export class ShellCommands {
   readonly #error: (reason: string) => EnvironmentError;
-  readonly #running = new Map<number, Running>();
+  readonly #running = new Map<number, PendingCommand>();
   #lastId = 0;
-  #whyOver: string | undefined;
+  #endReason: string | undefined;
 
   constructor(error: (reason: string) => EnvironmentError) {
     this.#error = error;
@@ -26,7 +26,7 @@ export class ShellCommands {
     let timer: NodeJS.Timeout | undefined;
     return new Promise<ShellResult>((finish, reject) => {
       const fail = (reason: string) => reject(this.#error(reason));
-      if (this.#whyOver !== undefined) return fail(this.#whyOver);
+      if (this.#endReason !== undefined) return fail(this.#endReason);
       timer = setTimeout(() => fail(`a command timed out after ${timeoutMs / 1000} s`), timeoutMs);
       this.#running.set(id, { stdout: '', finish, fail });
       send(id);
@@ -47,7 +47,7 @@ export class ShellCommands {
 
   /** Fails all pending and future commands. */
   end(reason: string): void {
-    this.#whyOver ??= reason;
+    this.#endReason ??= reason;
     for (const running of this.#running.values()) running.fail(reason);
   }
 }

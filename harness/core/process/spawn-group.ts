@@ -1,5 +1,6 @@
-// Starts a program as the leader of a new process group, so that Ctrl-C in the terminal does not reach it. Its output goes
-// directly to a file: a pipe through this process would break when this process ends.
+// Starts a process as the leader of a new process group, so that Ctrl-C in the terminal does not
+// reach it. Its output goes directly to a file: a pipe through this process would break when this
+// process exits.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
@@ -12,10 +13,10 @@ export interface GroupLeader {
   readonly identity: ProcessIdentity;
   readonly child: ChildProcess;
   /** Resolves when the leader has exited; other processes of the group may still be alive. */
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<ExitStatus>;
 }
 
-export interface Ended {
+export interface ExitStatus {
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
 }
@@ -27,16 +28,19 @@ export interface SpawnOptions {
   /** Added to the environment of this process. */
   readonly env: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
-  /** Standard error is appended to it, and standard output unless that is piped. */
+  /** Receives standard error, and also standard output unless that is piped. */
   readonly logFile: string;
   /** `piped`: standard input and output are connected to this process. */
   readonly talk: 'piped' | 'none';
 }
 
 /** Many servers are installed in these directories, which are not on a regular user's PATH. */
-const moreDirectories = ':/usr/sbin:/sbin';
+const adminPath = ':/usr/sbin:/sbin';
 
-/** Throws EnvironmentError if the program cannot be started. Without a launcher, returns in the same turn of the event loop as the start. */
+/**
+ * Throws EnvironmentError if the process cannot be started. Without a launcher, returns in the same
+ * turn of the event loop as the start.
+ */
 export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
   const { argv, launcher = [] } = options;
   const [file = '', ...args] = [...launcher, ...argv];
@@ -45,7 +49,7 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
   const log = openSync(options.logFile, 'a');
   const child = spawn(file, args, {
     cwd: options.workingDirectory,
-    env: { ...process.env, PATH: (process.env['PATH'] ?? '') + moreDirectories, ...options.env },
+    env: { ...process.env, PATH: (process.env['PATH'] ?? '') + adminPath, ...options.env },
     detached: true,
     stdio: [
       ...(options.talk === 'piped' ? (['pipe', 'pipe', log] as const) : (['ignore', log, log] as const)),
@@ -62,7 +66,7 @@ export async function spawnGroup(options: SpawnOptions): Promise<GroupLeader> {
     });
     throw cannotStart(reason);
   }
-  const ended = new Promise<Ended>((resolve) => {
+  const ended = new Promise<ExitStatus>((resolve) => {
     child.on('exit', (code, signal) => {
       resolve({ code, signal });
     });

@@ -5,7 +5,7 @@ const sigstop = 19;
 /** Counted from the state, which is field 1. */
 const exitCodeField = 50;
 
-/** `fields` are those after the process name. */
+/** `fields` are the fields after the process name. */
 export function stateLetter(fields: readonly string[]): string {
   const [letter = 'X'] = fields;
   if (letter !== 't') return letter;

@@ -25,16 +25,16 @@ export function allTcpSockets(): readonly TcpSocket[] {
 export function tcpSockets(text: string): readonly TcpSocket[] {
   return text.split('\n').flatMap((line) => {
     const [number = '', local, remote, state, , , , , , inode] = line.trim().split(/\s+/);
-    const isTitle = !/^\d+:/.test(number);
-    if (isTitle || !local || !remote || !state || !inode) return [];
+    const isHeader = !/^\d+:/.test(number);
+    if (isHeader || !local || !remote || !state || !inode) return [];
     return [{ local: addressText(local), remote: addressText(remote), state, inode }];
   });
 }
 
 /** The sockets that listen at this address or at all addresses. */
 export function listenersAt({ host, port }: Address, sockets: readonly TcpSocket[]): readonly TcpSocket[] {
-  const places = [host, '0.0.0.0', `[${'0'.repeat(32)}]`].map((place) => `${place}:${port}`);
-  return sockets.filter(({ state, local }) => state === listening && places.includes(local));
+  const addresses = [host, '0.0.0.0', `[${'0'.repeat(32)}]`].map((address) => `${address}:${port}`);
+  return sockets.filter(({ state, local }) => state === listening && addresses.includes(local));
 }
 
 /** Makes IPv4 addresses readable, also within IPv6 ones. Other addresses stay as the kernel writes them. */
@@ -47,7 +47,10 @@ function addressText(kernelText: string): string {
   return `${host}:${Number.parseInt(port, 16)}`;
 }
 
-/** The inodes of the sockets that the process holds; empty if it has ended or belongs to another user. */
+/**
+ * The inodes of the sockets that the process holds; empty if it has exited or belongs to another
+ * user.
+ */
 export function socketsOf(pid: number): readonly string[] {
   return entriesOf(`/proc/${pid}/fd`).flatMap((entry) => {
     try {

@@ -40,7 +40,7 @@ export function elapsedMs(clock: Clock, since: number): number {
 const GRACE_MS = 1_000;
 
 /** An abort without a reason would create an error with a stack each time. */
-const done = 'done';
+const abortReason = 'done';
 
 /**
  * Resolves to the result of `work`, or to `undefined` after `timeoutMs` or shortly after `outer` aborts. In that case the
@@ -53,18 +53,18 @@ export async function withTimeout<T extends object>(
   outer?: AbortSignal,
 ): Promise<T | undefined> {
   const workAbort = new AbortController();
-  const limitAbort = new AbortController();
+  const timeoutAbort = new AbortController();
   let graceAbort: AbortController | undefined;
   let isDone = false;
   // Avoid AbortSignal.any: its garbage collection overhead exceeds the cost of most work here.
   const onOuterAbort = (): void => {
     workAbort.abort(outer?.reason);
-    limitAbort.abort(done);
+    timeoutAbort.abort(abortReason);
   };
   if (outer?.aborted === true) onOuterAbort();
   else outer?.addEventListener('abort', onOuterAbort, { once: true });
   const running = work(workAbort.signal);
-  const expired = timer.sleep(timeoutMs, limitAbort.signal).then(async () => {
+  const expired = timer.sleep(timeoutMs, timeoutAbort.signal).then(async () => {
     if (outer?.aborted !== true || isDone) return undefined;
     graceAbort = new AbortController();
     await timer.sleep(Math.min(GRACE_MS, timeoutMs), graceAbort.signal);
@@ -77,9 +77,9 @@ export async function withTimeout<T extends object>(
     return outcome;
   } finally {
     outer?.removeEventListener('abort', onOuterAbort);
-    limitAbort.abort(done);
+    timeoutAbort.abort(abortReason);
     isDone = true;
-    graceAbort?.abort(done);
+    graceAbort?.abort(abortReason);
     running.catch(() => {});
   }
 }

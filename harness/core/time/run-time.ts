@@ -31,11 +31,11 @@ export interface RunTime extends Timer {
 }
 
 /** The longest delay that setTimeout accepts. */
-const MAX_MS = 2 ** 31 - 1;
+const MAX_DELAY_MS = 2 ** 31 - 1;
 
 export const realTimers: Timers = {
   after(delayMs, callback) {
-    const timer = setTimeout(callback, Math.min(Math.ceil(delayMs), MAX_MS));
+    const timer = setTimeout(callback, Math.min(Math.ceil(delayMs), MAX_DELAY_MS));
     return () => clearTimeout(timer);
   },
   soon(callback) {

@@ -21,11 +21,11 @@ export async function* mapConcurrently<Item, Result>(
   jobs: number,
   work: (item: Item) => Promise<Result>,
 ): AsyncGenerator<Result> {
-  const waiting = items[Symbol.iterator]();
+  const pending = items[Symbol.iterator]();
   const started: Promise<Result>[] = [];
   let isStopped = false;
   const startNext = (): void => {
-    const next = isStopped ? undefined : waiting.next();
+    const next = isStopped ? undefined : pending.next();
     if (next === undefined || next.done === true) return;
     const result = work(next.value).then((value) => {
       startNext();

@@ -7,11 +7,11 @@ import type { FromWorker, Reply, ToWorker } from './worker-messages.ts';
  * A worker that has used more than this fraction of its heap is replaced, so that its garbage does not count against the
  * next task.
  */
-const MAX_HEAP_SHARE = 0.125;
+const MAX_HEAP_FRACTION = 0.125;
 
 /**
- * Runs the pool's tasks one at a time. `isReusable` is asked after each of them. When the pool's process ends, a running
- * task gets SIGTERM, and the worker exits.
+ * Runs the pool's tasks one at a time, and calls `isReusable` after each. When the pool's process
+ * exits, a running task gets SIGTERM, and the worker exits.
  */
 export function serveTasks<Result>(
   run: (task: never) => Promise<Result>,
@@ -55,5 +55,5 @@ function send(message: FromWorker<unknown>): Promise<unknown> {
 
 function isHeapLarge(): boolean {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return used > limit * MAX_HEAP_SHARE;
+  return used > limit * MAX_HEAP_FRACTION;
 }

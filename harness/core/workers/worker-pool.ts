@@ -28,12 +28,12 @@ export interface TaskOptions {
 
 /** Starts a worker whenever none is idle: the caller limits how many tasks run at once. */
 export class WorkerPool<Task, Result> implements AsyncDisposable {
-  readonly #program: string;
+  readonly #script: string;
   readonly #workers = new Set<Worker<Task, Result>>();
 
-  /** `program` is the path of a module that calls `serveTasks`. */
-  constructor(program: string) {
-    this.#program = program;
+  /** `script` is the path of a module that calls `serveTasks`. */
+  constructor(script: string) {
+    this.#script = script;
   }
 
   /** Rejects with the task's error if it throws. */
@@ -49,7 +49,7 @@ export class WorkerPool<Task, Result> implements AsyncDisposable {
   }
 
   #start(): Worker<Task, Result> {
-    const worker = new Worker<Task, Result>(this.#program);
+    const worker = new Worker<Task, Result>(this.#script);
     this.#workers.add(worker);
     void worker.exited.then(() => this.#workers.delete(worker));
     return worker;
@@ -65,8 +65,8 @@ class Worker<Task, Result> {
   #onExit: (crash: WorkerCrash) => void = () => {};
   #output = '';
 
-  constructor(program: string) {
-    this.#child = fork(program, [], {
+  constructor(script: string) {
+    this.#child = fork(script, [], {
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       serialization: 'advanced',
       // Heap limits apply to workers too; flags such as --inspect must not.
@@ -116,15 +116,15 @@ class Worker<Task, Result> {
       this.#child.send({ task, isLast: isIsolated } satisfies ToWorker<Task>, () => {}),
     );
     try {
-      const answer = await Promise.race([reply, crash]);
-      if (!('worker' in answer)) return { crash: answer };
-      if (answer.worker === 'done' && !answer.isLast) {
-        await outputRead();
+      const outcome = await Promise.race([reply, crash]);
+      if (!('worker' in outcome)) return { crash: outcome };
+      if (outcome.worker === 'done' && !outcome.isLast) {
+        await drainOutput();
         // The task has finished its cleanup, and a worker that was told to stop gets no other one.
         if (this.#child.killed) this.#child.kill('SIGKILL');
       } else await this.exited;
-      if (answer.worker === 'done') return { result: answer.result };
-      const { stack } = answer;
+      if (outcome.worker === 'done') return { result: outcome.result };
+      const { stack } = outcome;
       throw Object.assign(new Error(stack.split('\n')[0]), { stack });
     } finally {
       signal?.removeEventListener('abort', stop);
@@ -144,7 +144,7 @@ class Worker<Task, Result> {
 }
 
 /** A worker flushes its output before it replies, so one full turn of the event loop reads the rest from the pipes. */
-async function outputRead(): Promise<void> {
+async function drainOutput(): Promise<void> {
   await setImmediate();
   await setImmediate();
 }

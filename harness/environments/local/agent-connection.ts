@@ -2,18 +2,26 @@
 
 import { dirname } from 'node:path';
 import { markVariable } from '../../core/clean-up/ledger.ts';
-import { eventually, killGroup, livingInGroup, type ProcessIdentity } from '../../core/process/os-process.ts';
+import {
+  eventually,
+  killGroup,
+  liveProcessesInGroup,
+  type ProcessIdentity,
+} from '../../core/process/os-process.ts';
 import { logTail } from '../../core/process/process-log.ts';
 import { RequestChannel } from '../../core/process/request-channel.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
-import { type Ended, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
+import { type ExitStatus, type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import type { AgentProtocol, AskOf, ExitEvent, ReplyTo } from './agent-protocol.ts';
 
-const endTimeoutMs = 2_000;
+const exitTimeoutMs = 2_000;
 
 export interface AgentListeners {
   onExit(exit: ExitEvent): void;
-  /** Called once if the agent ended unexpectedly. Returns whether this has been reported to the user. */
+  /**
+   * Called once if the agent exits unexpectedly. Returns whether this has been reported to the
+   * user.
+   */
   onLost(reason: string): boolean;
 }
 
@@ -21,8 +29,8 @@ export class AgentConnection {
   readonly identity: ProcessIdentity;
   readonly #leader: GroupLeader;
   readonly #channel: RequestChannel<AgentProtocol>;
-  readonly #ended: Promise<void>;
-  #isEnding = false;
+  readonly #exited: Promise<void>;
+  #isStopping = false;
   #lossIsReported = false;
 
   private constructor(leader: GroupLeader, listeners: AgentListeners, logFile: string) {
@@ -41,15 +49,15 @@ export class AgentConnection {
       },
       onLost: ({ message }) => {
         this.#lossIsReported = this.#channel.hasOpenRequests;
-        if (!this.#isEnding && listeners.onLost(message)) this.#lossIsReported = true;
+        if (!this.#isStopping && listeners.onLost(message)) this.#lossIsReported = true;
       },
     });
-    this.#ended = this.#awaitEnd(leader.ended, logFile);
+    this.#exited = this.#reportExit(leader.ended, logFile);
   }
 
   /**
-   * The agent's standard error goes to `logFile`. All processes that it starts have `mark` in their environment. `wrapper`: a command that
-   * becomes the command in its arguments.
+   * The agent's standard error goes to `logFile`. All processes that it starts have `mark` in their
+   * environment. `wrapper` is a command prefix that execs the agent.
    */
   static async open(
     logFile: string,
@@ -84,32 +92,32 @@ export class AgentConnection {
     return this.#lossIsReported;
   }
 
-  /** Ends the agent and everything that it has started. False if processes survived. */
+  /** Stops the agent and everything that it has started. Returns false if processes survived. */
   async end(): Promise<boolean> {
-    this.#isEnding = true;
+    this.#isStopping = true;
     this.#leader.child.stdin?.end();
-    if (await this.#isOver(endTimeoutMs)) return true;
+    if (await this.#waitForExit(exitTimeoutMs)) return true;
     killGroup(this.identity);
-    return this.#isOver(endTimeoutMs);
+    return this.#waitForExit(exitTimeoutMs);
   }
 
   /** Kills the agent without waiting. */
   kill(): void {
-    this.#isEnding = true;
+    this.#isStopping = true;
     killGroup(this.identity);
   }
 
-  async #isOver(timeoutMs: number): Promise<boolean> {
-    const isOver = await eventually(() => livingInGroup(this.identity).length === 0, timeoutMs);
-    if (isOver) await this.#ended;
-    return isOver;
+  async #waitForExit(timeoutMs: number): Promise<boolean> {
+    const hasExited = await eventually(() => liveProcessesInGroup(this.identity).length === 0, timeoutMs);
+    if (hasExited) await this.#exited;
+    return hasExited;
   }
 
-  async #awaitEnd(ended: Promise<Ended>, logFile: string): Promise<void> {
-    const { code, signal } = await ended;
-    const cause = this.#isEnding ? undefined : lastError(logFile);
-    const how = signal ?? `exit code ${code}`;
-    this.#channel.lose(`exited (${how})${cause === undefined ? '' : `: ${cause}`}; see ${logFile}`);
+  async #reportExit(exited: Promise<ExitStatus>, logFile: string): Promise<void> {
+    const { code, signal } = await exited;
+    const cause = this.#isStopping ? undefined : lastError(logFile);
+    const status = signal ?? `exit code ${code}`;
+    this.#channel.lose(`exited (${status})${cause === undefined ? '' : `: ${cause}`}; see ${logFile}`);
   }
 }
 

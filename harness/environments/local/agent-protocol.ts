@@ -1,5 +1,5 @@
-// The requests, replies and events between the controller and its agent, which are of the same version. Their transport:
-// harness/core/process/request-channel.ts.
+// The requests, replies and events between the controller and its agent, which always have the same
+// version. The transport is in harness/core/process/request-channel.ts.
 
 import type { Address, Link, LinkRule, NodeName, PortName, Signal } from '../../core/environment.ts';
 import type { LinkAge } from '../../core/link-use.ts';
@@ -11,7 +11,7 @@ import type { PortRange } from './agent/free-ports.ts';
 export type ProxyRule = Extract<LinkRule, { readonly kind: 'drop' | 'reset' | 'delay' | 'limit' }>;
 
 /** The addresses of all ports. */
-export interface Places {
+export interface ClusterAddresses {
   /** By node, by port name. */
   readonly direct: Readonly<Record<NodeName, Readonly<Record<PortName, Address>>>>;
   /** By the connecting node, the node that it connects to, and the port name. */
@@ -24,7 +24,7 @@ export interface ProbeResult extends Link {
   readonly connected: boolean;
   /** The node's echo server answered a connection that bypasses the link. Otherwise the probe itself does not work. */
   readonly control: boolean;
-  /** When it arrived at `to`; null if it did not within the time limit. */
+  /** When the probe arrived at `to`; null if it did not arrive before the timeout. */
   readonly arrivedMs: number | null;
   /** When the answer arrived at `from`. */
   readonly answeredMs: number | null;
@@ -33,7 +33,7 @@ export interface ProbeResult extends Link {
   readonly waitedMs: number;
 }
 
-interface Program {
+interface ProcessSpec {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly workingDirectory: string;
@@ -52,10 +52,10 @@ export interface AgentProtocol {
       readonly portRange?: PortRange;
       readonly seed: number;
     };
-    reply: Places;
+    reply: ClusterAddresses;
   };
   start: {
-    ask: Program & {
+    ask: ProcessSpec & {
       readonly node: NodeName;
       readonly logFile: string;
       readonly launcher: readonly string[];
@@ -63,12 +63,12 @@ export interface AgentProtocol {
     reply: ProcessIdentity;
   };
   /** The reply has the command's exit status, empty on success, and all of its output. */
-  run: { ask: Program & { readonly limitMs: number }; reply: { output: string; status: string } };
+  run: { ask: ProcessSpec & { readonly timeoutMs: number }; reply: { output: string; status: string } };
   signal: {
-    ask: { readonly node: NodeName; readonly signal: Signal; readonly limitMs: number };
+    ask: { readonly node: NodeName; readonly signal: Signal; readonly timeoutMs: number };
     reply: null;
   };
-  /** The reply has the links that the system was using before. */
+  /** The reply lists the links that the system was using before the change. */
   'set-rules': {
     ask: { readonly rules: readonly (Link & { readonly rule: ProxyRule | null })[] };
     reply: Link[];
@@ -77,7 +77,7 @@ export interface AgentProtocol {
   'link-ages': { ask: object; reply: LinkAge[] };
   probe: {
     /** `payloadBytes`: what each probe sends; its answer is always short. */
-    ask: { readonly links: readonly Link[]; readonly limitMs: number; readonly payloadBytes: number };
+    ask: { readonly links: readonly Link[]; readonly timeoutMs: number; readonly payloadBytes: number };
     reply: ProbeResult[];
   };
   /** Connections between two nodes that bypass their link. `address` is where each was accepted. */

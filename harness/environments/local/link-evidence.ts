@@ -6,7 +6,7 @@ import type { ProbeResult, ProxyRule } from './agent-protocol.ts';
 export type Expectation = ProxyRule | { readonly kind: 'pass' } | { readonly kind: 'pass both ways' };
 
 export interface ProbePlan {
-  readonly limitMs: number;
+  readonly timeoutMs: number;
   readonly payloadBytes: number;
   /** The probe is repeated if the result differs, since the cause may be temporary. */
   readonly attempts: number;
@@ -15,32 +15,32 @@ export interface ProbePlan {
 /** How long a link must be silent. */
 const silenceMs = 200;
 /** How long an answer may take without a delay. */
-const answerMs = 300;
-const slowestMs = 5_000;
-const largestPayloadBytes = 256 * 1024;
+const replyTimeoutMs = 300;
+const maxTimeoutMs = 5_000;
+const maxPayloadBytes = 256 * 1024;
 
 export function probePlan(expected: Expectation): ProbePlan {
   switch (expected.kind) {
     case 'pass':
     case 'pass both ways':
-      return { limitMs: answerMs, payloadBytes: 0, attempts: 10 };
+      return { timeoutMs: replyTimeoutMs, payloadBytes: 0, attempts: 10 };
     case 'drop':
-      return { limitMs: silenceMs, payloadBytes: 0, attempts: 3 };
+      return { timeoutMs: silenceMs, payloadBytes: 0, attempts: 3 };
     case 'reset':
-      return { limitMs: answerMs, payloadBytes: 0, attempts: 3 };
+      return { timeoutMs: replyTimeoutMs, payloadBytes: 0, attempts: 3 };
     case 'delay':
       return {
-        limitMs: expected.delayMs + (expected.jitterMs ?? 0) + answerMs,
+        timeoutMs: expected.delayMs + (expected.jitterMs ?? 0) + replyTimeoutMs,
         payloadBytes: 0,
         attempts: 3,
       };
     case 'limit':
       break;
   }
-  // The bytes of 0.2 s. The token bucket lets a part of them pass at once.
-  const payloadBytes = Math.min(largestPayloadBytes, Math.ceil(expected.bytesPerSecond / 5));
-  const limitMs = Math.min(slowestMs, (payloadBytes / expected.bytesPerSecond) * 1000 + 1000);
-  return { limitMs, payloadBytes, attempts: 1 };
+  // Send 0.2 s worth of bytes. The token bucket lets some of them pass at once.
+  const payloadBytes = Math.min(maxPayloadBytes, Math.ceil(expected.bytesPerSecond / 5));
+  const timeoutMs = Math.min(maxTimeoutMs, (payloadBytes / expected.bytesPerSecond) * 1000 + 1000);
+  return { timeoutMs, payloadBytes, attempts: 1 };
 }
 
 export interface ProbeVerdict {
@@ -76,8 +76,8 @@ function isConfirmed(
     case 'limit':
       break;
   }
-  const shortestMs = (plan.payloadBytes / expected.bytesPerSecond) * 1000 * 0.6;
-  return arrivedMs === null ? shortestMs > plan.limitMs : arrivedMs >= shortestMs;
+  const minMs = (plan.payloadBytes / expected.bytesPerSecond) * 1000 * 0.6;
+  return arrivedMs === null ? minMs > plan.timeoutMs : arrivedMs >= minMs;
 }
 
 function describeProbe({ arrivedMs, answeredMs, reset, waitedMs }: ProbeResult): string {

@@ -9,13 +9,13 @@ import {
   eventually,
   killGroup,
   killWithVariable,
-  livingInGroup,
-  livingWithVariable,
+  liveProcessesInGroup,
+  liveProcessesWithVariable,
   send,
 } from '../../core/process/os-process.ts';
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import type { AgentConnection } from './agent-connection.ts';
-import type { ExitEvent, Places } from './agent-protocol.ts';
+import type { ClusterAddresses, ExitEvent } from './agent-protocol.ts';
 import { localNet } from './local-net.ts';
 import { LocalNode } from './local-node.ts';
 import { missingLocally } from './missing-capabilities.ts';
@@ -24,7 +24,7 @@ export interface LocalParts {
   readonly names: readonly string[];
   /** The run directory, absolute. */
   readonly directory: string;
-  readonly places: Places;
+  readonly addresses: ClusterAddresses;
   readonly agent: AgentConnection;
   readonly ledger: Ledger;
   readonly mark: string;
@@ -32,17 +32,17 @@ export interface LocalParts {
   readonly onUnexpectedExit: (exit: UnexpectedExit) => void;
 }
 
-/** How long the agent may take to end all programs, in addition to their own time limits. */
+/** How long the agent may take to stop all processes, in addition to their own timeouts. */
 const endTimeoutMs = 10_000;
-const straggleTimeoutMs = 1_000;
+const stragglerTimeoutMs = 1_000;
 
 export class LocalEnvironment implements Environment {
   readonly name = 'local';
   readonly nodes: readonly LocalNode[];
   readonly net: Net;
   readonly #parts: LocalParts;
-  /** Why its nodes' disks do not support power loss. */
-  noDisks: string | undefined;
+  /** Why the nodes' disks do not support power loss. */
+  whyNoDisks: string | undefined;
   #isAbandoned = false;
   #disposal: Promise<void> | undefined;
 
@@ -55,7 +55,7 @@ export class LocalEnvironment implements Environment {
   }
 
   lacks(capability: Capability): string | undefined {
-    return capability === 'power' ? this.noDisks : missingLocally(capability);
+    return capability === 'power' ? this.whyNoDisks : missingLocally(capability);
   }
 
   async likelyLeaders(): Promise<readonly string[]> {
@@ -63,24 +63,26 @@ export class LocalEnvironment implements Environment {
   }
 
   onExit({ node, pid, code, signal, expected, lastWords }: ExitEvent): void {
-    const place = this.nodes.find(({ name }) => name === node);
-    place?.ended(pid);
-    if (!expected && place?.exitsAreExcused !== true)
+    const localNode = this.nodes.find(({ name }) => name === node);
+    localNode?.onExit(pid);
+    if (!expected && localNode?.exitsAreExcused !== true)
       this.#parts.onUnexpectedExit({ node, code, signal, lastWords });
   }
 
   abandon(): void {
     this.#isAbandoned = true;
-    this.endAtOnce();
+    this.killAll();
   }
 
-  /** Also used when the agent is gone, which would otherwise end the programs. */
-  endAtOnce(): void {
-    // The agent first, since it would report the exits as unexpected.
+  /**
+   * Kills the agent and all node processes. Also used when the agent is gone and cannot stop them.
+   */
+  killAll(): void {
+    // Kill the agent first, since it would report the exits as unexpected.
     const { agent, mark, directory } = this.#parts;
     agent.kill();
     for (const node of this.nodes) node.groups.forEach(killGroup);
-    for (const { pid } of livingWithVariable(markVariable, mark, directory)) send(pid, 'SIGKILL');
+    for (const { pid } of liveProcessesWithVariable(markVariable, mark, directory)) send(pid, 'SIGKILL');
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -95,21 +97,21 @@ export class LocalEnvironment implements Environment {
     await agent.ask({ kind: 'end' }, endTimeoutMs).catch((error: unknown) => {
       if (!lossWasReported && !this.#isAbandoned) failure = error;
     });
-    // If the agent cannot end the programs, they are killed from here.
+    // If the agent cannot stop the processes, they are killed from here.
     const agentIsGone = await agent.end();
     const groups = this.nodes.flatMap((node) => node.groups);
-    const living = () => groups.flatMap(livingInGroup).map(({ pid }) => pid);
+    const livePids = () => groups.flatMap(liveProcessesInGroup).map(({ pid }) => pid);
     groups.forEach(killGroup);
-    await eventually(() => living().length === 0, straggleTimeoutMs);
+    await eventually(() => livePids().length === 0, stragglerTimeoutMs);
     // Processes that have left their group are found by their mark.
-    await killWithVariable(markVariable, mark, straggleTimeoutMs, directory);
+    await killWithVariable(markVariable, mark, stragglerTimeoutMs, directory);
     await Promise.all(this.nodes.map((node) => node.removeClock()));
-    const marked = livingWithVariable(markVariable, mark, directory).map(({ pid }) => pid);
-    const left = new Set([...(agentIsGone ? [] : [agent.identity.pid]), ...living(), ...marked]);
-    if (left.size === 0) await this.#settleAll([agent.identity, ...groups].map(({ pid }) => pid));
+    const marked = liveProcessesWithVariable(markVariable, mark, directory).map(({ pid }) => pid);
+    const survivors = new Set([...(agentIsGone ? [] : [agent.identity.pid]), ...livePids(), ...marked]);
+    if (survivors.size === 0) await this.#settleAll([agent.identity, ...groups].map(({ pid }) => pid));
     ledger[Symbol.dispose]();
-    if (left.size > 0) {
-      throw new EnvironmentError(`processes survived teardown: ${[...left].join(', ')}`);
+    if (survivors.size > 0) {
+      throw new EnvironmentError(`processes survived teardown: ${[...survivors].join(', ')}`);
     }
     if (failure !== undefined) throw failure;
   }

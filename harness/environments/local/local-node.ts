@@ -22,12 +22,12 @@ import { type ProcessIdentity, stateOf } from '../../core/process/os-process.ts'
 import type { SignalLimits } from '../../core/process/running-node.ts';
 import { bundledScriptPath } from '../../core/process/script-path.ts';
 import type { AgentConnection } from './agent-connection.ts';
-import type { Places } from './agent-protocol.ts';
+import type { ClusterAddresses } from './agent-protocol.ts';
 
 interface NodeParts {
   readonly name: NodeName;
   readonly directory: string;
-  readonly places: Places;
+  readonly addresses: ClusterAddresses;
   readonly agent: AgentConnection;
   readonly ledger: Ledger;
   readonly limits: SignalLimits;
@@ -39,14 +39,14 @@ export class LocalNode implements Node {
   readonly logFiles: readonly string[];
   exitsAreExcused = false;
   argv: readonly string[] = [];
-  /** If absent, its data is on the controller's disk, which never loses power. */
+  /** If absent, the node's data is on the controller's disk, which never loses power. */
   power?: NonNullable<Node['power']>;
-  /** Absent: its processes see the machine's clock. */
+  /** If absent, the node's processes see the machine's clock. */
   clock?: NodeClock;
   /** The leaders of all process groups that were started for this node, dead or alive. */
   readonly groups: ProcessIdentity[] = [];
   readonly #parts: NodeParts;
-  #program: ProcessIdentity | undefined;
+  #process: ProcessIdentity | undefined;
   #tracer: Tracer | undefined;
   #pauseEntry: string | undefined;
 
@@ -65,7 +65,7 @@ export class LocalNode implements Node {
     return [process.execPath, bundledScriptPath(source)];
   }
 
-  /** Moves its data to a disk that supports power loss. */
+  /** Moves the node's data to a disk that supports power loss. */
   async addDisk(): Promise<void> {
     const onDisk = (script: string) => this.run({ argv: ['sh', '-c', script] }, diskTimeoutMs);
     await onDisk(makeLossyDisk(join(this.#parts.directory, 'disk'), this.dataDirectory));
@@ -74,18 +74,18 @@ export class LocalNode implements Node {
         if ((await this.state()) !== 'dead') await this.signal('SIGKILL');
         await onDisk(losePower(this.dataDirectory));
       },
-      // Its disk is back at once.
+      // `off` has already remounted the disk.
       on: () => Promise.resolve(),
     };
   }
 
-  /** Gives the processes that it starts from now on their own wall clock. */
+  /** Gives the node's future processes their own wall clock. */
   async addClock(): Promise<void> {
     this.#tracer = await startTracer(clockBinary);
     this.clock = new SkewedClock(this.#tracer.send);
   }
 
-  /** Call it after the node's processes have ended. */
+  /** Must be called after the node's processes have exited. */
   async removeClock(): Promise<void> {
     await this.#tracer?.stop();
   }
@@ -99,11 +99,11 @@ export class LocalNode implements Node {
   }
 
   peer(name: NodeName, port: PortName): Address {
-    const { direct, peers } = this.#parts.places;
-    const places = name === this.name ? direct[name] : peers[this.name]?.[name];
-    const place = places?.[port];
-    if (place !== undefined) return place;
-    const known = Object.keys(places ?? {}).join(', ');
+    const { direct, peers } = this.#parts.addresses;
+    const addresses = name === this.name ? direct[name] : peers[this.name]?.[name];
+    const address = addresses?.[port];
+    if (address !== undefined) return address;
+    const known = Object.keys(addresses ?? {}).join(', ');
     throw new EnvironmentError(`${this.name} to ${name}: unknown port "${port}"; the ports are ${known}`);
   }
 
@@ -120,26 +120,26 @@ export class LocalNode implements Node {
     const [logFile = ''] = this.logFiles;
     this.argv = command.argv;
     const launcher = this.#tracer?.launcher ?? [];
-    const ask = { kind: 'start' as const, node: this.name, ...this.#asked(command), logFile, launcher };
-    this.#program = await this.#parts.agent.ask(ask);
-    this.groups.push(this.#program);
+    const ask = { kind: 'start' as const, node: this.name, ...this.#processSpec(command), logFile, launcher };
+    this.#process = await this.#parts.agent.ask(ask);
+    this.groups.push(this.#process);
   }
 
-  async run(command: Command, limitMs = 10_000): Promise<string> {
-    const ask = { kind: 'run' as const, ...this.#asked(command), limitMs };
-    const { output, status } = await this.#parts.agent.ask(ask, limitMs);
+  async run(command: Command, timeoutMs = 10_000): Promise<string> {
+    const ask = { kind: 'run' as const, ...this.#processSpec(command), timeoutMs: timeoutMs };
+    const { output, status } = await this.#parts.agent.ask(ask, timeoutMs);
     if (status !== '') throw commandError(this.name, command.argv, status, output);
     return output;
   }
 
   async signal(signal: Signal): Promise<void> {
     const { agent, ledger, limits } = this.#parts;
-    if (signal === 'SIGSTOP' && this.#program !== undefined) {
-      const undo = { kind: 'end-group', ...this.#program } as const;
+    if (signal === 'SIGSTOP' && this.#process !== undefined) {
+      const undo = { kind: 'end-group', ...this.#process } as const;
       this.#pauseEntry ??= await ledger.record(`${this.name}'s paused process`, undo);
     }
-    const limitMs = limits[signal];
-    await agent.ask({ kind: 'signal', node: this.name, signal, limitMs }, limitMs);
+    const timeoutMs = limits[signal];
+    await agent.ask({ kind: 'signal', node: this.name, signal, timeoutMs }, timeoutMs);
     if (signal === 'SIGSTOP' || this.#pauseEntry === undefined) return;
     const entry = this.#pauseEntry;
     this.#pauseEntry = undefined;
@@ -148,19 +148,19 @@ export class LocalNode implements Node {
 
   async state(): Promise<ProcessState> {
     this.#parts.agent.throwIfLost();
-    return this.#program === undefined ? 'dead' : stateOf(this.#program);
+    return this.#process === undefined ? 'dead' : stateOf(this.#process);
   }
 
   pid(): number | undefined {
-    return this.#program?.pid;
+    return this.#process?.pid;
   }
 
-  /** Called when the agent has seen the program exit. */
-  ended(pid: number): void {
-    if (this.#program?.pid === pid) this.#program = undefined;
+  /** Called when the agent has seen the process exit. */
+  onExit(pid: number): void {
+    if (this.#process?.pid === pid) this.#process = undefined;
   }
 
-  #asked({ argv, env = {} }: Command) {
+  #processSpec({ argv, env = {} }: Command) {
     return { argv, env, workingDirectory: this.#parts.directory };
   }
 }

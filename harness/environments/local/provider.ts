@@ -18,7 +18,10 @@ import type { LocalNode } from './local-node.ts';
 import { missingLocally } from './missing-capabilities.ts';
 
 export interface LocalOptions {
-  /** The ports of the nodes; default: ports that the machine does not use for outgoing connections. */
+  /**
+   * The range for the nodes' ports. Default: ports that the machine does not use for outgoing
+   * connections.
+   */
   readonly ports?: PortRange;
   /** For the jitter of delayed links. */
   readonly seed?: number;
@@ -36,13 +39,13 @@ const defaultLimits: SignalLimits = {
 };
 
 export function localEnvironment(options: LocalOptions = {}): EnvironmentProvider {
-  return { name: 'local', never: missingLocally, up: (wanted) => up(wanted, options) };
+  return { name: 'local', never: missingLocally, up: (upOptions) => up(upOptions, options) };
 }
 
-type Wanted = Parameters<EnvironmentProvider['up']>[0];
+type UpOptions = Parameters<EnvironmentProvider['up']>[0];
 
 async function up(
-  { nodes, ports, directory: runDirectory, signal, needs, onUnexpectedExit, onLost }: Wanted,
+  { nodes, ports, directory: runDirectory, signal, needs, onUnexpectedExit, onLost }: UpOptions,
   { ports: portRange, seed = 0, limits = {} }: LocalOptions,
 ): Promise<Environment> {
   validateNodes(nodes);
@@ -55,23 +58,23 @@ async function up(
   const entries = [await ledger.record('all processes of the run', { kind: 'end-marked', mark })];
   let environment: LocalEnvironment | undefined;
   throwIfAborted(signal);
-  const wantsDisks = needs?.includes('power') === true;
-  const noMounts = wantsDisks ? await reasonWithoutMounts() : undefined;
+  const needsDisks = needs?.includes('power') === true;
+  const noMounts = needsDisks ? await whyNoMounts() : undefined;
   const listeners = {
     onExit: (exit: ExitEvent) => environment?.onExit(exit),
     onLost: (reason: string) => {
-      // Without the agent there is no network, and programs cannot be started: the run is over.
-      environment?.endAtOnce();
+      // Without the agent there is no network, and processes cannot be started: the run is over.
+      environment?.killAll();
       if (environment === undefined || onLost === undefined) return false;
       onLost(reason);
       return true;
     },
   };
-  const wrapper = wantsDisks && noMounts === undefined ? withOwnMounts : [];
+  const wrapper = needsDisks && noMounts === undefined ? mountNamespaceWrapper : [];
   const agent = await AgentConnection.open(join(directory, 'nodes', 'agent.log'), mark, listeners, wrapper);
   try {
     entries.push(await ledger.record("the environment's agent", { kind: 'end-group', ...agent.identity }));
-    const places = await agent.ask({
+    const addresses = await agent.ask({
       kind: 'up',
       nodes,
       ports,
@@ -84,14 +87,14 @@ async function up(
     environment = new LocalEnvironment({
       names: nodes,
       directory,
-      places,
+      addresses,
       agent,
       ledger,
       mark,
       onUnexpectedExit,
       limits: { ...defaultLimits, ...limits },
     });
-    if (wantsDisks) environment.noDisks = noMounts ?? (await addDisks(environment.nodes));
+    if (needsDisks) environment.whyNoDisks = noMounts ?? (await addDisks(environment.nodes));
     if (needs?.includes('clock') === true && missingLocally('clock') === undefined)
       for (const node of environment.nodes) await node.addClock();
     return environment;
@@ -104,12 +107,12 @@ async function up(
 }
 
 /** The nodes' disks are mounted in a private namespace, so that they disappear with the agent and its processes. */
-const withOwnMounts = ['unshare', '--mount', '--propagation', 'private'];
+const mountNamespaceWrapper = ['unshare', '--mount', '--propagation', 'private'];
 
-async function reasonWithoutMounts(): Promise<string | undefined> {
-  const [file = '', ...args] = withOwnMounts;
+async function whyNoMounts(): Promise<string | undefined> {
+  const [file = '', ...args] = mountNamespaceWrapper;
   const { failed, stderr, originalMessage } = await execa(file, [...args, 'true'], { reject: false });
-  return failed ? noDisks(stderr || originalMessage) : undefined;
+  return failed ? noDisksMessage(stderr || originalMessage) : undefined;
 }
 
 async function addDisks(nodes: readonly LocalNode[]): Promise<string | undefined> {
@@ -117,11 +120,11 @@ async function addDisks(nodes: readonly LocalNode[]): Promise<string | undefined
     await Promise.all(nodes.map((node) => node.addDisk()));
     return undefined;
   } catch (error) {
-    return noDisks(errorText(error));
+    return noDisksMessage(errorText(error));
   }
 }
 
-function noDisks(reason: string | undefined): string {
+function noDisksMessage(reason: string | undefined): string {
   return `each node needs its own disk, which requires root on Linux (${reason}); use --env docker or sim`;
 }
 

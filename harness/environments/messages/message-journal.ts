@@ -1,4 +1,4 @@
-// Keeps the messages of a run in `messages.jsonl` of its directory, a line for each, for the report.
+// Writes a run's messages to `messages.jsonl` in the run directory, one per line, for the report.
 
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,14 +8,14 @@ export const messagesFile = 'messages.jsonl';
 
 const bufferedLines = 500;
 const maxBytes = 100e6;
-const maxOfBody = 2_000;
+const maxBodyLength = 2_000;
 
 export interface MessageJournal {
   add(message: PassedMessage): void;
   close(): void;
 }
 
-/** `folder`: the run directory, or empty for none. After 100 MB, messages are only counted. */
+/** `directory` is the run directory, or empty for none. After 100 MB, messages are only counted. */
 export function messageJournal(directory: string): MessageJournal {
   if (directory === '') return { add: () => undefined, close: () => undefined };
   let file: number | undefined = openSync(join(directory, messagesFile), 'w');
@@ -41,9 +41,9 @@ export function messageJournal(directory: string): MessageJournal {
   };
 }
 
-/** A long body is cut off, and kept as text. */
+/** A long body is truncated and stored as text. */
 function textOf({ body, ...rest }: PassedMessage): string {
   const text = JSON.stringify(body);
-  if (text.length <= maxOfBody) return JSON.stringify({ ...rest, body });
-  return JSON.stringify({ ...rest, body: { type: body['type'] }, cutOff: text.slice(0, maxOfBody) });
+  if (text.length <= maxBodyLength) return JSON.stringify({ ...rest, body });
+  return JSON.stringify({ ...rest, body: { type: body['type'] }, cutOff: text.slice(0, maxBodyLength) });
 }

@@ -17,7 +17,7 @@ export function missingForMessages(capability: Capability): string | undefined {
 }
 
 export function messageLinks(network: MessageNetwork): Net {
-  const impose = async (links: readonly Link[], rule: LinkRule): Promise<Evidence> => {
+  const applyRule = async (links: readonly Link[], rule: LinkRule): Promise<Evidence> => {
     const reason = missingForMessages(rule.kind);
     if (reason !== undefined) throw new EnvironmentError(`${rule.kind} is not possible here: ${reason}`);
     const inUse = network.shape(links, rule);
@@ -26,14 +26,14 @@ export function messageLinks(network: MessageNetwork): Net {
     const evidence = { verified: links.length > 0, seen: seen(links, rule.kind) };
     return unused === undefined ? evidence : { ...evidence, unused };
   };
-  const pass = async (links: readonly Link[]): Promise<Evidence> => {
+  const clearRules = async (links: readonly Link[]): Promise<Evidence> => {
     network.shape(links, undefined);
     return { verified: true, seen: seen(links, 'passes') };
   };
   return {
-    cut: (grudge) => impose(refusedLinks(grudge), { kind: 'drop' }),
-    shape: (links, rule) => (rule === undefined ? pass(links) : impose(links, rule)),
-    heal: () => pass(linksOf(network.nodes)),
+    cut: (grudge) => applyRule(refusedLinks(grudge), { kind: 'drop' }),
+    shape: (links, rule) => (rule === undefined ? clearRules(links) : applyRule(links, rule)),
+    heal: () => clearRules(linksOf(network.nodes)),
   };
 }
 

@@ -1,5 +1,6 @@
-// A network that carries messages between programs, clients and services by their names. It can delay, lose, repeat and reorder
-// what nodes send to each other; messages of clients always pass at once.
+// A network that carries messages between processes, clients and services, addressed by name. It
+// can delay, drop, duplicate and reorder messages between nodes; client messages are always
+// delivered at once.
 
 import type { Json } from '../../../checkers/json.ts';
 import type { Link, LinkRule, MessageCount, NodeName } from '../../core/environment.ts';
@@ -26,7 +27,7 @@ export interface MessageNetworkOptions {
 /** Times are milliseconds since 1970. */
 export interface PassedMessage extends Message {
   readonly sentMs: number;
-  /** Absent: it was lost. */
+  /** Absent if the message was lost. */
   readonly arrivedMs?: number;
 }
 
@@ -39,7 +40,7 @@ export class MessageNetwork {
   readonly #clients = new Set<string>();
   readonly #rules = new Map<string, LinkRule>();
   readonly #uses = new Map<string, LinkUse>();
-  readonly #chances = new Map<string, Random>();
+  readonly #randomSources = new Map<string, Random>();
   readonly #counts = new Map<string, { -readonly [Member in keyof MessageCount]: MessageCount[Member] }>();
   /** Called for each message that no client sends or receives, when it arrives or is lost. */
   onPassed: ((message: PassedMessage) => void) | undefined;
@@ -60,7 +61,7 @@ export class MessageNetwork {
       this.#clients,
       this.#rules,
       this.#uses,
-      this.#chances,
+      this.#randomSources,
       this.#counts,
     ])
       state.clear();
@@ -75,7 +76,7 @@ export class MessageNetwork {
     this.#receivers.set(name, receive);
   }
 
-  /** Until the returned function is called. Answers that come later are dropped. */
+  /** Attaches a client until `detach` is called. Later replies are dropped. */
   attachClient(receive: Receiver): { readonly name: string; detach(): void } {
     const name = `c${this.#clients.size + 1}`;
     this.#clients.add(name);
@@ -96,7 +97,7 @@ export class MessageNetwork {
     const rule = this.#rules.get(link);
     this.#count(message);
     if (this.#isBetweenNodes(message)) this.#useOf(link).carried(performance.now());
-    const random = this.#chanceOf(link);
+    const random = this.#randomOf(link);
     const sentMs = Date.now();
     if (rule?.kind === 'loss' && random.next() < rule.share) return this.onPassed?.({ ...message, sentMs });
     const copies = rule?.kind === 'duplicate' && random.next() < rule.share ? 2 : 1;
@@ -153,7 +154,7 @@ export class MessageNetwork {
     const { latencyMs } = this.#options;
     if (rule?.kind === 'delay')
       return latencyMs + rule.delayMs + (2 * random.next() - 1) * (rule.jitterMs ?? 0);
-    // The others overtake those that come late.
+    // Undelayed messages overtake the delayed ones.
     return rule?.kind === 'reorder' && random.next() < rule.share ? latencyMs + rule.delayMs : latencyMs;
   }
 
@@ -163,9 +164,9 @@ export class MessageNetwork {
     return use;
   }
 
-  #chanceOf(link: string): Random {
-    const random = this.#chances.get(link) ?? this.#options.stream.fork(link).source();
-    this.#chances.set(link, random);
+  #randomOf(link: string): Random {
+    const random = this.#randomSources.get(link) ?? this.#options.stream.fork(link).source();
+    this.#randomSources.set(link, random);
     return random;
   }
 }

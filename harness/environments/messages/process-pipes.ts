@@ -8,13 +8,16 @@ import { execa } from 'execa';
 import { jsonLine } from '../../core/process/request-channel.ts';
 
 export interface ProcessPipes {
-  /** The command that starts the program in this directory, with the pipes as its standard input and output. */
-  argvOf(program: readonly string[], workingDirectory: string): readonly string[];
+  /**
+   * The command that runs `argv` in this directory, with the pipes as its standard input and
+   * output.
+   */
+  argvOf(argv: readonly string[], workingDirectory: string): readonly string[];
   write(message: object): void;
   close(): void;
 }
 
-/** `folder`: an existing one, for files with this name. */
+/** Creates the pipes `<name>.in` and `<name>.out` in `directory`, which must exist. */
 export async function openPipes(
   directory: string,
   name: string,
@@ -41,13 +44,13 @@ export async function openPipes(
     for (const line of lines) if (isOpen) onLine(line);
   });
   return {
-    argvOf: (program, workingDirectory) => [
+    argvOf: (argv, workingDirectory) => [
       '/bin/sh',
       '-c',
       'cd "$0" && in=$1 out=$2 && shift 2 && exec "$@" <"$in" >"$out"',
       workingDirectory,
       ...paths,
-      ...program,
+      ...argv,
     ],
     write: (message) => void stdin.write(jsonLine(message)),
     close() {

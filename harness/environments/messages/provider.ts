@@ -14,14 +14,14 @@ export function withMessages(base: EnvironmentProvider, network: MessageNetwork)
     ...base,
     never: (capability) =>
       linkCapabilities.includes(capability) ? missingForMessages(capability) : base.never?.(capability),
-    async up(wanted) {
-      network.reset(wanted.nodes);
-      const journal = messageJournal(wanted.directory);
+    async up(options) {
+      network.reset(options.nodes);
+      const journal = messageJournal(options.directory);
       network.onPassed = (message) => journal.add(message);
-      network.onMisuse = (node, text) => wanted.onMisuse?.(new EnvironmentError(text, { node }));
+      network.onMisuse = (node, text) => options.onMisuse?.(new EnvironmentError(text, { node }));
       const environment = await base.up({
-        ...wanted,
-        needs: (wanted.needs ?? []).filter((need) => !linkCapabilities.includes(need)),
+        ...options,
+        needs: (options.needs ?? []).filter((need) => !linkCapabilities.includes(need)),
       });
       return {
         name: environment.name,

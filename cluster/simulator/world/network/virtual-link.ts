@@ -100,7 +100,7 @@ export class VirtualLink implements Link {
   /** Replaces the rule. What the former one has delayed, in the queue of a slow link or by losses, is sent again soon. */
   replaceRule(rule: LinkRule | undefined, nowUs: number): void {
     this.rule = rule;
-    this.use.silence(rule?.kind === 'drop' || rule?.kind === 'reset', nowUs / 1_000);
+    this.use.setBlocked(rule?.kind === 'drop' || rule?.kind === 'reset', nowUs / 1_000);
     if (rule?.kind === 'limit') return;
     const queueUs = Math.max(this.#busyUntilUs, this.#lostUntilUs) - nowUs;
     this.#busyUntilUs = 0;

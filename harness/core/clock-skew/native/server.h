@@ -12,7 +12,7 @@
 
 enum { MAX_MESSAGE_BYTES = 512 };
 
-// These two return a socket, or -1 with errno set.
+// Both functions return a socket, or -1 with errno set.
 int listenAt(const char *address);
 int connectTo(const char *address);
 

@@ -18,7 +18,7 @@ typedef struct Thread {
   struct Thread *next;
   pid_t id, pid;
   PendingSyscall pending;
-  // Only the main thread of a process has these.
+  // The remaining fields are set only on a process's main thread.
   Vdso vdso;
   const char *problem;
   bool isGo;
@@ -133,7 +133,7 @@ const char *followLauncher(pid_t pid) {
   return NULL;
 }
 
-// Repeats until it finds no new thread, since those that are not traced yet can start others.
+// Repeats until it finds no new thread, since untraced threads can start more.
 static const char *seizeThreads(pid_t pid) {
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/task", pid);

@@ -11,7 +11,7 @@
 // Traces a launcher that is about to install the system call filter and exec. The filtered calls fail once the tracer has exited.
 const char *followLauncher(pid_t pid);
 
-// Traces and patches a process that is already running. It survives the tracer.
+// Traces and patches a process that is already running. The process outlives the tracer.
 const char *attachProcess(pid_t pid);
 
 // Resets the skew, removes the patch from the attached processes and detaches from them.

@@ -21,7 +21,7 @@ void closeVdso(Vdso *vdso);
 // True if a thread at this address would resume in the middle of a jump that the patch writes.
 bool isInsideJump(const Vdso *vdso, uint64_t address);
 
-// These two need all threads of the process to be stopped.
+// Both functions require all threads of the process to be stopped.
 const char *applyPatch(const Vdso *vdso, const Skew *skew);
 void removePatch(const Vdso *vdso);
 

@@ -1,5 +1,5 @@
-// Finds TCP connections between two nodes that bypass their link proxy, so that no rule affects them. Reads /proc; on other systems
-// than Linux it finds none.
+// Finds TCP connections between two nodes that bypass their link proxy, so that no rule affects
+// them. Reads /proc, and finds nothing outside Linux.
 
 import type { NodeName } from '../../../core/environment.ts';
 import type { ProcessIdentity } from '../../../core/process/os-process.ts';
@@ -14,7 +14,7 @@ import type { ReplyTo } from '../agent-protocol.ts';
 
 type DirectConnections = ReplyTo<'find-direct-connections'>;
 
-/** `processes`: each node's processes. */
+/** `processes` holds each node's processes. */
 export function directConnections(
   processes: ReadonlyMap<NodeName, readonly ProcessIdentity[]>,
 ): DirectConnections {

@@ -3,10 +3,10 @@ import { allTcpSockets, listenersAt, socketsOf } from '../../../core/process/tcp
 import { loopback } from './free-ports.ts';
 
 /**
- * Describes the process, other than these, that listens on this loopback port; undefined if there is none, or outside
- * Linux.
+ * Describes the process that listens on this loopback port and is not in `processes`; undefined if
+ * there is none, or outside Linux.
  */
-export function findStranger(port: number, processes: readonly ProcessIdentity[]): string | undefined {
+export function findForeignListener(port: number, processes: readonly ProcessIdentity[]): string | undefined {
   const sockets = listenersAt({ host: loopback, port }, allTcpSockets());
   if (sockets.length === 0) return undefined;
   const held = new Set(processes.flatMap(({ pid }) => socketsOf(pid)));

@@ -15,8 +15,8 @@ export interface PortRange {
 }
 
 /**
- * Many well-known servers use ports below this range, and most systems those above it for outgoing connections. `fetch` refuses some
- * up to 10080.
+ * Many well-known servers use ports below this range, and most systems use ports above it for
+ * outgoing connections. `fetch` blocks some ports up to 10080.
  */
 const defaultRange: PortRange = { from: 10_081, to: 32_000 };
 
@@ -29,7 +29,7 @@ export class FreePorts {
     this.#range = range ?? defaultRange;
     const { from, to } = this.#range;
     const all = Array.from({ length: to - from }, (_, i) => from + i);
-    const outside = range === undefined ? all.filter(isNeverOutgoing()) : all;
+    const outside = range === undefined ? all.filter(nonEphemeralFilter()) : all;
     const ports = outside.length > 0 ? outside : all;
     const start = randomInt(ports.length);
     this.#ports = [...ports.slice(start), ...ports.slice(0, start)];
@@ -38,13 +38,13 @@ export class FreePorts {
   /** Makes the server listen on the next free port, and returns the port. */
   async listen(server: Server): Promise<number> {
     for (let port = this.#ports.shift(); port !== undefined; port = this.#ports.shift()) {
-      if (await listens(server, port)) return port;
+      if (await tryListen(server, port)) return port;
     }
     const { from, to } = this.#range;
     throw new EnvironmentError(`not enough free ports between ${from} and ${to - 1} on ${loopback}`);
   }
 
-  /** A port that is free now: another program may take it before it is used. */
+  /** A port that is free now; another process may take it before it is used. */
   async find(): Promise<number> {
     const server = createServer();
     const port = await this.listen(server);
@@ -53,7 +53,7 @@ export class FreePorts {
   }
 }
 
-function isNeverOutgoing(): (port: number) => boolean {
+function nonEphemeralFilter(): (port: number) => boolean {
   try {
     const range = readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8');
     const [first = 0, last = 0] = range.trim().split(/\s+/).map(Number);
@@ -63,8 +63,8 @@ function isNeverOutgoing(): (port: number) => boolean {
   }
 }
 
-/** False if the port is taken or reserved. */
-function listens(server: Server, port: number): Promise<boolean> {
+/** Returns false if the port is taken or reserved. */
+function tryListen(server: Server, port: number): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const onError = (error: NodeJS.ErrnoException) => {
       if (error.code === 'EADDRINUSE' || error.code === 'EACCES') resolve(false);

@@ -10,8 +10,11 @@ import type { ProbeResult } from '../agent-protocol.ts';
 
 const tokenLength = 16;
 const controlTimeoutMs = 2_000;
-/** A proxy needs two connections instead of one; the rest is a margin. */
-const slowness = 4;
+/**
+ * How many times longer than the control probe a probe may take. A proxy needs two connections
+ * instead of one; the rest is a margin.
+ */
+const maxSlowdown = 4;
 
 export class Prober {
   readonly #arrivals = new Map<string, () => void>();
@@ -31,29 +34,29 @@ export class Prober {
   }
 
   /**
-   * Resolves when there is an answer or a reset, otherwise after `limitMs`. Waits longer if a control probe, which bypasses the link,
+   * Resolves when there is an answer or a reset, otherwise after `timeoutMs`. Waits longer if a control probe, which bypasses the link,
    * is slow: a slow machine must not look like a silent link.
    */
   async probe(
     { from, to }: Link,
-    places: { readonly proxy: Address; readonly direct: Address },
-    { limitMs, payloadBytes }: { readonly limitMs: number; readonly payloadBytes: number },
+    addresses: { readonly proxy: Address; readonly direct: Address },
+    { timeoutMs, payloadBytes }: { readonly timeoutMs: number; readonly payloadBytes: number },
   ): Promise<ProbeResult> {
-    const begun = performance.now();
-    const control = this.#ask(places.direct, 0, sleep(controlTimeoutMs, undefined, { ref: false }));
+    const startMs = performance.now();
+    const control = this.#sendToken(addresses.direct, 0, sleep(controlTimeoutMs, undefined, { ref: false }));
     const timeLimit = control.then(({ answeredMs }) => {
-      const waitMs = Math.max(limitMs, slowness * (answeredMs ?? 0)) - (performance.now() - begun);
+      const waitMs = Math.max(timeoutMs, maxSlowdown * (answeredMs ?? 0)) - (performance.now() - startMs);
       return sleep(Math.max(0, waitMs), undefined, { ref: false });
     });
-    const seen = await this.#ask(places.proxy, payloadBytes, timeLimit);
+    const seen = await this.#sendToken(addresses.proxy, payloadBytes, timeLimit);
     const isWorking = (await control).answeredMs !== null;
-    return { from, to, ...seen, control: isWorking, waitedMs: Math.round(performance.now() - begun) };
+    return { from, to, ...seen, control: isWorking, waitedMs: Math.round(performance.now() - startMs) };
   }
 
-  async #ask(place: Address, payloadBytes: number, timeLimit: Promise<void>) {
+  async #sendToken(address: Address, payloadBytes: number, timeLimit: Promise<void>) {
     const token = randomBytes(tokenLength / 2).toString('hex');
-    const begun = performance.now();
-    const elapsedMs = () => Math.round((performance.now() - begun) * 10) / 10;
+    const startMs = performance.now();
+    const elapsedMs = () => Math.round((performance.now() - startMs) * 10) / 10;
     const seen = {
       connected: false,
       arrivedMs: null as number | null,
@@ -63,8 +66,8 @@ export class Prober {
     this.#arrivals.set(token, () => {
       seen.arrivedMs = elapsedMs();
     });
-    const socket = connect({ ...place, noDelay: true });
-    const over = new Promise<void>((resolve) => {
+    const socket = connect({ ...address, noDelay: true });
+    const finished = new Promise<void>((resolve) => {
       socket.on('connect', () => {
         seen.connected = true;
         socket.write(`${token}${'.'.repeat(payloadBytes)}\n`);
@@ -79,7 +82,7 @@ export class Prober {
       });
       socket.on('end', resolve);
     });
-    await Promise.race([over, timeLimit]);
+    await Promise.race([finished, timeLimit]);
     socket.destroy();
     this.#arrivals.delete(token);
     return seen;

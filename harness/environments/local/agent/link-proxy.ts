@@ -6,8 +6,9 @@ import type { Link } from './link.ts';
 import { proxyConnection } from './proxied-connection.ts';
 
 /**
- * The caller makes it listen. `forward` is the link from the connecting node, `back` the link of the answers. The traffic of
- * `probes` follows the same rules, but does not count as use of the links.
+ * Returns a proxy server that is not listening yet. `forward` is the link from the connecting node,
+ * and `back` is the reverse link. Probe traffic follows the same rules, but does not count as use
+ * of the links.
  */
 export function linkProxy(
   target: Address,
@@ -18,7 +19,7 @@ export function linkProxy(
   const server = createServer({ allowHalfOpen: true, noDelay: true, pauseOnConnect: true }, (near) => {
     proxyConnection(near, target, forward, back, traffic === 'system');
   });
-  // For example too many open files. This must not end the agent, which would end all nodes.
+  // An error such as too many open files must not crash the agent, which would stop all nodes.
   server.on('error', (error) => {
     process.stderr.write(`link ${forward.from}→${forward.to}: ${error.message}\n`);
   });

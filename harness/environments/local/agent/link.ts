@@ -1,5 +1,5 @@
-// The rule for the traffic from one node to another. All connections between the two share it, in both roles and on all ports, so
-// that a change of the rule affects them all.
+// The rule for the traffic from one node to another. All connections between the two share it, in
+// both roles and on all ports, so that a rule change affects them all.
 
 import type { NodeName } from '../../../core/environment.ts';
 import { LinkUse } from '../../../core/link-use.ts';
@@ -28,7 +28,7 @@ export class Link {
 
   set rule(rule: ProxyRule | undefined) {
     this.#rule = rule;
-    this.use.silence(rule?.kind === 'drop' || rule?.kind === 'reset', performance.now());
+    this.use.setBlocked(rule?.kind === 'drop' || rule?.kind === 'reset', performance.now());
     this.#bucket =
       rule?.kind === 'limit' ? new TokenBucket(rule.bytesPerSecond, performance.now()) : undefined;
     for (const listener of this.#listeners) listener();

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline';
 import { Ledger } from '../../../core/clean-up/ledger.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { jsonLine, replyTo } from '../../../core/process/request-channel.ts';
-import type { AgentProtocol, AskOf, Places } from '../agent-protocol.ts';
+import type { AgentProtocol, AskOf, ClusterAddresses } from '../agent-protocol.ts';
 
 import { directConnections } from './direct-connections.ts';
 import { FreePorts } from './free-ports.ts';
@@ -15,32 +15,39 @@ import { runCommand } from './run-command.ts';
 
 interface Cluster {
   readonly network: Network;
-  readonly programs: NodeProcesses;
+  readonly processes: NodeProcesses;
 }
 
 let cluster: Cluster | undefined;
 
-async function up({ nodes, ports: names, seed, portRange, directory, owner }: AskOf<'up'>): Promise<Places> {
+async function up({
+  nodes,
+  ports: names,
+  seed,
+  portRange,
+  directory,
+  owner,
+}: AskOf<'up'>): Promise<ClusterAddresses> {
   const network = await createNetwork(nodes, names, seed, new FreePorts(portRange));
   const onExit = (event: object) => void process.stdout.write(jsonLine(event));
-  cluster = { network, programs: new NodeProcesses(Ledger.open(directory, owner), onExit) };
+  cluster = { network, processes: new NodeProcesses(Ledger.open(directory, owner), onExit) };
   return network.places;
 }
 
-async function answer(ask: AskOf<keyof AgentProtocol>): Promise<unknown> {
+async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> {
   if (ask.kind === 'up') return up(ask);
   if (cluster === undefined) throw new EnvironmentError('the environment is not up');
-  const { network, programs } = cluster;
+  const { network, processes } = cluster;
   switch (ask.kind) {
     case 'start': {
       network.restart(ask.node);
       const listens = Object.entries(network.places.direct[ask.node] ?? {});
-      return programs.start(ask, new Map(listens.map(([name, { port }]) => [name, port])));
+      return processes.start(ask, new Map(listens.map(([name, { port }]) => [name, port])));
     }
     case 'run':
       return runCommand(ask);
     case 'signal':
-      return programs.signal(ask, network.places.direct[ask.node]?.['client']?.port ?? 0);
+      return processes.signal(ask, network.places.direct[ask.node]?.['client']?.port ?? 0);
     case 'set-rules':
       return network.setRules(ask.rules);
     case 'link-ages':
@@ -48,24 +55,24 @@ async function answer(ask: AskOf<keyof AgentProtocol>): Promise<unknown> {
     case 'probe':
       return network.probe(ask);
     case 'find-direct-connections':
-      return directConnections(programs.processes);
+      return directConnections(processes.processes);
     case 'end':
       break;
   }
-  return programs.end();
+  return processes.end();
 }
 
 // Also runs after an uncaught exception.
 process.on('exit', () => {
-  cluster?.programs.killAll();
+  cluster?.processes.killAll();
 });
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.on(signal, () => process.exit(1));
 
 const lines = createInterface({ input: process.stdin });
 lines.on('line', (line) => {
-  void replyTo(line, answer).then((reply) => process.stdout.write(reply));
+  void replyTo(line, handleRequest).then((reply) => process.stdout.write(reply));
 });
-// The operating system closes this pipe when the controller ends, also after kill -9.
+// The operating system closes this pipe when the controller exits, even after kill -9.
 lines.on('close', () => process.exit(0));
 lines.on('error', () => process.exit(1));
 process.stdout.on('error', () => undefined);

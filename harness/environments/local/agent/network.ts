@@ -6,7 +6,7 @@ import { EnvironmentError } from '../../../core/errors.ts';
 import type { LinkAge } from '../../../core/link-use.ts';
 import { linkName, linksOf } from '../../../core/links.ts';
 import { Stream } from '../../../core/random.ts';
-import type { AskOf, Places, ProbeResult } from '../agent-protocol.ts';
+import type { AskOf, ClusterAddresses, ProbeResult } from '../agent-protocol.ts';
 import { type FreePorts, loopback } from './free-ports.ts';
 import { Link } from './link.ts';
 import { Prober } from './link-prober.ts';
@@ -18,9 +18,9 @@ export async function createNetwork(
   nodes: readonly NodeName[],
   ports: readonly PortName[],
   seed: number,
-  free: FreePorts,
+  freePorts: FreePorts,
 ) {
-  const listen = async (server: Server) => ({ host: loopback, port: await free.listen(server) });
+  const listen = async (server: Server) => ({ host: loopback, port: await freePorts.listen(server) });
   const pairs = linksOf(nodes);
   const stream = Stream.of(seed).fork('links');
   const links = new Map(
@@ -39,19 +39,19 @@ export async function createNetwork(
   for (const node of nodes) {
     echoes.set(node, await listen(prober.echoServer()));
     const own: Record<PortName, Address> = {};
-    for (const port of ports) own[port] = { host: loopback, port: await free.find() };
+    for (const port of ports) own[port] = { host: loopback, port: await freePorts.find() };
     direct[node] = own;
   }
   for (const { from, to } of pairs) {
-    const [there, back] = [linkOf(from, to), linkOf(to, from)];
-    probeProxies.set(there, await listen(linkProxy(echoes.get(to) as Address, there, back, 'probes')));
-    const reached: Record<PortName, Address> = {};
+    const [forward, back] = [linkOf(from, to), linkOf(to, from)];
+    probeProxies.set(forward, await listen(linkProxy(echoes.get(to) as Address, forward, back, 'probes')));
+    const proxies: Record<PortName, Address> = {};
     for (const [port, target] of Object.entries(direct[to] ?? {}))
-      reached[port] = await listen(linkProxy(target, there, back));
-    peers[from] = { ...peers[from], [to]: reached };
+      proxies[port] = await listen(linkProxy(target, forward, back));
+    peers[from] = { ...peers[from], [to]: proxies };
   }
   return {
-    places: { direct, peers } satisfies Places,
+    places: { direct, peers } satisfies ClusterAddresses,
     /** Returns the links that the system was using before. */
     setRules(rules: AskOf<'set-rules'>['rules']): Pair[] {
       const nowMs = performance.now();
@@ -65,17 +65,17 @@ export async function createNetwork(
         .map(({ from, to, use }) => ({ from, to, ageMs: use.ageMs(nowMs) }))
         .filter(({ ageMs }) => ageMs < Infinity);
     },
-    /** Called before the node's program starts. */
+    /** Called before the node's process starts. */
     restart(node: NodeName): void {
       for (const { from, to, use } of links.values()) if (from === node || to === node) use.restart();
     },
     /** Probes all these links at the same time. */
-    probe: ({ links: probed, limitMs, payloadBytes }: AskOf<'probe'>): Promise<ProbeResult[]> =>
+    probe: ({ links: probed, timeoutMs: timeoutMs, payloadBytes }: AskOf<'probe'>): Promise<ProbeResult[]> =>
       Promise.all(
         probed.map((pair) => {
           const proxy = probeProxies.get(linkOf(pair.from, pair.to)) as Address;
-          const places = { proxy, direct: echoes.get(pair.to) as Address };
-          return prober.probe(pair, places, { limitMs, payloadBytes });
+          const addresses = { proxy, direct: echoes.get(pair.to) as Address };
+          return prober.probe(pair, addresses, { timeoutMs: timeoutMs, payloadBytes });
         }),
       ),
   };

@@ -9,7 +9,7 @@ import {
   eventually,
   killGroup,
   liveProcesses,
-  livingWithVariable,
+  liveProcessesWithVariable,
   type ProcessIdentity,
   type ProcessRow,
   send,
@@ -19,11 +19,11 @@ import { crashLog } from '../../../core/process/process-log.ts';
 import { stateAfter } from '../../../core/process/running-node.ts';
 import { type GroupLeader, spawnGroup } from '../../../core/process/spawn-group.ts';
 import type { AskOf, ExitEvent, ReplyTo } from '../agent-protocol.ts';
-import { findStranger } from './find-stranger.ts';
+import { findForeignListener } from './find-stranger.ts';
 import { loopback } from './free-ports.ts';
 import { signalProcesses } from './signal-processes.ts';
 
-interface Program {
+interface NodeProcess {
   readonly node: NodeName;
   readonly identity: ProcessIdentity;
   /** The value of {@link nodeVariable} in its environment. */
@@ -33,7 +33,7 @@ interface Program {
   /** The harness has sent a terminating signal. */
   exitExpected: boolean;
   /** The leader has exited; its children may still be alive. */
-  over: boolean;
+  hasExited: boolean;
 }
 
 /** Marks a node's processes, including orphans that have left its process group. */
@@ -44,7 +44,7 @@ const killTimeoutMs = 5_000;
 
 export class NodeProcesses {
   /** Each node's latest process, kept after it exits because its children may still be alive. */
-  readonly #programs = new Map<NodeName, Program>();
+  readonly #latest = new Map<NodeName, NodeProcess>();
   readonly #ledger: Ledger;
   readonly #onExit: (exit: ExitEvent) => void;
 
@@ -55,19 +55,19 @@ export class NodeProcesses {
 
   /** The living processes of each node. */
   get processes(): ReadonlyMap<NodeName, readonly ProcessIdentity[]> {
-    return new Map([...this.#programs].map(([node, program]) => [node, processesOf(program)]));
+    return new Map([...this.#latest].map(([node, nodeProcess]) => [node, processesOf(nodeProcess)]));
   }
 
-  /** `ports` are those on which the program will listen. */
+  /** `ports` are the ports on which the process will listen. */
   async start(ask: AskOf<'start'>, ports: ReadonlyMap<string, number>): Promise<ProcessIdentity> {
     const { node } = ask;
-    const former = this.#programs.get(node);
-    if (former?.over === false) {
-      throw new EnvironmentError(`${node}: its process is already running (PID ${former.identity.pid})`, {
+    const previous = this.#latest.get(node);
+    if (previous?.hasExited === false) {
+      throw new EnvironmentError(`${node}: its process is already running (PID ${previous.identity.pid})`, {
         node,
       });
     }
-    if (former !== undefined) await stopProcess(former);
+    if (previous !== undefined) await stopProcess(previous);
     for (const [name, port] of ports) {
       if (await acceptsConnections({ host: loopback, port })) {
         throw new EnvironmentError(`${node}: its port ${port} (${name}) is in use by another process`, {
@@ -79,49 +79,51 @@ export class NodeProcesses {
   }
 
   /** `port` is the client port, which must stop responding. */
-  async signal({ node, signal, limitMs }: AskOf<'signal'>, port: number): Promise<void> {
-    const program = this.#programs.get(node);
+  async signal({ node, signal, timeoutMs }: AskOf<'signal'>, port: number): Promise<void> {
+    const nodeProcess = this.#latest.get(node);
     const fail = (reason: string) => new EnvironmentError(`${node}: ${reason}`, { node });
-    if (program === undefined || program.over)
+    if (nodeProcess === undefined || nodeProcess.hasExited)
       throw fail(`cannot send ${signal}: its process is not running`);
-    const ends = stateAfter[signal] === 'dead';
-    if (ends) program.exitExpected = true;
-    const find = () => processesOf(program);
+    const terminates = stateAfter[signal] === 'dead';
+    if (terminates) nodeProcess.exitExpected = true;
+    const find = () => processesOf(nodeProcess);
     const isDone =
-      (await signalProcesses(find, signal, limitMs)) &&
-      (!ends || (await eventually(() => program.over, limitMs)));
-    const state = stateOf(program.identity);
+      (await signalProcesses(find, signal, timeoutMs)) &&
+      (!terminates || (await eventually(() => nodeProcess.hasExited, timeoutMs)));
+    const state = stateOf(nodeProcess.identity);
     if (!isDone || state !== stateAfter[signal]) {
       const states = find().map((row) => `${row.pid} ${stateOf(row)}`);
       throw fail(
-        `${signal} was sent, but ${limitMs} ms later its process is ${state} (${states.join(', ')})`,
+        `${signal} was sent, but ${timeoutMs} ms later its process is ${state} (${states.join(', ')})`,
       );
     }
-    const stranger = signal === 'SIGCONT' ? undefined : findStranger(port, find());
-    if (stranger !== undefined) {
+    const foreign = signal === 'SIGCONT' ? undefined : findForeignListener(port, find());
+    if (foreign !== undefined) {
       throw fail(
-        `${signal} did not reach its server: ${stranger} is listening on port ${port}, but is not a descendant of the command that \`start\` returned and does not share its environment`,
+        `${signal} did not reach its server: ${foreign} is listening on port ${port}, but is not a descendant of the command that \`start\` returned and does not share its environment`,
       );
     }
   }
 
-  /** Kills all programs without waiting; for the exit of the agent. */
+  /** Kills all processes without waiting. Called when the agent exits. */
   killAll(): void {
-    for (const program of this.#programs.values()) {
-      program.exitExpected = true;
-      killGroup(program.identity);
-      for (const { pid } of processesOf(program)) send(pid, 'SIGKILL');
+    for (const nodeProcess of this.#latest.values()) {
+      nodeProcess.exitExpected = true;
+      killGroup(nodeProcess.identity);
+      for (const { pid } of processesOf(nodeProcess)) send(pid, 'SIGKILL');
     }
   }
 
   async end(): Promise<ReplyTo<'end'>> {
-    const ended = await Promise.all(
-      [...this.#programs.values()].map(async (program) => {
-        program.exitExpected = true;
-        return (await stopProcess(program)) ? [] : [`${program.node}: PID ${program.identity.pid}`];
+    const leftovers = await Promise.all(
+      [...this.#latest.values()].map(async (nodeProcess) => {
+        nodeProcess.exitExpected = true;
+        return (await stopProcess(nodeProcess))
+          ? []
+          : [`${nodeProcess.node}: PID ${nodeProcess.identity.pid}`];
       }),
     );
-    return { leftovers: ended.flat() };
+    return { leftovers: leftovers.flat() };
   }
 
   async #spawn({
@@ -146,43 +148,43 @@ export class NodeProcesses {
     });
     const { identity } = leader;
     const recorded = this.#ledger.record(`${node}'s process`, { kind: 'end-group', ...identity });
-    const program: Program = {
+    const nodeProcess: NodeProcess = {
       node,
       identity,
       mark,
       directory: workingDirectory,
       exitExpected: false,
-      over: false,
+      hasExited: false,
     };
-    this.#programs.set(node, program);
-    this.#follow(program, leader, logFile, logStart, recorded).catch((error: unknown) => {
+    this.#latest.set(node, nodeProcess);
+    this.#watchExit(nodeProcess, leader, logFile, logStart, recorded).catch((error: unknown) => {
       process.stderr.write(`${node}: after its process exited: ${String(error)}\n`);
     });
     await recorded;
     return identity;
   }
 
-  async #follow(
-    program: Program,
+  async #watchExit(
+    nodeProcess: NodeProcess,
     leader: GroupLeader,
     logFile: string,
     logStart: number,
     recorded: Promise<string>,
   ): Promise<void> {
     const { code, signal } = await leader.ended;
-    program.over = true;
-    const { node, identity, exitExpected: expected } = program;
+    nodeProcess.hasExited = true;
+    const { node, identity, exitExpected: expected } = nodeProcess;
     const lastWords = expected ? '' : crashLog(logFile, logStart);
     this.#onExit({ event: 'exit', node, pid: identity.pid, code, signal, expected, lastWords });
-    if (processesOf(program).length === 0) await this.#ledger.settle(await recorded);
+    if (processesOf(nodeProcess).length === 0) await this.#ledger.settle(await recorded);
   }
 }
 
-function processesOf({ identity, mark, directory }: Program): readonly ProcessRow[] {
-  return liveProcesses(identity, livingWithVariable(nodeVariable, mark, directory, identity));
+function processesOf({ identity, mark, directory }: NodeProcess): readonly ProcessRow[] {
+  return liveProcesses(identity, liveProcessesWithVariable(nodeVariable, mark, directory, identity));
 }
 
-async function stopProcess(program: Program): Promise<boolean> {
-  const areGone = await signalProcesses(() => processesOf(program), 'SIGKILL', killTimeoutMs);
-  return areGone && eventually(() => program.over, killTimeoutMs);
+async function stopProcess(nodeProcess: NodeProcess): Promise<boolean> {
+  const areGone = await signalProcesses(() => processesOf(nodeProcess), 'SIGKILL', killTimeoutMs);
+  return areGone && eventually(() => nodeProcess.hasExited, killTimeoutMs);
 }

@@ -7,8 +7,9 @@ import type { Link } from './link.ts';
 import { ProxiedStream } from './proxied-stream.ts';
 
 /**
- * `near` is an accepted socket that is paused and allows half-open connections. `forward` is the link from the connecting node,
- * `back` the link of the answers. `countsAsUse`: the traffic counts as use of both links.
+ * `near` is an accepted socket that is paused and allows half-open connections. `forward` is the
+ * link from the connecting node, and `back` is the reverse link. If `countsAsUse`, the traffic
+ * counts as use of both links.
  */
 export function proxyConnection(
   near: Socket,
@@ -25,8 +26,8 @@ export function proxyConnection(
   function close(how: 'reset' | 'destroy'): void {
     if (isClosed) return;
     isClosed = true;
-    forward.unlisten(obey);
-    back.unlisten(obey);
+    forward.unlisten(applyRules);
+    back.unlisten(applyRules);
     up.close();
     down.close();
     for (const socket of [near, far]) {
@@ -36,7 +37,7 @@ export function proxyConnection(
     }
   }
 
-  function obey(): void {
+  function applyRules(): void {
     if (isClosed) return;
     if (forward.rule?.kind === 'reset' || back.rule?.kind === 'reset') return close('reset');
     if (far === undefined && forward.rule?.kind === 'drop') {
@@ -62,19 +63,19 @@ export function proxyConnection(
     source.on('error', () => undefined);
     source.on('end', () => {
       direction.sourceStopped('end');
-      obey();
+      applyRules();
     });
     source.on('close', (hadError) => {
       direction.sourceStopped(hadError ? 'reset' : 'end');
-      if (far === undefined) obey();
+      if (far === undefined) applyRules();
       else if (near.destroyed && far.destroyed) close('destroy');
     });
   }
 
-  forward.listen(obey);
-  back.listen(obey);
+  forward.listen(applyRules);
+  back.listen(applyRules);
   watch(near, up);
   up.readFrom(near);
   down.writeTo(near);
-  obey();
+  applyRules();
 }

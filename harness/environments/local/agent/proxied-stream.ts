@@ -1,15 +1,15 @@
-// One direction of a proxied connection: reads from the source, holds the data as the rule of the link requires, and writes it to the
-// sink in the same order, followed by the end or reset of the source.
+// One direction of a proxied connection: reads from the source, holds the data as the link's rule
+// requires, and writes it to the sink in order, followed by the source's end or reset.
 
 import type { Socket } from 'node:net';
 import type { Link } from './link.ts';
 
-/** Buffer size. When it is full the source is not read, so that it feels backpressure as from TCP. */
-const heldBytesLimit = 64 * 1024;
+/** When the buffer is full, the source is not read, which applies backpressure as TCP would. */
+const maxHeldBytes = 64 * 1024;
 /** A delay needs a larger buffer, or it would limit the rate: this is enough for 10 MB/s at 100 ms. */
-const delayedBytesLimit = 1024 * 1024;
+const maxDelayedBytes = 1024 * 1024;
 
-/** How the source ended: in order, or by a broken connection. */
+/** How the source ended: gracefully, or with a broken connection. */
 export type Ending = 'end' | 'reset';
 
 interface DelayedChunk {
@@ -27,7 +27,7 @@ export class ProxiedStream {
   #heldBytes = 0;
   #ending: Ending | undefined;
   /** The ending that was passed to the sink. */
-  #passedOn: Ending | undefined;
+  #forwardedEnding: Ending | undefined;
   #sinkIsFull = false;
   #timer: NodeJS.Timeout | undefined;
 
@@ -65,10 +65,10 @@ export class ProxiedStream {
   /** Reads and writes what the rule allows now. */
   advance(): void {
     clearTimeout(this.#timer);
-    const silent = this.#link.rule?.kind === 'drop';
-    if (!silent) this.#deliver();
+    const isDropping = this.#link.rule?.kind === 'drop';
+    if (!isDropping) this.#deliver();
     // Before there is a sink the source is also read under a drop, to notice if it gives up.
-    if (this.#mayRead(silent && this.#sink !== undefined)) this.#source?.resume();
+    if (this.#mayRead(isDropping && this.#sink !== undefined)) this.#source?.resume();
     else this.#source?.pause();
   }
 
@@ -78,9 +78,9 @@ export class ProxiedStream {
     this.#heldBytes = 0;
   }
 
-  #mayRead(silent: boolean): boolean {
-    if (silent || this.#sinkIsFull || this.#sink?.writable === false) return false;
-    const limit = this.#link.rule?.kind === 'delay' ? delayedBytesLimit : heldBytesLimit;
+  #mayRead(isDropping: boolean): boolean {
+    if (isDropping || this.#sinkIsFull || this.#sink?.writable === false) return false;
+    const limit = this.#link.rule?.kind === 'delay' ? maxDelayedBytes : maxHeldBytes;
     return this.#heldBytes < limit;
   }
 
@@ -106,7 +106,7 @@ export class ProxiedStream {
       if (granted === 0) return this.#wakeIn(this.#link.waitMs());
       this.#write(sink, head, granted);
     }
-    this.#passOnEnding(sink);
+    this.#forwardEnding(sink);
   }
 
   #write(sink: Socket, { dueAt, chunk }: DelayedChunk, bytes: number): void {
@@ -117,9 +117,9 @@ export class ProxiedStream {
     this.#sinkIsFull = !sink.write(chunk.subarray(0, bytes));
   }
 
-  #passOnEnding(sink: Socket): void {
-    if (this.#ending === undefined || this.#ending === this.#passedOn) return;
-    this.#passedOn = this.#ending;
+  #forwardEnding(sink: Socket): void {
+    if (this.#ending === undefined || this.#ending === this.#forwardedEnding) return;
+    this.#forwardedEnding = this.#ending;
     if (this.#ending === 'end') sink.end();
     else this.#onReset();
   }

@@ -7,20 +7,21 @@ export async function runCommand({
   argv: [file = '', ...args],
   env,
   workingDirectory,
-  limitMs,
+  timeoutMs,
 }: AskOf<'run'>): Promise<ReplyTo<'run'>> {
-  const end = await execa(file, args, {
+  const result = await execa(file, args, {
     env,
     cwd: workingDirectory,
     stdin: 'ignore',
     all: true,
     reject: false,
-    timeout: limitMs,
+    timeout: timeoutMs,
     forceKillAfterDelay: 1_000,
   });
-  if (end.timedOut) return { output: end.all, status: `timed out after ${limitMs / 1000} s` };
-  if (end.exitCode === 0) return { output: end.all, status: '' };
+  if (result.timedOut) return { output: result.all, status: `timed out after ${timeoutMs / 1000} s` };
+  if (result.exitCode === 0) return { output: result.all, status: '' };
   const status =
-    end.signal ?? (end.exitCode === undefined ? end.originalMessage : `exit code ${end.exitCode}`);
-  return { output: end.all ?? '', status: status ?? 'no reason' };
+    result.signal ??
+    (result.exitCode === undefined ? result.originalMessage : `exit code ${result.exitCode}`);
+  return { output: result.all ?? '', status: status ?? 'no reason' };
 }

@@ -13,12 +13,13 @@ export async function signalProcesses(
   timeoutMs: number,
 ): Promise<boolean> {
   const deadline = performance.now() + timeoutMs;
-  const lacksEffect = (one: ProcessIdentity) => ![stateAfter[signal], 'dead'].includes(stateOf(one));
+  const lacksEffect = (identity: ProcessIdentity) =>
+    ![stateAfter[signal], 'dead'].includes(stateOf(identity));
   for (;;) {
-    const rest = find().filter(lacksEffect);
-    if (rest.length === 0) return true;
-    for (const { pid } of rest) send(pid, signal);
-    const leftMs = deadline - performance.now();
-    if (leftMs < 0 || !(await eventually(() => !rest.some(lacksEffect), leftMs))) return false;
+    const pending = find().filter(lacksEffect);
+    if (pending.length === 0) return true;
+    for (const { pid } of pending) send(pid, signal);
+    const remainingMs = deadline - performance.now();
+    if (remainingMs < 0 || !(await eventually(() => !pending.some(lacksEffect), remainingMs))) return false;
   }
 }
