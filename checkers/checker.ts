@@ -46,16 +46,27 @@ export type UnknownReason =
   /** A function of which no operation succeeded at that time, or ever. */
   | { readonly of: 'function'; readonly f: string; readonly when: 'before' | 'during' | 'after' | 'ever' };
 
+/** A violation that has no counterexample among the operations, such as a crash. */
+export interface NamedViolation {
+  /** The same in every run that hits the same bug: it has no times, addresses or node names. */
+  readonly name: string;
+  readonly sentence: string;
+}
+
 export interface CheckResult {
   readonly validity: Validity;
   /** One sentence that can be understood without the rest. */
   readonly summary: string;
+  /** What the verdict must mention although the result is valid, such as something that could not be checked. */
+  readonly caveat?: string;
   readonly details?: Json;
   /** Why the result is unknown, if a larger limit or a longer run would help. */
   readonly lacks?: readonly UnknownReason[];
   readonly parts?: Readonly<Record<string, CheckResult>>;
   /** The violations, worst first. */
   readonly counterexamples?: readonly Counterexample[];
+  /** One entry per name, in the order of their first occurrence. */
+  readonly violations?: readonly NamedViolation[];
   /** After a linearizability violation: the weaker guarantees that still hold. */
   readonly consistency?: ConsistencyReport;
 }
@@ -66,6 +77,13 @@ export interface Checker {
 }
 
 export const gravity: Record<Validity, number> = { valid: 0, unknown: 1, invalid: 2 };
+
+/** Keeps the first violation of each name. */
+export function distinctViolations(violations: readonly NamedViolation[]): readonly NamedViolation[] {
+  const byName = new Map<string, NamedViolation>();
+  for (const violation of violations) if (!byName.has(violation.name)) byName.set(violation.name, violation);
+  return [...byName.values()];
+}
 
 /** The most severe validity. Without any it is unknown: an unchecked history is not valid. */
 export function worst(validities: Iterable<Validity>): Validity {

@@ -30,7 +30,7 @@ export function livenessResult(history: History, isAllowed: boolean): CheckResul
   const details = call.outcome.evidence as Partial<StallEvidence>;
   const { timeoutMs, attempts = 0 } = details;
   if (timeoutMs === undefined) return undefined;
-  const excuse = isAllowed ? `use --allow ${liveness} to accept this` : details.excuse;
+  const excuse = isAllowed ? `--allow ${liveness} accepts it` : details.excuse;
   const stall = `did not recover: ${plural(attempts, 'write')} attempted in the ${timeoutMs / 1000} s after all faults were healed, and none succeeded`;
   if (excuse === undefined) return { validity: 'invalid', summary: stall, details };
   const summary = `${stall} (not a violation, because ${excuse})`;

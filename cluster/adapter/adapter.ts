@@ -190,6 +190,8 @@ export interface StoreStatus {
   readonly role?: string | undefined;
   readonly commitIndex?: number | string | undefined;
   readonly appliedIndex?: number | string | undefined;
+  /** On a leader: the last index that each follower is known to have, such as `{ n2: 7, n3: 5 }`. */
+  readonly matchIndex?: Readonly<Record<string, number | string>> | undefined;
   /** A hash of the state machine. */
   readonly hash?: number | string | undefined;
   /** The position that the hash covers, such as a revision, if it is not `appliedIndex`. */

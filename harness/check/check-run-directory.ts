@@ -46,7 +46,7 @@ export async function checkRunDirectory(
       ...(await checkersOf(own, plan, options, listener)),
       model: options.model ?? plan.model,
       isPartial: saved.partial,
-      allow: options.allow,
+      allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
       required: plan.required,
       isOnceEnough: plan.isOnceEnough,
       faults: plan.faults,

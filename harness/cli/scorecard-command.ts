@@ -52,7 +52,9 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
       environment = up;
     },
     onStart: ({ name }, number, all) => status.show(`${number}/${all}  ${name}`),
-    onRow: (row) => status.print(rowText(row)),
+    onRow(row) {
+      for (const line of rowLines(row)) status.print(line);
+    },
   });
   status.clear();
   if (args.json) process.stdout.write(`${JSON.stringify(finished, null, 2)}\n`);
@@ -61,8 +63,8 @@ export async function scorecardCommand(args: ScorecardArguments): Promise<number
   return interruption.signal.aborted && code !== 1 ? exitCodeOf('interrupted', interruption.by()) : code;
 }
 
-function rowText({ title, standing, sentence }: Row): string {
-  return `${standingWords[standing].toUpperCase()}: ${title}\n  ${sentence}`;
+function rowLines({ title, standing, sentence }: Row): readonly string[] {
+  return [`${standingWords[standing].toUpperCase()}: ${title}`, `  ${sentence}`];
 }
 
 function endText(scorecard: Scorecard, directory: string): string {

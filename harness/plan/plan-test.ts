@@ -15,7 +15,7 @@ import { splitTargets } from '../run/nemesis/fault-targets.ts';
 import { faultBands, parseFaultNames } from '../run/nemesis/registry.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import type { Workload } from '../run/workload.ts';
-import { allowing } from './checks/allow-findings.ts';
+import { allowing, isRunKind } from './checks/allow-findings.ts';
 import { costLimitsOf } from './checks/cost-limits.ts';
 import { recoveryPlan } from './checks/recovery-plan.ts';
 import { requireLevel } from './checks/require-level.ts';
@@ -95,6 +95,7 @@ export function planTest(given: TestConfig): TestPlan {
       workload: workload.name,
       model: modelText(workload, spec),
       ...(spec && { checker: spec }),
+      ...(config.allow?.some(isRunKind) && { allow: config.allow.filter(isRunKind) }),
       required: workload.required,
       environment: environment.name,
       system: { ...system.description, ...settings, name: system.name },

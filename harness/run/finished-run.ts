@@ -18,6 +18,8 @@ export interface PlanSummary {
   readonly model: string;
   /** The checker, so that the run can be checked again; absent if the checker was passed as an object. */
   readonly checker?: CheckerSpec;
+  /** What `--allow` accepts besides the checker's anomalies: `liveness`, invariants and assertions. */
+  readonly allow?: readonly string[];
   /** The functions that must succeed before, during and after faults. */
   readonly required: readonly string[];
   /** Set if each required function only has to succeed once, at any time. */

@@ -8,7 +8,7 @@ import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import type { Clock } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
-import { collectAssertions } from './assertions/assertions.ts';
+import { AssertionCollector } from './assertions/assertion-collector.ts';
 import { formationFailure } from './failures/formation-failure.ts';
 import { neverServed, seeLog, startError } from './failures/start-errors.ts';
 import type { HarnessMeasures } from './finished-run.ts';
@@ -42,6 +42,7 @@ interface Running {
   readonly environment: Environment;
   readonly time: RunTime;
   readonly state: RunState;
+  readonly assertions: AssertionCollector;
 }
 
 export async function recordHistory(plan: TestPlan, state: RunState): Promise<HarnessMeasures> {
@@ -77,7 +78,8 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
   state.addVersions(environment.versions ?? {});
   const { time = realTime } = environment;
   state.timeBy(time);
-  const running = { plan, environment, time, state };
+  const assertions = new AssertionCollector(plan.system, environment.nodes);
+  const running = { plan, environment, time, state, assertions };
   // The built-in simulator's log lines already have timestamps.
   const hasOwnTimes = plan.environment.epochMs !== undefined;
   const watch = hasOwnTimes ? undefined : watchLogs(environment.nodes.flatMap((node) => node.logFiles));
@@ -254,6 +256,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
         recovery?.observe(op);
         sampler?.observe(op);
+        running.assertions.observe(op);
         state.record(op);
       },
       signal: state.ending,
@@ -282,18 +285,11 @@ function startSampler({ plan, environment, time, state }: Running, clock: Clock)
   });
 }
 
-async function readAssertions({ plan, environment, state }: Running): Promise<void> {
-  const read = async (node: Node): Promise<readonly [string, string]> => {
-    const output = await plan.system.assertionOutput?.(node).catch((error: Error) => {
-      state.warn(`${node.name}: cannot read its assertions: ${error.message}`);
-    });
-    return [node.name, output ?? ''];
-  };
-  const { assertions, malformed } = collectAssertions(
-    new Map(await Promise.all(environment.nodes.map(read))),
-  );
+async function readAssertions({ assertions: collector, state }: Running): Promise<void> {
+  const { assertions, problems, warnings } = await collector.collect();
   if (assertions.length > 0) state.seen.assertions = assertions;
-  for (const message of malformed) state.problem('assertions', message);
+  for (const message of problems) state.problem('assertions', message);
+  for (const message of warnings) state.warn(message);
 }
 
 /** Falls back on inferring the leader from traffic if the system cannot report it. */

@@ -3,6 +3,7 @@
 import { styleText } from 'node:util';
 import { plural } from '../../checkers/plural.ts';
 import { isSimulated } from '../../reports/model/run-facts.ts';
+import { singleLine } from '../../reports/text/safe-text.ts';
 import { insidePlace } from '../environments/simulator/commands.ts';
 import type { PlanSummary, TestRun } from '../run/finished-run.ts';
 import type { RunObserver } from '../run/test-plan.ts';
@@ -63,7 +64,7 @@ export function logSimulatedFaults(
 function plainProgress(plan: PlanSummary, stream: NodeJS.WriteStream, isVerbose: boolean): Progress {
   const begun = performance.now();
   const say = (text: string) => {
-    stream.write(`${((performance.now() - begun) / 1000).toFixed(1).padStart(6)} s  ${text}\n`);
+    stream.write(`${((performance.now() - begun) / 1000).toFixed(1).padStart(6)} s  ${singleLine(text)}\n`);
   };
   // Inside the Linux simulator all times are simulated, the directory is temporary, and every write is part of the replayed run.
   const isInside = insidePlace() !== undefined;

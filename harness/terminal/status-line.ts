@@ -1,5 +1,6 @@
 // One line at the bottom of a terminal that is redrawn in place. Pipes and CI logs get each text as a line.
 
+import { singleLine } from '../../reports/text/safe-text.ts';
 import { runnable } from './runnable-commands.ts';
 import { eraseLine, errorText, isLive } from './terminal.ts';
 
@@ -24,7 +25,7 @@ export class StatusLine implements Disposable {
   /** Shows the text on a terminal only: it is not worth a line in a log. */
   wait(text: string): void {
     if (!isLive(this.#stream)) return;
-    const fitted = fitting(text, this.width);
+    const fitted = fitting(singleLine(text), this.width);
     if (fitted === this.#shown) return;
     this.#shown = fitted;
     this.#stream.write(eraseLine + fitted);
@@ -33,7 +34,7 @@ export class StatusLine implements Disposable {
   /** Prints a permanent line above. */
   readonly print = (text: string): void => {
     this.clear();
-    this.#stream.write(`${errorText(runnable(text))}\n`);
+    this.#stream.write(`${errorText(runnable(singleLine(text)))}\n`);
   };
 
   clear(): void {

@@ -63,7 +63,9 @@ function checkResult(result: CheckResult): object {
   return {
     validity: result.validity,
     summary: result.summary,
+    caveat: result.caveat,
     details: result.details,
+    violations: result.violations,
     counterexamples: own.length > 0 ? own.map(counterexampleObject) : undefined,
     parts:
       result.parts &&

@@ -4,6 +4,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import { operationText } from '../text/operation-text.ts';
+import { singleLine } from '../text/safe-text.ts';
 
 /**
  * The maximum width in a terminal of 80 columns, with indentation. In wider diagrams, bars have only ids, and a list below has
@@ -39,7 +40,7 @@ function drawn(
   const rows = new Map(
     operations.map(({ process }) => {
       const nodes = nodesOfProcess(process, operations);
-      return [process, `process ${process}${nodes === undefined ? '' : ` on ${nodes}`}`];
+      return [process, `process ${process}${nodes === undefined ? '' : ` on ${singleLine(nodes)}`}`];
     }),
   );
   const gutter = Math.max(0, ...[...rows.values()].map((name) => name.length)) + 2;

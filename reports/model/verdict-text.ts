@@ -4,7 +4,7 @@
 import type { Counterexample } from '../../checkers/counterexample.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
-import { safeLine, safeText, shortened, singleLine } from '../text/safe-text.ts';
+import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
 import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
@@ -74,6 +74,7 @@ function joined(parts: readonly (() => readonly string[])[]): string {
         ];
       }
     })
+    .map(singleLine)
     .join('\n');
 }
 
@@ -88,7 +89,7 @@ export function diagramOf(found: Counterexample, { history }: TestRun, isMinimal
   const proof = isMinimal && found.operations.length > 1 ? [] : proofIds(found, history);
   const operations = drawnOperations(found, found.operations, history, proof.slice(0, maxCited));
   return textDiagram({ operations, culprit: found.culprit }, (id) => operationNumber(history, id)).map(
-    safeText,
+    singleLine,
   );
 }
 

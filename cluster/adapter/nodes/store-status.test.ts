@@ -10,7 +10,13 @@ it('takes numbers as strings, and a hash at the applied index', () => {
   });
 });
 
+it('takes a match index for each follower', () => {
+  expect(parseStatus({ matchIndex: { n2: '7', n3: 5 } })).toEqual({ matchIndex: { n2: 7, n3: 5 } });
+});
+
 it.each([
+  [{ matchIndex: 7 }, 'expected an index for each follower'],
+  [{ matchIndex: { n2: {} } }, 'expected an index for each follower'],
   [undefined, 'status must return an object'],
   [{ commitindex: 1 }, "unknown field 'commitindex'"],
   [{ term: 'new' }, 'as term; expected a number'],

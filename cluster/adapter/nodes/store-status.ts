@@ -8,7 +8,7 @@ import { describeResult } from '../clients/call-results.ts';
 type Reported = Omit<NodeStatus, 'generation' | 'incarnation'>;
 
 const numberFields = ['term', 'commitIndex', 'appliedIndex'];
-const fields = [...numberFields, 'role', 'hash', 'hashAt'];
+const fields = [...numberFields, 'matchIndex', 'role', 'hash', 'hashAt'];
 
 /** Numbers may be strings, as many JSON APIs send them. Throws UsageError. */
 export function parseStatus(result: unknown): Reported {
@@ -18,7 +18,10 @@ export function parseStatus(result: unknown): Reported {
     );
   const entries = Object.entries(result).filter(([, value]) => value !== undefined && value !== null);
   const status: Reported = Object.fromEntries(
-    entries.map(([name, value]) => [name, parseField(name, value)]),
+    entries.map(([name, value]) => [
+      name,
+      name === 'matchIndex' ? parseMatchIndex(value) : parseField(name, value),
+    ]),
   );
   if (status.hash === undefined) {
     const { hashAt: _, ...others } = status;
@@ -35,8 +38,23 @@ function parseField(name: string, value: unknown): string | number {
   const isScalar = typeof value === 'string' || typeof value === 'number' || typeof value === 'bigint';
   const isNumber = numberFields.includes(name);
   if (isScalar && !isNumber && (name !== 'role' || typeof value === 'string')) return String(value);
-  if (isScalar && isNumber && value !== '' && Number.isFinite(Number(value))) return Number(value);
+  if (isNumber && isNumeric(value)) return Number(value);
   throw new UsageError(
     `status returned ${describeResult(value)} as ${name}; expected ${isNumber ? 'a number' : 'a string'}`,
+  );
+}
+
+function parseMatchIndex(value: unknown): Readonly<Record<string, number>> {
+  const entries: [unknown, unknown][] = value instanceof Map ? [...value] : Object.entries(Object(value));
+  if (typeof value !== 'object' || !entries.every(([, index]) => isNumeric(index)))
+    throw new UsageError(
+      `status returned ${describeResult(value)} as matchIndex; expected an index for each follower, such as { n2: 7, n3: 5 }`,
+    );
+  return Object.fromEntries(entries.map(([follower, index]) => [String(follower), Number(index)]));
+}
+
+function isNumeric(value: unknown): boolean {
+  return (
+    ['string', 'number', 'bigint'].includes(typeof value) && value !== '' && Number.isFinite(Number(value))
   );
 }

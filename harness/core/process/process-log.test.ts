@@ -32,12 +32,12 @@ it.each([
   // Python
   [
     'Traceback (most recent call last):\n  File "/x/store.py", line 3, in <module>\n    open("/etc/my.conf")\nFileNotFoundError: [Errno 2] No such file or directory: \'/etc/my.conf\'',
-    "FileNotFoundError: [Errno 2] No such file or directory: '/etc/my.conf'",
+    "FileNotFoundError: [Errno 2] No such file or directory: '/etc/my.conf'; in <module> (store.py:3)",
   ],
   // Go
   [
     'panic: open /etc/my.conf: no such file or directory\n\ngoroutine 1 [running]:\nmain.main()\n\t/x/main.go:9 +0x45\nexit status 2',
-    'panic: open /etc/my.conf: no such file or directory',
+    'panic: open /etc/my.conf: no such file or directory; in main.main',
   ],
   [
     '2026/01/02 03:04:05 serving\n2026/01/02 03:04:05 open /x: permission denied\nexit status 1',
@@ -70,7 +70,7 @@ it.each([
   ['!!!!!!!!\nRAFT PANIC\n!!!!!!!!\n\nthe log has a gap at 17', 'RAFT PANIC the log has a gap at 17'],
   [
     "=== ASSERTION FAILED ===\n==> db.c:9 'n > 0' is not true\nServer crashed by signal: 6",
-    "=== ASSERTION FAILED === ==> db.c:9 'n > 0' is not true",
+    "ASSERTION FAILED: db.c:9 'n > 0' is not true",
   ],
   ['panic: index out of range\n\ngoroutine 1 [running]:', 'panic: index out of range'],
 ])('finds the reason at the top of the long crash report %j', (report, line) => {

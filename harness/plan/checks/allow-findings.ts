@@ -3,15 +3,25 @@
 import { liveness } from '../../../checkers/faults/liveness.ts';
 import { type CheckerSpec, findingKinds } from '../../../checkers/registry.ts';
 import { UsageError } from '../../core/errors.ts';
+import { allowedInstead } from '../../core/nearest-word.ts';
 import { unknownName } from '../../core/unknown-name.ts';
+import { assertionPrefix } from '../../run/assertions/assertions.ts';
+import { invariantNames } from '../../run/status/invariants.ts';
+
+const runKinds: readonly string[] = [liveness, ...invariantNames];
+
+/** Whether this kind comes from a check that every run gets, whatever its workload. */
+export function isRunKind(kind: string): boolean {
+  return runKinds.includes(kind) || kind.startsWith(assertionPrefix);
+}
 
 /** Throws UsageError for a kind that the checker does not find. */
 export function allowing(
   spec: CheckerSpec | undefined,
   allowed: readonly string[] | undefined,
 ): CheckerSpec | undefined {
-  // Every run checks liveness, whatever its workload.
-  const kinds = (allowed ?? []).filter((kind) => kind !== liveness);
+  const kinds = (allowed ?? []).filter((kind) => !isRunKind(kind));
+  const otherNames = [...runKinds, `${assertionPrefix}MESSAGE`];
   if (kinds.length === 0) return spec;
   if (
     spec === undefined ||
@@ -20,11 +30,14 @@ export function allowing(
     spec.checker === 'consistency' ||
     spec.checker === 'custom'
   ) {
-    throw new UsageError('--allow: this checker has no kinds of findings; see "faultline list"');
+    const [kind = ''] = kinds;
+    throw new UsageError(
+      `--allow: this checker has no kinds of findings, so it cannot accept "${kind}"; ${allowedInstead(kind, otherNames)}`,
+    );
   }
   const known = findingKinds(spec.checker);
   for (const kind of kinds)
-    if (!known.includes(kind)) throw unknownName('--allow', kind, [...known, liveness]);
+    if (!known.includes(kind)) throw unknownName('--allow', kind, [...known, ...otherNames]);
   // Weaker guarantees do not require a linearization.
   return { checker: spec.checker, allow: kinds };
 }

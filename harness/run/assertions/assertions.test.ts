@@ -1,6 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { mkdtemp, open, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
+import type { Node } from '../../core/environment.ts';
+import { AssertionCollector } from './assertion-collector.ts';
+import { assertionFile, readAssertionOutput } from './assertion-files.ts';
 import { assertionChecker, collectAssertions } from './assertions.ts';
 
 const line = (type: string, condition: boolean, more: object = {}): string =>
@@ -49,5 +55,54 @@ describe('assertions inside a store', () => {
     expect(collect(line('never', false)).malformed).toEqual([
       expect.stringContaining('n2 wrote a malformed assertion (assert_type'),
     ]);
+  });
+
+  const failure = line('always', false, { details: { age: 9 } });
+
+  it.each([
+    ['a non-finite number', failure.replace('9', '-Infinity'), undefined],
+    ['a falsy condition', failure.replace('false', '[]'), undefined],
+    ['a cut in its details', failure.slice(0, -6), undefined],
+    ['half a line before it', `{"antithesis_assert":{"ass${failure}`, undefined],
+    ['broken JSON in its details', failure.replace('9', '<object>'), 'not valid JSON'],
+    ['a wrong location', line('always', false, { location: { begin_line: 'x' } }), 'location.begin_line'],
+    ['a hole before it', `\0\0\0${failure}`, 'truncated the file'],
+  ])('keep a failure with %s', async (_, text, problem) => {
+    expect((await check(text)).violations).toMatchObject([{ name: 'assertion:m' }]);
+    expect(collect(text).malformed).toEqual(problem === undefined ? [] : [expect.stringContaining(problem)]);
+  });
+
+  it('accept a truthy condition, and a declaration that was cut', async () => {
+    const declaration = line('always', false, { hit: false });
+    const lines = [failure.replace('false', '{"a":1}'), declaration.slice(0, declaration.indexOf('"hit"'))];
+    expect(collect(...lines)).toMatchObject({ assertions: [{ passes: 1, failures: 0 }], malformed: [] });
+  });
+
+  it('can be allowed one by one', async () => {
+    const { assertions } = collect(failure, line('always', false, { message: 'a, b are equal' }));
+    const allowing = (...allow: string[]) =>
+      assertionChecker(assertions, allow).check(History.of([]), budget({}));
+    expect((await allowing('assertion:m')).violations).toMatchObject([{ name: 'assertion:a-b-are-equal' }]);
+    expect(await allowing('assertion:m', 'assertion:a b are equal')).toMatchObject({
+      validity: 'valid',
+      caveat: 'failed but allowed: assertion:m, assertion:a-b-are-equal',
+    });
+  });
+
+  it('survive a child process that truncates the file', async () => {
+    const directory = await mkdtemp(join(tmpdir(), 'faultline-assertions-'));
+    onTestFinished(() => rm(directory, { recursive: true }));
+    const node = { name: 'n1', dataDirectory: join(directory, 'data'), logFiles: [join(directory, 'log')] };
+    const collector = new AssertionCollector({ assertionOutput: readAssertionOutput }, [
+      node as unknown as Node,
+    ]);
+    await using parent = await open(assertionFile(node, 1), 'w');
+    collector.observe({ time: 0 });
+    await parent.write(`${failure}\n`);
+    await writeFile(assertionFile(node, 1), `${line('reachability', true)}\n`);
+    expect(await collector.collect()).toMatchObject({
+      assertions: [{ passes: 1 }, { failures: 1 }],
+      problems: [],
+    });
   });
 });

@@ -1,10 +1,13 @@
 // Assertions inside a store, from JSON lines in the format of the Antithesis SDKs. Pure.
 
-import * as v from 'valibot';
-import type { Checker } from '../../../checkers/checker.ts';
+import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
 import { plural } from '../../../checkers/plural.ts';
+import { type AssertionLine, parseAssertionOutput } from './assertion-lines.ts';
 
 export const assertionsPart = 'assertions';
+
+/** Precedes an assertion's message in results and in `--allow`. */
+export const assertionPrefix = 'assertion:';
 
 export type AssertionKind = 'always' | 'unreachable' | 'sometimes' | 'reachable';
 
@@ -21,53 +24,24 @@ export type Assertion = {
   readonly example?: { readonly node: string; readonly details: string };
 };
 
-const assertionSchema = v.object({
-  assert_type: v.picklist(['always', 'sometimes', 'reachability']),
-  message: v.string(),
-  condition: v.boolean(),
-  hit: v.optional(v.boolean(), true),
-  must_hit: v.optional(v.boolean()),
-  id: v.nullish(v.string()),
-  location: v.nullish(v.object({ file: v.nullish(v.string()), begin_line: v.nullish(v.number()) })),
-  details: v.optional(v.unknown()),
-});
-
-type AssertionLine = v.InferOutput<typeof assertionSchema>;
-
 const maxDetailsLength = 300;
 
-/** `malformed` has a sentence for each node that wrote an assertion that cannot be understood. */
+/** `malformed` has a sentence for each node whose output was not fully understood. */
 export function collectAssertions(outputs: ReadonlyMap<string, string>): {
   readonly assertions: readonly Assertion[];
   readonly malformed: readonly string[];
 } {
   const byId = new Map<string, Assertion>();
-  const malformed = new Map<string, string>();
+  const malformed: string[] = [];
   for (const [node, output] of outputs) {
-    for (const text of output.split('\n')) {
-      const content = assertionIn(text);
-      if (content === undefined) continue;
-      const parsed = v.safeParse(assertionSchema, content);
-      if (parsed.success) {
-        const line = parsed.output;
-        const id = `${kindOf(line)} ${line.id || line.message}`;
-        byId.set(id, withLine(byId.get(id), line, node));
-      } else if (!malformed.has(node)) {
-        const [issue] = parsed.issues;
-        malformed.set(node, `${node} wrote a malformed assertion (${v.getDotPath(issue)}: ${issue.message})`);
-      }
+    const { lines, problem } = parseAssertionOutput(output);
+    if (problem !== undefined) malformed.push(`${node} ${problem}`);
+    for (const line of lines) {
+      const id = `${kindOf(line)} ${line.id || line.message}`;
+      byId.set(id, withLine(byId.get(id), line, node));
     }
   }
-  return { assertions: [...byId.values()], malformed: [...malformed.values()] };
-}
-
-/** Undefined for the SDKs' other events, and for a line that a kill truncated. */
-function assertionIn(text: string): unknown {
-  try {
-    return text.includes('antithesis_assert') ? Object(JSON.parse(text)).antithesis_assert : undefined;
-  } catch {
-    return undefined;
-  }
+  return { assertions: [...byId.values()], malformed };
 }
 
 function kindOf({ assert_type: type, must_hit: mustHit, condition }: AssertionLine): AssertionKind {
@@ -94,31 +68,59 @@ export function isCoverage({ kind }: Pick<Assertion, 'kind'>): boolean {
   return kind === 'sometimes' || kind === 'reachable';
 }
 
-export function assertionChecker(assertions: readonly Assertion[]): Checker {
+/** `allow` names the assertions that may fail. */
+export function assertionChecker(assertions: readonly Assertion[], allow: readonly string[] = []): Checker {
   return {
     name: assertionsPart,
     async check() {
+      const allowed = allow
+        .filter((kind) => kind.startsWith(assertionPrefix))
+        .map((kind) => nameOf(kind.slice(assertionPrefix.length)));
       const failed = assertions.flatMap(({ kind, message, location, example }) => {
         if (example === undefined) return [];
         const what = kind === 'always' ? 'failed the assertion' : 'reached the unreachable assertion';
         const where = location === undefined ? '' : ` (${location})`;
-        return [`${example.node} ${what} "${message}"${where}${example.details && `: ${example.details}`}`];
+        const sentence = `${example.node} ${what} "${message}"${where}${example.details && `: ${example.details}`}`;
+        return [{ name: nameOf(message), sentence }];
       });
-      if (failed.length > 0) {
-        const more = failed.length > 3 ? [`${plural(failed.length - 3, 'more assertion')} failed`] : [];
-        return {
-          validity: 'invalid',
-          summary: [...failed.slice(0, 3), ...more].join('; '),
-          details: assertions,
-        };
-      }
-      const goals = assertions.filter(isCoverage);
-      const covered = goals.filter(({ passes }) => passes > 0).length;
-      const coverage =
-        goals.length === 0
-          ? ''
-          : `; ${covered} of ${goals.length} "sometimes" and "reachable" assertions were covered`;
-      return { validity: 'valid', summary: `no assertion failed${coverage}`, details: assertions };
+      const violations = distinctViolations(failed.filter(({ name }) => !allowed.includes(name)));
+      if (violations.length === 0)
+        return validResult(
+          assertions,
+          failed.map(({ name }) => name),
+        );
+      const sentences = violations.slice(0, 3).map(({ sentence }) => sentence);
+      const more = violations.length > 3 ? [`${plural(violations.length - 3, 'more assertion')} failed`] : [];
+      return {
+        validity: 'invalid',
+        summary: [...sentences, ...more].join('; '),
+        violations,
+        details: assertions,
+      };
     },
+  };
+}
+
+/** Hyphens replace spaces and commas, so that the name can be part of a list on the command line. */
+function nameOf(message: string): string {
+  return assertionPrefix + message.trim().replace(/[\s,]+/g, '-');
+}
+
+function validResult(assertions: readonly Assertion[], allowedFailures: readonly string[]): CheckResult {
+  const goals = assertions.filter(isCoverage);
+  const covered = goals.filter(({ passes }) => passes > 0).length;
+  const coverage =
+    goals.length === 0
+      ? ''
+      : `; ${covered} of ${goals.length} "sometimes" and "reachable" assertions were covered`;
+  const caveat =
+    allowedFailures.length === 0
+      ? undefined
+      : `failed but allowed: ${[...new Set(allowedFailures)].join(', ')}`;
+  return {
+    validity: 'valid',
+    summary: `${caveat ?? 'no assertion failed'}${coverage}`,
+    ...(caveat !== undefined && { caveat }),
+    details: assertions,
   };
 }

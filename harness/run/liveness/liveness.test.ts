@@ -88,6 +88,7 @@ it('a cluster that stops committing is a violation, although it answers reads', 
 it('a slow recovery is valid', async () => {
   const { run } = await runOn(stalling(writes, 8000));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+  expect(run.verdict.sentence).not.toContain('never served again');
 });
 
 it.each<[string, Partial<TestConfig>]>([
@@ -102,7 +103,8 @@ it.each<[string, Partial<TestConfig>]>([
   expect(verdict.advice).toContainEqual(expect.stringContaining('--recovery-timeout'));
 });
 
-it('one node that accepts writes is enough', async () => {
+it('one node that accepts writes is enough, and the verdict names the others', async () => {
   const { run } = await runOn(stalling((_, node) => node !== 'n2'));
   expect(run.verdict.conclusion, run.verdict.sentence).toBe('valid');
+  expect(run.verdict.sentence.match(/n\d(?= never served again)/g)?.sort()).toEqual(['n1', 'n3']);
 });

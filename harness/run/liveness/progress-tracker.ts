@@ -1,6 +1,7 @@
 // Tracks whether a cluster makes progress after its faults were healed. Progress is a successful write: a cluster that can no longer
 // commit often still answers reads.
 
+import { awaitLeaderCall } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { type OpGenerator, type Wrapper, wrapper } from '../generator/generator.ts';
@@ -34,9 +35,8 @@ export const noProgress: Progress = {
 export function trackProgress(progress: Progress, op: Op, writes: readonly string[]): Progress {
   if (progress.hasRecovered) return progress;
   const { type, process, node = '' } = op;
-  // The nemesis waits for a leader as soon as it has healed all faults.
   if (process === 'nemesis')
-    return op.f === 'await-leader' && type === 'invoke' ? { ...progress, healedAt: op.time } : progress;
+    return op.f === awaitLeaderCall && type === 'invoke' ? { ...progress, healedAt: op.time } : progress;
   const { healedAt, writers, failures } = progress;
   const isWrite = writes.includes(op.f) && !isReadOnlyTransaction(op);
   if (type === 'invoke') {

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { budget } from '../../../checkers/checker.ts';
 import { History } from '../../../checkers/history/history.ts';
-import { brokenInvariants, invariantChecker } from './invariants.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { invariantChecker } from './invariant-checker.ts';
+import { brokenInvariants, isLeader } from './invariants.ts';
 import type { StatusLine, StatusSample } from './status-file.ts';
 
 type Fields = Partial<StatusSample>;
@@ -9,7 +11,24 @@ type Fields = Partial<StatusSample>;
 /** One a second, of n1 in its first life unless the fields say otherwise. */
 const samplesOf = (all: readonly Fields[]): StatusSample[] =>
   all.map((fields, i) => ({ time: i * 1e9, node: 'n1', generation: 1, incarnation: 1, ...fields }));
-const check = (lines: readonly StatusLine[]) => invariantChecker(lines).check(History.of([]), budget({}));
+const check = (lines: readonly StatusLine[], allow: readonly string[] = [], history = History.of([])) =>
+  invariantChecker(lines, allow).check(history, budget({}));
+
+const faultAt = (seconds: number, f: string, evidence: Json): History =>
+  History.of([
+    { time: seconds * 1e9, type: 'invoke', process: 'nemesis', f },
+    { time: seconds * 1e9, type: 'info', process: 'nemesis', f, value: { status: 'applied', evidence } },
+  ]);
+const leading = (term: number, n2: number): Fields => ({ term, role: 'leader', matchIndex: { n2 } });
+/** Samples from pairs of a commit index and an applied index. */
+const indexes = (pairs: readonly (readonly [number, number])[], fields: Fields = {}): Fields[] =>
+  pairs.map(([commitIndex, appliedIndex]) => ({ commitIndex, appliedIndex, ...fields }));
+const committedElsewhere: Fields = { node: 'n2', commitIndex: 99 };
+const jump = [
+  [5, 5],
+  [5, 9],
+  [5, 9],
+] as const;
 
 const workingInTerm3 = [1, 2, 3].map((appliedIndex) => ({ term: 3, appliedIndex }));
 
@@ -40,6 +59,39 @@ describe('the invariants of status samples', () => {
     ['commitIndex-decreased', [{ commitIndex: 9 }, { term: 1 }, { commitIndex: 8 }]],
     ['appliedIndex-decreased', [{ appliedIndex: 9 }, { appliedIndex: 8 }]],
     ['term-lost', [...workingInTerm3, { term: 4 }, { incarnation: 2, term: 2 }]],
+    [
+      'term-lost',
+      [
+        ...[1, 2, 3].map((commitIndex) => ({ term: 3, commitIndex })),
+        { incarnation: 2, term: 2 },
+        { incarnation: 2, term: 2 },
+      ],
+    ],
+    ['two-leaders', ['n1', 'n2', 'n3'].map((node) => ({ node, term: 2, role: 'leader' }))],
+    ['matchIndex-decreased', [leading(2, 7), leading(2, 7), leading(2, 6)]],
+    ['applied-past-commit', indexes(jump)],
+    ['applied-past-commit', [committedElsewhere, ...indexes(jump, { role: 'leader' })]],
+    [
+      'applied-past-commit',
+      [
+        committedElsewhere,
+        ...indexes([
+          [5, 5],
+          [5, 7],
+          [5, 9],
+          [5, 9],
+        ]),
+      ],
+    ],
+    [
+      'applied-past-commit',
+      indexes([
+        [0, 0],
+        [0, 3],
+        [0, 3],
+      ]),
+    ],
+    ['applied-past-commit', [...indexes([[4, 4]]), ...indexes(jump, { incarnation: 2 })]],
   ])('find %s', (expected, fields) => {
     expect(brokenInvariants(samplesOf(fields)).map(({ invariant }) => invariant)).toEqual([expected]);
   });
@@ -71,6 +123,94 @@ describe('the invariants of status samples', () => {
       [...workingInTerm3, { term: 4 }, { incarnation: 2, term: 3 }],
     ],
     ['term 0 after a wipe', [...workingInTerm3, { generation: 2, incarnation: 2, term: 0 }]],
+    ['the loss of a term after a single advance', [...workingInTerm3.slice(1), { incarnation: 2, term: 2 }]],
+    [
+      'the loss of a term without an advance',
+      [
+        ...indexes(
+          [
+            [1, 1],
+            [1, 1],
+            [1, 1],
+          ],
+          { term: 3 },
+        ),
+        { incarnation: 2, term: 2 },
+      ],
+    ],
+    [
+      'the loss of a term whose advances a restart separates',
+      [
+        ...workingInTerm3.slice(0, 2),
+        { incarnation: 2, term: 3, appliedIndex: 3 },
+        { incarnation: 3, term: 2 },
+      ],
+    ],
+    ['one leader that is sampled twice', [leading(2, 1), leading(2, 1)]],
+    ['leaders without a term', [{ role: 'leader' }, { node: 'n2', role: 'leader' }]],
+    ['a match index that a new term resets', [leading(2, 7), leading(3, 0)]],
+    ['a match index that a restart resets', [leading(2, 7), { ...leading(2, 0), incarnation: 2 }]],
+    ['a stale match index on a follower', [leading(2, 7), { ...leading(2, 0), role: 'follower' }]],
+    [
+      'an applied index that is read after the commit index',
+      indexes([
+        [5, 7],
+        [8, 10],
+        [10, 13],
+      ]),
+    ],
+    [
+      'a commit index that a restart resets',
+      [
+        ...indexes([[9, 9]]),
+        ...indexes(
+          [
+            [0, 9],
+            [0, 9],
+            [0, 9],
+          ],
+          { incarnation: 2 },
+        ),
+      ],
+    ],
+    [
+      'a replay before the commit index is known',
+      indexes(
+        [
+          [0, 0],
+          [0, 4],
+          [0, 8],
+          [0, 8],
+        ],
+        { incarnation: 2 },
+      ),
+    ],
+    [
+      'a replay of what was applied before',
+      [
+        ...indexes([[9, 9]]),
+        ...indexes(
+          [
+            [1, 1],
+            [1, 4],
+            [1, 9],
+            [1, 9],
+          ],
+          { incarnation: 2 },
+        ),
+      ],
+    ],
+    [
+      'a crash before the commit index is sampled again',
+      [
+        ...indexes([
+          [5, 5],
+          [5, 9],
+        ]),
+        ...indexes([[1, 1]], { incarnation: 2 }),
+      ],
+    ],
+    ['two installed snapshots', [committedElsewhere, ...indexes([...jump, [12, 12], [12, 20], [12, 20]])]],
   ])('accept %s', (_, fields) => {
     expect(brokenInvariants(samplesOf(fields))).toEqual([]);
   });
@@ -78,14 +218,100 @@ describe('the invariants of status samples', () => {
   it('name both samples of a violation', async () => {
     expect(await check(samplesOf([{ commitIndex: 9 }, { commitIndex: 8 }]))).toMatchObject({
       validity: 'invalid',
-      summary: "n1's commit index decreased without a restart, from 9 at 0.00 s to 8 at 1.00 s",
+      summary:
+        "n1's commit index decreased without a restart, from 9 at 0.00 s to 8 at 1.00 s (commitIndex-decreased)",
+      violations: [{ name: 'commitIndex-decreased' }],
     });
   });
 
   it('claim only what was compared', async () => {
     const { summary } = await check(samplesOf([{ term: 1, hash: 'a', hashAt: '1' }, { term: 1 }]));
-    expect(summary).toBe('2 status samples: no regression of term');
+    expect(summary).toBe(
+      '2 status samples: no regression of term; hashes were not compared, because no two nodes reported one at the same index',
+    );
   });
+
+  it('list every invariant that was checked', async () => {
+    const first = { ...leading(1, 1), commitIndex: 1, appliedIndex: 1, hash: 'a', hashAt: '1' };
+    expect(await check(samplesOf([first, first, first, { ...first, node: 'n2', role: 'follower' }]))).toEqual(
+      {
+        validity: 'valid',
+        summary:
+          '4 status samples: one leader per term, no regression of term or commit index or applied index or match index, only committed entries applied and equal hashes at 1 index',
+      },
+    );
+  });
+
+  it.each(['leader', 'StateLeader', 'RAFT_STATE_LEADER', 'Role::Leader', 'LEADING'])(
+    'take %s for the leader',
+    (role) => {
+      expect(samplesOf([{ role }]).map(isLeader)).toEqual([true]);
+    },
+  );
+
+  it.each(['PreLeader', 'not-leader', 'leaderless', 'StateFollower'])(
+    'do not take %s for the leader',
+    (role) => {
+      expect(samplesOf([{ role }]).map(isLeader)).toEqual([false]);
+    },
+  );
+
+  it.each<[Fields[], string]>([
+    [[{}, {}], 'no node returned a term, an index or a hash twice'],
+    [[{ term: 1 }, { incarnation: 2, term: 1 }], 'no node returned a term, an index or a hash twice'],
+    [[{ role: 'leader' }, { node: 'n2', role: 'leader' }], 'status returned a role without a term'],
+    [[{ term: 1, role: 'leader' }, { node: 'n2' }], 'only one node reported its role'],
+    [[leading(1, 1)], 'no leader reported them twice in one term'],
+  ])('are unknown if %j leaves nothing to compare', async (fields, reason) => {
+    expect(await check(samplesOf(fields))).toEqual({
+      validity: 'unknown',
+      summary: expect.stringContaining(reason),
+    });
+  });
+
+  it('name the checks and nodes that were left out', async () => {
+    const primaries = samplesOf(['n1', 'n2', 'n1'].map((node) => ({ node, term: 1, role: 'primary' })));
+    const errors = ['n2', 'n3'].map((node) => ({ time: 0, node, error: 'HTTP 500' }));
+    expect(await check([...errors, ...primaries])).toMatchObject({
+      validity: 'valid',
+      caveat:
+        'one leader per term was not checked, because the role was never "leader", only "primary"; n3 never returned a status: HTTP 500',
+    });
+  });
+
+  it('can be allowed one by one', async () => {
+    const samples = samplesOf([
+      { term: 2, commitIndex: 9 },
+      { term: 1, commitIndex: 8 },
+    ]);
+    expect((await check(samples, ['term-decreased'])).violations).toMatchObject([
+      { name: 'commitIndex-decreased' },
+    ]);
+    expect(await check(samples, ['term-decreased', 'commitIndex-decreased'])).toMatchObject({
+      validity: 'valid',
+      caveat: 'broken but allowed: term-decreased and commitIndex-decreased',
+    });
+  });
+
+  it('excuse corrupted nodes, and no others', async () => {
+    const samples = samplesOf([{ term: 2 }, { term: 1 }, { node: 'n2', term: 2 }, { node: 'n2', term: 2 }]);
+    const corrupting = (node: string) => faultAt(0, 'corrupt', { nodes: { [node]: { status: 'applied' } } });
+    expect((await check(samples, [], corrupting('n1'))).validity).toBe('valid');
+    expect((await check(samples, [], corrupting('n2'))).validity).toBe('invalid');
+    expect((await check(samples.slice(0, 2), [], corrupting('n1'))).summary).toContain('was corrupted');
+  });
+
+  it.each([
+    [0.5, 'invalid'],
+    [1.5, 'valid'],
+    [2.5, 'invalid'],
+  ])(
+    'excuse a reset match index only across a membership change (at %d s: %s)',
+    async (seconds, validity) => {
+      const samples = samplesOf([leading(2, 7), leading(2, 7), leading(2, 0)]);
+      expect((await check(samples, [], faultAt(seconds, 'grow', {}))).validity).toBe(validity);
+    },
+  );
 
   it('are unknown if no node ever answered', async () => {
     expect(await check([{ time: 0, node: 'n1', error: 'HTTP 404' }])).toEqual({

@@ -1,16 +1,22 @@
-// Checks the internal state that nodes reported: one leader per term, no regression, and equal hashes at equal indexes. Pure.
+// The invariants of the internal state that nodes report, such as one leader per term. Pure.
 
-import type { Checker } from '../../../checkers/checker.ts';
-import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
-import { plural } from '../../../checkers/plural.ts';
 import { nanosPerSecond } from '../../core/time/clock.ts';
-import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
-import { isSample, type StatusLine, type StatusSample } from './status-file.ts';
+import type { StatusSample } from './status-file.ts';
 
-export const invariants = 'invariants';
+/** The names in results and in `--allow`. */
+export const invariantNames = [
+  'two-leaders',
+  'diverged',
+  'term-lost',
+  'term-decreased',
+  'commitIndex-decreased',
+  'appliedIndex-decreased',
+  'matchIndex-decreased',
+  'applied-past-commit',
+] as const;
 
 export type BrokenInvariant = {
-  readonly invariant: 'two-leaders' | 'diverged' | 'term-lost' | `${Counter}-decreased`;
+  readonly invariant: (typeof invariantNames)[number];
   readonly sentence: string;
   /** The node and the time of the later of the two samples that contradict each other. */
   readonly node: string;
@@ -25,48 +31,37 @@ export const counterNames = {
 export type Counter = keyof typeof counterNames;
 export const counters = Object.keys(counterNames) as readonly Counter[];
 
-const maxDetails = 50;
-
-export function invariantChecker(lines: readonly StatusLine[]): Checker {
-  return {
-    name: invariants,
-    async check(history) {
-      // A node whose files were corrupted may report anything.
-      const damaged = damagedNodes(history);
-      const samples = lines.filter(isSample).filter(({ node }) => !damaged.has(node));
-      if (samples.length === 0) {
-        const [reason = 'no status was sampled'] = lines.flatMap((line) =>
-          isSample(line) ? [] : line.error,
-        );
-        return { validity: 'unknown', summary: `status never returned a result: ${reason}` };
-      }
-      const broken = brokenInvariants(samples);
-      if (broken.length === 0) return { validity: 'valid', summary: whatHeld(samples) };
-      const firsts = broken.filter(
-        (each, i) => i === broken.findIndex((one) => one.invariant === each.invariant),
-      );
-      return {
-        validity: 'invalid',
-        summary: firsts.map(({ sentence }) => sentence).join('; '),
-        details: [...new Set([...firsts, ...broken])].slice(0, maxDetails),
-      };
-    },
-  };
-}
-
-/** `samples` and the result are in order of time. */
-export function brokenInvariants(samples: readonly StatusSample[]): readonly BrokenInvariant[] {
-  const nodes = [...new Set(samples.map(({ node }) => node))];
-  const ofNodes = nodes.map((name) => samples.filter(({ node }) => node === name));
+/** `samples` and the result are in order of time. `membershipChanges` are the periods in which a node was removed or added. */
+export function brokenInvariants(
+  samples: readonly StatusSample[],
+  membershipChanges: readonly Period[] = [],
+): readonly BrokenInvariant[] {
+  const maxCommitIndex = samples.reduce((max, { commitIndex = 0 }) => Math.max(max, commitIndex), 0);
   return [
     ...twoLeaders(samples),
     ...divergences(samples),
-    ...ofNodes.flatMap((own) => [...regressions(own), ...lostTerms(own)]),
+    ...samplesByNode(samples).flatMap((own) => [
+      ...regressions(own),
+      ...lostTerms(own),
+      ...matchRegressions(own, membershipChanges),
+      ...uncommittedApplies(own, maxCommitIndex),
+    ]),
   ].sort((a, b) => a.time - b.time);
 }
 
-export function isLeader({ role }: StatusSample): boolean {
-  return role?.toLowerCase() === 'leader';
+export interface Period {
+  readonly from: number;
+  readonly to: number;
+}
+
+export function samplesByNode(samples: readonly StatusSample[]): readonly (readonly StatusSample[])[] {
+  const nodes = new Set(samples.map(({ node }) => node));
+  return Array.from(nodes, (name) => samples.filter(({ node }) => node === name));
+}
+
+/** Also accepts the way that libraries print their enums: `StateLeader`, `RAFT_STATE_LEADER`, `Role::Leader`, `LEADING`. */
+export function isLeader({ role = '' }: StatusSample): boolean {
+  return /^(?:.*(?:state|role|status|raft)[_ -]?|.*[.:])?lead(?:er|ing)(?:[_ -]?state)?$/i.test(role.trim());
 }
 
 function* twoLeaders(samples: readonly StatusSample[]): Generator<BrokenInvariant> {
@@ -142,28 +137,76 @@ function* lostTerms(samples: readonly StatusSample[]): Generator<BrokenInvariant
   }
 }
 
-/** Names only what the samples could have shown. */
-function whatHeld(samples: readonly StatusSample[]): string {
-  const reported = counters.filter((counter) => samples.some((sample) => sample[counter] !== undefined));
-  const hashed = samples.flatMap(({ hashAt, node }) =>
-    hashAt === undefined ? [] : [[hashAt, node] as const],
+/** Checks one node's samples. A leader resets its match indexes when it is elected, and when a follower joins. */
+function* matchRegressions(
+  samples: readonly StatusSample[],
+  membershipChanges: readonly Period[],
+): Generator<BrokenInvariant> {
+  for (const [before, sample] of matchIndexPairs(samples)) {
+    if (membershipChanges.some(({ from, to }) => from <= sample.time && to >= before.time)) continue;
+    const { node, time, term, matchIndex = {} } = sample;
+    for (const [follower, index] of Object.entries(matchIndex)) {
+      const earlier = before.matchIndex?.[follower] ?? index;
+      if (index >= earlier) continue;
+      const sentence = `${node}'s match index for ${follower} decreased while it led term ${term}, from ${earlier} ${at(before)} to ${index} ${at(sample)}`;
+      yield { invariant: 'matchIndex-decreased', sentence, node, time };
+    }
+  }
+}
+
+/** One node's consecutive samples with match indexes from the same term as the leader. */
+export function matchIndexPairs(
+  samples: readonly StatusSample[],
+): readonly (readonly [StatusSample, StatusSample])[] {
+  const leading = samples.filter(
+    (each) => isLeader(each) && each.term !== undefined && each.matchIndex !== undefined,
   );
-  const lastNodes = new Map(hashed);
-  const compared = new Set(
-    hashed.filter(([index, node]) => lastNodes.get(index) !== node).map(([index]) => index),
-  );
-  const held = [
-    ...(samples.some((sample) => sample.term !== undefined && isLeader(sample))
-      ? ['one leader per term']
-      : []),
-    ...(reported.length > 0
-      ? [`no regression of ${reported.map((name) => counterNames[name]).join(' or ')}`]
-      : []),
-    ...(compared.size > 0
-      ? [`equal hashes at ${compared.size} ${compared.size === 1 ? 'index' : 'indexes'}`]
-      : []),
-  ];
-  return `${plural(samples.length, 'status sample')}: ${held.length === 0 ? 'nothing to compare' : list(held)}`;
+  return leading.flatMap((sample, i) => {
+    const before = leading[i - 1];
+    return before?.incarnation === sample.incarnation && before.term === sample.term
+      ? [[before, sample] as const]
+      : [];
+  });
+}
+
+/**
+ * Checks one node's samples. A sample need not be atomic, so an applied index is compared with the commit index of the next
+ * sample. A restarted node may replay its log before it learns the commit index, and a follower may jump ahead once, by
+ * installing a snapshot of entries that another node has committed.
+ */
+function* uncommittedApplies(
+  all: readonly StatusSample[],
+  maxCommitIndex: number,
+): Generator<BrokenInvariant> {
+  const samples = all.filter(hasBothIndexes);
+  let committed = 0;
+  let recovered = 0;
+  let hasJumped = false;
+  for (const [i, sample] of samples.entries()) {
+    const [before, next] = [samples[i - 1], samples[i + 1]];
+    const { node, incarnation, appliedIndex } = sample;
+    committed = Math.max(committed, sample.commitIndex);
+    if (before?.incarnation !== incarnation) {
+      recovered = Math.max(recovered, before?.appliedIndex ?? 0);
+      hasJumped = false;
+    }
+    if (before?.incarnation !== incarnation || next?.incarnation !== incarnation) continue;
+    const isReplaying = appliedIndex <= recovered || (incarnation > 1 && next.commitIndex === 0);
+    if (appliedIndex <= Math.max(committed, next.commitIndex)) hasJumped = false;
+    else if (appliedIndex > before.appliedIndex && !isReplaying) {
+      const mayBeSnapshot = !hasJumped && !isLeader(before) && appliedIndex <= maxCommitIndex;
+      hasJumped = true;
+      if (mayBeSnapshot) continue;
+      const sentence = `${node} applied uncommitted entries: its applied index advanced to ${appliedIndex} ${at(sample)}, but its commit index was only ${next.commitIndex} ${at(next)}`;
+      yield { invariant: 'applied-past-commit', sentence, node, time: next.time };
+    }
+  }
+}
+
+export function hasBothIndexes(
+  sample: StatusSample,
+): sample is StatusSample & Record<'commitIndex' | 'appliedIndex', number> {
+  return sample.commitIndex !== undefined && sample.appliedIndex !== undefined;
 }
 
 function at({ time }: StatusSample): string {

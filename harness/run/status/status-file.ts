@@ -16,7 +16,7 @@ interface Stamp {
   readonly node: string;
 }
 
-export type StatusSample = Stamp & NodeStatus;
+export type StatusSample = Stamp & NodeStatus & { readonly matchIndex?: Readonly<Record<string, number>> };
 export type StatusLine = StatusSample | (Stamp & { readonly error: string });
 
 const stamp = { time: v.number(), node: v.string() };
@@ -32,6 +32,7 @@ const lineSchema = v.pipe(
       role: v.exactOptional(v.string()),
       commitIndex: v.exactOptional(v.number()),
       appliedIndex: v.exactOptional(v.number()),
+      matchIndex: v.exactOptional(v.record(v.string(), v.number())),
       hash: v.exactOptional(v.string()),
       hashAt: v.exactOptional(v.string()),
     }),

@@ -4,15 +4,16 @@ import { type Budget, type Checker, type CheckResult, compose } from '../../../c
 import { withConsistency } from '../../../checkers/consistency/with-consistency.ts';
 import { coverage } from '../../../checkers/coverage.ts';
 import { liveness, livenessResult } from '../../../checkers/faults/liveness.ts';
+import { unrecoveredNodesResult } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { History } from '../../../checkers/history/history.ts';
 import { stats } from '../../../checkers/stats.ts';
 import type { MessageCount, UnexpectedExit } from '../../core/environment.ts';
-import { errorLine } from '../../core/process/process-log.ts';
 import { type Assertion, assertionChecker, assertionsPart } from '../assertions/assertions.ts';
 import type { FaultBand } from '../nemesis/nemesis.ts';
-import { invariantChecker, invariants } from '../status/invariants.ts';
+import { invariantChecker, invariants } from '../status/invariant-checker.ts';
 import type { StatusLine } from '../status/status-file.ts';
 import { type CostLimits, withCosts } from './costs.ts';
+import { crashChecker } from './crashes.ts';
 import { type ForbiddenLine, forbiddenLineChecker } from './forbidden-lines.ts';
 
 export interface RunChecks {
@@ -22,7 +23,7 @@ export interface RunChecks {
   /** The name of the objects' model, or of a checker that has none. */
   readonly model: string;
   readonly isPartial: boolean;
-  /** Kinds of findings that are accepted in addition to those that the run accepted. */
+  /** What `--allow` accepts besides the workload's anomalies: `liveness`, invariants and assertions. */
   readonly allow?: readonly string[] | undefined;
   /** Compute only the verdict, and skip finding out which weaker guarantees still hold. */
   readonly isBrief?: boolean;
@@ -51,15 +52,16 @@ function partName({ name }: Checker): string {
 }
 
 export async function checkRun(history: History, checks: RunChecks, budget: Budget): Promise<CheckResult> {
-  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions } = checks;
-  const stall = livenessResult(history, checks.allow?.includes(liveness) === true);
+  const { checker, besides = [], exits, forbiddenLines, statusLines, assertions, allow = [] } = checks;
+  const nodes = nodesOf(history, checks);
+  const stall = livenessResult(history, allow.includes(liveness)) ?? unrecoveredNodesResult(history);
   const checked = await compose({
     ...Object.fromEntries([checker, ...besides].map((each) => [partName(each), each])),
-    crashes: crashes(exits),
+    crashes: crashChecker(exits, nodes),
     ...(stall && { [liveness]: { name: liveness, check: async () => stall } }),
-    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines) }),
-    ...(statusLines && { [invariants]: invariantChecker(statusLines) }),
-    ...(assertions && { [assertionsPart]: assertionChecker(assertions) }),
+    ...(forbiddenLines && { logs: forbiddenLineChecker(forbiddenLines, nodes) }),
+    ...(statusLines && { [invariants]: invariantChecker(statusLines, allow) }),
+    ...(assertions && { [assertionsPart]: assertionChecker(assertions, allow) }),
     stats: stats(),
     coverage: coverage(checks),
   }).check(history, budget);
@@ -67,21 +69,10 @@ export async function checkRun(history: History, checks: RunChecks, budget: Budg
   return checks.isBrief === true ? result : withConsistency(result, history, checks, budget);
 }
 
-/** A crash is a violation. */
-function crashes(exits: readonly UnexpectedExit[]): Checker {
-  return {
-    name: 'crashes',
-    check: async () => {
-      const first = exits[0];
-      if (first === undefined) return { validity: 'valid', summary: 'no unexpected crashes' };
-      const how = first.signal === null ? `exit code ${first.code}` : first.signal;
-      const words = errorLine(first.lastWords);
-      const more = exits.length > 1 ? ` (${exits.length} crashes in total)` : '';
-      return {
-        validity: 'invalid',
-        summary: `${first.node} crashed with ${how}${more}${words === '' ? '' : `: ${words.slice(0, 300)}`}`,
-        details: exits.map((exit) => ({ ...exit })),
-      };
-    },
-  };
+/** The node names that a crash or a forbidden line may mention. */
+function nodesOf(history: History, { exits, forbiddenLines = [] }: RunChecks): readonly string[] {
+  const nodes = new Set([...exits, ...forbiddenLines].map(({ node }) => node));
+  if (nodes.size > 0)
+    for (let index = 0; index < history.length; index++) nodes.add(history.node(index) ?? '');
+  return [...nodes];
 }

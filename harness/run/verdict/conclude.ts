@@ -49,7 +49,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
   const stall = result.parts?.[liveness];
   switch (conclusion) {
     case 'valid':
-      return workloadSummary(result);
+      return [workloadSummary(result), ...caveatsOf(result)].join('; ');
     case 'violation':
       return [
         result.summary,
@@ -62,7 +62,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
       if (endedEarly !== undefined)
         return `--fail-fast stopped the run (${endedEarly}), but the final check does not confirm it: ${result.summary}`;
       if (cutOff === true) return `the run did not finish (it was killed, or is still running)${besides}`;
-      if (stall !== undefined) return stall.summary;
+      if (stall?.validity === 'unknown') return stall.summary;
       if (result.validity === 'valid' && !partial)
         return `the injected bug was not detected: ${workloadSummary(result)}`;
       if (result.validity === 'valid') return 'the history is partial, so only a part of the run was checked';
@@ -81,6 +81,10 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
 /** The workload's own checker comes first. */
 function workloadSummary(result: CheckResult): string {
   return Object.values(result.parts ?? {})[0]?.summary ?? result.summary;
+}
+
+function caveatsOf({ caveat, parts = {} }: CheckResult): readonly string[] {
+  return [...(caveat === undefined ? [] : [caveat]), ...Object.values(parts).flatMap(caveatsOf)];
 }
 
 function circumstances({ operations, plan }: Ending): string {

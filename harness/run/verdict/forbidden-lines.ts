@@ -4,7 +4,8 @@ import { createReadStream } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { Checker } from '../../../checkers/checker.ts';
+import { type Checker, distinctViolations } from '../../../checkers/checker.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
 
 export interface ForbiddenLine {
   readonly node: string;
@@ -69,19 +70,27 @@ async function scan(
 }
 
 /** Any forbidden line is a violation. */
-export function forbiddenLineChecker(lines: readonly ForbiddenLine[]): Checker {
+export function forbiddenLineChecker(
+  lines: readonly ForbiddenLine[],
+  nodes: readonly string[] = [],
+): Checker {
   return {
     name: 'logs',
     check: async () => {
       const [first] = lines;
       if (first === undefined) return { validity: 'valid', summary: 'no forbidden log lines' };
-      const { node, file, line, text } = first;
-      const more = lines.length > 1 ? ` (${lines.length} in total)` : '';
       return {
         validity: 'invalid',
-        summary: `${node} logged a forbidden line${more}: ${text.trim().slice(0, 300)} (${file}:${line})`,
+        summary: sentenceOf(first, lines.length > 1 ? ` (${lines.length} in total)` : ''),
+        violations: distinctViolations(
+          lines.map((each) => ({ name: stableLine(each.text, nodes), sentence: sentenceOf(each) })),
+        ),
         details: lines.map((each) => ({ ...each })),
       };
     },
   };
+}
+
+function sentenceOf({ node, file, line, text }: ForbiddenLine, total = ''): string {
+  return `${node} logged a forbidden line${total}: ${text.trim().slice(0, 300)} (${file}:${line})`;
 }

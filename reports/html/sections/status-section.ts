@@ -1,11 +1,11 @@
 // The term, commit index and applied index that each node reported, over time and with the faults.
 
+import { invariants } from '../../../harness/run/status/invariant-checker.ts';
 import {
   type BrokenInvariant,
   type Counter,
   counterNames,
   counters,
-  invariants,
   isLeader,
 } from '../../../harness/run/status/invariants.ts';
 import type { StatusSample } from '../../../harness/run/status/status-file.ts';

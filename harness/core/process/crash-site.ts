@@ -1,0 +1,72 @@
+// Explains a crash with the decisive line of its log, and names it so that crashes from the same bug can be grouped. Pure.
+
+import type { UnexpectedExit } from '../environment.ts';
+import { findCrashReport } from './crash-report.ts';
+import { errorLine, significantLines } from './process-log.ts';
+
+type Exit = Pick<UnexpectedExit, 'code' | 'signal' | 'lastWords'>;
+
+const maxLength = 300;
+
+/** Such as `crashed with SIGABRT: raft.c:5: apply: Assertion … failed.` */
+export function describeCrash(exit: Exit): string {
+  const { reason, lastLine } = explain(exit);
+  const crashed = `crashed with ${howOf(exit)}`;
+  if (reason !== undefined) return `${crashed}: ${reason.slice(0, maxLength)}`;
+  return lastLine === undefined ? crashed : `${crashed}; its log ends with: ${lastLine.slice(0, maxLength)}`;
+}
+
+/** The decisive line without what varies between runs; the signal or exit code if the log gives no reason. */
+export function crashSite(exit: Exit, nodes: readonly string[] = []): string {
+  return stableLine(explain(exit).reason ?? '', nodes) || howOf(exit);
+}
+
+function howOf({ code, signal }: Exit): string {
+  return signal ?? `exit code ${code}`;
+}
+
+const logPrefix =
+  /^(?:\d+:[A-Z] \d+ \w+ \d{4} [\d:.]+ [#*.-] |\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+(?:Z| ?[+-][\d:]{4,5}| UTC)?\]? +|[IWEF]\d{4} [\d:.]+ +\d+ )/;
+const fatal = /\b(?:FATAL|CRITICAL|EMERG)\b|\bfatal(?: error)?:|"(?:fatal|panic)"|level=(?:fatal|panic)/;
+const routine =
+  /\b(?:INFO|DEBUG|TRACE|LOG|DETAIL|HINT)\b|\bExiting JVM\b|\b(?:exiting|shut(?:ting)? down|bye)\W*$/;
+
+function explain({ code, signal, lastWords }: Exit): { reason?: string; lastLine?: string } {
+  const report = findCrashReport(lastWords.split(/\r?\n/));
+  if (report !== undefined) return { reason: withoutPrefix(report.reason) };
+  const lines = significantLines(lastWords).filter((line) => !/^\s/.test(line));
+  const last = lines.at(-1);
+  if (last === undefined) return {};
+  const fatalAt = lines.findLastIndex((line) => fatal.test(line));
+  if (fatalAt !== -1) return { reason: withoutPrefix(errorLine(lines.slice(fatalAt).join('\n'))) };
+  // A signal strikes without warning, so earlier errors are unrelated. Shells report it as 128 plus its number.
+  const isSignal = signal !== null || (code !== null && code > 128 && code < 160);
+  if (isSignal) return { lastLine: withoutPrefix(last) };
+  const recent = lines.filter((line) => !routine.test(line)).slice(-3);
+  const latest = recent.at(-1);
+  if (latest === undefined) return { lastLine: withoutPrefix(last) };
+  // A line without a timestamp may continue the message before it.
+  return { reason: withoutPrefix(logPrefix.test(latest) ? latest : errorLine(recent.join('\n'))) };
+}
+
+function withoutPrefix(line: string): string {
+  return line.replace(logPrefix, '').trim();
+}
+
+const sourceLocation = String.raw`[\w-]+\.(?:c|cc|cpp|h|hpp|go|rs|java|kt|scala|py|[cm]?js|ts|zig|erl|exs?):\d+`;
+const variable = new RegExp(
+  String.raw`(${sourceLocation})|\b0x[\da-f]+|\b(?=[a-f]*\d)[\da-f]{8,}(?:-[\da-f]{4,})*\b|(?:(?<!\w)-)?\d+(?:[.:]\d+)*`,
+  'gi',
+);
+
+/** Removes timestamps, directories and thread names, and replaces node names and all numbers but source lines. */
+export function stableLine(line: string, nodes: readonly string[] = []): string {
+  return withoutPrefix(line.slice(0, 10 * maxLength))
+    .replace(/^thread '.*?' (?:\(\d+\) )?/, '')
+    .replace(/(?<![\w.])\/(?:[\w.@:+-]+\/)+/g, '')
+    .replace(/\w+(?:[.-]\w+)*/g, (word) => (nodes.includes(word) ? 'NODE' : word))
+    .replace(variable, (_, location: string | undefined) => location ?? 'N')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .slice(0, maxLength);
+}

@@ -1,0 +1,81 @@
+// Protects the assertion files of a run's nodes from truncation while it lasts, and reads them at its end.
+
+import type { Op } from '../../../checkers/history/operation.ts';
+import type { Node } from '../../core/environment.ts';
+import { errorText } from '../../core/error-text.ts';
+import type { System } from '../../core/system.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { runsInContainer, setAssertionFilesAside } from './assertion-files.ts';
+import { type Assertion, collectAssertions } from './assertions.ts';
+
+const localIntervalMs = 100;
+/** Each visit to a container runs a command in it. */
+const containerIntervalMs = 2_000;
+/** A node without a file by then is assumed to write no assertions. */
+const maxEmptyVisits = 3;
+
+interface Visits {
+  count: number;
+  nextAt: number;
+  hasFiles: boolean;
+  pending: Promise<void> | undefined;
+}
+
+export interface CollectedAssertions {
+  readonly assertions: readonly Assertion[];
+  /** Reasons why a failure may have been missed. */
+  readonly problems: readonly string[];
+  /** Unreadable output of a store that does not seem to write assertions. */
+  readonly warnings: readonly string[];
+}
+
+export class AssertionCollector {
+  readonly #read: System['assertionOutput'];
+  readonly #visits: ReadonlyMap<Node, Visits>;
+
+  constructor({ assertionOutput }: Pick<System, 'assertionOutput'>, nodes: readonly Node[]) {
+    this.#read = assertionOutput;
+    const watched = assertionOutput === undefined ? [] : nodes;
+    this.#visits = new Map(
+      watched.map((node) => [node, { count: 0, nextAt: 0, hasFiles: false, pending: undefined }]),
+    );
+  }
+
+  /** Must receive every event of the history, whose times pace the visits. */
+  observe({ time }: Pick<Op, 'time'>): void {
+    for (const [node, visits] of this.#visits) {
+      if (time < visits.nextAt || visits.pending !== undefined) continue;
+      const isRemote = runsInContainer(node);
+      const isLast = isRemote && !visits.hasFiles && visits.count + 1 >= maxEmptyVisits;
+      visits.nextAt = isLast
+        ? Infinity
+        : time + (isRemote ? containerIntervalMs : localIntervalMs) * nanosPerMs;
+      visits.pending = setAssertionFilesAside(node, ++visits.count)
+        // A node that is paused or powered off is visited again later.
+        .catch(() => false)
+        .then((hasFiles) => {
+          visits.hasFiles ||= hasFiles;
+          visits.pending = undefined;
+        });
+    }
+  }
+
+  async collect(): Promise<CollectedAssertions> {
+    const unreadable: string[] = [];
+    const read = async ([node, { pending }]: readonly [Node, Visits]): Promise<readonly [string, string]> => {
+      await pending;
+      const output = await this.#read?.(node).catch((error: unknown) => {
+        unreadable.push(`${node.name}: cannot read its assertions: ${errorText(error)}`);
+      });
+      return [node.name, output ?? ''];
+    };
+    const { assertions, malformed } = collectAssertions(
+      new Map(await Promise.all([...this.#visits].map(read))),
+    );
+    const writesAssertions =
+      assertions.length > 0 || [...this.#visits.values()].some(({ hasFiles }) => hasFiles);
+    return writesAssertions
+      ? { assertions, problems: [...malformed, ...unreadable], warnings: [] }
+      : { assertions, problems: malformed, warnings: unreadable };
+  }
+}

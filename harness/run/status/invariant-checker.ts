@@ -1,0 +1,80 @@
+// Turns the status samples of a run into a check result.
+
+import { type Checker, type CheckResult, distinctViolations } from '../../../checkers/checker.ts';
+import { faultCalls } from '../../../checkers/faults/fault-spans.ts';
+import type { History } from '../../../checkers/history/history.ts';
+import { list } from '../../../checkers/linearizability/explain/describe-operation.ts';
+import { plural } from '../../../checkers/plural.ts';
+import { damagedNodes } from '../nemesis/files/damaged-nodes.ts';
+import { type BrokenInvariant, brokenInvariants, type Period } from './invariants.ts';
+import { statusCoverage } from './status-coverage.ts';
+import { isSample, type StatusLine } from './status-file.ts';
+
+export const invariants = 'invariants';
+
+const maxDetails = 50;
+
+/** `allow` names the invariants that the store may break. */
+export function invariantChecker(allLines: readonly StatusLine[], allow: readonly string[] = []): Checker {
+  return {
+    name: invariants,
+    async check(history) {
+      // A node whose files were corrupted may report anything.
+      const damaged = damagedNodes(history);
+      const lines = allLines.filter(({ node }) => !damaged.has(node));
+      const samples = lines.filter(isSample);
+      if (samples.length === 0) return { validity: 'unknown', summary: whyNoSamples(allLines) };
+      const broken = brokenInvariants(samples, membershipChanges(history));
+      const forbidden = broken.filter(({ invariant }) => !allow.includes(invariant));
+      return forbidden.length > 0 ? invalidResult(forbidden) : resultWithoutViolation(lines, broken);
+    },
+  };
+}
+
+function whyNoSamples(lines: readonly StatusLine[]): string {
+  if (lines.some(isSample)) return 'status could not be checked: every node that returned one was corrupted';
+  const [reason = 'no status was sampled'] = lines.flatMap((line) => (isSample(line) ? [] : line.error));
+  return `status never returned a result: ${reason}`;
+}
+
+function membershipChanges(history: History): readonly Period[] {
+  return faultCalls(history)
+    .filter(({ f }) => f === 'shrink' || f === 'grow')
+    .map(({ index, completion }) => ({ from: history.time(index), to: history.time(completion) }));
+}
+
+function invalidResult(broken: readonly BrokenInvariant[]): CheckResult {
+  const violations = distinctViolations(
+    broken.map(({ invariant, sentence }) => ({ name: invariant, sentence })),
+  );
+  const firsts = violations.flatMap(({ name }) => broken.find(({ invariant }) => invariant === name) ?? []);
+  return {
+    validity: 'invalid',
+    summary: violations.map(({ name, sentence }) => `${sentence} (${name})`).join('; '),
+    violations,
+    details: [...new Set([...firsts, ...broken])].slice(0, maxDetails),
+  };
+}
+
+function resultWithoutViolation(
+  lines: readonly StatusLine[],
+  allowed: readonly BrokenInvariant[],
+): CheckResult {
+  const { checked, gaps } = statusCoverage(lines);
+  const count = plural(lines.filter(isSample).length, 'status sample');
+  const names = [...new Set(allowed.map(({ invariant }) => invariant))];
+  if (checked.length === 0 && names.length === 0) {
+    const reasons = gaps.length > 0 ? gaps : ['no node returned a term, an index or a hash twice'];
+    return {
+      validity: 'unknown',
+      summary: `no invariant could be checked with ${count}: ${reasons.join('; ')}`,
+    };
+  }
+  const held = names.length === 0 ? list(checked) : 'only allowed violations';
+  const caveats = [...(names.length === 0 ? [] : [`broken but allowed: ${list(names)}`]), ...gaps];
+  return {
+    validity: 'valid',
+    summary: [`${count}: ${held}`, ...caveats].join('; '),
+    ...(caveats.length > 0 && { caveat: caveats.join('; ') }),
+  };
+}
