@@ -1,4 +1,4 @@
-// Scorecards side by side as one self-contained page.
+// Renders a comparison of scorecards as one self-contained page.
 
 import { type Content, type Html, html, prose } from '../../../reports/html/escape.ts';
 import { badge } from '../../../reports/html/icons.ts';
@@ -8,13 +8,13 @@ import { momentOfDay } from '../../../reports/text/time-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { type ComparedFigure, type ComparedRow, type Comparison, differencesTitle } from './comparison.ts';
 import type { Scorecard } from './scorecard.ts';
-import { promisesPage, standingLooks } from './scorecard-page.ts';
+import { guaranteesPage, standingLooks } from './scorecard-page.ts';
 import { valuesLegend, valuesPicture } from './values-picture.ts';
 
 export function comparisonPage(comparison: Comparison, scorecards: readonly Scorecard[]): string {
   const { systems, rows } = comparison;
   const isSimulated = scorecards.every(({ setting }) => traitsOf(setting.environment).hasVirtualTime);
-  return promisesPage({
+  return guaranteesPage({
     look: { mark: 'dash', word: 'compared', tone: 'info' },
     title: `Compared: ${systems.join(', ')}`,
     eyebrow: 'scorecard comparison',
@@ -25,7 +25,7 @@ export function comparisonPage(comparison: Comparison, scorecards: readonly Scor
       ]),
     ),
     sections: [
-      { id: 'promises', title: 'Guarantees', body: () => promiseTable(comparison) },
+      { id: 'promises', title: 'Guarantees', body: () => guaranteeTable(comparison) },
       ...rows.map((row) => ({
         id: row.name,
         title: row.title,
@@ -37,7 +37,7 @@ export function comparisonPage(comparison: Comparison, scorecards: readonly Scor
   });
 }
 
-function promiseTable({ systems, rows, note }: Comparison): Html {
+function guaranteeTable({ systems, rows, note }: Comparison): Html {
   return html`${note === undefined ? undefined : html`<p class="note">${note}</p>`}${table(
     'Guarantees by system',
     ['Guarantee', ...systems, differencesTitle].map((title) => ({ title })),

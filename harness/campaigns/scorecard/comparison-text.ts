@@ -1,4 +1,4 @@
-// Scorecards side by side in the terminal.
+// Renders a comparison of scorecards for the terminal.
 
 import { textTable } from '../../../reports/text/text-table.ts';
 import { type ComparedFigure, type Comparison, differencesTitle } from './comparison.ts';
@@ -12,7 +12,7 @@ export function comparisonText({ systems, rows, note }: Comparison): string {
       const labels = new Set(cells.flatMap(({ figures }) => figures.map(({ label }) => label)));
       return [
         [title, ...cells.map(({ standing }) => standingWords[standing])],
-        // Over the whole width.
+        // A string, unlike a row of cells, spans the whole width.
         ...(measured === undefined ? [] : [`  ${measured}`]),
         ...[...labels].map((label) => [
           `  ${label}`,

@@ -3,19 +3,19 @@
 import { basename } from 'node:path';
 import { shortened } from '../../../reports/text/safe-text.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
-import { promises } from './guarantees/registry.ts';
+import { guarantees } from './guarantees/registry.ts';
 import { medianOf, rangeText, type Unit, valueText } from './measured-values.ts';
 import type { Plot, Row, Scorecard, Setting } from './scorecard.ts';
 import { medianRange, type Range } from './spread.ts';
 
-const longestName = 24;
+const maxNameLength = 24;
 export const differencesTitle = 'different';
 
 export interface Comparison {
-  /** The names of the columns, each different. */
+  /** The column names, which are unique. */
   readonly systems: readonly string[];
   readonly rows: readonly ComparedRow[];
-  /** Where their times cannot be compared. */
+  /** Set if the systems' times cannot be compared. */
   readonly note?: string;
 }
 
@@ -24,7 +24,7 @@ export interface ComparedRow {
   readonly title: string;
   /** One for each system. */
   readonly cells: readonly ComparedCell[];
-  /** What the figures are, in which unit, and which is better. */
+  /** What the figures measure, their unit, and whether higher or lower is better. */
   readonly measured?: string;
   /** By figure: whether the systems differ by more than two runs of one system would. */
   readonly differences: Readonly<Record<string, string>>;
@@ -33,7 +33,7 @@ export interface ComparedRow {
 }
 
 export interface ComparedCell extends Pick<Row, 'standing' | 'sentence'> {
-  /** Each measured value as its median, with the range of the medians of further runs. */
+  /** Each measurement's median, with the prediction interval for another run's median. */
   readonly figures: readonly ComparedFigure[];
 }
 
@@ -47,7 +47,7 @@ export interface ComparedFigure {
 export function compareScorecards(scorecards: readonly Scorecard[]): Comparison {
   const systems = columnNames(scorecards);
   const titles = new Map(scorecards.flatMap(({ rows }) => rows.map(({ name, title }) => [name, title])));
-  const order = promises.map(({ name }) => name).filter((name) => titles.has(name));
+  const order = guarantees.map(({ name }) => name).filter((name) => titles.has(name));
   const environments = new Set(scorecards.map(({ setting }) => setting.environment));
   const simulated = [...environments].filter((name) => traitsOf(name).hasVirtualTime);
   const isSimulated = simulated.length > 0 && simulated.length === environments.size;
@@ -82,17 +82,17 @@ const units: Readonly<Record<Unit, string>> = {
   ratio: 'as a ratio',
 };
 
-/** `Time until 90 % of the healthy rate, by round (in ms or s, less is better)`. */
+/** For example, `Time to 90 % of healthy throughput, by round (in ms or s, lower is better)`. */
 function measuredText(plot: Plot): string {
-  return `${plot.title} (${units[plot.unit]}, ${isLessBetter(plot) ? 'lower' : 'higher'} is better)`;
+  return `${plot.title} (${units[plot.unit]}, ${isLowerBetter(plot) ? 'lower' : 'higher'} is better)`;
 }
 
 /** Lower is better for times, and for ratios with an upper bound. */
-function isLessBetter({ unit, limit }: Plot): boolean {
+function isLowerBetter({ unit, limit }: Plot): boolean {
   return unit === 'ms' || (unit === 'ratio' && limit !== undefined);
 }
 
-/** `plots`: those of all systems, if the figures can be compared with theirs. */
+/** `plots` holds every system's plot, or is empty if the figures cannot be compared. */
 function cellOf(row: Row | undefined, isSimulated: boolean, plots: Plots = []): ComparedCell {
   if (row === undefined)
     return { standing: 'not-shown', sentence: 'this scorecard does not cover this guarantee', figures: [] };
@@ -105,7 +105,7 @@ function cellOf(row: Row | undefined, isSimulated: boolean, plots: Plots = []): 
     figures: groups.map(({ label, values }) => {
       const range = medianRange(values, unit, isSimulated);
       const others = rangesOf(plots, label, isSimulated).map((each) => each.range);
-      const [better, worse] = plot && isLessBetter(plot) ? [isBelow, isAbove] : [isAbove, isBelow];
+      const [better, worse] = plot && isLowerBetter(plot) ? [isBelow, isAbove] : [isAbove, isBelow];
       const isBetter =
         others.some((each) => worse(each, range)) && !others.some((each) => better(each, range));
       return {
@@ -118,7 +118,7 @@ function cellOf(row: Row | undefined, isSimulated: boolean, plots: Plots = []): 
 }
 
 function isBelow(a: Range, b: Range): boolean {
-  return a.most < b.least;
+  return a.max < b.min;
 }
 
 function isAbove(a: Range, b: Range): boolean {
@@ -133,7 +133,7 @@ function rangesOf(plots: Plots, label: string, isSimulated: boolean) {
   });
 }
 
-/** One plot of the guarantee for each system; undefined where it has other units. */
+/** Each system's plot for one guarantee; undefined if it has a different unit. */
 type Plots = readonly (Plot | undefined)[];
 
 /** Systems differ where their ranges do not overlap. */
@@ -142,14 +142,14 @@ function differencesOf(plots: Plots, isSimulated: boolean): ComparedRow['differe
     const measured = rangesOf(plots, label, isSimulated);
     const pairs = measured.flatMap((a, i) => measured.slice(i + 1).map((b) => [a, b] as const));
     if (pairs.length === 0) return [];
-    const apart = pairs.filter(([a, b]) => isBelow(a.range, b.range) || isBelow(b.range, a.range));
-    const columns = `columns ${apart.map(([a, b]) => `${a.column} and ${b.column}`).join(', ')}`;
-    return [[label, apart.length === 0 ? 'no' : apart.length === pairs.length ? 'yes' : columns]];
+    const disjoint = pairs.filter(([a, b]) => isBelow(a.range, b.range) || isBelow(b.range, a.range));
+    const columns = `columns ${disjoint.map(([a, b]) => `${a.column} and ${b.column}`).join(', ')}`;
+    return [[label, disjoint.length === 0 ? 'no' : disjoint.length === pairs.length ? 'yes' : columns]];
   });
   return Object.fromEntries(entries);
 }
 
-/** The groups with the same label come one after the other. */
+/** Merges the systems' plots, placing groups with the same label next to each other. */
 function joinedPlot(systems: readonly string[], plots: Plots): Plot | undefined {
   const first = plots.find((plot) => plot !== undefined);
   if (first === undefined) return undefined;
@@ -171,16 +171,16 @@ function labelsOf(plots: Plots): readonly string[] {
   return [...new Set(plots.flatMap((plot) => plot?.groups.map(({ label }) => label) ?? []))];
 }
 
-/** With as much of the settings as tells the columns apart. */
+/** Names the columns with just enough of their settings to tell them apart. */
 function columnNames(scorecards: readonly Scorecard[]): readonly string[] {
   const nameOf = ({ system, mutant }: Setting) =>
-    shortened(basename(system) + (mutant === undefined ? '' : ` [${mutant}]`), longestName);
-  const wordings: readonly ((scorecard: Scorecard) => string)[] = [
+    shortened(basename(system) + (mutant === undefined ? '' : ` [${mutant}]`), maxNameLength);
+  const formats: readonly ((scorecard: Scorecard) => string)[] = [
     ({ setting }) => nameOf(setting),
     ({ setting }) => `${nameOf(setting)}, ${setting.environment}`,
     ({ setting, startedAt }) => `${nameOf(setting)}, ${startedAt.slice(0, 19).replace('T', ' ')}`,
   ];
-  const names = wordings.map((wording) => scorecards.map(wording));
+  const names = formats.map((format) => scorecards.map(format));
   return (
     names.find((each) => new Set(each).size === each.length) ??
     scorecards.map(({ setting }, i) => `${i + 1}: ${nameOf(setting)}`)

@@ -1,8 +1,8 @@
-// The result of a scorecard in a sentence and an exit code.
+// Summarizes a scorecard as a sentence and an exit code.
 
 import { plural } from '../../../checkers/plural.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
-import { promises } from './guarantees/registry.ts';
+import { guarantees } from './guarantees/registry.ts';
 import type { Scorecard, Standing } from './scorecard.ts';
 
 export const standingWords: Readonly<Record<Standing, string>> = {
@@ -28,5 +28,5 @@ export function scorecardCode({ rows }: Scorecard): number {
 
 /** What `--short` left out. */
 export function leftOutOf({ isShort, setting }: Scorecard): readonly string[] {
-  return isShort ? promises.flatMap(({ leftOut }) => leftOut?.(setting) ?? []) : [];
+  return isShort ? guarantees.flatMap(({ leftOut }) => leftOut?.(setting) ?? []) : [];
 }

@@ -2,8 +2,11 @@
 
 import type { Experiment } from './scorecard.ts';
 
-/** Loads are spread evenly over the whole scorecard: the speed of a machine changes over minutes. */
-export function inOrder(experiments: readonly Experiment[]): readonly Experiment[] {
+/**
+ * Spreads load experiments evenly over the whole scorecard, because a machine's speed drifts over
+ * minutes.
+ */
+export function orderExperiments(experiments: readonly Experiment[]): readonly Experiment[] {
   const isLoad = ({ load }: Experiment) => load !== undefined;
   const parts = [experiments.filter(isLoad), experiments.filter((experiment) => !isLoad(experiment))];
   return parts

@@ -11,7 +11,7 @@ import type { Setting } from './scorecard.ts';
 
 export interface FaultRound {
   readonly fault: string;
-  /** The value of the call that injects it, such as `minority`; partitions take shapes. */
+  /** The value of the call that injects the fault, such as `minority`; partitions take shapes. */
   readonly target: Json;
   readonly faultMs: number;
   readonly healthyMs: number;
@@ -31,11 +31,11 @@ export function faultRounds(rounds: readonly FaultRound[]): OpGenerator {
   );
 }
 
-export function lengthMs(rounds: readonly FaultRound[]): number {
+export function totalDurationMs(rounds: readonly FaultRound[]): number {
   return rounds.reduce((sum, { faultMs, healthyMs }) => sum + faultMs + healthyMs, 0);
 }
 
-/** The same rounds for each target, one after the other. */
+/** One round for each target, all with the same timing. */
 export function roundsOf(
   fault: string,
   targets: readonly Json[],
@@ -44,7 +44,10 @@ export function roundsOf(
   return targets.map((target) => ({ fault, target, faultMs, healthyMs }));
 }
 
-/** The short form has all simulated rounds, which are quick: a spread needs several values. */
+/**
+ * `--short` keeps all rounds in the simulator, where they are quick, because a spread needs several
+ * values.
+ */
 export function hasFewRounds(isShort: boolean, { environment }: Setting): boolean {
   return isShort && !traitsOf(environment).hasVirtualTime;
 }

@@ -1,4 +1,4 @@
-// Figures of a plot from rounds or loads.
+// Groups the values from rounds or load phases into a plot's figures.
 
 import { groupBy } from '../../core/group-by.ts';
 import type { Figure, Round } from './scorecard.ts';
@@ -13,7 +13,7 @@ export function figuresOf<T>(
   return [...groupBy(items, labelOf)].map(([label, group]) => ({ label, values: values(group) }));
 }
 
-/** Rounds that are alike enough for one figure. */
+/** A label shared by rounds that are similar enough to form one figure. */
 export function kindOfRound({ fault, hitLeader, hitMajority = false }: Round): string {
   return `${fault}, ${hitMajority ? 'most nodes' : hitLeader ? 'with the leader' : 'followers only'}`;
 }

@@ -7,11 +7,11 @@ import { readScorecard } from './run-scorecard.ts';
 import type { Scorecard } from './scorecard.ts';
 
 /** Throws UsageError. `out` is the root of the run directories. */
-export async function findScorecard(wanted: string, out: string): Promise<Scorecard> {
-  const kind = await stat(wanted).catch(() => undefined);
-  const isDirectory = kind?.isDirectory() === true;
-  if (kind !== undefined && !isDirectory) return readScorecard(dirname(wanted));
-  if (isDirectory && (await readdir(wanted)).includes('scorecard.json')) return readScorecard(wanted);
+export async function findScorecard(query: string, out: string): Promise<Scorecard> {
+  const stats = await stat(query).catch(() => undefined);
+  const isDirectory = stats?.isDirectory() === true;
+  if (stats !== undefined && !isDirectory) return readScorecard(dirname(query));
+  if (isDirectory && (await readdir(query)).includes('scorecard.json')) return readScorecard(query);
   const root = join(out, 'scorecard');
   const names = await readdir(root).catch(() => []);
   for (const name of names
@@ -19,16 +19,16 @@ export async function findScorecard(wanted: string, out: string): Promise<Scorec
     .toSorted()
     .toReversed()) {
     const found = scorecardIn(join(root, name));
-    if (found !== undefined && basename(found.setting.system) === wanted) return found;
+    if (found !== undefined && basename(found.setting.system) === query) return found;
   }
   throw new UsageError(
     isDirectory
-      ? `${wanted}: the directory has no scorecard.json`
-      : `${wanted}: no such directory, and no scorecard of this system in ${root}; create one with: faultline scorecard --system ${wanted}`,
+      ? `${query}: the directory has no scorecard.json`
+      : `${query}: no such directory, and no scorecard of this system in ${root}; create one with: faultline scorecard --system ${query}`,
   );
 }
 
-/** Undefined for one that was never written or is damaged. */
+/** Undefined if the scorecard was never written or is corrupt. */
 function scorecardIn(directory: string): Scorecard | undefined {
   try {
     return readScorecard(directory);

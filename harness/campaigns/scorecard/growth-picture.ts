@@ -12,16 +12,16 @@ const [left, top, bottom] = [74, 10, 250];
 
 export function growthPicture(growth: NonNullable<Plot['growth']>): Html {
   return html`<h3>${title}</h3>
-${forEachScreen((isNarrow) => drawn(growth, isNarrow))}
+${forEachScreen((isNarrow) => draw(growth, isNarrow))}
 <p class="quiet">A dot is a phase, the line the fitted curve. ${lawText(growth.law)}.</p>`;
 }
 
-function drawn({ points, law }: NonNullable<Plot['growth']>, isNarrow: boolean): Html {
+function draw({ points, law }: NonNullable<Plot['growth']>, isNarrow: boolean): Html {
   const width = isNarrow ? 440 : 640;
   const right = width - 22;
   const maxClients = Math.max(...points.map(({ clients }) => clients));
   const maxRate = Math.max(...points.map(({ perSecond }) => perSecond)) * 1.05;
-  // Doublings are equally far apart.
+  // The x axis is logarithmic.
   const x = (clients: number) => place(left + (Math.log2(clients) / Math.log2(maxClients)) * (right - left));
   const y = (rate: number) => place(bottom - (rate / maxRate) * (bottom - top));
   const counts = [...new Set(points.map(({ clients }) => clients))];

@@ -15,7 +15,7 @@ import { latencyOf } from './measured-values.ts';
 import type { Speed } from './scorecard.ts';
 
 const KEYS = 32;
-/** Before the first phase all clients connect, and programs become fast. */
+/** Before the first phase, all clients connect and the processes warm up. */
 const WARM_UP_MS = 2_000;
 
 export interface LoadPhase {
@@ -23,29 +23,32 @@ export interface LoadPhase {
   readonly label: string;
   readonly ms: number;
   readonly clients: number;
-  /** All clients ask this node, by its place; absent: they are spread over all. */
+  /** The index of the node that all clients use. By default, they are spread over all nodes. */
   readonly node?: number;
   readonly readsOnly?: boolean;
-  /** The first of the clients that are spread over all nodes; by default 0, which asks the first node. */
+  /**
+   * The index of the first client when clients are spread over all nodes. Default: 0, which uses
+   * the first node.
+   */
   readonly first?: number;
 }
 
 export interface Load {
   readonly phases: readonly LoadPhase[];
-  /** Groups of this many nodes are measured separately; absent: all are one group. */
+  /** Groups of this many nodes are measured separately. By default, all nodes form one group. */
   readonly groupSize?: number;
 }
 
-/** What the clients of one group reached in a phase. */
+/** The throughput and latency of one group's clients in a phase. */
 export interface LoadResult extends Speed {
   readonly label: string;
   readonly clients: number;
   readonly group: number;
-  /** Where all clients asked one node: whether it led. */
+  /** If all clients used one node, whether that node was the leader. */
   readonly atLeader?: boolean;
 }
 
-/** Reads and writes; the script of the run makes them. */
+/** Reads and writes, which `loadScript` generates. */
 export const loadWorkload: Workload = {
   name: 'load',
   generator: none,
@@ -79,7 +82,7 @@ export function loadScript({ phases, groupSize }: Load, nodes: number): OpGenera
   );
 }
 
-/** The prefix of the keys can depend on the client. */
+/** `prefix` gives each client's key prefix. */
 function callsOn(prefix: (thread: Thread | undefined) => string, readsOnly = false): OpGenerator {
   return fromFunction((n, { free: [thread] }) => {
     const key = `${prefix(thread)}-${n % KEYS}`;
@@ -116,14 +119,14 @@ export function measureLoad(
         group,
         perSecond: Math.round((inTime / ms) * 1e4) / 10,
         ...latencyOf(latencies),
-        ...(node === undefined ? {} : { atLeader: ledAt(leaders, nodes[node], from) }),
+        ...(node === undefined ? {} : { atLeader: wasLeaderAt(leaders, nodes[node], from) }),
       };
     }),
   );
 }
 
 interface Successes {
-  /** The first invocation. */
+  /** The time of the first invocation. */
   readonly from: number;
   readonly latencies: number[];
   readonly ends: number[];
@@ -146,6 +149,6 @@ function successesByPhase(history: History): ReadonlyMap<string, Successes> {
   return found;
 }
 
-function ledAt(leaders: readonly LeaderLine[], node: string | undefined, time: number): boolean {
+function wasLeaderAt(leaders: readonly LeaderLine[], node: string | undefined, time: number): boolean {
   return leaders.findLast((line) => line.node === node && line.time <= time)?.term !== undefined;
 }

@@ -13,11 +13,14 @@ import type { LeaderLine } from '../../run/observers/watch-leaders.ts';
 import { latencyOf, msOf } from './measured-values.ts';
 import type { Heal, Round, Speed } from './scorecard.ts';
 
-/** After the loss of a majority, confirmations that were under way may still arrive, and leases end. */
-const LEFTOVER_MS = 1_000;
+/**
+ * After a majority is lost, in-flight acknowledgments may still arrive, and leases take time to
+ * expire.
+ */
+const GRACE_MS = 1_000;
 const WINDOW_MS = 2_000;
 /** The states in which a node cannot serve. */
-const losses: readonly NodeFaultKind[] = ['dead', 'paused', 'cut-off'];
+const unavailableStates: readonly NodeFaultKind[] = ['dead', 'paused', 'cut-off'];
 
 interface Success {
   readonly node: string;
@@ -60,9 +63,9 @@ function successesOf(history: History, { nodes, concurrency }: RoundContext): re
   return found.sort((a, b) => a.to - b.to);
 }
 
-interface Surroundings {
+interface RoundInput {
   readonly span: FaultSpan;
-  /** The end of the fault before, and the beginning of the next one. */
+  /** The end of the previous fault, and the start of the next one. */
   readonly earliest: number;
   readonly latest: number;
   readonly strips: readonly NodeStrip[];
@@ -70,11 +73,11 @@ interface Surroundings {
   readonly history: History;
 }
 
-function roundOf({ span, earliest, latest, strips, successes, history }: Surroundings): Round {
+function roundOf({ span, earliest, latest, strips, successes, history }: RoundInput): Round {
   const heal = span.healIndex === undefined ? span.to : history.time(span.healIndex);
   const kindsAt = ({ spans }: NodeStrip) =>
     spans.filter(({ from, fault }) => from === span.from && fault === span.fault).map(({ kind }) => kind);
-  const lost = strips.filter((strip) => kindsAt(strip).some((kind) => losses.includes(kind)));
+  const lost = strips.filter((strip) => kindsAt(strip).some((kind) => unavailableStates.includes(kind)));
   // A partition cuts links on almost every node, but nodes that can reach a majority must stay available.
   const hit = 'grudge' in span.outcome.evidence ? lost : strips.filter((strip) => kindsAt(strip).length > 0);
   const hitNames = hit.map(({ node }) => node);
@@ -95,7 +98,7 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
   return {
     fault: span.fault,
     target: [wordsOf(span.value), wordsOf(span.outcome.evidence['targets'] ?? span.outcome.evidence['note'])]
-      .filter((words) => words !== '')
+      .filter((text) => text !== '')
       .join(': '),
     hasMajority,
     hitLeader: hit.some(({ leads }) => leads.some(({ from, to }) => from <= span.from && span.from <= to)),
@@ -111,8 +114,7 @@ function roundOf({ span, earliest, latest, strips, successes, history }: Surroun
     },
     withoutMajority: hasMajority
       ? 0
-      : after(history.time(span.appliedIndex) + LEFTOVER_MS * nanosPerMs).filter(({ to }) => to < heal)
-          .length,
+      : after(history.time(span.appliedIndex) + GRACE_MS * nanosPerMs).filter(({ to }) => to < heal).length,
   };
 }
 
@@ -129,19 +131,22 @@ function longestGap(successes: readonly Success[], from: number, to: number): nu
   return Math.max(...[...times, to].map((time, i) => time - (times[i - 1] ?? from)));
 }
 
-interface Moments {
+interface RecoveryTimes {
   readonly earliest: number;
-  /** The fault, before which the healthy rate is measured. */
+  /** The start of the fault, before which the healthy rate is measured. */
   readonly from: number;
   /** The time of the fault or heal from which recovery is measured. */
   readonly since: number;
   readonly latest: number;
 }
 
-/** An operation that was under way at `since` says nothing about the time after it. */
+/**
+ * Ignores operations that were in flight at `since`, because they say nothing about the time after
+ * it.
+ */
 function recoveryOf(
   successes: readonly Success[],
-  { earliest, from, since, latest }: Moments,
+  { earliest, from, since, latest }: RecoveryTimes,
 ): Omit<Heal, 'allServedMs'> {
   const counted = successes.filter((each) => each.to < since || each.from >= since);
   const moment = { name: '', colour: '', isHealed: true, harms: 1, met: [], targets: [] };

@@ -14,6 +14,6 @@ it('the spread has the median, the 95th percentile and the worst value', () => {
 });
 
 it('a range has one unit, unless its ends differ', () => {
-  expect(rangeText({ least: 180, most: 702 }, 'ms')).toBe('180 to 702 ms');
-  expect(rangeText({ least: 180, most: 7_020 }, 'ms')).toBe('180 ms to 7.02 s');
+  expect(rangeText({ min: 180, max: 702 }, 'ms')).toBe('180 to 702 ms');
+  expect(rangeText({ min: 180, max: 7_020 }, 'ms')).toBe('180 ms to 7.02 s');
 });

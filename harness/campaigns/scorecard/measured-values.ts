@@ -1,4 +1,4 @@
-// Measured values in words, with their unit and their spread.
+// Summarizes and formats measured values, with their unit and spread.
 
 import { quantiles } from '../../../reports/model/performance.ts';
 import { countText } from '../../../reports/text/safe-text.ts';
@@ -9,8 +9,8 @@ import type { Range } from './spread.ts';
 export type Unit = 'ms' | 'ratio' | 'per second';
 
 /** NaN without values. */
-export function quantile(values: readonly number[], share: number): number {
-  return values.toSorted((a, b) => a - b)[Math.max(0, Math.ceil(share * values.length) - 1)] ?? NaN;
+export function quantile(values: readonly number[], fraction: number): number {
+  return values.toSorted((a, b) => a - b)[Math.max(0, Math.ceil(fraction * values.length) - 1)] ?? NaN;
 }
 
 export function medianOf(values: readonly number[]): number {
@@ -42,12 +42,12 @@ export function valueText(value: number, unit: Unit): string {
 
 /** `median 210 ms, p95 640 ms, worst 702 ms`. */
 export function spreadText(values: readonly number[]): string {
-  const at = (share: number) => msText(quantile(values, share));
+  const at = (fraction: number) => msText(quantile(values, fraction));
   return `median ${at(0.5)}, p95 ${at(0.95)}, worst ${at(1)}`;
 }
 
 /** `180 to 702 ms`. */
-export function rangeText({ least, most }: Range, unit: Unit): string {
+export function rangeText({ min: least, max: most }: Range, unit: Unit): string {
   const [from, to] = [valueText(least, unit), valueText(most, unit)];
   const suffix = /[^\d.,]+$/;
   const isSameUnit = suffix.exec(from)?.[0] === suffix.exec(to)?.[0];

@@ -3,18 +3,18 @@
 import { cpus } from 'node:os';
 import { quantile } from './measured-values.ts';
 
-const EVERY_MS = 250;
+const SAMPLE_INTERVAL_MS = 250;
 
-export interface ProcessorUse {
+export interface CpuUsage {
   readonly cores: number;
-  /** The share of all cores that was busy in the busier quarter of the time. */
+  /** The utilization of all cores, from 0 to 1 (75th percentile). */
   readonly machine: number;
-  /** The CPU use of the clients' process, as a share of one core. */
+  /** The CPU use of the clients' process, as a fraction of one core (75th percentile). */
   readonly clients: number;
 }
 
 /** Measures until the returned function is called. */
-export function watchProcessors(): () => ProcessorUse {
+export function watchCpuUsage(): () => CpuUsage {
   const machine: number[] = [];
   const clients: number[] = [];
   let before = sample();
@@ -23,18 +23,18 @@ export function watchProcessors(): () => ProcessorUse {
     machine.push((now.busy - before.busy) / (now.all - before.all));
     clients.push((now.own - before.own) / (now.at - before.at));
     before = now;
-  }, EVERY_MS);
+  }, SAMPLE_INTERVAL_MS);
   return () => {
     clearInterval(timer);
-    return { cores: cpus().length, machine: busier(machine), clients: busier(clients) };
+    return { cores: cpus().length, machine: upperQuartile(machine), clients: upperQuartile(clients) };
   };
 }
 
-function busier(shares: readonly number[]): number {
-  return shares.length === 0 ? 0 : Math.round(quantile(shares, 0.75) * 100) / 100;
+function upperQuartile(utilizations: readonly number[]): number {
+  return utilizations.length === 0 ? 0 : Math.round(quantile(utilizations, 0.75) * 100) / 100;
 }
 
-/** Milliseconds. */
+/** Cumulative CPU times, in milliseconds. */
 function sample() {
   const times = cpus().map(({ times: { user, nice, sys, irq, idle } }) => ({
     busy: user + nice + sys + irq,

@@ -9,14 +9,14 @@ import type { ExperimentResult, Setting } from './scorecard.ts';
 
 export interface RandomSchedules {
   readonly count: number;
-  /** The findings that break the promise. */
+  /** The kinds of finding that violate the guarantee. */
   readonly breaks: readonly FindingKind[];
 }
 
-/** Several promises are tested by the same schedules. */
+/** A cache, since several guarantees are tested with the same schedules. */
 const findingsBySchedule = new Map<string, Promise<readonly Finding[]>>();
 
-/** Ends at the first finding. */
+/** Stops at the first finding. */
 export async function runSchedules(
   name: string,
   { count, breaks }: RandomSchedules,

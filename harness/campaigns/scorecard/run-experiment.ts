@@ -13,16 +13,16 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { runTest } from '../../run/run-test.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { overload } from '../../run/verdict/overload-note.ts';
-import { faultRounds, lengthMs } from './fault-rounds.ts';
+import { faultRounds, totalDurationMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
 import { measureRounds } from './measure-rounds.ts';
-import { watchProcessors } from './processor-use.ts';
+import { watchCpuUsage } from './processor-use.ts';
 import { runSchedules } from './random-schedules.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 
 const WARM_UP_MS = 3_000;
 /** A cluster with no leader this long after the last heal has not recovered. Some systems wait 30 s after a long pause. */
-const LEADER_MS = 40_000;
+const LEADER_TIMEOUT_MS = 40_000;
 const FINAL_MS = 10_000;
 /** The last round has its own healthy time. */
 const CALM_MS = 500;
@@ -35,7 +35,7 @@ export interface ExperimentOptions {
   readonly onEnvironment: (environment: Environment) => void;
 }
 
-/** A plan that the system or the environment refuses is a result, too. */
+/** A plan that the system or the environment rejects yields a result, not an error. */
 export async function runExperiment(
   experiment: Experiment,
   setting: Setting,
@@ -52,7 +52,7 @@ export async function runExperiment(
   }
   let environment: Environment | undefined;
   const isSimulated = traitsOf(plan.environment.name).hasVirtualTime;
-  const processors = experiment.load === undefined || isSimulated ? undefined : watchProcessors();
+  const stopWatchingCpu = experiment.load === undefined || isSimulated ? undefined : watchCpuUsage();
   const { run, directory } = await survivingErrors(
     { hasUserCode: isSystemFile(setting.system), abandon: () => environment?.abandon() },
     (uncaught) =>
@@ -65,9 +65,9 @@ export async function runExperiment(
         },
       }),
   );
-  const used = processors?.();
+  const cpuUsage = stopWatchingCpu?.();
   const tooBusy = experiment.load === undefined && !isSimulated ? overload() : undefined;
-  // The environment found only now that it cannot inject the fault.
+  // Some environments find out only at run time that they cannot inject the fault.
   const impossible = run.problems.find(({ stage }) => stage === 'faults');
   if (impossible !== undefined) return refused(experiment.name, impossible.message);
   await writeReports(run, directory, options.say);
@@ -81,7 +81,7 @@ export async function runExperiment(
     folder: directory.path.slice(directory.path.lastIndexOf(`/${experiment.name}/`) + 1),
     rounds: measureRounds(run.history, { nodes, bands, leaders, concurrency: run.plan.concurrency }),
     ...(load === undefined ? {} : { loads: measureLoad(run.history, load, nodes, leaders) }),
-    ...defined({ processors: used, overload: tooBusy }),
+    ...defined({ processors: cpuUsage, overload: tooBusy }),
     ...elementsIn(run),
   };
 }
@@ -96,7 +96,7 @@ function refused(name: string, sentence: string): ExperimentResult {
   return { name, conclusion: 'refused', sentence, rounds: [] };
 }
 
-/** The message without what to type, which a reader of the page cannot do there. */
+/** Removes advice about flags from the message, since a reader of the page cannot act on it. */
 export function withoutFlags(message: string): string {
   return message
     .replace(/^--[\w-]+: /, '')
@@ -115,17 +115,17 @@ function conclusionOf(
   const { conclusion, sentence } = verdict;
   if (conclusion !== 'unknown' || verdict.partial) return { conclusion, sentence };
   const undecided = Object.values(result.parts ?? {}).filter(({ validity }) => validity === 'unknown');
-  const lacksOnlyTheOutage =
+  const lacksOnlyFaultCoverage =
     rounds !== undefined &&
     undecided.length > 0 &&
     undecided.every(
       ({ lacks = [] }) =>
         lacks.length > 0 && lacks.every((lack) => lack.of === 'function' && lack.when === 'during'),
     );
-  const isUnharmed = plan.mutant !== undefined && result.validity === 'valid';
-  if (isUnharmed)
+  const isMutantHarmless = plan.mutant !== undefined && result.validity === 'valid';
+  if (isMutantHarmless)
     return { conclusion: 'valid', sentence: 'the injected bug has no effect in this experiment' };
-  if (!lacksOnlyTheOutage) return { conclusion, sentence };
+  if (!lacksOnlyFaultCoverage) return { conclusion, sentence };
   return {
     conclusion: 'valid',
     sentence: 'as expected, no operation succeeded without a quorum',
@@ -145,7 +145,7 @@ export async function planOf(
   const workload = load === undefined ? {} : { workload: loadWorkload, nemesis: ['none'] };
   const plan = {
     ...planTest({ ...defaults, ...workload, ...setting, system, ...config, name, out }),
-    leaderMs: LEADER_MS,
+    leaderMs: LEADER_TIMEOUT_MS,
     finalMs: FINAL_MS,
   };
   if (load !== undefined) {
@@ -156,7 +156,7 @@ export async function planOf(
   }
   if (rounds === undefined) return plan;
   const planned = rounds(plan.summary.nodes);
-  const timeLimitMs = WARM_UP_MS + lengthMs(planned);
+  const timeLimitMs = WARM_UP_MS + totalDurationMs(planned);
   const summary = { ...plan.summary, timeLimitMs };
   return { ...plan, summary, schedule: faultRounds(planned), calmMs: CALM_MS };
 }

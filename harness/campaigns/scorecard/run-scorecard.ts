@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
-import { inOrder } from './experiment-order.ts';
-import { promises } from './guarantees/registry.ts';
+import { orderExperiments } from './experiment-order.ts';
+import { guarantees } from './guarantees/registry.ts';
 import { type ExperimentOptions, runExperiment } from './run-experiment.ts';
 import {
   type Experiment,
   type ExperimentResult,
-  type PromiseType,
+  type Guarantee,
   type Row,
   type Scorecard,
   scorecardFormat,
@@ -20,36 +20,38 @@ import { scorecardPage } from './scorecard-page.ts';
 const file = 'scorecard.json';
 
 export interface ScorecardOptions extends ExperimentOptions {
-  readonly onStart: (experiment: Experiment, number: number, all: number) => void;
+  readonly onStart: (experiment: Experiment, number: number, total: number) => void;
   readonly onRow: (row: Row) => void;
 }
 
-/** Results that the scorecard has are kept, unless their harness failed. */
-export async function runScorecard(begun: Scorecard, options: ScorecardOptions): Promise<Scorecard> {
+/** Keeps the results that `initial` already has, except for harness failures. */
+export async function runScorecard(initial: Scorecard, options: ScorecardOptions): Promise<Scorecard> {
   const results = new Map(
-    begun.rows
+    initial.rows
       .flatMap((row) => row.results)
       .filter(({ conclusion }) => conclusion !== 'harness-failure')
       .map((result) => [result.name, result]),
   );
-  const experimentsOf = (type: PromiseType) => type.experiments(begun.isShort, begun.setting);
-  const byName = new Map(promises.flatMap(experimentsOf).map((experiment) => [experiment.name, experiment]));
+  const experimentsOf = (type: Guarantee) => type.experiments(initial.isShort, initial.setting);
+  const byName = new Map(
+    guarantees.flatMap(experimentsOf).map((experiment) => [experiment.name, experiment]),
+  );
   const current = (): Scorecard => ({
-    ...begun,
-    rows: promises.map((type) => rowOf(type, experimentsOf(type), results)),
+    ...initial,
+    rows: guarantees.map((type) => rowOf(type, experimentsOf(type), results)),
   });
-  const open = new Set(promises);
-  for (const [i, experiment] of inOrder([...byName.values()]).entries()) {
+  const pending = new Set(guarantees);
+  for (const [i, experiment] of orderExperiments([...byName.values()]).entries()) {
     if (!results.has(experiment.name)) {
       options.onStart(experiment, i + 1, byName.size);
-      const result = await runExperiment(experiment, begun.setting, options);
+      const result = await runExperiment(experiment, initial.setting, options);
       if (result.conclusion !== 'interrupted') results.set(experiment.name, result);
       writeScorecard(options.directory, current());
     }
     if (options.signal.aborted) break;
-    for (const type of open) {
+    for (const type of pending) {
       if (!experimentsOf(type).every(({ name }) => results.has(name))) continue;
-      open.delete(type);
+      pending.delete(type);
       options.onRow(rowOf(type, experimentsOf(type), results));
     }
   }
@@ -58,7 +60,7 @@ export async function runScorecard(begun: Scorecard, options: ScorecardOptions):
 }
 
 function rowOf(
-  type: PromiseType,
+  type: Guarantee,
   experiments: readonly Experiment[],
   known: ReadonlyMap<string, ExperimentResult>,
 ): Row {
@@ -76,16 +78,16 @@ function writeScorecard(directory: string, scorecard: Scorecard): void {
   replaceFile(join(directory, 'report.html'), scorecardPage(scorecard));
 }
 
-/** Throws UsageError if the directory has none. */
+/** Throws UsageError if the directory has no scorecard. */
 export function readScorecard(directory: string): Scorecard {
   const path = join(directory, file);
-  let read: Partial<Scorecard>;
+  let parsed: Partial<Scorecard>;
   try {
-    read = JSON.parse(readFileSync(path, 'utf8')) as Partial<Scorecard>;
+    parsed = JSON.parse(readFileSync(path, 'utf8')) as Partial<Scorecard>;
   } catch (error) {
     throw new UsageError(`${path}: is not a scorecard (${(error as Error).message})`);
   }
-  if (read.format !== scorecardFormat || !Array.isArray(read.rows))
+  if (parsed.format !== scorecardFormat || !Array.isArray(parsed.rows))
     throw new UsageError(`${path}: is not a scorecard of this version of Faultline`);
-  return read as Scorecard;
+  return parsed as Scorecard;
 }

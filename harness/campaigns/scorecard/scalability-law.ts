@@ -5,9 +5,9 @@
 export interface ScalabilityLaw {
   /** Operations per second of one client. */
   readonly rate: number;
-  /** The share of the work that has to wait for other work. */
+  /** The fraction of the work that has to wait for other work. */
   readonly contention: number;
-  /** The cost of agreement between each two clients, as a share of the work of one. */
+  /** The coordination cost between each pair of clients, as a fraction of one client's work. */
   readonly coherency: number;
 }
 
@@ -20,7 +20,7 @@ export interface RateAt {
 export function fitScalability(values: readonly RateAt[]): ScalabilityLaw | undefined {
   const points = values.filter(({ perSecond }) => perSecond > 0);
   if (new Set(points.map(({ clients }) => clients)).size < 3) return undefined;
-  // No coefficient is negative. Where the best fit has a negative one, that one is zero.
+  // Coefficients must not be negative, so also try the fits that fix one or both at zero.
   const shapes = [
     [1, 1],
     [1, 0],
@@ -52,14 +52,14 @@ export function bestClients({ contention, coherency }: ScalabilityLaw): number {
   return coherency === 0 ? Infinity : Math.max(1, Math.sqrt(Math.max(0, 1 - contention) / coherency));
 }
 
-/** Both coefficients in words. */
+/** Describes both coefficients in a sentence. */
 export function lawText(law: ScalabilityLaw): string {
-  const share = (value: number) => `${Number((100 * value).toPrecision(2))} %`;
+  const percent = (value: number) => `${Number((100 * value).toPrecision(2))} %`;
   const agreement =
     law.coherency === 0
       ? 'clients do not slow each other beyond that (coherency 0)'
-      : `each additional client slows every other one by ${share(law.coherency)} (coherency), so the fitted curve peaks at ${Math.round(bestClients(law))} clients`;
-  return `By the Universal Scalability Law, ${share(law.contention)} of the work waits for other work (contention), and ${agreement}`;
+      : `each additional client slows every other one by ${percent(law.coherency)} (coherency), so the fitted curve peaks at ${Math.round(bestClients(law))} clients`;
+  return `By the Universal Scalability Law, ${percent(law.contention)} of the work waits for other work (contention), and ${agreement}`;
 }
 
 interface Equation {

@@ -1,5 +1,5 @@
-// report.html of a scorecard: the guarantees with their results, and for each the measured values and its runs. It has no script and
-// makes no requests.
+// Renders a scorecard's report.html: the guarantees with their results, measured values and runs.
+// The page has no script and makes no requests.
 
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
 import { badge, conclusionLooks, icon, type Look } from '../../../reports/html/icons.ts';
@@ -23,13 +23,13 @@ export const standingLooks: Readonly<Record<Standing, Look>> = {
 export function scorecardPage(scorecard: Scorecard): string {
   const { rows } = scorecard;
   const worst = (['broken', 'held'] as const).find((each) => rows.some(({ standing }) => standing === each));
-  return promisesPage({
+  return guaranteesPage({
     look: standingLooks[worst ?? 'not-shown'],
     title: summaryOf(scorecard),
     eyebrow: `scorecard · ${momentOfDay(scorecard.startedAt)}`,
     facts: facts(scorecard),
     sections: [
-      { id: 'promises', title: 'Guarantees', body: () => promiseTable(rows) },
+      { id: 'promises', title: 'Guarantees', body: () => guaranteeTable(rows) },
       ...rows.map((row) => ({
         id: row.name,
         title: row.title,
@@ -50,7 +50,7 @@ export interface PageParts {
   readonly footer: string;
 }
 
-export function promisesPage({ look, title, eyebrow, facts, sections, footer }: PageParts): string {
+export function guaranteesPage({ look, title, eyebrow, facts, sections, footer }: PageParts): string {
   return summaryPage({
     title,
     look,
@@ -77,8 +77,8 @@ function facts(scorecard: Scorecard): Html {
 ${leftOut.length === 0 ? undefined : html`<p class="quiet">Skipped by --short: ${leftOut.join('; ')}.</p>`}`;
 }
 
-function promiseTable(rows: readonly Row[]): Html {
-  const promises = table(
+function guaranteeTable(rows: readonly Row[]): Html {
+  const guarantees = table(
     'Guarantees and whether they were met',
     [{ title: 'Guarantee' }, { title: 'Result' }, { title: 'Evidence' }],
     rows.map((row) => [
@@ -88,7 +88,7 @@ function promiseTable(rows: readonly Row[]): Html {
     ]),
     { captioned: false, stacked: true },
   );
-  return rows.some(hasValues) ? html`${promises}${valuesLegend}` : promises;
+  return rows.some(hasValues) ? html`${guarantees}${valuesLegend}` : guarantees;
 }
 
 function hasValues({ plot }: Row): boolean {
@@ -102,7 +102,9 @@ function measuredValues(row: Row, isSimulated: boolean): Html | undefined {
 ${valuesPicture(plot, isSimulated)}`;
 }
 
-/** Each run once, although several guarantees may be checked by it. Those that show a problem come first. */
+/**
+ * Lists each run once, although several guarantees may share it. Runs with a problem come first.
+ */
 function runTable(rows: readonly Row[]): Html | undefined {
   const results = [
     ...new Map(rows.flatMap((row) => row.results).map((result) => [result.name, result])).values(),

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { simEnvironment } from '../../../cluster/simulator/simulated-environment.ts';
 import { calmProfile } from '../../../cluster/simulator/world/profile.ts';
-import { promises } from './guarantees/registry.ts';
+import { guarantees } from './guarantees/registry.ts';
 import { runExperiment } from './run-experiment.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 
@@ -17,7 +17,7 @@ beforeAll(async () => {
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
 function assess(promise: string, result: ExperimentResult) {
-  return promises.find(({ name }) => promise.startsWith(name))?.assess([result]);
+  return guarantees.find(({ name }) => promise.startsWith(name))?.assess([result]);
 }
 
 /** The check by one experiment, of which only the rounds or phases at these places are made. */
@@ -32,7 +32,7 @@ async function resultOf(
   config: Experiment['config'] = {},
 ) {
   const setting = { system: 'register', environment: 'sim', seed: 1, ...cluster };
-  const type = promises.find(({ name }) => experiment.startsWith(name));
+  const type = guarantees.find(({ name }) => experiment.startsWith(name));
   const whole = type?.experiments(false, setting).find(({ name }) => name === experiment);
   if (type === undefined || whole === undefined) throw new Error(`no experiment ${experiment}`);
   const { rounds, load } = whole;

@@ -5,14 +5,14 @@ import type { Conclusion } from '../../run/finished-run.ts';
 import type { FaultRound } from './fault-rounds.ts';
 import type { Load, LoadResult } from './load.ts';
 import type { Unit } from './measured-values.ts';
-import type { ProcessorUse } from './processor-use.ts';
+import type { CpuUsage } from './processor-use.ts';
 import type { RandomSchedules } from './random-schedules.ts';
 import type { RateAt, ScalabilityLaw } from './scalability-law.ts';
 
-/** `not-shown`: the experiments could not be made, or came to no verdict. */
+/** `not-shown` means that the experiments could not be run, or reached no verdict. */
 export type Standing = 'held' | 'broken' | 'not-shown';
 
-export interface PromiseType {
+export interface Guarantee {
   readonly name: string;
   readonly title: string;
   /** Pure: everything that was measured is in the results. */
@@ -22,47 +22,52 @@ export interface PromiseType {
   readonly leftOut?: (setting: Setting) => string | undefined;
 }
 
-/** A run, with faults at random times, with one fault after the other if there are rounds, or without faults under a load. */
+/**
+ * A single run. It injects faults at random times, or one at a time if it has `rounds`, or none if
+ * it has a `load`.
+ */
 export interface Experiment {
-  /** The name of its run's directory. Promises that have an experiment of the same name share its run. */
+  /**
+   * The name of the run's directory. Guarantees whose experiments have the same name share the run.
+   */
   readonly name: string;
   readonly config: Omit<TestConfig, 'workload'> & Partial<Pick<TestConfig, 'workload'>>;
   readonly rounds?: (nodes: readonly string[]) => readonly FaultRound[];
   /** The load for a cluster of this size. */
   readonly load?: (nodes: number) => Load;
-  /** Instead of a run. */
+  /** Random fault schedules to test instead of a single run. */
   readonly schedules?: RandomSchedules;
 }
 
 export interface ExperimentResult {
   readonly name: string;
-  /** `refused`: the system or the environment cannot be asked for it. */
+  /** `refused` means that the system or the environment does not support the experiment. */
   readonly conclusion: Conclusion | 'refused';
   readonly sentence: string;
-  /** What a history that is not linearizable still keeps. */
+  /** The weaker guarantees that a non-linearizable history still satisfies. */
   readonly consistency?: string;
   /** The run's directory, relative to the scorecard's. */
   readonly folder?: string;
   readonly rounds: readonly Round[];
   readonly loads?: readonly LoadResult[];
-  /** What the nodes and the clients used of this machine under the load. */
-  readonly processors?: ProcessorUse;
-  /** Set if other programs left the run too little of this machine, in words. */
+  /** The CPU that the nodes and clients used under the load. */
+  readonly processors?: CpuUsage;
+  /** A note that other processes left the run too little CPU. */
   readonly overload?: string;
   /** Present only for the set workload. */
   readonly elements?: { readonly acknowledged: number; readonly lost: number };
 }
 
-/** What clients saw of one fault. Times in milliseconds. */
+/** The impact of one fault on clients. Times are in milliseconds. */
 export interface Round {
   readonly fault: string;
-  /** The chosen nodes or the shape, in words. */
+  /** A description of the target nodes or the partition shape. */
   readonly target: string;
-  /** Whether a majority of the nodes ran and could talk. */
+  /** Whether a majority of the nodes was running and connected. */
   readonly hasMajority: boolean;
   /** Whether a leader was among the nodes that the fault hit. */
   readonly hitLeader: boolean;
-  /** Whether it hit most of the nodes; absent in scorecards of earlier versions. */
+  /** Whether the fault hit a majority of the nodes; absent in scorecards from earlier versions. */
   readonly hitMajority?: boolean;
   /** Successful operations on the other nodes, before and during the fault. */
   readonly healthy: Speed;
@@ -91,7 +96,7 @@ export interface Heal {
   readonly firstMs?: number;
   /** Until the rate was 90 % of the healthy one. */
   readonly recoveredMs?: number;
-  /** Until each node that was hit had served again, and the cluster at all. */
+  /** Until the cluster, and each node that was hit, had served a request again. */
   readonly allServedMs?: number;
 }
 
@@ -105,7 +110,7 @@ export interface Assessment {
 export interface Plot {
   readonly title: string;
   readonly unit: Unit;
-  /** The bound of the promise. */
+  /** The guarantee's threshold. */
   readonly limit?: number;
   readonly groups: readonly Figure[];
   /** The rates by number of clients, with the law that was fitted to them. */
@@ -125,7 +130,7 @@ export interface Row extends Assessment {
 
 export const scorecardFormat = 1;
 
-/** scorecard.json */
+/** The contents of scorecard.json. */
 export interface Scorecard {
   readonly format: typeof scorecardFormat;
   readonly startedAt: string;
@@ -136,7 +141,7 @@ export interface Scorecard {
 
 /** The cluster that is tested. */
 export interface Setting extends Pick<TestConfig, 'nodes' | 'mutant' | 'baseImage'> {
-  /** A name or a file. */
+  /** A system name or an adapter path. */
   readonly system: string;
   readonly environment: string;
   readonly seed: number;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { inOrder } from './experiment-order.ts';
-import { promises } from './guarantees/registry.ts';
+import { orderExperiments } from './experiment-order.ts';
+import { guarantees } from './guarantees/registry.ts';
 import { planOf } from './run-experiment.ts';
 
 /** To start and end a cluster of containers and to check its history. */
@@ -12,7 +12,7 @@ it.each(['etcd', 'redis-sentinel', 'register'])(
   async (system) => {
     const setting = { system, environment: 'docker', seed: 1 };
     const lengths = await Promise.all(
-      promises
+      guarantees
         .flatMap((type) => type.experiments(true, setting))
         .filter(({ name }, i, all) => all.findIndex((other) => other.name === name) === i)
         .map(async (experiment) => {
@@ -32,7 +32,7 @@ it.each(['etcd', 'redis-sentinel', 'register'])(
 
 it('repeats loads on several clusters, spread over the whole run', () => {
   const setting = { system: 'redis-sentinel', environment: 'docker', seed: 1 };
-  const order = inOrder(promises.flatMap((type) => type.experiments(true, setting)));
+  const order = orderExperiments(guarantees.flatMap((type) => type.experiments(true, setting)));
   const places = order.flatMap(({ name }, i) =>
     name.startsWith('scaling-clients') ? [i / order.length] : [],
   );

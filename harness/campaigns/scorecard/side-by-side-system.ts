@@ -10,11 +10,11 @@ export function sideBySide(systems: readonly System[], groupSize: number): Syste
   const [first] = systems;
   if (first === undefined) throw new UsageError('no system to compare');
   const { ports, software, folder: directory, objects, calls } = first;
-  const places = new Map<string, number>();
-  const systemOf = (node: Node): System => systems[places.get(node.name) ?? 0] ?? first;
+  const groupByNode = new Map<string, number>();
+  const systemOf = (node: Node): System => systems[groupByNode.get(node.name) ?? 0] ?? first;
   const group = (node: Node, nodes: readonly Node[]) => {
-    for (const [i, each] of nodes.entries()) places.set(each.name, Math.floor(i / groupSize));
-    return nodes.filter((each) => places.get(each.name) === places.get(node.name));
+    for (const [i, each] of nodes.entries()) groupByNode.set(each.name, Math.floor(i / groupSize));
+    return nodes.filter((each) => groupByNode.get(each.name) === groupByNode.get(node.name));
   };
   return {
     name: systems.map(({ name }) => name).join('-beside-'),
@@ -22,12 +22,12 @@ export function sideBySide(systems: readonly System[], groupSize: number): Syste
     ...defined({ software, directory, objects, calls }),
     description: { systems: systems.map(({ name }) => name) },
     setUp(node, nodes) {
-      const own = group(node, nodes);
-      return systemOf(node).setUp(node, own);
+      const members = group(node, nodes);
+      return systemOf(node).setUp(node, members);
     },
     start(node, nodes, signal) {
-      const own = group(node, nodes);
-      return systemOf(node).start(node, own, signal);
+      const members = group(node, nodes);
+      return systemOf(node).start(node, members, signal);
     },
     awaitReady: (node, signal, object) => systemOf(node).awaitReady(node, signal, object),
     openClient: (node, signal, object) => systemOf(node).openClient(node, signal, object),

@@ -14,8 +14,8 @@ it.each([1, 2, 3, 6, 20])('two runs of one system agree: %i values', (count) => 
   const pairs = Array.from({ length: 1_000 }, () => {
     const [a, b] = [run(), run()];
     return {
-      contains: a.least <= b.median && b.median <= a.most,
-      overlaps: a.least <= b.most && b.least <= a.most,
+      contains: a.min <= b.median && b.median <= a.max,
+      overlaps: a.min <= b.max && b.min <= a.max,
     };
   });
   expect(pairs.filter(({ contains }) => contains).length).toBeGreaterThan(900);
@@ -28,13 +28,13 @@ it('is narrower with more values that agree, and in the simulator, where no mach
       Array.from({ length: count }, () => 1_000),
       'per second',
       isSimulated,
-    ).most;
+    ).max;
   expect([1, 2, 6, 20].map((count) => most(count, false))).toEqual([1_850, 1_580, 1_400, 1_370]);
   expect([1, 2, 6, 20].map((count) => most(count, true))).toEqual([1_600, 1_320, 1_110, 1_040]);
 });
 
 it('contains both groups of values that form two', () => {
-  const { least, most } = medianRange([5, 13, 30, 700], 'ms');
+  const { min: least, max: most } = medianRange([5, 13, 30, 700], 'ms');
   expect(least).toBeLessThanOrEqual(5);
   expect(most).toBeGreaterThanOrEqual(700);
 });

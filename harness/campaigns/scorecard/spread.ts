@@ -3,23 +3,23 @@
 import { medianOf, type Unit } from './measured-values.ts';
 
 export interface Range {
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** Student's t for 95 % with 1, 2, … degrees of freedom. */
-const student = [12.71, 4.3, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23];
-/** A median scatters by a fifth more than a mean. */
-const OF_MEDIAN = 1.2;
+const studentT = [12.71, 4.3, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23];
+/** A median's standard error is about a fifth larger than a mean's. */
+const MEDIAN_ERROR_FACTOR = 1.2;
 /** A few values can agree by chance, so the default spread is weighted like this many extra values. */
-const DEFAULT_COUNTS = 4;
+const PRIOR_WEIGHT = 4;
 
 export interface BaselineSpread {
   /** Standard deviation of the logarithms of the values. */
   readonly scatter: number;
   /** The spread between whole runs on a real machine, where other processes and the hardware change the speed. */
   readonly betweenRuns: number;
-  /** Smaller values are as good as equal. */
+  /** Smaller values are raised to this floor, so that they compare as equal. */
   readonly smallest: number;
 }
 
@@ -30,29 +30,29 @@ const defaultSpreads: Readonly<Record<Unit, BaselineSpread>> = {
 };
 
 /**
- * Another run is expected to find the median in this range, with a probability of 95 %. There has to be a value. `further`: the number of
- * values that the other run has.
+ * The 95 % prediction interval for another run's median. `values` must not be empty, and
+ * `otherCount` is the number of values in the other run.
  */
 export function medianRange(
   values: readonly number[],
   unit: Unit | BaselineSpread,
   isSimulated = false,
-  further = values.length,
+  otherCount = values.length,
 ): Range {
   const { scatter, betweenRuns, smallest } = typeof unit === 'string' ? defaultSpreads[unit] : unit;
   const logarithms = values.map((value) => Math.log(Math.max(value, smallest)));
   const mean = logarithms.reduce((sum, each) => sum + each, 0) / values.length;
   const squares = logarithms.reduce((sum, each) => sum + (each - mean) ** 2, 0);
-  const freedom = values.length - 1 + DEFAULT_COUNTS;
-  const variance = (squares + DEFAULT_COUNTS * scatter ** 2) / freedom;
-  const t = student[Math.min(freedom, student.length) - 1] ?? 0;
-  const ofMedians = OF_MEDIAN ** 2 * variance * (1 / values.length + 1 / further);
-  const factor = Math.exp(t * Math.sqrt(ofMedians + (isSimulated ? 0 : 2 * betweenRuns ** 2)));
+  const degreesOfFreedom = values.length - 1 + PRIOR_WEIGHT;
+  const variance = (squares + PRIOR_WEIGHT * scatter ** 2) / degreesOfFreedom;
+  const t = studentT[Math.min(degreesOfFreedom, studentT.length) - 1] ?? 0;
+  const differenceVariance = MEDIAN_ERROR_FACTOR ** 2 * variance * (1 / values.length + 1 / otherCount);
+  const factor = Math.exp(t * Math.sqrt(differenceVariance + (isSimulated ? 0 : 2 * betweenRuns ** 2)));
   const median = medianOf(values);
-  // The median of values that form two groups can be in either.
+  // If the values are bimodal, the median can fall in either mode.
   return {
-    least: Math.min(...values, rounded(median / factor)),
-    most: Math.max(...values, rounded(median * factor)),
+    min: Math.min(...values, rounded(median / factor)),
+    max: Math.max(...values, rounded(median * factor)),
   };
 }
 

@@ -11,24 +11,24 @@ import { medianRange } from './spread.ts';
 interface Layout {
   readonly minWidth: number;
   readonly rowHeight: number;
-  /** The height above a row for its label. Without it, labels stand beside their rows. */
+  /** The height above a row for its label. If 0, labels are drawn beside their rows. */
   readonly labelHeight: number;
 }
 
 const defaultLayout: Layout = { minWidth: 640, rowHeight: 30, labelHeight: 0 };
-const narrow: Layout = { minWidth: 440, rowHeight: 46, labelHeight: 18 };
-/** From the labels to the right end. */
+const narrowLayout: Layout = { minWidth: 440, rowHeight: 46, labelHeight: 18 };
+/** The width from the labels to the right edge. */
 const axisWidth = 340;
 const characterWidth = 6.4;
 
-/** Once on a page. */
+/** Shown once per page. */
 export const valuesLegend = html`<p class="quiet">In the charts below, each dot is one round, the line is the median, and the bar is the range expected for the median of another run.</p>`;
 
 export function valuesPicture(plot: Plot, isSimulated: boolean): Html | undefined {
   const { title, unit, limit, groups } = plot;
   if (groups.every(({ values }) => values.length === 0)) return undefined;
   return html`<h3>${title}</h3>
-${forEachScreen((isNarrow) => drawn(plot, isNarrow, isSimulated))}
+${forEachScreen((isNarrow) => draw(plot, isNarrow, isSimulated))}
 ${limit === undefined ? undefined : html`<p class="quiet">The dashed line is the threshold of ${limit}.</p>`}
 ${folded(
   'As a table',
@@ -45,8 +45,8 @@ ${folded(
     groups.map(({ label, values }) => [
       label,
       values.length,
-      ...[0, 0.5, 0.95, 1].map((share) =>
-        values.length === 0 ? '–' : valueText(quantile(values, share), unit),
+      ...[0, 0.5, 0.95, 1].map((fraction) =>
+        values.length === 0 ? '–' : valueText(quantile(values, fraction), unit),
       ),
       values.length === 0 ? '–' : rangeText(medianRange(values, unit, isSimulated), unit),
     ]),
@@ -55,8 +55,8 @@ ${folded(
 )}`;
 }
 
-function drawn({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimulated: boolean): Html {
-  const { minWidth, rowHeight, labelHeight } = isNarrow ? narrow : defaultLayout;
+function draw({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimulated: boolean): Html {
+  const { minWidth, rowHeight, labelHeight } = isNarrow ? narrowLayout : defaultLayout;
   const all = groups.flatMap(({ values }) => values);
   const longest = Math.max(...groups.map(({ label }) => label.length));
   const left = isNarrow ? 14 : 20 + longest * characterWidth;
@@ -77,7 +77,7 @@ function drawn({ title, unit, limit, groups }: Plot, isNarrow: boolean, isSimula
       ? html`<text x="${left}" y="${top + 13}" ${paint({ fill: 'text' })}>${label}</text>`
       : html`<text x="${left - 10}" y="${y + 4}" text-anchor="end" ${paint({ fill: 'text' })}>${label}</text>`;
     return html`${name}
-${range === undefined ? undefined : html`<path d="M${x(range.least)} ${y}H${x(Math.min(range.most, max))}" stroke-width="12" stroke-opacity="0.5" ${paint({ stroke: 'grid' })}/>`}
+${range === undefined ? undefined : html`<path d="M${x(range.min)} ${y}H${x(Math.min(range.max, max))}" stroke-width="12" stroke-opacity="0.5" ${paint({ stroke: 'grid' })}/>`}
 ${values.map((value) => html`<circle cx="${x(value)}" cy="${y}" r="4.5" fill-opacity="0.45" ${paint({ fill: 'ok' })}/>`)}
 ${values.length === 0 ? undefined : html`<path d="M${x(quantile(values, 0.5))} ${y - 9}V${y + 9}" stroke-width="2.5" ${paint({ stroke: 'text' })}/>`}`;
   });

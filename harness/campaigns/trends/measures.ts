@@ -7,10 +7,10 @@ import type { TestedRun } from './tested-runs.ts';
 
 export interface Measure {
   readonly title: string;
-  /** Undefined if the run has not measured it. */
+  /** The run's value; undefined if it was not measured. */
   readonly of: (run: TestedRun) => number | undefined;
   readonly text: (value: number) => string;
-  /** The spread between runs of one version, in which faults come at other moments and machines change their speed. */
+  /** The spread between runs of one version, caused by fault timing and varying machine speed. */
   readonly spread: BaselineSpread;
 }
 
@@ -18,7 +18,7 @@ export const measures: readonly Measure[] = [
   {
     title: 'Unanswered operations',
     of: ({ availability: { answered } }) => (answered === undefined ? undefined : 1 - answered),
-    text: (share) => shareText(share, 1),
+    text: (fraction) => shareText(fraction, 1),
     spread: { scatter: 0.5, betweenRuns: 0.2, smallest: 0.02 },
   },
   {

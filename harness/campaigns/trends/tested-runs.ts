@@ -1,4 +1,4 @@
-// Runs with what they measured, from run.json and results.json.
+// Reads runs and their measurements from run.json and results.json.
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { listGateRuns, listRuns, type RunListing } from '../../run/run-directory
 
 const named = v.looseObject({ name: v.string() });
 
-/** Earlier versions of Faultline have not written all of it. */
+/** Earlier versions of Faultline did not write the optional fields. */
 const resultsSchema = v.looseObject({
   plan: v.looseObject({
     nodes: v.array(v.string()),

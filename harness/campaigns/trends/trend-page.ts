@@ -1,4 +1,4 @@
-// The page of trends in `faultline serve`: the runs of a workload over commits and versions.
+// The trends page of `faultline serve`: a workload's runs across commits and versions.
 
 import { plural } from '../../../checkers/plural.ts';
 import { type Html, html, prose } from '../../../reports/html/escape.ts';
@@ -12,15 +12,15 @@ import type { TestedRun } from './tested-runs.ts';
 import type { Change, TestedVersion, Trend } from './trend.ts';
 import { trendPicture } from './trend-picture.ts';
 
-const shownTrends = 10;
-const shownVersions = 60;
+const maxTrends = 10;
+const maxVersions = 60;
 
 export interface TrendPageInput {
   readonly workloads: readonly string[];
   readonly workload: string;
-  /** The one that was tested last comes first. */
+  /** Most recently tested first. */
   readonly trends: readonly Trend[];
-  /** Runs that were too many to read. */
+  /** The number of older runs that were not read. */
   readonly older: number;
 }
 
@@ -33,13 +33,13 @@ export function trendPage({ workloads, workload, trends, older }: TrendPageInput
 <button type="submit">Show</button>
 </form>
 ${compared.length === 0 ? html`<section><p>A trend needs runs of the same test on two commits or versions. ${workload === '' ? 'There are no runs yet.' : ''}</p></section>` : undefined}
-${compared.slice(0, shownTrends).map(trendSection)}
-<p class="quiet">Runs form a trend if they share workload, system, environment, faults, nodes, clients and rate. A change is marked when the median falls outside the range expected from the previous version.${single === 0 ? '' : ` ${plural(single, 'other test')} ran on one version only.`}${compared.length > shownTrends ? ` ${compared.length - shownTrends} older trends are not shown.` : ''}${older === 0 ? '' : ` ${countText(older)} older runs are not counted.`}</p>`;
+${compared.slice(0, maxTrends).map(trendSection)}
+<p class="quiet">Runs form a trend if they share workload, system, environment, faults, nodes, clients and rate. A change is marked when the median falls outside the range expected from the previous version.${single === 0 ? '' : ` ${plural(single, 'other test')} ran on one version only.`}${compared.length > maxTrends ? ` ${compared.length - maxTrends} older trends are not shown.` : ''}${older === 0 ? '' : ` ${countText(older)} older runs are not counted.`}</p>`;
   return browsePage({ title: 'Trends', body });
 }
 
 function trendSection(trend: Trend): Html {
-  const versions = trend.versions.slice(-shownVersions);
+  const versions = trend.versions.slice(-maxVersions);
   const changed = versions.filter(({ changes }) => changes.length > 0).toReversed();
   return html`<section>
 <h2>${prose(shortened(trend.test, 200))}</h2>
@@ -57,7 +57,7 @@ function nameText({ name, subject }: TestedVersion): Html {
   return html`${prose(shortened(name, 80))}${subject === '' ? '' : html` ${prose(shortened(subject, 100))}`}`;
 }
 
-/** With a link to both runs over each other. */
+/** Describes a change, with a link to the comparison of both runs. */
 function changeText({ isBetter, text, since }: Change, { runs }: TestedVersion): Html {
   const now = runs.find(({ conclusion }) => conclusion === 'violation') ?? runs.at(-1);
   const query = [since, now].flatMap((run) => (run === undefined ? [] : `run=${encodeURIComponent(run.id)}`));
@@ -84,21 +84,21 @@ function versionTable(versions: readonly TestedVersion[]): Html {
   );
 }
 
-const linkedRuns = 5;
+const maxLinkedRuns = 5;
 
 const looks: Partial<Record<TestedRun['conclusion'], Look>> = {
   valid: validityLooks.valid,
   violation: validityLooks.invalid,
 };
 
-/** The latest, and those with a violation first. */
+/** Links to a version's latest runs, invalid ones first. */
 function runLinks({ runs }: TestedVersion): Html {
-  const isBad = ({ conclusion }: { readonly conclusion: string }): number =>
+  const rank = ({ conclusion }: { readonly conclusion: string }): number =>
     conclusion === 'violation' ? 0 : 1;
   const shown = runs
     .toReversed()
-    .sort((a, b) => isBad(a) - isBad(b))
-    .slice(0, linkedRuns);
+    .sort((a, b) => rank(a) - rank(b))
+    .slice(0, maxLinkedRuns);
   const more = runs.length - shown.length;
   return html`${shown.map((run) => html`<a href="${runPath(run.id)}report.html">${badge(looks[run.conclusion] ?? validityLooks.unknown)}</a> `)}${more > 0 ? `and ${more} more` : undefined}`;
 }

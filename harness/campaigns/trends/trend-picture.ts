@@ -15,7 +15,7 @@ const characterWidth = 6.4;
 const maxWidth = 120;
 const minWidth = 34;
 const phoneWidth = 430;
-/** The latest ones: a phone has no room for more. */
+/** A phone has room for only this many of the latest versions. */
 const versionsOnPhone = 12;
 
 interface Columns {
@@ -39,8 +39,8 @@ export function trendPicture({ test, versions: all }: Trend): Html {
     const bottom = top + shown.length * laneHeight;
     const content = html`${versions.map((version, i) => changeLine(version, columns.x(i), bottom))}
 ${versions.map((version, i) => verdictMark(version, columns.x(i)))}
-${shown.map((measure, lane) => measured(measure, versions, columns, top + lane * laneHeight, isNarrow))}
-${names(versions, columns, step, bottom + 16)}`;
+${shown.map((measure, lane) => measureLane(measure, versions, columns, top + lane * laneHeight, isNarrow))}
+${versionLabels(versions, columns, step, bottom + 16)}`;
     return picture(
       `Verdicts and measurements by version: ${test}`,
       columns.width,
@@ -59,7 +59,7 @@ function changeLine({ changes }: TestedVersion, x: number, bottom: number): Html
   );
 }
 
-/** The worst verdict of its runs. */
+/** An icon for the worst verdict among the version's runs. */
 function verdictMark({ name, runs }: TestedVersion, x: number): Html {
   const worst = (['violation', 'unknown'] as const).find((each) =>
     runs.some(({ conclusion }) => conclusion === each),
@@ -69,7 +69,7 @@ function verdictMark({ name, runs }: TestedVersion, x: number): Html {
 }
 
 /** A dot for each run, and a line through the medians. */
-function measured(
+function measureLane(
   { title, of, text }: Measure,
   versions: readonly TestedVersion[],
   { left, right, x }: Columns,
@@ -80,7 +80,9 @@ function measured(
   const max = Math.max(...values.flat());
   const [above, base] = [top + 20, top + laneHeight - 6];
   const y = (value: number): number => place(base - (value / (max || 1)) * (base - above));
-  const line = values.flatMap((own, i) => (own.length === 0 ? [] : [`${x(i)} ${y(medianOf(own))}`]));
+  const line = values.flatMap((versionValues, i) =>
+    versionValues.length === 0 ? [] : [`${x(i)} ${y(medianOf(versionValues))}`],
+  );
   const label = isNarrow
     ? html`<text x="${left}" y="${top + 12}" ${paint({ fill: 'text' })}>${title}, up to ${text(max)}</text>`
     : html`<text x="${left - 12}" y="${above + 14}" text-anchor="end" ${paint({ fill: 'text' })}>${title}</text>
@@ -88,11 +90,11 @@ function measured(
   return html`${label}
 <path d="M${left} ${base}H${right}" fill="none" ${paint({ stroke: 'grid' })}/>
 <path d="${pathData([`M${line.join('L')}`])}" fill="none" stroke-width="1.8" ${paint({ stroke: 'text' })}/>
-${values.map((own, i) => own.map((value) => html`<circle cx="${x(i)}" cy="${y(value)}" r="3.5" fill-opacity="0.5" ${paint({ fill: 'ok' })}><title>${versions[i]?.name}: ${text(value)}</title></circle>`))}`;
+${values.map((versionValues, i) => versionValues.map((value) => html`<circle cx="${x(i)}" cy="${y(value)}" r="3.5" fill-opacity="0.5" ${paint({ fill: 'ok' })}><title>${versions[i]?.name}: ${text(value)}</title></circle>`))}`;
 }
 
 /** Labels as many versions as fit, those with changes first. */
-function names(versions: readonly TestedVersion[], { x }: Columns, step: number, y: number): Html {
+function versionLabels(versions: readonly TestedVersion[], { x }: Columns, step: number, y: number): Html {
   const room = Math.max(step, 64) / characterWidth;
   const named: number[] = [];
   const order = [...versions.keys()].sort(

@@ -11,39 +11,39 @@ import { type Measure, measures } from './measures.ts';
 import type { TestedRun } from './tested-runs.ts';
 
 export interface Trend {
-  /** The test in words. */
+  /** A description of the test's settings. */
   readonly test: string;
   /** Sorted by commit date, or else by the date of the first run. */
   readonly versions: readonly TestedVersion[];
 }
 
 export interface TestedVersion {
-  /** Such as the short hash of a commit. */
+  /** The version's label, such as a short commit hash. */
   readonly name: string;
   /** The subject of the commit; empty if it is not known. */
   readonly subject: string;
-  /** In order of time. */
+  /** Oldest first. */
   readonly runs: readonly TestedRun[];
   readonly changes: readonly Change[];
 }
 
-/** Compared with the versions before. */
+/** A difference from the previous versions. */
 export interface Change {
   readonly isBetter: boolean;
   readonly text: string;
-  /** The latest run before it. */
+  /** The latest run before the change. */
   readonly since: TestedRun;
 }
 
 /** One trend per test, most recently run first. `runs` must be sorted newest first. */
 export function trendsOf(runs: readonly TestedRun[]): readonly Trend[] {
-  return [...groupBy(runs, testText)].map(([test, own]) => ({
+  return [...groupBy(runs, testText)].map(([test, group]) => ({
     test,
-    versions: versionsOf(own.toReversed()),
+    versions: versionsOf(group.toReversed()),
   }));
 }
 
-/** Figures of runs with other settings cannot be compared. */
+/** Includes every setting that must match for runs to be comparable. */
 function testText({ workload, system, mutant, environment, faults, plan }: TestedRun): string {
   return [
     `${workload} on ${system}${mutant === undefined ? '' : ` with mutant ${mutant}`} (${environment})`,
@@ -55,10 +55,10 @@ function testText({ workload, system, mutant, environment, faults, plan }: Teste
 }
 
 function versionsOf(runs: readonly TestedRun[]): readonly TestedVersion[] {
-  const versions = [...groupBy(runs, nameOf)].map(([name, own]) => {
-    const { versions: known, startedAt } = own[0] as TestedRun;
+  const versions = [...groupBy(runs, nameOf)].map(([name, group]) => {
+    const { versions: known, startedAt } = group[0] as TestedRun;
     const date = Date.parse(known['commit date'] ?? startedAt);
-    return { name, subject: known['commit subject'] ?? '', runs: own, date };
+    return { name, subject: known['commit subject'] ?? '', runs: group, date };
   });
   versions.sort((a, b) => a.date - b.date);
   const tested = versions.map((version) => version.runs);
@@ -82,7 +82,7 @@ function nameOf({ system, versions }: TestedRun): string {
 
 type Runs = readonly TestedRun[];
 
-/** For each version a change or none. */
+/** One entry per version; undefined if nothing changed. */
 type Changes = readonly (Change | undefined)[];
 
 function verdictChanges(versions: readonly Runs[]): Changes {
@@ -115,23 +115,26 @@ function measuredChanges({ title, of, text, spread }: Measure, versions: readonl
     since = runs.findLast((run) => of(run) !== undefined);
     const [before, now] = [medianOf(baseline), medianOf(values)];
     const isBetter =
-      earlier && isOutside(values, baseline, spread, traitsOf(earlier.environment).isDeterministic);
+      earlier && compareWithBaseline(values, baseline, spread, traitsOf(earlier.environment).isDeterministic);
     baseline = isBetter === undefined ? [...baseline, ...values] : values;
     if (earlier === undefined || isBetter === undefined) return undefined;
     return { isBetter, text: `${title.toLowerCase()}: ${text(now)}, before ${text(before)}`, since: earlier };
   });
 }
 
-/** True if their median is below the typical range, false if it is above, and undefined if it is within. */
-function isOutside(
+/**
+ * True if the median of `values` is below the baseline's range, false if it is above, and undefined
+ * if it is within.
+ */
+function compareWithBaseline(
   values: readonly number[],
   baseline: readonly number[],
   spread: BaselineSpread,
   isSimulated: boolean,
 ): boolean | undefined {
   const range = medianRange(baseline, spread, isSimulated, values.length);
-  const [now, least, most] = [medianOf(values), range.least, range.most].map((each) =>
+  const [now, min, max] = [medianOf(values), range.min, range.max].map((each) =>
     Math.max(each, spread.smallest),
   ) as [number, number, number];
-  return now < least ? true : now > most ? false : undefined;
+  return now < min ? true : now > max ? false : undefined;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { ExperimentResult, Round } from '../scorecard.ts';
 import { availability } from './availability.ts';
-import { measured } from './conclusions.ts';
+import { tolerateOverload } from './conclusions.ts';
 
 const speed = { perSecond: 100, p50Ms: 1, p99Ms: 1 };
 const round: Round = {
@@ -41,7 +41,7 @@ it('shows nothing about a bound that an overloaded machine has broken', () => {
     rounds: [stuck, outage],
     overload: 'this machine is overloaded',
   };
-  expect(measured(availability).assess([result])).toMatchObject({
+  expect(tolerateOverload(availability).assess([result])).toMatchObject({
     standing: 'not-shown',
     sentence: expect.stringMatching(/^this machine is overloaded, and in 1 of 1 round/),
   });

@@ -1,52 +1,57 @@
 // Derives a guarantee's status from the verdicts of its runs.
 
 import { plural } from '../../../../checkers/plural.ts';
-import type { Assessment, ExperimentResult, PromiseType } from '../scorecard.ts';
+import type { Assessment, ExperimentResult, Guarantee } from '../scorecard.ts';
 
-/** The check where a run found a violation or came to no verdict; undefined: all are valid. */
-export function troubleIn(results: readonly ExperimentResult[]): Assessment | undefined {
+/**
+ * The assessment if a run found a violation or reached no verdict; undefined if all runs are valid.
+ */
+export function assessFailures(results: readonly ExperimentResult[]): Assessment | undefined {
   const violations = results.filter(({ conclusion }) => conclusion === 'violation');
   const [first] = violations;
   if (first !== undefined) {
     const more = violations.length === 1 ? '' : `; and in ${plural(violations.length - 1, 'more run')}`;
-    const kept = first.consistency === undefined ? '' : `. ${first.consistency}`;
-    return { standing: 'broken', sentence: `${first.name}: ${first.sentence}${more}${kept}` };
+    const consistency = first.consistency === undefined ? '' : `. ${first.consistency}`;
+    return { standing: 'broken', sentence: `${first.name}: ${first.sentence}${more}${consistency}` };
   }
-  const open = results.filter(({ conclusion }) => conclusion !== 'valid');
-  if (open.length === 0 && results.length > 0) return undefined;
-  return { standing: 'not-shown', sentence: reasons(open) };
+  const undecided = results.filter(({ conclusion }) => conclusion !== 'valid');
+  if (undecided.length === 0 && results.length > 0) return undefined;
+  return { standing: 'not-shown', sentence: reasons(undecided) };
 }
 
-/** For promises on speed: a violation says nothing about them, and other rows report it. */
-export function unmeasuredIn(results: readonly ExperimentResult[]): Assessment | undefined {
-  return troubleIn(
+/** For performance guarantees, which ignore violations: other rows report those. */
+export function assessUnmeasured(results: readonly ExperimentResult[]): Assessment | undefined {
+  return assessFailures(
     results.map((result) =>
       result.conclusion === 'violation' ? { ...result, conclusion: 'valid' } : result,
     ),
   );
 }
 
-/** A fault that cannot be asked for is named, and the promise is checked by the others. */
-export function safeUnderAll(results: readonly ExperimentResult[]): Assessment {
+/** Assesses the faults that could be injected, and names the unsupported ones. */
+export function assessSafety(results: readonly ExperimentResult[]): Assessment {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
-  const made = results.filter(({ conclusion }) => conclusion !== 'refused');
-  const trouble = troubleIn(made.length === 0 ? refused : made);
-  if (trouble !== undefined) return trouble;
+  const executed = results.filter(({ conclusion }) => conclusion !== 'refused');
+  const problem = assessFailures(executed.length === 0 ? refused : executed);
+  if (problem !== undefined) return problem;
   return {
     standing: 'held',
-    sentence: `valid in ${plural(made.length, 'experiment')}${refusals(results)}`,
+    sentence: `valid in ${plural(executed.length, 'experiment')}${notTestedText(results)}`,
   };
 }
 
-/** For promises that runs with a violation cannot show: the violation itself counts as one of safety alone. */
-export function shownIfSafe(results: readonly ExperimentResult[]): Assessment {
-  const assessment = safeUnderAll(results);
+/**
+ * For guarantees that an invalid run cannot confirm. The violation itself counts only against
+ * safety.
+ */
+export function assessIfSafe(results: readonly ExperimentResult[]): Assessment {
+  const assessment = assessSafety(results);
   if (assessment.standing !== 'broken') return assessment;
   return { standing: 'not-shown', sentence: 'a run is invalid; see the safety guarantee' };
 }
 
 /** `. Not tested: …`, or nothing. */
-export function refusals(results: readonly ExperimentResult[]): string {
+export function notTestedText(results: readonly ExperimentResult[]): string {
   const refused = results.filter(({ conclusion }) => conclusion === 'refused');
   return refused.length === 0 ? '' : `. Not tested: ${reasons(refused)}`;
 }
@@ -54,18 +59,21 @@ export function refusals(results: readonly ExperimentResult[]): string {
 function reasons(results: readonly ExperimentResult[]): string {
   if (results.length === 0) return 'the experiments were not run';
   const texts = results.map(({ name, conclusion, sentence }) =>
-    // What is not possible names its fault.
+    // The message for an unsupported experiment already names its fault.
     conclusion === 'refused' ? sentence : `${name.replace(/-again-\d+$/, '')}: ${sentence}`,
   );
   return [...new Set(texts)].join('; ');
 }
 
-/** For promises on times and rates: an overloaded machine breaks their bounds, whatever the system does. */
-export function measured(promise: PromiseType): PromiseType {
+/**
+ * Turns a missed latency or throughput bound into unknown if the machine was overloaded, since any
+ * system would then miss it.
+ */
+export function tolerateOverload(guarantee: Guarantee): Guarantee {
   return {
-    ...promise,
+    ...guarantee,
     assess(results) {
-      const assessment = promise.assess(results);
+      const assessment = guarantee.assess(results);
       const { overload } = results.find((result) => result.overload !== undefined) ?? {};
       if (assessment.standing !== 'broken' || overload === undefined) return assessment;
       return { ...assessment, standing: 'not-shown', sentence: `${overload}, and ${assessment.sentence}` };

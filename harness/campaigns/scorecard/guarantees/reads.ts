@@ -7,26 +7,28 @@ import { systemNamed } from '../../../../cluster/systems/registry.ts';
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { roundsOf } from '../fault-rounds.ts';
 import { medianOf, valueText } from '../measured-values.ts';
-import type { Assessment, Experiment, ExperimentResult, PromiseType, Setting } from '../scorecard.ts';
+import type { Assessment, Experiment, ExperimentResult, Guarantee, Setting } from '../scorecard.ts';
 import { sideBySide } from '../side-by-side-system.ts';
-import { shownIfSafe } from './conclusions.ts';
+import { assessIfSafe } from './conclusions.ts';
 import { safetyUnder } from './safety.ts';
 
-/** Reads that a node answers from its own state, and replication without consensus. */
-const weaker: Readonly<Record<string, readonly string[]>> = {
+/**
+ * Each system's weaker variants: reads served from local state, and replication without consensus.
+ */
+const weakerVariants: Readonly<Record<string, readonly string[]>> = {
   register: ['register-stale', 'primary-backup'],
   etcd: ['etcd-serializable'],
 };
 const groupSize = 3;
-const brief = { faultMs: 4_000, healthyMs: 3_000 };
+const shortRound = { faultMs: 4_000, healthyMs: 3_000 };
 
-export const reads: PromiseType = {
+export const reads: Guarantee = {
   name: 'reads',
   title: 'Linearizable unless weaker consistency is requested',
   leftOut: () => 'repeated partitions of strong and weak variants',
   experiments: (isShort, setting) => {
     const { system } = setting;
-    const others = weaker[system] ?? [];
+    const others = weakerVariants[system] ?? [];
     const cuts = ['leader', 'random-halves', 'leader'];
     return [
       isShort
@@ -34,24 +36,24 @@ export const reads: PromiseType = {
         : {
             name: 'reads-usual',
             config: { nemesis: ['partition'] },
-            rounds: () => roundsOf('partition', cuts, brief),
+            rounds: () => roundsOf('partition', cuts, shortRound),
           },
       ...others.map((other) => ({
         name: `reads-${other}`,
         config: { system: other, workload: 'set', nemesis: ['partition', 'kill'] },
         rounds: () => [
-          ...roundsOf('partition', cuts.slice(1, isShort ? 2 : 3), brief),
-          ...roundsOf('kill', ['primaries'], brief),
+          ...roundsOf('partition', cuts.slice(1, isShort ? 2 : 3), shortRound),
+          ...roundsOf('kill', ['primaries'], shortRound),
         ],
       })),
-      ...(others.length === 0 ? [] : [speed([system, ...others], setting)]),
+      ...(others.length === 0 ? [] : [throughputExperiment([system, ...others], setting)]),
     ];
   },
   assess: assessReads,
 };
 
-/** All at the same time, each on nodes of its own. */
-function speed(names: readonly string[], { system, environment, seed }: Setting): Experiment {
+/** Runs all variants at the same time, each on its own nodes. */
+function throughputExperiment(names: readonly string[], { system, environment, seed }: Setting): Experiment {
   const systems = names.flatMap((name) => systemNamed(name)?.make({}) ?? []);
   const phase = { label: 'at the same time', ms: 500, clients: groupSize * names.length };
   return {
@@ -68,7 +70,7 @@ function speed(names: readonly string[], { system, environment, seed }: Setting)
 }
 
 function assessReads([first, ...others]: readonly ExperimentResult[]): Assessment {
-  const assessment = shownIfSafe(first === undefined ? [] : [first]);
+  const assessment = assessIfSafe(first === undefined ? [] : [first]);
   if (assessment.standing === 'not-shown') return assessment;
   const loads = others.flatMap(({ conclusion, loads: all = [] }) => (hasVerdict(conclusion) ? all : []));
   const weak = others.filter(({ name }) => name !== 'reads-speed');
@@ -77,15 +79,17 @@ function assessReads([first, ...others]: readonly ExperimentResult[]): Assessmen
   const strong = rates(0);
   const gains = (i: number) => rates(i + 1).map((rate, phase) => rate / (strong[phase] ?? NaN));
   const sentences = weak.map((result, i) => {
-    const [own, usual] = [medianOf(rates(i + 1)), medianOf(strong)];
-    const [ownText, defaultText] = [own, usual].map((rate) => valueText(rate, 'per second'));
+    const [variantRate, defaultRate] = [medianOf(rates(i + 1)), medianOf(strong)];
+    const [variantText, defaultText] = [variantRate, defaultRate].map((rate) =>
+      valueText(rate, 'per second'),
+    );
     const gain =
       loads.length === 0
         ? []
         : [
-            `Its throughput in the same run was ${(own / usual).toFixed(2)} times the default (${ownText} vs. ${defaultText})`,
+            `Its throughput in the same run was ${(variantRate / defaultRate).toFixed(2)} times the default (${variantText} vs. ${defaultText})`,
           ];
-    return `${nameOf(result)}: ${[whatItKeeps(result), ...gain].join(' ').replace(/\.$/, '')}`;
+    return `${nameOf(result)}: ${[consistencyText(result), ...gain].join(' ').replace(/\.$/, '')}`;
   });
   return {
     standing: 'held',
@@ -111,7 +115,7 @@ function nameOf({ name }: ExperimentResult): string {
   return name.replace('reads-', '');
 }
 
-function whatItKeeps({ conclusion, sentence, consistency, elements }: ExperimentResult): string {
+function consistencyText({ conclusion, sentence, consistency, elements }: ExperimentResult): string {
   if (!hasVerdict(conclusion)) return `unknown: ${sentence}.`;
   const lost =
     elements === undefined

@@ -5,13 +5,16 @@ import { plural } from '../../../../checkers/plural.ts';
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf } from '../figures.ts';
 import { msText, spreadText } from '../measured-values.ts';
-import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType } from '../scorecard.ts';
-import { refusals, shownIfSafe } from './conclusions.ts';
+import type { Assessment, Experiment, ExperimentResult, Guarantee, Plot } from '../scorecard.ts';
+import { assessIfSafe, notTestedText } from './conclusions.ts';
 
-/** A node that does not serve again within the healthy time has not recovered, and counts as this long in the values. */
-const down = { faultMs: 1_500, healthyMs: 7_000 };
+/**
+ * A node that does not serve again within `healthyMs` has not recovered, and is plotted with that
+ * duration.
+ */
+const roundTiming = { faultMs: 1_500, healthyMs: 7_000 };
 
-export const recovery: PromiseType = {
+export const recovery: Guarantee = {
   name: 'recovery',
   title: 'Recovers from stable storage',
   leftOut: (setting) => (hasFewRounds(true, setting) ? 'repeated recovery rounds' : undefined),
@@ -24,7 +27,7 @@ export const recovery: PromiseType = {
         ]
       : [
           experiment('power', () => ['all', 'one', 'all', 'minority', 'all']),
-          experiment('kill', (nodes) => ['all', 'all', ...killedInTurn(nodes)]),
+          experiment('kill', (nodes) => ['all', 'all', ...rollingTargets(nodes)]),
           experiment('snapshot', () => ['all', 'all', 'all', 'all', 'all']),
           experiment('membership', () => ['primaries', 'one', 'one', 'primaries', 'one']),
         ],
@@ -32,17 +35,17 @@ export const recovery: PromiseType = {
 };
 
 /** The rolling restart comes last: each node replays what it has missed. */
-function killedInTurn(nodes: readonly string[]): readonly Json[] {
+function rollingTargets(nodes: readonly string[]): readonly Json[] {
   return ['all', ...nodes.map((node) => [node])];
 }
 
-/** Power comes last, since some systems do not recover from its loss. */
+/** Power loss comes last, since some systems do not recover from it. */
 const restarts: Experiment = {
   name: 'recovery-kill-and-power',
   config: { nemesis: ['kill', 'power'] },
   rounds: (nodes) => [
-    ...roundsOf('kill', killedInTurn(nodes.slice(0, 3)), down),
-    ...roundsOf('power', ['all', 'all'], down),
+    ...roundsOf('kill', rollingTargets(nodes.slice(0, 3)), roundTiming),
+    ...roundsOf('power', ['all', 'all'], roundTiming),
   ],
 };
 
@@ -50,19 +53,19 @@ function experiment(fault: string, targets: (nodes: readonly string[]) => readon
   return {
     name: `recovery-${fault}`,
     config: { nemesis: [fault] },
-    rounds: (nodes) => roundsOf(fault, targets(nodes), down),
+    rounds: (nodes) => roundsOf(fault, targets(nodes), roundTiming),
   };
 }
 
 /** Some clients reach another node at once, others wait for the restart: only many rounds together have a stable median. */
-const ofMinority = 'a minority restarted, log replayed';
+const minorityLabel = 'a minority restarted, log replayed';
 const labels: Readonly<Record<string, string>> = {
-  power: ofMinority,
-  kill: ofMinority,
+  power: minorityLabel,
+  kill: minorityLabel,
   snapshot: 'far behind, snapshot installed',
   membership: 'disk lost, joined as new',
 };
-const labelsOfAll: Readonly<Record<string, string>> = {
+const wholeClusterLabels: Readonly<Record<string, string>> = {
   power: 'power loss of all nodes',
   kill: 'all nodes killed, log replayed',
 };
@@ -74,24 +77,26 @@ function assessRecovery(results: readonly ExperimentResult[]): Assessment {
     unit: 'ms',
     groups: figuresOf(
       rounds,
-      ({ fault, hasMajority }) => (hasMajority ? undefined : labelsOfAll[fault]) ?? labels[fault] ?? fault,
-      ({ repair: heal }) => heal.allServedMs ?? down.healthyMs,
+      ({ fault, hasMajority }) =>
+        (hasMajority ? undefined : wholeClusterLabels[fault]) ?? labels[fault] ?? fault,
+      ({ repair: heal }) => heal.allServedMs ?? roundTiming.healthyMs,
     ),
   };
   const stuck = rounds.find(({ repair: heal }) => heal.allServedMs === undefined);
   if (stuck !== undefined) {
-    const sentence = `not every node recovered within ${msText(down.healthyMs)} after ${stuck.fault} (${stuck.target})`;
+    const sentence = `not every node recovered within ${msText(roundTiming.healthyMs)} after ${stuck.fault} (${stuck.target})`;
     return { standing: 'broken', sentence, plot };
   }
-  const assessment = shownIfSafe(results);
+  const assessment = assessIfSafe(results);
   if (assessment.standing === 'not-shown') return assessment;
-  const whole = rounds
+  const firstSuccessesMs = rounds
     .filter(({ hasMajority }) => !hasMajority)
     .flatMap(({ repair: heal }) => heal.firstMs ?? []);
-  if (whole.length === 0) return { standing: 'not-shown', sentence: 'no fault stopped all nodes at once' };
+  if (firstSuccessesMs.length === 0)
+    return { standing: 'not-shown', sentence: 'no fault stopped all nodes at once' };
   return {
     standing: 'held',
-    sentence: `every node recovered in ${plural(rounds.length, 'round')}. First success after a restart of all nodes: ${spreadText(whole)}${refusals(results)}`,
+    sentence: `every node recovered in ${plural(rounds.length, 'round')}. First success after a restart of all nodes: ${spreadText(firstSuccessesMs)}${notTestedText(results)}`,
     plot,
   };
 }

@@ -4,34 +4,37 @@
 import { traitsOf } from '../../../core/environment-traits.ts';
 import { faultNames } from '../../../run/nemesis/registry.ts';
 import type { RandomSchedules } from '../random-schedules.ts';
-import type { Experiment, PromiseType, Setting } from '../scorecard.ts';
-import { safeUnderAll } from './conclusions.ts';
+import type { Experiment, Guarantee, Setting } from '../scorecard.ts';
+import { assessSafety } from './conclusions.ts';
 
-/** Their promise is that timing costs availability only. */
-const ofTiming = ['pause', 'freeze', 'clock', 'monotonic', 'long-delay'];
-/** By run. */
-const short = [['partition'], ['loss', 'disk-full']];
-/** The short experiments for other promises have these. */
-const ofOthers = ['kill', 'power', 'snapshot', 'membership', 'slow'];
-/** Only systems of several groups have shards, and only some have several versions. */
-const ofFew = ['move-shard', 'leave-group', 'stop-group', 'upgrade'];
-const faults = faultNames.filter((fault) => !ofTiming.includes(fault) && !ofFew.includes(fault));
-/** The workloads that show bugs in the execution of transactions, which single operations do not have. */
-const ofTransactions = { transactions: 'append', locks: 'lock' };
+/** These faults are covered by the timing guarantee. */
+const timingFaults = ['pause', 'freeze', 'clock', 'monotonic', 'long-delay'];
+/** The faults of each run under `--short`. */
+const shortRunFaults = [['partition'], ['loss', 'disk-full']];
+/** Under `--short`, the experiments for other guarantees inject these faults. */
+const faultsCoveredElsewhere = ['kill', 'power', 'snapshot', 'membership', 'slow'];
+/** Only multi-group systems have shards, and only some systems have several versions. */
+const optionalFaults = ['move-shard', 'leave-group', 'stop-group', 'upgrade'];
+const faults = faultNames.filter((fault) => !timingFaults.includes(fault) && !optionalFaults.includes(fault));
+/** These workloads expose transaction bugs that single operations cannot. */
+const transactionWorkloads = { transactions: 'append', locks: 'lock' };
 
 const name = 'safety';
 
-/** Checks the runs of the other promises too: a violation counts here, whatever the run measures. */
-export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
+/**
+ * Also checks the other guarantees' runs: a violation counts against safety, whatever the run
+ * measures.
+ */
+export const safetyGuarantee = (others: readonly Guarantee[]): Guarantee => ({
   name,
   title: 'Safe under every fault',
   leftOut({ system, environment }) {
-    const tested = [...short, ofOthers].flat();
-    const left = faults.filter((fault) => !tested.includes(fault)).join(', ');
-    return `safety under ${left}${system === 'register' && !traitsOf(environment).hasVirtualTime ? '; transactions and locks' : ''}`;
+    const tested = [...shortRunFaults, faultsCoveredElsewhere].flat();
+    const untested = faults.filter((fault) => !tested.includes(fault)).join(', ');
+    return `safety under ${untested}${system === 'register' && !traitsOf(environment).hasVirtualTime ? '; transactions and locks' : ''}`;
   },
   experiments: (isShort, setting) => [
-    ...(isShort ? short : faults.map((fault) => [fault])).map((each) => safetyUnder(each, setting)),
+    ...(isShort ? shortRunFaults : faults.map((fault) => [fault])).map((each) => safetyUnder(each, setting)),
     ...transactionRuns(isShort, setting),
     ...randomSchedules(name, ['violation', 'invariant', 'crash'], isShort, setting),
     ...others
@@ -41,9 +44,9 @@ export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
           !each.name.startsWith(name) && each.schedules === undefined && each.config.system === undefined,
       ),
   ],
-  // The other promises report why their runs came to no verdict.
+  // The other guarantees report why their runs reached no verdict.
   assess: (results) =>
-    safeUnderAll(
+    assessSafety(
       results.filter(
         (each) => each.name.startsWith(name) || ['valid', 'violation'].includes(each.conclusion),
       ),
@@ -52,21 +55,21 @@ export const safetyBeside = (others: readonly PromiseType[]): PromiseType => ({
 
 /** Many bugs need several faults in a certain order. Only the simulator can try many. */
 export function randomSchedules(
-  promise: string,
+  guarantee: string,
   breaks: RandomSchedules['breaks'],
   isShort: boolean,
   { system, environment }: Setting,
 ): readonly Experiment[] {
   if (system !== 'register' || !traitsOf(environment).hasVirtualTime) return [];
   const schedules = { count: isShort ? 100 : 400, breaks };
-  return [{ name: `${promise}-random-schedules`, config: {}, schedules }];
+  return [{ name: `${guarantee}-random-schedules`, config: {}, schedules }];
 }
 
-/** Other systems promise different isolation levels. */
+/** Only for the register, since other systems guarantee different isolation levels. */
 function transactionRuns(isShort: boolean, setting: Setting): readonly Experiment[] {
   if (setting.system !== 'register' || (isShort && !traitsOf(setting.environment).hasVirtualTime)) return [];
   const { config } = safetyUnder(['partition'], setting);
-  return Object.entries(ofTransactions).map(([what, workload]) => ({
+  return Object.entries(transactionWorkloads).map(([what, workload]) => ({
     name: `safety-${what}`,
     config: { ...config, workload, nemesis: ['partition', 'kill'] },
   }));

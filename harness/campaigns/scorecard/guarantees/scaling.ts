@@ -8,12 +8,15 @@ import { figuresOf } from '../figures.ts';
 import type { LoadPhase, LoadResult } from '../load.ts';
 import { medianOf, valueText } from '../measured-values.ts';
 import { fitScalability } from '../scalability-law.ts';
-import type { Assessment, Experiment, ExperimentResult, Plot, PromiseType, Setting } from '../scorecard.ts';
-import { refusals, unmeasuredIn } from './conclusions.ts';
+import type { Assessment, Experiment, ExperimentResult, Guarantee, Plot, Setting } from '../scorecard.ts';
+import { assessUnmeasured, notTestedText } from './conclusions.ts';
 
 /** The cost model for simulated nodes: each message, timer and completed write takes this much CPU time. */
 const EVENT_US = 250;
-/** Several clusters at different times: they differ from each other, and a machine changes its speed over minutes. */
+/**
+ * The number of runs, each with a new cluster: clusters differ from each other, and a machine's
+ * speed drifts over minutes.
+ */
 const SHORT_RUNS = 3;
 const RUNS = 5;
 const REPEATS_IN_RUN = 2;
@@ -25,16 +28,16 @@ const clientCounts = [1, 2, 4, 8, 16, 32, 64, 128, maxClients];
 const sharded = 'register-sharded';
 const shardedLabel = `${maxClients} clients, 4 Raft groups`;
 const clusterSizes = [1, 3, 5, 7];
-/** The rate with the most clients, as a share of the best rate. */
-const MIN_KEPT = 0.8;
-/** The best rate, relative to a single client's. */
+/** The minimum rate with the most clients, as a fraction of the best rate. */
+const MIN_RETAINED_FRACTION = 0.8;
+/** The minimum ratio of the best rate to a single client's rate. */
 const MIN_GROWTH = 2;
-/** The rate when all nodes serve requests, relative to a single node's. */
+/** The minimum ratio of the rate when all nodes serve requests to a single node's rate. */
 const MIN_GAIN = 1.2;
-/** The share of CPU time from which on the machine is the limit. */
-const BUSY = 0.9;
+/** The CPU utilization at which the machine counts as the bottleneck. */
+const SATURATED_UTILIZATION = 0.9;
 
-export const scaling: PromiseType = {
+export const scaling: Guarantee = {
   name: 'scaling',
   title: 'Scales with clients, nodes and read replicas',
   leftOut: ({ environment }) =>
@@ -45,7 +48,7 @@ export const scaling: PromiseType = {
     const sizes = isShort && !isSimulated ? [] : clusterSizes;
     const runs = isSimulated ? 1 : isShort ? SHORT_RUNS : RUNS;
     return Array.from({ length: runs }, (_, run) => [
-      experiment('clients', run, setting, (nodes) => [...growing(ms), ...reading(ms, nodes)]),
+      experiment('clients', run, setting, (nodes) => [...clientPhases(ms), ...readPhases(ms, nodes)]),
       ...sizes.map((size) =>
         experiment(`nodes-${size}`, run, { ...setting, nodes: size }, () => [
           { label: `${size} ${size === 1 ? 'node' : 'nodes'}`, ms, clients: manyClients },
@@ -92,17 +95,17 @@ function experiment(
   };
 }
 
-function growing(ms: number): readonly LoadPhase[] {
+function clientPhases(ms: number): readonly LoadPhase[] {
   return clientCounts.map((clients) => ({
     label: `${clients} ${clients === 1 ? 'client' : 'clients'}`,
-    // A few clients need longer for as many operations.
+    // A small number of clients needs longer to complete enough operations.
     ms: clients <= 8 ? 2 * ms : ms,
     clients,
   }));
 }
 
-/** One node is compared with all. */
-function reading(ms: number, nodes: number): readonly LoadPhase[] {
+/** Compares reads at one node with reads at all nodes. */
+function readPhases(ms: number, nodes: number): readonly LoadPhase[] {
   if (nodes === 1) return [];
   const reads = { ms, clients: manyClients, readsOnly: true };
   return [
@@ -113,8 +116,8 @@ function reading(ms: number, nodes: number): readonly LoadPhase[] {
 
 function assessScaling(results: readonly ExperimentResult[]): Assessment {
   const main = results.filter(({ name }) => name.startsWith('scaling-clients'));
-  const trouble = unmeasuredIn(main.length === 0 ? [] : [...main, ...results.filter(isMade)]);
-  if (trouble !== undefined) return trouble;
+  const problem = assessUnmeasured(main.length === 0 ? [] : [...main, ...results.filter(wasRun)]);
+  if (problem !== undefined) return problem;
   const loads = results.flatMap((result) => result.loads ?? []);
   const groups = figuresOf(loads, labelOf, ({ perSecond }) => perSecond);
   const growth = loads.filter(({ label }) => /^\d+ clients?$/.test(label));
@@ -125,7 +128,7 @@ function assessScaling(results: readonly ExperimentResult[]): Assessment {
   const isLimitedBySystem = !byClients.isSeen && limits.length === 0;
   return {
     standing: isLimitedBySystem ? 'broken' : byClients.isSeen && byNodes.isSeen ? 'held' : 'not-shown',
-    sentence: [byClients.sentence, ...byNodes.sentences, ...limits].join('. ').concat(refusals(results)),
+    sentence: [byClients.sentence, ...byNodes.sentences, ...limits].join('. ').concat(notTestedText(results)),
     plot: {
       title: 'Successful operations per second, by phase',
       unit: 'per second',
@@ -142,20 +145,20 @@ function growthByClients(loads: readonly LoadResult[]) {
   const medians = counts.map((clients) =>
     medianOf(loads.filter((each) => each.clients === clients).map(({ perSecond }) => perSecond)),
   );
-  const [least = 0, best, last = 0] = [medians[0], Math.max(...medians), medians.at(-1)];
+  const [single = 0, best, last = 0] = [medians[0], Math.max(...medians), medians.at(-1)];
   const rates = [
-    `${rateText(least)} with one client`,
+    `${rateText(single)} with one client`,
     `${rateText(best)} with ${counts[medians.indexOf(best)]}`,
   ];
   return {
-    isSeen: last / best >= MIN_KEPT && best / least >= MIN_GROWTH,
+    isSeen: last / best >= MIN_RETAINED_FRACTION && best / single >= MIN_GROWTH,
     sentence: [...rates, ...(last === best ? [] : [`${rateText(last)} with ${counts.at(-1)}`])].join(', '),
   };
 }
 
 /** Whether more nodes that answer reads, or more leaders that share the keys, raise the rate of the same cluster. */
 function growthByNodes(groups: Plot['groups']) {
-  const rateOf = (wanted: string) => medianOf(groups.find(({ label }) => label === wanted)?.values ?? []);
+  const rateOf = (name: string) => medianOf(groups.find(({ label }) => label === name)?.values ?? []);
   const one = ['the leader', 'a follower']
     .map((place) => ({ place, rate: rateOf(`reads at ${place}`) }))
     .filter(({ rate }) => rate > 0)
@@ -199,7 +202,7 @@ function rateText(value: number): string {
   return valueText(value, 'per second');
 }
 
-function isMade({ conclusion }: ExperimentResult): boolean {
+function wasRun({ conclusion }: ExperimentResult): boolean {
   return conclusion !== 'refused';
 }
 
@@ -207,10 +210,13 @@ function labelOf({ label, atLeader }: LoadResult): string {
   return atLeader === undefined ? label : `reads at ${atLeader ? 'the leader' : 'a follower'}`;
 }
 
-/** Where the machine was the limit, and not the system. */
+/** Explains that the bottleneck was the machine rather than the system, if it was. */
 function limitOf({ processors }: ExperimentResult): readonly string[] {
   if (processors === undefined) return [];
   const { cores, machine, clients } = processors;
-  if (machine >= BUSY) return [`All ${cores} cores of this machine were busy, which limits throughput`];
-  return clients >= BUSY ? ['The client process was CPU-bound, which limits throughput'] : [];
+  if (machine >= SATURATED_UTILIZATION)
+    return [`All ${cores} cores of this machine were busy, which limits throughput`];
+  return clients >= SATURATED_UTILIZATION
+    ? ['The client process was CPU-bound, which limits throughput']
+    : [];
 }

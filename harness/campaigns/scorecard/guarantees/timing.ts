@@ -2,12 +2,12 @@
 
 import { hasFewRounds, roundsOf } from '../fault-rounds.ts';
 import { figuresOf, kindOfRound } from '../figures.ts';
-import type { Assessment, ExperimentResult, Plot, PromiseType } from '../scorecard.ts';
-import { shownIfSafe } from './conclusions.ts';
+import type { Assessment, ExperimentResult, Guarantee, Plot } from '../scorecard.ts';
+import { assessIfSafe } from './conclusions.ts';
 
-const long = { faultMs: 3_000, healthyMs: 3_000 };
+const longRound = { faultMs: 3_000, healthyMs: 3_000 };
 
-export const timing: PromiseType = {
+export const timing: Guarantee = {
   name: 'timing',
   title: 'Timing costs availability, never safety',
   leftOut: (setting) => `clock drift${hasFewRounds(true, setting) ? '; repeated timing rounds' : ''}`,
@@ -28,7 +28,7 @@ export const timing: PromiseType = {
             'all',
             ...(hasFewRounds(isShort, setting) ? [] : ['minority', 'primaries', 'majority']),
           ],
-          long,
+          longRound,
         ),
     },
     {
@@ -38,7 +38,7 @@ export const timing: PromiseType = {
         roundsOf(
           'long-delay',
           ['primaries', 'all', ...(hasFewRounds(isShort, setting) ? [] : ['primaries', 'all', 'primaries'])],
-          long,
+          longRound,
         ),
     },
   ],
@@ -52,5 +52,5 @@ function assessTiming(results: readonly ExperimentResult[]): Assessment {
     unit: 'ms',
     groups: figuresOf(rounds, kindOfRound, ({ interruptionMs }) => interruptionMs),
   };
-  return { ...shownIfSafe(results), ...(rounds.length === 0 ? {} : { plot }) };
+  return { ...assessIfSafe(results), ...(rounds.length === 0 ? {} : { plot }) };
 }
