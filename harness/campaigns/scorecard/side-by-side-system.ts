@@ -9,7 +9,7 @@ import type { System } from '../../core/system.ts';
 export function sideBySide(systems: readonly System[], groupSize: number): System {
   const [first] = systems;
   if (first === undefined) throw new UsageError('no system to compare');
-  const { ports, software, folder: directory, objects, calls } = first;
+  const { ports, software, folder, objects, calls } = first;
   const groupByNode = new Map<string, number>();
   const systemOf = (node: Node): System => systems[groupByNode.get(node.name) ?? 0] ?? first;
   const group = (node: Node, nodes: readonly Node[]) => {
@@ -19,7 +19,7 @@ export function sideBySide(systems: readonly System[], groupSize: number): Syste
   return {
     name: systems.map(({ name }) => name).join('-beside-'),
     ports,
-    ...defined({ software, directory, objects, calls }),
+    ...defined({ software, folder, objects, calls }),
     description: { systems: systems.map(({ name }) => name) },
     setUp(node, nodes) {
       const members = group(node, nodes);
