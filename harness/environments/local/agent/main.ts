@@ -31,7 +31,7 @@ async function up({
   const network = await createNetwork(nodes, names, seed, new FreePorts(portRange));
   const onExit = (event: object) => void process.stdout.write(jsonLine(event));
   cluster = { network, processes: new NodeProcesses(Ledger.open(directory, owner), onExit) };
-  return network.places;
+  return network.addresses;
 }
 
 async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> {
@@ -41,13 +41,13 @@ async function handleRequest(ask: AskOf<keyof AgentProtocol>): Promise<unknown> 
   switch (ask.kind) {
     case 'start': {
       network.restart(ask.node);
-      const listens = Object.entries(network.places.direct[ask.node] ?? {});
+      const listens = Object.entries(network.addresses.direct[ask.node] ?? {});
       return processes.start(ask, new Map(listens.map(([name, { port }]) => [name, port])));
     }
     case 'run':
       return runCommand(ask);
     case 'signal':
-      return processes.signal(ask, network.places.direct[ask.node]?.['client']?.port ?? 0);
+      return processes.signal(ask, network.addresses.direct[ask.node]?.['client']?.port ?? 0);
     case 'set-rules':
       return network.setRules(ask.rules);
     case 'link-ages':

@@ -51,7 +51,7 @@ export async function createNetwork(
     peers[from] = { ...peers[from], [to]: proxies };
   }
   return {
-    places: { direct, peers } satisfies ClusterAddresses,
+    addresses: { direct, peers } satisfies ClusterAddresses,
     /** Returns the links that the system was using before. */
     setRules(rules: AskOf<'set-rules'>['rules']): Pair[] {
       const nowMs = performance.now();
