@@ -18,7 +18,7 @@ const available = (values: readonly number[]): Row => ({
   plot: { title: 'Time', unit: 'ms', groups: [{ label: 'kill', values }] },
 });
 
-it('has a row for each promise, and says where systems differ beyond the spread', () => {
+it('has a row for each guarantee, and says where systems differ beyond the spread', () => {
   const comparison = compareScorecards([
     scorecard('register', [safety, available([250, 300, 350])]),
     scorecard('/stores/mine.mjs', [available([2_000, 1_800, 2_200])]),

@@ -47,8 +47,8 @@ export function spreadText(values: readonly number[]): string {
 }
 
 /** `180 to 702 ms`. */
-export function rangeText({ min: least, max: most }: Range, unit: Unit): string {
-  const [from, to] = [valueText(least, unit), valueText(most, unit)];
+export function rangeText({ min, max }: Range, unit: Unit): string {
+  const [from, to] = [valueText(min, unit), valueText(max, unit)];
   const suffix = /[^\d.,]+$/;
   const isSameUnit = suffix.exec(from)?.[0] === suffix.exec(to)?.[0];
   return `${isSameUnit ? from.replace(suffix, '') : from} to ${to}`;

@@ -1,4 +1,4 @@
-// Each promise is held by the sound register, and broken by a mutant or in a configuration that cannot keep it.
+// Each guarantee is held by the sound register, and broken by a mutant or in a configuration that cannot keep it.
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -16,8 +16,8 @@ beforeAll(async () => {
 });
 afterAll(() => rm(directory, { recursive: true, force: true }));
 
-function assess(promise: string, result: ExperimentResult) {
-  return guarantees.find(({ name }) => promise.startsWith(name))?.assess([result]);
+function assess(guarantee: string, result: ExperimentResult) {
+  return guarantees.find(({ name }) => guarantee.startsWith(name))?.assess([result]);
 }
 
 /** The check by one experiment, of which only the rounds or phases at these places are made. */
@@ -49,7 +49,7 @@ async function resultOf(
   );
 }
 
-describe('a promise', { timeout: 300_000 }, () => {
+describe('a guarantee', { timeout: 300_000 }, () => {
   it.each([
     ['availability-kill', [0, -1]],
     ['recovery-power', [0, 1]],

@@ -34,11 +34,11 @@ it('is narrower with more values that agree, and in the simulator, where no mach
 });
 
 it('contains both groups of values that form two', () => {
-  const { min: least, max: most } = medianRange([5, 13, 30, 700], 'ms');
-  expect(least).toBeLessThanOrEqual(5);
-  expect(most).toBeGreaterThanOrEqual(700);
+  const { min, max } = medianRange([5, 13, 30, 700], 'ms');
+  expect(min).toBeLessThanOrEqual(5);
+  expect(max).toBeGreaterThanOrEqual(700);
 });
 
 it('has a range for values of zero', () => {
-  expect(medianRange([0, 0], 'ms')).toEqual({ least: 0, most: 0 });
+  expect(medianRange([0, 0], 'ms')).toEqual({ min: 0, max: 0 });
 });
