@@ -3,7 +3,7 @@
 import type { Operation } from './history/operation.ts';
 import type { Json } from './json.ts';
 
-/** The known kinds of violations of registers. `other` is any other violation, of any object. */
+/** The known kinds of register violations. `other` is any other violation, on any object. */
 export type RegisterShape =
   | 'stale-read'
   | 'lost-write'
@@ -13,7 +13,7 @@ export type RegisterShape =
   | 'double-cas'
   | 'other';
 
-/** The known kinds of violations of all objects. */
+/** The known kinds of violations for all object types. */
 export type ViolationShape =
   | RegisterShape
   | 'failed-cas'
@@ -103,7 +103,7 @@ export interface CycleStep {
 /** Elements that a set, queue or list has lost, invented or repeated. */
 export interface ElementsEvidence {
   readonly kind: 'elements';
-  /** The first of each, worst first. */
+  /** The first few faulty elements, worst first. */
   readonly elements: readonly ElementFault[];
   /** The total number, including those that are not listed. */
   readonly total: number;
@@ -133,9 +133,9 @@ export interface RangeEvidence {
   readonly kind: 'range';
   /** The id of the read. */
   readonly read: number;
-  /** What it returned, as text. */
+  /** The value that the read returned, as text. */
   readonly found: string;
-  /** Absent: no limit. */
+  /** The allowed range. An absent bound means no limit. */
   readonly least?: number;
   readonly most?: number;
 }
@@ -150,11 +150,11 @@ export interface Counterexample {
   readonly shape: ViolationShape;
   /** What happened: "stale read on key k3: n1 read 1 and missed the write of 2 that n2 had acknowledged 4 ms earlier". */
   readonly sentence: string;
-  /** The observations in order of time, one sentence each. */
+  /** The observations in chronological order, one sentence each. */
   readonly observed: readonly string[];
   /** Why no order explains them, one clause each: the order that real time forces, and what contradicts it. */
   readonly because: readonly string[];
-  /** By invocation. As far as is known, the rest is linearizable without any one of them. */
+  /** Sorted by invocation. Minimal as far as is known: removing any one makes the rest linearizable. */
   readonly operations: readonly Operation[];
   /** The id of the operation whose completion made the violation certain. */
   readonly culprit: number;
@@ -163,7 +163,7 @@ export interface Counterexample {
    * says what contradicts its result in every order of the others.
    */
   readonly among?: readonly number[];
-  /** The ids of operations that are not shown, but tell a stale read from a lost write. */
+  /** The ids of operations that are not shown, but distinguish a stale read from a lost write. */
   readonly context?: readonly number[];
   /** The value before these operations that the search assumed; absent if any value was allowed. */
   readonly initial?: { readonly value?: Json };

@@ -19,29 +19,31 @@ import { isJsonObject } from './json.ts';
 interface CoverageOptions {
   /** Functions that must succeed. */
   readonly required: readonly string[];
-  /** Once is enough, at any time. */
+  /** Whether one success at any time is enough for each required function. */
   readonly isOnceEnough?: boolean | undefined;
   /** The faults that were requested. */
   readonly faults: readonly FaultBandLike[];
-  /** The number of nodes. While none of them runs no operation can succeed, so success before and after is enough. */
+  /**
+   * The number of nodes. No operation can succeed while all are down, so success before and after is enough.
+   */
   readonly nodes?: number;
 }
 
 /**
- * When an operation was invoked, relative to faults. `during`: a probe had acknowledged a fault, and its heal had not begun.
- * `after`: a fault had been healed, and no other was active or changing. Operations invoked while a fault begins or ends have
- * no moment.
+ * When an operation was invoked, relative to faults. `during`: a probe had confirmed a fault, and its heal
+ * had not begun. `after`: a fault had been healed, and no other was active or changing. Operations invoked
+ * while a fault begins or ends belong to no period.
  */
-const moments = ['before', 'during', 'after'] as const;
-type Moment = (typeof moments)[number];
+const periods = ['before', 'during', 'after'] as const;
+type Period = (typeof periods)[number];
 
-const clauses: Record<Moment, string> = {
+const clauses: Record<Period, string> = {
   before: 'before the first fault',
   during: 'while a fault was active',
   after: 'after a fault was healed',
 };
 
-type Counts = Record<Moment, number>;
+type Counts = Record<Period, number>;
 
 interface Missing {
   readonly clause: string;
@@ -52,7 +54,10 @@ interface FaultCounts {
   applied: number;
   skipped: number;
   failed: number;
-  /** Why the latest fault without effect had none: the system does not use its links. It counts as skipped. */
+  /**
+   * Set if a fault only affected links that the system does not use: the latest such reason. Counts as
+   * skipped.
+   */
   unused?: string;
 }
 
@@ -75,13 +80,13 @@ export function coverage(options: CoverageOptions): Checker {
           ? [{ clause: 'no operation succeeded', lack: { of: 'success' } }]
           : [
               ...missingFaults(faults),
-              ...(functions.length > 0 ? functions : missingEnd(options, spans, history)),
+              ...(functions.length > 0 ? functions : missingRecovery(options, spans, history)),
             ];
       return {
         validity: missing.length === 0 ? 'valid' : 'unknown',
         summary:
           missing.length === 0
-            ? passSummary(options, spans, faults)
+            ? validSummary(options, spans, faults)
             : missing.map(({ clause }) => clause).join('; '),
         details: {
           faults: Object.fromEntries([...faults].map(([name, counts]) => [name, { ...counts }])),
@@ -133,25 +138,25 @@ function countFaults(
   return counts;
 }
 
-/** The number of successful operations by f and by the moment of their invocation. */
+/** The number of successful operations by function and by the period of their invocation. */
 function countOk(history: History, spans: readonly FaultSpan[], counted: Range): Map<string, Counts> {
   const counts = new Map<string, Counts>();
-  const momentAt = momentsOf(spans);
+  const periodAt = periodsOf(spans);
   for (let index = 0; index < counted.to; index++) {
-    const moment = momentAt(index);
+    const period = periodAt(index);
     if (index < counted.from || history.isNemesis(index) || history.type(index) !== 'invoke') continue;
     const completion = history.partner(index);
     if (completion === -1 || history.type(completion) !== 'ok') continue;
     const f = history.f(index);
     let count = counts.get(f);
     if (count === undefined) counts.set(f, (count = { before: 0, during: 0, after: 0 }));
-    if (moment !== undefined) count[moment]++;
+    if (period !== undefined) count[period]++;
   }
   return counts;
 }
 
-/** Returns a function for the moment at an index. It must be called with increasing indexes. */
-function momentsOf(spans: readonly FaultSpan[]): (index: number) => Moment | undefined {
+/** Returns a function that gives the period at an index. Call it with increasing indexes. */
+function periodsOf(spans: readonly FaultSpan[]): (index: number) => Period | undefined {
   const changes = spans
     .flatMap(({ startIndex, appliedIndex, healIndex, endIndex }) => [
       { index: startIndex, open: 1, inForce: 0 },
@@ -200,15 +205,15 @@ function missingFunctions(
   spans: readonly FaultSpan[],
   ok: ReadonlyMap<string, Counts>,
 ): Missing[] {
-  const canSucceed = !stopAllNodes(spans, nodes);
+  const canSucceed = !faultsStoppedAllNodes(spans, nodes);
   return required.flatMap((f): Missing[] => {
     const counts = ok.get(f);
     if (counts === undefined)
       return [{ clause: `no ${f} succeeded`, lack: { of: 'function', f, when: 'ever' } }];
     // If no fault was applied, that is already reported as the reason.
     if (isOnceEnough === true || faults.length === 0 || spans.length === 0) return [];
-    return moments
-      .filter((moment) => counts[moment] === 0 && (canSucceed || moment !== 'during'))
+    return periods
+      .filter((period) => counts[period] === 0 && (canSucceed || period !== 'during'))
       .map((when) => ({
         clause: `no ${f} succeeded ${clauses[when]}`,
         lack: { of: 'function', f, when },
@@ -216,22 +221,22 @@ function missingFunctions(
   });
 }
 
-/** Whether every fault left no node that runs. */
-function stopAllNodes(spans: readonly FaultSpan[], nodes?: number): boolean {
+/** Whether every fault stopped all nodes. */
+function faultsStoppedAllNodes(spans: readonly FaultSpan[], nodes?: number): boolean {
   return (
     nodes === 1 ||
     (spans.length > 0 &&
       spans.every(({ outcome: { evidence } }) => {
         const seen = isJsonObject(evidence['nodes']) ? Object.values(evidence['nodes']) : [];
-        return seen.filter((node) => isJsonObject(node) && stopped.has(node['now'])).length === nodes;
+        return seen.filter((node) => isJsonObject(node) && stoppedStates.has(node['now'])).length === nodes;
       }))
   );
 }
 
-const stopped: ReadonlySet<Json | undefined> = new Set(['dead', 'paused']);
+const stoppedStates: ReadonlySet<Json | undefined> = new Set(['dead', 'paused']);
 
-/** A cluster that stays dead after its last fault has shown no violation, but is not right either. */
-function missingEnd(
+/** A cluster that stays down after its last fault has shown no violation, but is not valid either. */
+function missingRecovery(
   { isOnceEnough }: CoverageOptions,
   spans: readonly FaultSpan[],
   history: History,
@@ -249,7 +254,7 @@ function missingEnd(
   return [{ clause: 'no operation succeeded after the last fault was healed', lack: { of: 'success' } }];
 }
 
-function passSummary(
+function validSummary(
   { required, isOnceEnough, nodes }: CoverageOptions,
   spans: readonly FaultSpan[],
   faults: ReadonlyMap<string, FaultCounts>,
@@ -258,7 +263,7 @@ function passSummary(
   if (faults.size === 0) return functions;
   const seen = [...faults].map(([name, { applied }]) => `${name} (${applied})`).join(', ');
   if (isOnceEnough === true) return `${functions}; applied: ${seen}`;
-  const when = stopAllNodes(spans, nodes)
+  const when = faultsStoppedAllNodes(spans, nodes)
     ? `before and after faults, ${nodes === 1 ? 'on a single node' : 'which stopped all nodes'}`
     : 'before, during and after faults';
   return `${functions} ${when}; applied: ${seen}`;

@@ -2,7 +2,7 @@
 
 const zero = 48;
 /** A double represents this many digits exactly. */
-const ALWAYS_KEPT = 15;
+const MAX_EXACT_DIGITS = 15;
 
 interface Decimal {
   readonly isNegative: boolean;
@@ -14,12 +14,12 @@ interface Decimal {
 
 /** Whether a double preserves this JSON number: two different numbers for which this is true never become the same double. */
 export function isKeptByDouble(text: string): boolean {
-  if (text.length <= ALWAYS_KEPT && !/e/i.test(text)) return true;
+  if (text.length <= MAX_EXACT_DIGITS && !/e/i.test(text)) return true;
   const value = Number(text);
   return Number.isFinite(value) && isSame(decimalOf(text), decimalOf(String(value)));
 }
 
-/** The number in JSON without redundant zeros. Texts of the same number give equal results. */
+/** The number as JSON without redundant zeros. Different spellings of a number give the same result. */
 export function exactText(text: string): string {
   const { isNegative, digits, exponent } = decimalOf(text);
   if (digits === '') return '0';

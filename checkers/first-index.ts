@@ -1,4 +1,4 @@
-/** The first index for which the condition holds, if it holds for all that follow; `length` if there is none. */
+/** Binary search for the first index at which a monotonic condition holds; `length` if there is none. */
 export function firstIndex(length: number, holds: (index: number) => boolean): number {
   let [low, high] = [0, length];
   while (low < high) {

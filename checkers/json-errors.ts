@@ -1,10 +1,10 @@
-// Scans the text of one JSON value for flaws that JSON.parse does not report: the exact position of a syntax error, excessive
-// nesting, numbers that lose digits, and repeated names in an object. It is iterative, so deep nesting cannot overflow the
-// stack.
+// Scans the text of one JSON value for problems that JSON.parse does not report: the exact position of a
+// syntax error, excessive nesting, numbers that lose digits, and duplicate names in an object. The scan is
+// iterative, so deep nesting cannot overflow the stack.
 
 import { isKeptByDouble } from './exact-number.ts';
 
-interface JsonFlaw {
+interface JsonProblem {
   /** What was found, and what is allowed if that is not obvious. */
   readonly what: string;
   /** The index in the text. */
@@ -21,24 +21,25 @@ const openBrace = 123;
 const closeBrace = 125;
 
 const numberPattern = /-?(?:0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?/y;
-const words = ['true', 'false', 'null'] as const;
+const literals = ['true', 'false', 'null'] as const;
 
 /**
- * The first flaw of the text, or undefined: then JSON.parse accepts it without loss. In members of the outermost object,
- * fractions must be exact only if `isCompared` returns true for the name; by default it always does.
+ * The first problem in the text, or undefined if JSON.parse accepts it without loss. In members of the
+ * outermost object, fractions must be exact only if `isCompared` returns true for the name; by default it
+ * always does.
  */
 export function findFlaw(
   text: string,
   maxNesting: number,
   isCompared: (name: string) => boolean = () => true,
-): JsonFlaw | undefined {
-  return new Scan(text, maxNesting, isCompared).run();
+): JsonProblem | undefined {
+  return new Scanner(text, maxNesting, isCompared).run();
 }
 
 /** What the scanner expects next. */
 type Expected = 'value' | 'first item' | 'first name' | 'name' | 'after value' | 'nothing';
 
-class Scan {
+class Scanner {
   readonly #text: string;
   readonly #maxNesting: number;
   readonly #isCompared: (name: string) => boolean;
@@ -48,7 +49,7 @@ class Scan {
   readonly #open: (string[] | null)[] = [];
   #at = 0;
   #expected: Expected = 'value';
-  #flaw: JsonFlaw | undefined;
+  #problem: JsonProblem | undefined;
 
   constructor(text: string, maxNesting: number, isCompared: (name: string) => boolean) {
     this.#text = text;
@@ -56,12 +57,12 @@ class Scan {
     this.#isCompared = isCompared;
   }
 
-  run(): JsonFlaw | undefined {
+  run(): JsonProblem | undefined {
     for (;;) {
       this.#skipSpace();
       if (this.#at >= this.#text.length) break;
       this.#step(this.#text.charCodeAt(this.#at));
-      if (this.#flaw !== undefined) return this.#flaw;
+      if (this.#problem !== undefined) return this.#problem;
     }
     return this.#expected === 'nothing' ? undefined : { what: 'unexpected end of input', at: this.#at };
   }
@@ -93,9 +94,9 @@ class Scan {
     } else if (code === 45 || isDigit(code)) {
       this.#number();
     } else {
-      const word = words.find((each) => this.#text.startsWith(each, this.#at));
-      if (word === undefined) return this.#unexpected('a value');
-      this.#at += word.length;
+      const literal = literals.find((each) => this.#text.startsWith(each, this.#at));
+      if (literal === undefined) return this.#unexpected('a value');
+      this.#at += literal.length;
       this.#endValue();
     }
   }
@@ -226,7 +227,7 @@ class Scan {
   }
 
   #fail(what: string): void {
-    this.#flaw = { what, at: this.#at };
+    this.#problem = { what, at: this.#at };
   }
 }
 

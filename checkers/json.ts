@@ -64,7 +64,7 @@ function notJson(found: string): TypeError {
   return new TypeError(`not a JSON value: ${found}`);
 }
 
-/** Undefined for a text that is not JSON. */
+/** Parses JSON; returns undefined if the text is invalid. */
 export function parseJson(text: string): Json | undefined {
   try {
     return JSON.parse(text) as Json;

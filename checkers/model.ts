@@ -31,7 +31,7 @@ export type Done = Pick<Operation, 'call' | 'result'>;
 
 export interface Model<State> {
   readonly name: string;
-  /** The kind of object, for models of this library. It selects specialized algorithms and explanations. */
+  /** The kind of object, set by the built-in models. Selects specialized algorithms and explanations. */
   readonly type?: ObjectType | undefined;
   /** Calls on different keys are independent: the history can be split by key, and `init` is the state of one key. */
   readonly keyed: boolean;
@@ -50,9 +50,9 @@ export interface Model<State> {
   /** The call as a {@link Move}; absent in models whose calls do not fit. Must agree with `step` on every state. */
   move?(call: Call, result: Result | undefined): Move<State>;
   /**
-   * The same object with an unknown initial state. It must allow every sequence of calls that is legal from some
-   * state, and may allow more. A counterexample can then start near the violation, however long the history before it
-   * is. Not needed in models with `move`. See `untilTold`.
+   * The same model with an unknown initial state. It must allow every sequence of calls that is legal from
+   * some state, and may allow more. A counterexample can then start near the violation, however long the
+   * history before it is. Not needed in models with `move`. See `untilTold`.
    */
   fromAnyState?(): Model<unknown>;
   /**

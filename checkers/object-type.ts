@@ -11,7 +11,7 @@ import type { Done, Model } from './model.ts';
 
 /** The kind of an object: a queue, a set, a lock. Each directory below `objects/` defines one. */
 export interface ObjectType {
-  /** The initial content, in the form that the library's models accept. Absent: empty. */
+  /** The initial content, in the form that the built-in models accept. Absent: empty. */
   readonly initial?: Json | undefined;
   /**
    * Splits the history by key without creating an object for each operation; undefined if this history does not allow
@@ -29,11 +29,11 @@ export interface ObjectType {
   /** Whether the values in results are pairs of a version and a value. */
   readonly hasVersions?: boolean;
   /**
-   * Makes a mutable object that applies a call like `step` and returns whether it was legal. It verifies long orders where `step`
-   * is slow for a large state. Set only by the library's models.
+   * Creates a mutable object that applies a call like `step` and returns whether it was legal. Used to verify
+   * long orders when `step` is slow for a large state. Set only by the built-in models.
    */
   readonly makeMutable?: () => (operation: Done) => boolean;
-  /** Set only by the library's models. */
+  /** Set only by the built-in models. */
   readonly source?: ModelSource;
 }
 

@@ -1,14 +1,14 @@
 // Computes quantiles without sorting all values.
 
 /**
- * For each share (increasing, above 0 up to 1), the smallest value that at least this share of the numbers does not exceed.
- * Changes the order of a Float64Array.
+ * For each fraction (increasing, in (0, 1]), the smallest value that at least that fraction of the values
+ * does not exceed. Reorders a Float64Array in place.
  */
-export function quantiles(values: readonly number[] | Float64Array, shares: readonly number[]): number[] {
+export function quantiles(values: readonly number[] | Float64Array, fractions: readonly number[]): number[] {
   const numbers = values instanceof Float64Array ? values : Float64Array.from(values);
   let from = 0;
-  return shares.map((share) => {
-    const rank = Math.max(0, Math.ceil(share * numbers.length) - 1);
+  return fractions.map((fraction) => {
+    const rank = Math.max(0, Math.ceil(fraction * numbers.length) - 1);
     select(numbers, rank, from);
     from = rank;
     return numbers[rank] as number;

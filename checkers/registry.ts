@@ -105,25 +105,25 @@ export function builtInChecker(
 export function builtInChecker(spec: BuiltInChecker, options?: CheckOptions): Checker | undefined;
 export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {}): Checker | undefined {
   if (spec.checker === 'transactions') {
-    return loadedWhenUsed(spec.checker, async () => {
+    return lazyChecker(spec.checker, async () => {
       const { transactional } = await import('./transactions/transactional.ts');
       return transactional({ consistency: spec.level });
     });
   }
   if (spec.checker === 'consistency') {
-    return loadedWhenUsed(spec.checker, async () => {
+    return lazyChecker(spec.checker, async () => {
       const { keepsConsistency } = await import('./consistency/keeps-level.ts');
       return keepsConsistency(spec.model, spec.level);
     });
   }
   if (spec.checker === 'kv') return kvChecker(linearizable({ ...options, model: kv() }), spec.allow);
   const model = modelNamed(spec.model ?? '')?.make();
-  const order = model && linearizable({ ...options, model });
-  if (spec.checker === 'linearizable') return order;
-  const elements = objectChecker(analyses[spec.checker], spec);
-  return order === undefined ? elements : inTurn(elements, order);
+  const orderChecker = model && linearizable({ ...options, model });
+  if (spec.checker === 'linearizable') return orderChecker;
+  const elementChecker = objectChecker(analyses[spec.checker], spec);
+  return orderChecker === undefined ? elementChecker : inTurn(elementChecker, orderChecker);
 }
 
-function loadedWhenUsed(name: string, load: () => Promise<Checker>): Checker {
+function lazyChecker(name: string, load: () => Promise<Checker>): Checker {
   return { name, check: async (history, budget) => (await load()).check(history, budget) };
 }

@@ -43,7 +43,7 @@ function tallies({ raw: { columns, dictionary } }: History): Map<string, Tally> 
     const completion = partner[index] as number;
     const outcome = completion === -1 ? 'info' : types[type[completion] as number];
     if (outcome === 'ok') {
-      // Room for all at once: memory that is not used costs nothing, and growing would copy it.
+      // Allocated once at the maximum size: untouched memory costs nothing, and growing would copy it.
       if (tally.ok === 0) tally.latenciesMs = new Float64Array(type.length - index);
       tally.latenciesMs[tally.ok++] = ((time[completion] as number) - (time[index] as number)) / 1e6;
     } else if (outcome === 'fail') tally.fail++;

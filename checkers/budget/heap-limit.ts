@@ -5,27 +5,27 @@ import { runInNewContext } from 'node:vm';
 import { resourceLimits } from 'node:worker_threads';
 
 /**
- * The share of the heap that objects may fill. The rest is for objects created between two measurements and for the garbage
- * collector's copies. V8 ends a process in which four collections in a row leave more than this.
+ * The fraction of the heap that objects may fill. The rest is for objects created between two measurements
+ * and for the garbage collector's copies. V8 aborts if four consecutive collections leave more than this.
  */
-const SHARE = 0.8;
-/** Milliseconds between two measurements, each of which takes some microseconds. */
-const LOOK_MS = 5;
+const MAX_HEAP_FRACTION = 0.8;
+/** Each measurement takes a few microseconds. */
+const POLL_INTERVAL_MS = 5;
 
 export class HeapGuard {
-  #lookedAt = -Infinity;
+  #measuredAt = -Infinity;
   #isFull = false;
 
-  /** `now` in milliseconds of `performance.now()`. The result may be up to {@link LOOK_MS} old. */
+  /** `now` in milliseconds of `performance.now()`. The result may be up to {@link POLL_INTERVAL_MS} old. */
   isFull(now: number): boolean {
-    if (now - this.#lookedAt < LOOK_MS) return this.#isFull;
-    this.#lookedAt = now;
-    this.#isFull = getHeapStatistics().used_heap_size > heapLimitBytes() * SHARE;
+    if (now - this.#measuredAt < POLL_INTERVAL_MS) return this.#isFull;
+    this.#measuredAt = now;
+    this.#isFull = getHeapStatistics().used_heap_size > heapLimitBytes() * MAX_HEAP_FRACTION;
     return this.#isFull;
   }
 }
 
-/** Thrown instead of an allocation that would exceed the heap. The message has the limit. */
+/** Thrown instead of making an allocation that would exceed the heap. The message includes the limit. */
 export class HeapFullError extends RangeError {
   override name = 'HeapFullError';
   constructor() {
@@ -35,45 +35,45 @@ export class HeapFullError extends RangeError {
 }
 
 /**
- * To be called before `bytes` of objects are added at once, such as when a large table grows. Throws a {@link HeapFullError} if
- * they do not fit even after a garbage collection.
+ * Call before allocating `bytes` of objects at once, such as when a large table grows. Throws a {@link
+ * HeapFullError} if they do not fit even after a garbage collection.
  */
-export function checkHeapFor(bytes: number): void {
-  const max = heapLimitBytes() * SHARE - bytes;
+export function requireHeapSpace(bytes: number): void {
+  const max = heapLimitBytes() * MAX_HEAP_FRACTION - bytes;
   if (getHeapStatistics().used_heap_size <= max) return;
   collectGarbage();
   if (getHeapStatistics().used_heap_size > max) throw new HeapFullError();
 }
 
 /**
- * To be called while large arrays grow, which are outside of the heap: the system ends a process without a message when the memory of
- * the machine or the container is used up. Throws a RangeError if less than `bytes` are left.
+ * Call while growing large typed arrays, which live outside the heap: the kernel kills a process without a
+ * message when the machine or container runs out of memory. Throws a RangeError if less than `bytes` is
+ * available.
  */
-export function checkMachineFor(bytes: number): void {
+export function requireSystemMemory(bytes: number): void {
   const left = process.availableMemory();
   if (bytes <= left) return;
   const megabytes = Math.round(left / 2 ** 20).toLocaleString('en-US');
   throw new RangeError(`memory allocation failed: this machine has ${megabytes} MB of memory left`);
 }
 
-/** Shorter texts are not checked. */
-const SHORT_TEXT = 2 ** 16;
-/** Heap for each comma and bracket of a text while it is parsed, interned and frozen (measured: 60 to 110). */
+const MIN_CHECKED_LENGTH = 2 ** 16;
+/** Heap used per comma or bracket while a text is parsed, interned and frozen (measured: 60 to 110). */
 const BYTES_PER_ITEM = 80;
 
 /**
- * To be called before a text of JSON is parsed: values may take thirty times as much memory as their text, as in `[[],[],[] …`.
+ * Call before parsing JSON: values can take thirty times as much memory as their text, as in `[[],[],[] …`.
  * Throws a {@link HeapFullError} if they do not fit.
  */
-export function checkHeapForJson(text: string): void {
-  if (text.length < SHORT_TEXT) return;
+export function requireHeapSpaceForJson(text: string): void {
+  if (text.length < MIN_CHECKED_LENGTH) return;
   let items = 0;
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
     // A comma, an opening bracket or an opening brace. Counting those in strings too only makes the estimate higher.
     if (code === 44 || code === 91 || code === 123) items++;
   }
-  checkHeapFor(items * BYTES_PER_ITEM + 2 * text.length);
+  requireHeapSpace(items * BYTES_PER_ITEM + 2 * text.length);
 }
 
 /** Called before a heap counts as full, because part of it may be garbage. */
@@ -84,10 +84,10 @@ export function collectGarbage(): void {
   collect();
 }
 
-/** V8 takes the last of them, for worker threads too. */
+/** V8 uses the last occurrence of this flag, also for worker threads. */
 const OLD_SPACE_FLAG = /--max[-_]old[-_]space[-_]size=(\d+)/gu;
-/** The old generation's least share of the heap where V8 chose the sizes of both. */
-const OLD_SHARE = 0.95;
+/** The old generation's minimum fraction of the heap when V8 chooses the generation sizes. */
+const MIN_OLD_SPACE_FRACTION = 0.95;
 
 /**
  * The limit of this thread's old generation (`--max-old-space-size`), in bytes. V8 reports only its sum with the young
@@ -97,7 +97,7 @@ export function heapLimitBytes(): number {
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
   const flagged = Number([...flags.matchAll(OLD_SPACE_FLAG)].at(-1)?.[1]);
   const megabytes = flagged || resourceLimits.maxOldGenerationSizeMb;
-  return megabytes ? megabytes * 2 ** 20 : getHeapStatistics().heap_size_limit * OLD_SHARE;
+  return megabytes ? megabytes * 2 ** 20 : getHeapStatistics().heap_size_limit * MIN_OLD_SPACE_FRACTION;
 }
 
 /** Whether the error means that a value, a string or a collection became too large. */

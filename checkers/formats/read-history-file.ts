@@ -2,7 +2,7 @@
 
 import { Buffer } from 'node:buffer';
 import { type FileHandle, open } from 'node:fs/promises';
-import { checkHeapFor, checkMachineFor, isTooLarge } from '../budget/heap-limit.ts';
+import { isTooLarge, requireHeapSpace, requireSystemMemory } from '../budget/heap-limit.ts';
 import { FormatError, HistoryFileError } from '../history/history-file-error.ts';
 import type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 import { bare } from '../json-errors.ts';
@@ -94,8 +94,8 @@ export async function readForConversion(
   try {
     for await (const chunk of decoder.decode(chunks)) {
       textBytes += chunk.length;
-      if (textBytes > LARGE_TEXT) checkMachineFor(textBytes * GROWTH_PER_BYTE);
-      checkHeapFor(chunk.length * HEAP_PER_BYTE);
+      if (textBytes > LARGE_TEXT) requireSystemMemory(textBytes * GROWTH_PER_BYTE);
+      requireHeapSpace(chunk.length * HEAP_PER_BYTE);
       source.push(chunk);
     }
     return decoder.isCut ? partial(source) : source.end();
@@ -202,7 +202,7 @@ class Source {
   #hold(chunk: Uint8Array): void {
     const length = this.#heldBytes + chunk.length;
     // As text, they are in the heap.
-    checkHeapFor(2 * length);
+    requireHeapSpace(2 * length);
     if (length > this.#held.length) {
       const isFirst = this.#heldBytes === 0;
       const larger = Buffer.allocUnsafeSlow(isFirst ? length : Math.max(this.#size, 2 * length));

@@ -4,7 +4,7 @@
 import { canonicalJson, type Json } from '../json.ts';
 import { type Columns, copyOf, emptyColumns, firstOf, INVOKE, NEMESIS, typeCode } from './columns.ts';
 import { isOpField, maxProcess, type Op } from './operation.ts';
-import { type Breach, Pairing } from './pairing.ts';
+import { type BrokenRule, Pairing } from './pairing.ts';
 import type { ProcessRenumbering } from './process-lives.ts';
 import { ABSENT, Dictionary } from './value-dictionary.ts';
 
@@ -22,32 +22,31 @@ export type NewOp = Omit<Op, 'index'>;
 
 type Ext = { readonly [field: string]: Json };
 
-/** Fields that few ops have, by index: numbers of the dictionary. */
+/** Fields that few ops have, by op index. `error` and `found` hold dictionary numbers. */
 export interface RareFields {
   readonly error: ReadonlyMap<number, number>;
   readonly found: ReadonlyMap<number, number>;
   readonly ext: ReadonlyMap<number, Ext>;
-  /** Completions of failed calls that count as observations although they did not return the value that they found. */
+  /** Completions of failed calls that count as observations although they did not report the value found. */
   readonly untold?: ReadonlySet<number>;
-  /** The recording has no times, and those in the columns only give reports a scale. */
+  /** The recording has no timestamps; the times in the columns only give reports a scale. */
   readonly hasMadeUpTimes?: true;
 }
 
 /** Stands for an absent `found`. ABSENT as a value of `found` means that the call saw an absent key. */
 export const UNSEEN = 0x7fffffff;
 
-/** The initial capacity, in ops. */
-const SMALLEST = 1024;
+/** In ops. */
+const INITIAL_CAPACITY = 1024;
 
 /** An op that breaks a rule throws a HistoryError and changes nothing. */
 export class ColumnsBuilder {
   /** The dictionary of the numbers that {@link appendNumbers} takes. */
   readonly dictionary = new Dictionary();
   readonly #pairing = new Pairing();
-  readonly #lives: ProcessRenumbering | undefined;
-  /** The process of the last op that was rejected. */
-  #refused = 0;
-  #columns = emptyColumns(SMALLEST);
+  readonly #renumbering: ProcessRenumbering | undefined;
+  #rejectedProcess = 0;
+  #columns = emptyColumns(INITIAL_CAPACITY);
   /** A built history uses the columns, so the next append copies them first. */
   #isBuilt = false;
   #length = 0;
@@ -55,9 +54,11 @@ export class ColumnsBuilder {
   readonly #found = new Map<number, number>();
   readonly #ext = new Map<number, Ext>();
 
-  /** `lives`: for recordings of other tools, whose processes may continue after an unknown outcome. */
-  constructor(lives?: ProcessRenumbering) {
-    this.#lives = lives;
+  /**
+   * `renumbering` is for recordings from other tools, whose processes may continue after an unknown outcome.
+   */
+  constructor(renumbering?: ProcessRenumbering) {
+    this.#renumbering = renumbering;
   }
 
   get length(): number {
@@ -72,7 +73,7 @@ export class ColumnsBuilder {
     const error = this.#intern(index, 'error', op.error as Json | undefined);
     const found = op.found === undefined ? UNSEEN : this.#intern(index, 'found', op.found.value);
     const ext = op.ext === undefined ? undefined : copyOfExt(index, op.ext);
-    const breach = this.appendNumbers(
+    const brokenRule = this.appendNumbers(
       typeCode[op.type],
       op.process === 'nemesis' ? NEMESIS : op.process,
       op.time,
@@ -83,14 +84,14 @@ export class ColumnsBuilder {
       error,
       found,
     );
-    if (breach !== undefined) throw new HistoryError(index, this.#breachText(breach, op));
+    if (brokenRule !== undefined) throw new HistoryError(index, this.#brokenRuleText(brokenRule, op));
     if (ext !== undefined) this.#ext.set(index, ext);
     return index;
   }
 
   /**
-   * The same for a reader that already has numbers of the {@link dictionary}. If the op breaks a rule, returns it and changes nothing.
-   * {@link append} then throws the error.
+   * Like {@link append}, for a reader that already has {@link dictionary} numbers. If the op breaks a rule,
+   * returns that rule and changes nothing; call {@link append} to get the error.
    */
   appendNumbers(
     type: number,
@@ -102,30 +103,32 @@ export class ColumnsBuilder {
     value: number,
     error: number,
     found: number,
-  ): Breach | undefined {
+  ): BrokenRule | undefined {
     if (time < this.lastTime) return 'time goes back';
     const index = this.#length;
-    const lives = this.#lives;
+    const renumbering = this.#renumbering;
     let key = recordedKey;
     let process = recordedProcess;
-    const isRenumbered = lives !== undefined && (process < NEMESIS || (lives.isUsed && process !== NEMESIS));
+    const isRenumbered =
+      renumbering !== undefined && (process < NEMESIS || (renumbering.isUsed && process !== NEMESIS));
     if (isRenumbered)
-      process = lives.numberOf({ type, process, f, key, value }, index, this.#columns, this.#pairing);
+      process = renumbering.numberOf({ type, process, f, key, value }, index, this.#columns, this.#pairing);
     let partner = this.#pairing.add(index, type, process, f, key, this.#columns);
-    if (typeof partner === 'string' && lives !== undefined) {
+    if (typeof partner === 'string' && renumbering !== undefined) {
       if (partner === 'other call' && key === ABSENT) {
         // A completion without a key inherits its invocation's key.
         key = this.#columns.key[this.#pairing.open(process) ?? 0] ?? ABSENT;
       } else if (!isRenumbered && type === INVOKE) {
-        process = lives.numberOf({ type, process, f, key, value }, index, this.#columns, this.#pairing);
+        process = renumbering.numberOf({ type, process, f, key, value }, index, this.#columns, this.#pairing);
       }
       partner = this.#pairing.add(index, type, process, f, key, this.#columns);
     }
     if (typeof partner === 'string') {
-      this.#refused = process;
+      this.#rejectedProcess = process;
       return partner;
     }
-    if (index === this.#columns.type.length || this.#isBuilt) this.reserve(Math.max(index * 4, SMALLEST));
+    if (index === this.#columns.type.length || this.#isBuilt)
+      this.reserve(Math.max(index * 4, INITIAL_CAPACITY));
     const columns = this.#columns;
     columns.type[index] = type;
     columns.process[index] = process;
@@ -151,10 +154,10 @@ export class ColumnsBuilder {
     this.#ext.set(this.#length - 1, ext);
   }
 
-  #breachText(breach: Breach, { process: number, f, key, time }: NewOp): string {
-    const open = this.#pairing.open(this.#refused) ?? 0;
-    const process = this.#lives?.textOf(number) ?? number;
-    switch (breach) {
+  #brokenRuleText(brokenRule: BrokenRule, { process: number, f, key, time }: NewOp): string {
+    const open = this.#pairing.open(this.#rejectedProcess) ?? 0;
+    const process = this.#renumbering?.textOf(number) ?? number;
+    switch (brokenRule) {
       case 'time goes back':
         return `time decreases from ${this.lastTime} to ${time}; it must never decrease`;
       case 'open':
@@ -188,7 +191,7 @@ export class ColumnsBuilder {
         `time is ${time}; expected an integer number of nanoseconds from 0 to 2^53 - 1`,
       );
     }
-    const isNamed = this.#lives !== undefined && process !== 'nemesis' && process < NEMESIS;
+    const isNamed = this.#renumbering !== undefined && process !== 'nemesis' && process < NEMESIS;
     if (
       process !== 'nemesis' &&
       !(Number.isInteger(process) && process <= maxProcess && (process >= 0 || isNamed))
@@ -214,7 +217,7 @@ export class ColumnsBuilder {
   /** The columns so far, which later appends do not change, and the fields that few ops have. */
   protected built(): readonly [Columns, RareFields] {
     const length = this.#length;
-    this.#isBuilt = length >= SMALLEST;
+    this.#isBuilt = length >= INITIAL_CAPACITY;
     const columns = this.#isBuilt ? firstOf(this.#columns, length) : copyOf(this.#columns, length, length);
     return [columns, { error: new Map(this.#error), found: new Map(this.#found), ext: new Map(this.#ext) }];
   }
@@ -238,9 +241,9 @@ export function otherCallText(
 
 /** Throws for fields that a file could not hold. Keeps the order of fields. */
 function copyOfExt(index: number, ext: Ext): Ext {
-  const ours = Object.keys(ext).find(isOpField);
-  if (ours !== undefined) {
-    throw new HistoryError(index, `ext has the field "${ours}"; the names of op fields are reserved`);
+  const reserved = Object.keys(ext).find(isOpField);
+  if (reserved !== undefined) {
+    throw new HistoryError(index, `ext has the field "${reserved}"; the names of op fields are reserved`);
   }
   try {
     canonicalJson(ext);

@@ -1,4 +1,5 @@
-// The columns of a history: the fields that every op has, as numbers. Strings and values are numbers of the dictionary.
+// The columns of a history: the fields that every op has, as numbers. Strings and values are dictionary
+// numbers.
 
 import type { OpType } from './operation.ts';
 
@@ -35,7 +36,7 @@ export function emptyColumns(capacity: number): Columns {
   };
 }
 
-/** The first `length` ops in the same memory. */
+/** A view of the first `length` ops, without copying. */
 export function firstOf(columns: Columns, length: number): Columns {
   const first = Object.entries(columns).map(([name, column]) => [name, column.subarray(0, length)]);
   return Object.fromEntries(first) as Columns;

@@ -1,6 +1,8 @@
-// Errors of files that cannot be read as a history.
+// Errors for files that cannot be read as a history.
 
-/** Line and column count from 1, the column in UTF-16 code units. Without a column the whole line is meant. */
+/**
+ * Line and column are 1-based, the column in UTF-16 code units. Without a column, the whole line is meant.
+ */
 export interface Place {
   readonly line: number;
   readonly column?: number | undefined;
@@ -12,7 +14,7 @@ export interface Place {
  */
 export class FormatError extends Error {
   override name = 'FormatError';
-  /** Absent if only the caller knows it. */
+  /** Absent if only the caller knows the position. */
   readonly place: Place | undefined;
   constructor(message: string, place?: Place) {
     super(message);
@@ -27,9 +29,9 @@ export class FormatError extends Error {
 export class HistoryFileError extends Error {
   override name = 'HistoryFileError';
   readonly file: string;
-  /** From 1. */
+  /** 1-based. */
   readonly line: number | undefined;
-  /** From 1, in UTF-16 code units. */
+  /** 1-based, in UTF-16 code units. */
   readonly column: number | undefined;
   constructor(
     file: string,
@@ -39,7 +41,7 @@ export class HistoryFileError extends Error {
   ) {
     const place = [file, line, options?.column].filter((part) => part !== undefined).join(':');
     super(
-      `${place}: ${inOneLine(message)}`,
+      `${place}: ${escapeControlCharacters(message)}`,
       options?.cause === undefined ? undefined : { cause: options.cause },
     );
     this.file = file;
@@ -49,7 +51,7 @@ export class HistoryFileError extends Error {
 }
 
 /** The message may quote the file, whose control characters must not break the line or control the terminal. */
-function inOneLine(message: string): string {
+function escapeControlCharacters(message: string): string {
   return message.replaceAll(
     /[\p{Cc}\u2028\u2029]/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,

@@ -1,4 +1,4 @@
-// What readers of history files accept and return.
+// The options and results of history file readers.
 
 import type { FormatName } from '../formats/registry.ts';
 import type { Json } from '../json.ts';
@@ -27,17 +27,21 @@ export interface LoadedHistory {
 }
 
 export interface ReadOptions {
-  /** For histories of run directories: JSON lines without anything that needs a note. Only the end may be cut off. */
+  /**
+   * For histories in run directories: accepts only JSON lines that need no assumptions. Only the end may be
+   * truncated.
+   */
   readonly strict?: boolean | undefined;
   /** In JSON lines, a read of null returned null even if no call wrote it, because the initial value is null. */
   readonly nullIsValue?: boolean | undefined;
   /** Detected by default. */
   readonly format?: FormatName | undefined;
-  /** Whether values of clients are pairs of a key and a value. Detected by default. */
+  /** Whether client values are `[key, value]` pairs. Detected by default. */
   readonly keyed?: boolean | undefined;
   /**
-   * For a versioned register: whether values of clients are pairs of a version and a value, as in Jepsen's test of etcd, with nil
-   * for an unknown one. Such pairs are converted to the form of the model. Unchanged by default.
+   * For a versioned register: whether client values are `[version, value]` pairs, as in Jepsen's etcd test,
+   * with nil for an unknown version. Such pairs are converted to the model's format. By default values are
+   * unchanged.
    */
   readonly versioned?: boolean | 'detect' | undefined;
 }

@@ -61,8 +61,8 @@ export class History implements Iterable<Op> {
   }
 
   /**
-   * The same history, in which failed calls without a `found` value are operations too if the model can use them. Returns this
-   * history if there are none.
+   * A copy in which failed calls without a `found` value also count as operations if the model can use them.
+   * Returns this history if there are none.
    */
   readingFailures(model: Pick<Model<unknown>, 'readsFailure'>): History {
     if (model.readsFailure === undefined) return this;
@@ -75,12 +75,12 @@ export class History implements Iterable<Op> {
     return untold.size === 0 ? this : new History(this.#dictionary, this.#columns, { ...this.#rare, untold });
   }
 
-  /** The same history with other columns of the same length. */
+  /** A copy with some columns replaced. The new columns must have the same length. */
   withColumns(changed: Partial<Columns>): History {
     return new History(this.#dictionary, { ...this.#columns, ...changed }, this.#rare);
   }
 
-  /** The same history with its events one millisecond apart, if none of them has a time; otherwise this history. */
+  /** A copy with events one millisecond apart if no event has a time; otherwise this history. */
   withTimes(): History {
     const { time } = this.#columns;
     if (time.length < 2 || time.some((nanos) => nanos !== 0)) return this;
@@ -93,7 +93,7 @@ export class History implements Iterable<Op> {
     return this.#rare.hasMadeUpTimes !== true;
   }
 
-  /** The same history in which all operations of clients have this function. */
+  /** A copy in which all client operations have the function `name`. */
   withCalls(name: string): History {
     const number = this.#dictionary.intern(name);
     return this.withColumns({
@@ -101,14 +101,14 @@ export class History implements Iterable<Op> {
     });
   }
 
-  /** The same history in which these ops have no value. */
+  /** A copy in which the ops at these indices have no value. */
   withoutValues(indices: readonly number[]): History {
     const value = this.#columns.value.slice();
     for (const index of indices) value[index] = ABSENT;
     return this.withColumns({ value });
   }
 
-  /** The same history, in which functions have other names. */
+  /** A copy with functions renamed according to `names`. */
   withFunctions(names: Readonly<Record<string, string>>): History {
     const numbers = new Map(
       Object.entries(names).map(
@@ -121,14 +121,14 @@ export class History implements Iterable<Op> {
     return this.withColumns({ f });
   }
 
-  /** The clients' ops that pass the test. */
+  /** The client ops that satisfy `test`. */
   opsWhere(test: (op: Op) => boolean): Op[] {
     const found: Op[] = [];
     for (const op of this) if (op.process !== 'nemesis' && test(op)) found.push(op);
     return found;
   }
 
-  /** A history of the same length, in which each op of a client is replaced. */
+  /** A copy in which each client op is replaced by the result of `change`. */
   changed(change: (op: Op) => Op): History {
     const builder = new HistoryBuilder();
     for (const op of this) builder.append(op.process === 'nemesis' ? op : change(op));
@@ -216,7 +216,7 @@ export class History implements Iterable<Op> {
     for (let index = 0; index < this.length; index++) yield this.op(index);
   }
 
-  /** The clients' operations by invocation, without definite failures, which have no effect. */
+  /** The client operations in invocation order, without definite failures, which have no effect. */
   operations(): Operation[] {
     const result: Operation[] = [];
     for (let index = 0; index < this.length; index++) {

@@ -6,22 +6,22 @@ import { canonicalJson, type Json } from '../json.ts';
 /** The text of a key. Null is not a key. */
 export function keyText(key: Json): string {
   if (typeof key !== 'string') return canonicalJson(key);
-  return isTextOfOther(key) ? JSON.stringify(key) : key;
+  return encodesAnotherKey(key) ? JSON.stringify(key) : key;
 }
 
 /** The key that has this text: `keyText(keyOf(text))` is `text`. */
 export function keyOf(text: string): Json {
-  const other = parsed(text);
+  const other = tryParse(text);
   return other !== undefined && keyText(other) === text ? other : text;
 }
 
-function isTextOfOther(text: string): boolean {
-  const other = parsed(text);
+function encodesAnotherKey(text: string): boolean {
+  const other = tryParse(text);
   return other !== undefined && keyText(other) === text;
 }
 
-function parsed(text: string): Json | undefined {
-  // Avoids JSON.parse for words, which most keys are, because it would throw, which is slow.
+function tryParse(text: string): Json | undefined {
+  // Most keys are plain words, for which JSON.parse would throw, and throwing is slow.
   if (!/^(?:[[{"0-9-]|true$|false$)/.test(text)) return undefined;
   try {
     const value = JSON.parse(text) as Json;

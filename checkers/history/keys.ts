@@ -15,7 +15,10 @@ export function isPair(value: Json | undefined): value is Pair {
   return Array.isArray(value) && value.length === 2;
 }
 
-/** Moves the keys of the clients' values to the field. Throws a HistoryError if a value is not a pair. */
+/**
+ * Moves the key from each client op's value to its `key` field. Throws a HistoryError if a value is not a
+ * pair.
+ */
 export function splitKeys(history: History): History {
   const { columns, dictionary } = history.raw;
   const { type, process, partner } = columns;
@@ -29,15 +32,16 @@ export function splitKeys(history: History): History {
     }
     const first = dictionary.member(value[index]!, 0);
     const name = first === NO_PAIR ? ABSENT : keys.of(first);
-    const called = type[index] === INVOKE ? ABSENT : key[partner[index]!]!;
+    const invokedKey = type[index] === INVOKE ? ABSENT : key[partner[index]!]!;
     const isUnanswered = type[index]! >= FAIL;
-    if (name === ABSENT || (isUnanswered && name !== called)) {
+    if (name === ABSENT || (isUnanswered && name !== invokedKey)) {
       // A completion with an unknown outcome may have an error in place of its value.
-      if (!isUnanswered) throw noPair(history, index);
-      key[index] = called;
+      if (!isUnanswered) throw notAPairError(history, index);
+      key[index] = invokedKey;
       continue;
     }
-    if (type[index] !== INVOKE && name !== called) throw otherKey(history, index, name, called);
+    if (type[index] !== INVOKE && name !== invokedKey)
+      throw keyMismatchError(history, index, name, invokedKey);
     key[index] = name;
     value[index] = innerValue(dictionary, dictionary.member(value[index]!, 1));
   }
@@ -46,18 +50,18 @@ export function splitKeys(history: History): History {
 
 /** Null is an absent value here. */
 function innerValue(dictionary: Dictionary, number: number): number {
-  // Most are numbers, and pairs cannot have another meaning.
+  // Fast path: most values are numbers, and pairs need no conversion.
   if (number < 0 || dictionary.member(number, 0) !== NO_PAIR) return number;
   return dictionary.intern(importValue(dictionary.get(number) ?? null));
 }
 
-function noPair(history: History, index: number): HistoryError {
+function notAPairError(history: History, index: number): HistoryError {
   const value = history.value(index);
   const found = value === undefined ? 'nil' : bare(JSON.stringify(value));
   return new HistoryError(index, `value is ${found}; a multi-key history needs [key value] pairs`);
 }
 
-function otherKey(history: History, index: number, name: number, called: number): HistoryError {
+function keyMismatchError(history: History, index: number, name: number, invokedKey: number): HistoryError {
   const invocation = history.partner(index);
   const call = (at: number, key: number) => ({
     f: history.f(at),
@@ -65,11 +69,11 @@ function otherKey(history: History, index: number, name: number, called: number)
   });
   return new HistoryError(
     index,
-    otherCallText(history.process(index), call(index, name), invocation, call(invocation, called)),
+    otherCallText(history.process(index), call(index, name), invocation, call(invocation, invokedKey)),
   );
 }
 
-/** Whether every op of a client has a key, so that all values can be written as pairs. */
+/** Whether every client op has a key, so that all values can be written as pairs. */
 export function isKeyed(history: History): boolean {
   let clients = 0;
   for (let index = 0; index < history.length; index++) {

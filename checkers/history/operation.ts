@@ -5,10 +5,13 @@ import type { Json } from '../json.ts';
 /** A logical thread of calls, or the nemesis. A process number is not reused after `info`. */
 export type Process = number | 'nemesis';
 
-/** The largest number that a client's process may have: processes are a column of 32 bits. */
+/** The largest client process number: the process column holds 32-bit integers. */
 export const maxProcess = 0x7fffffff;
 
-/** A call of a client. The key is a separate field, so that a history can be partitioned by key without unwrapping values. */
+/**
+ * A client's call. The key is a separate field, so that a history can be partitioned by key without
+ * unwrapping values.
+ */
 export interface Call {
   readonly f: string;
   readonly key?: string;
@@ -65,7 +68,7 @@ export interface Result {
   readonly untold?: true;
 }
 
-/** The invocation and the completion of a client's call joined, for checkers. */
+/** A client call's invocation paired with its completion, as checkers see it. */
 export interface Operation {
   /** The index of the invocation in the history, which identifies the operation in every report. */
   readonly id: number;

@@ -6,10 +6,10 @@ import { type Columns, INFO, INVOKE, NEMESIS } from './columns.ts';
 /** The state of a process without an open operation; an open operation is its index. */
 const IDLE = -1;
 const RETIRED = -2;
-/** Processes below this have their states in an array, which is several times as fast as a map. */
+/** Processes with lower numbers have their states in an array, which is several times as fast as a map. */
 const MAX_IN_ARRAY = 2 ** 20;
 
-export type Breach = 'time goes back' | 'open' | 'retired' | 'without invocation' | 'other call';
+export type BrokenRule = 'time goes back' | 'open' | 'retired' | 'without invocation' | 'other call';
 
 export class Pairing {
   /** By process: the index of its open operation, IDLE or RETIRED. */
@@ -46,17 +46,17 @@ export class Pairing {
       larger.set(this.#states);
       this.#states = larger;
     }
-    this.#change(process, index);
+    this.#setState(process, index);
   }
 
-  #change(process: number, state: number): void {
+  #setState(process: number, state: number): void {
     if (process < MAX_IN_ARRAY) this.#states[process] = state;
     else this.#highStates.set(process, state);
   }
 
   /**
-   * Returns the index of the invocation that this op completes, -1 if it completes none, or the rule that it breaks. A breach
-   * changes nothing. `columns` hold all earlier ops.
+   * Returns the index of the invocation that this op completes, -1 if it completes none, or the rule that it
+   * breaks, in which case nothing changes. `columns` hold all earlier ops.
    */
   add(
     index: number,
@@ -65,7 +65,7 @@ export class Pairing {
     f: number,
     key: number,
     columns: Columns,
-  ): number | Breach {
+  ): number | BrokenRule {
     if (process === NEMESIS) return this.#addNemesis(index, type, f);
     const state = this.#stateOf(process);
     if (type === INVOKE) {
@@ -75,13 +75,14 @@ export class Pairing {
     }
     if (state < 0) return 'without invocation';
     if (columns.f[state] !== f || columns.key[state] !== key) return 'other call';
-    this.#change(process, type === INFO ? RETIRED : IDLE);
+    this.#setState(process, type === INFO ? RETIRED : IDLE);
     return state;
   }
 
   /**
-   * Ops of the nemesis never break a rule. Faultline records a fault as invoke, then info (ok and fail are accepted). Jepsen
-   * writes info at both ends. Old files also have single infos: an op whose other end is missing has no partner.
+   * Nemesis ops never break a rule. Faultline records a fault as invoke, then info (ok and fail are
+   * accepted). Jepsen writes info at both ends. Old files also have single infos: an op whose other end is
+   * missing has no partner.
    */
   #addNemesis(index: number, type: number, f: number): number {
     const open = this.#openNemesis.get(f);

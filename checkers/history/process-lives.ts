@@ -11,15 +11,18 @@ const MAX_OPEN = 16;
 /** Named clients are numbered downward from here, below the nemesis's number. */
 const FIRST_NAMED = NEMESIS - 1;
 
-/** Numbers of {@link Columns}. */
+/** An op's fields as they are stored in {@link Columns}. */
 type NumberedOp = Readonly<Record<'type' | 'process' | 'f' | 'key' | 'value', number>>;
 
-/** Each life of a process, between two unknown outcomes, gets a number. The first life keeps the number of the file if it is free. */
+/**
+ * Gives a number to each incarnation of a process: its ops between two unknown outcomes. The first
+ * incarnation keeps its number from the file if that is free.
+ */
 export class ProcessRenumbering {
-  /** By process in the file: the numbers of its lives that can continue, the latest last. */
-  readonly #lives = new Map<number, readonly number[]>();
-  readonly #given = new Set<number>();
-  /** The internal numbers of clients with names, in the order in which they begin. */
+  /** By process in the file: the numbers of its incarnations that can continue, the latest last. */
+  readonly #incarnations = new Map<number, readonly number[]>();
+  readonly #allocated = new Set<number>();
+  /** The internal numbers of named clients, in order of first appearance. */
   readonly names = new Map<string, number>();
   #next = 0;
   /** Set when the first process needs a second number. Until then, all processes keep theirs. */
@@ -42,43 +45,46 @@ export class ProcessRenumbering {
     return String(process);
   }
 
-  /** The process number in the history, whose next index is `index`, for an op. `columns` and `pairing` hold the ops so far. */
+  /**
+   * The process number that `op` gets in the history at `index`. `columns` and `pairing` hold the earlier
+   * ops.
+   */
   numberOf(op: NumberedOp, index: number, columns: Columns, pairing: Pairing): number {
     const { process } = op;
     if (!this.isUsed) this.#next = pairing.highest + 1;
     this.isUsed = true;
-    const lives = this.#livesOf(process);
-    if (op.type === INVOKE) return this.#forInvocation(process, lives, index, pairing);
-    const open = lives.filter((number) => pairing.open(number) !== undefined);
-    const fitting = open.filter((number) => canComplete(op, pairing.open(number) ?? 0, columns));
-    return this.#forCompletion(process, lives, fitting.length > 0 ? fitting : open);
+    const incarnations = this.#incarnationsOf(process);
+    if (op.type === INVOKE) return this.#forInvocation(process, incarnations, index, pairing);
+    const open = incarnations.filter((number) => pairing.open(number) !== undefined);
+    const matching = open.filter((number) => canComplete(op, pairing.open(number) ?? 0, columns));
+    return this.#forCompletion(process, incarnations, matching.length > 0 ? matching : open);
   }
 
-  #livesOf(process: number): readonly number[] {
-    let lives = this.#lives.get(process);
-    if (lives === undefined) {
+  #incarnationsOf(process: number): readonly number[] {
+    let incarnations = this.#incarnations.get(process);
+    if (incarnations === undefined) {
       // Negative numbers stand for clients with names.
-      lives = [process < 0 || this.#given.has(process) ? this.#give() : process];
+      incarnations = [process < 0 || this.#allocated.has(process) ? this.#allocateNumber() : process];
       this.#next = Math.max(this.#next, process + 1);
-      this.#lives.set(process, lives);
+      this.#incarnations.set(process, incarnations);
     }
-    return lives;
+    return incarnations;
   }
 
-  #give(): number {
+  #allocateNumber(): number {
     const number = Math.min(this.#next++, maxProcess);
-    this.#given.add(number);
+    this.#allocated.add(number);
     return number;
   }
 
-  #forInvocation(process: number, lives: readonly number[], index: number, pairing: Pairing): number {
-    const idle = lives.find((number) => pairing.isIdle(number));
+  #forInvocation(process: number, incarnations: readonly number[], index: number, pairing: Pairing): number {
+    const idle = incarnations.find((number) => pairing.isIdle(number));
     if (idle !== undefined) return idle;
-    const open = lives.filter((number) => pairing.open(number) !== undefined).slice(-MAX_OPEN);
+    const open = incarnations.filter((number) => pairing.open(number) !== undefined).slice(-MAX_OPEN);
     const seen = open.length > 0 ? this.whileOpen : this.afterInfo;
     if (seen.count++ === 0) seen.first = index;
-    const number = this.#give();
-    this.#lives.set(process, [...open, number]);
+    const number = this.#allocateNumber();
+    this.#incarnations.set(process, [...open, number]);
     return number;
   }
 
@@ -86,13 +92,13 @@ export class ProcessRenumbering {
    * The process of the open operation that this op can complete. If there are several, the latest is taken, and the outcome of
    * the others stays unknown.
    */
-  #forCompletion(process: number, lives: readonly number[], possible: readonly number[]): number {
+  #forCompletion(process: number, incarnations: readonly number[], possible: readonly number[]): number {
     const number = possible.at(-1);
-    if (number === undefined) return lives.at(-1) ?? process;
+    if (number === undefined) return incarnations.at(-1) ?? process;
     if (possible.length > 1) {
-      this.#lives.set(
+      this.#incarnations.set(
         process,
-        lives.filter((life) => life === number || !possible.includes(life)),
+        incarnations.filter((incarnation) => incarnation === number || !possible.includes(incarnation)),
       );
     }
     return number;
@@ -100,9 +106,9 @@ export class ProcessRenumbering {
 }
 
 function canComplete(op: NumberedOp, invocation: number, columns: Columns): boolean {
-  const fits = (name: 'key' | 'value') => {
-    const called = columns[name][invocation];
-    return op[name] === ABSENT || called === ABSENT || op[name] === called;
+  const matches = (name: 'key' | 'value') => {
+    const invoked = columns[name][invocation];
+    return op[name] === ABSENT || invoked === ABSENT || op[name] === invoked;
   };
-  return columns.f[invocation] === op.f && fits('key') && fits('value');
+  return columns.f[invocation] === op.f && matches('key') && matches('value');
 }

@@ -1,6 +1,7 @@
-// Maps values to numbers of 32 bits, for the columns of a history. A dictionary only grows, so histories can share it.
+// Maps values to 32-bit numbers for the columns of a history. A dictionary only grows, so histories can share
+// it.
 
-import { checkHeapFor } from '../budget/heap-limit.ts';
+import { requireHeapSpace } from '../budget/heap-limit.ts';
 import { canonicalJson, type Json } from '../json.ts';
 
 /** The number of an absent value. `null` is an ordinary value. */
@@ -13,26 +14,30 @@ const maxDirect = 0x7ffffffe;
 export const NO_PAIR = 0x7fffffff;
 
 /**
- * A plain pair is an array of two members that are numbers, strings, null or, up to this depth, plain pairs: the value of a cas, and
- * `[key value]` of Jepsen. They have no text, because most of them occur only once or twice.
+ * A plain pair is an array of two members that are numbers, strings, null or, up to this depth, plain pairs:
+ * the value of a cas, or Jepsen's `[key value]`. Plain pairs are not stored as text, because most occur only
+ * once or twice.
  */
 export const pairDepth = 2;
 
-/** From this many values on, the heap is checked before the tables grow, because V8 would end the process. */
-const LARGE = 2 ** 16;
-/** Memory of the doubled table for each present value, while the old table still exists. */
+/**
+ * With this many values or more, the heap is checked before the tables grow, because V8 aborts on a full
+ * heap.
+ */
+const HEAP_CHECK_THRESHOLD = 2 ** 16;
+/** Bytes per existing value that the doubled table needs while the old table still exists. */
 const GROWTH_BYTES = 64;
 
 /** Equal values (as JSON) get equal numbers. Values that it returns are frozen copies. */
 export class Dictionary {
-  /** By number from 0. A plain pair is undefined until it is read for the first time. */
+  /** Indexed by number. A plain pair is undefined until it is read for the first time. */
   readonly #values: (Json | undefined)[] = [];
   readonly #numbers = new Map<number, number>();
   readonly #strings = new Map<string, number>();
   readonly #composites = new Map<string, number>();
-  /** By number of a value from 0: the numbers of its two members, one after the other. */
+  /** The numbers of each value's two members, at `2 * id` and `2 * id + 1`. */
   #members = new Int32Array(64);
-  /** A hash table of the plain pairs: their numbers, or -1. At most half of it is taken. */
+  /** A hash table of the plain pairs: their numbers, or -1. At most half full. */
   #pairSlots = new Int32Array(64).fill(-1);
   #pairCount = 0;
 
@@ -93,7 +98,7 @@ export class Dictionary {
 
   #append(value: Json | undefined, first: number, second: number): number {
     const id = this.#values.length;
-    if (id >= LARGE && (id & (id - 1)) === 0) checkHeapFor(id * GROWTH_BYTES);
+    if (id >= HEAP_CHECK_THRESHOLD && (id & (id - 1)) === 0) requireHeapSpace(id * GROWTH_BYTES);
     this.#values.push(value);
     if (this.#members.length < 2 * id + 2) {
       const larger = new Int32Array(4 * id);
@@ -106,8 +111,8 @@ export class Dictionary {
   }
 
   /**
-   * The numbers of both members of each value that is an array of two, such as the value of a cas: those of the value `id`
-   * (from 0) at `2 * id` and `2 * id + 1`, and NO_PAIR for other values. Valid until the next value is added.
+   * The member numbers of every two-element array, such as the value of a cas: at `2 * id` and `2 * id + 1`,
+   * with NO_PAIR for other values. Valid until the next value is added.
    */
   get pairs(): Int32Array {
     return this.#members.subarray(0, 2 * this.#values.length);

@@ -84,14 +84,14 @@ function initialStates<State>(model: Model<State>, operations: readonly Operatio
     ...operation,
     ...model.move?.(operation.call, operation.result),
   }));
-  const left = new Set(moves.flatMap(({ leaves }) => (leaves ? [model.key(leaves.state)] : [])));
+  const producedKeys = new Set(moves.flatMap(({ leaves }) => (leaves ? [model.key(leaves.state)] : [])));
   const needed = moves.flatMap(({ needs, result, invokedAt }) =>
     needs ? [{ ...needs, key: model.key(needs.state), invokedAt, isCertain: result !== undefined }] : [],
   );
   const statesOf = (some: typeof needed): State[] =>
     [...new Map(some.map(({ key, state }) => [key, state]))].map(([, state]) => state);
-  const never = needed.filter(({ key, isCertain }) => isCertain && !left.has(key));
-  if (never.length > 0) return statesOf(never).slice(0, 2);
+  const neverProduced = needed.filter(({ key, isCertain }) => isCertain && !producedKeys.has(key));
+  if (neverProduced.length > 0) return statesOf(neverProduced).slice(0, 2);
   const forbidden = new Set(moves.flatMap(({ forbids }) => (forbids ? [model.key(forbids.state)] : [])));
   const free = [model.init(), ...moves.flatMap(({ forbids }) => (forbids ? [forbids.other] : []))].find(
     (state) => !forbidden.has(model.key(state)),

@@ -57,13 +57,13 @@ export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
   const started = performance.now();
   let bytes = 0;
   const budget: Budget = {
-    giveUp(held) {
-      bytes = Math.max(bytes, held);
-      return effort.budget.giveUp(held);
+    giveUp(usedBytes) {
+      bytes = Math.max(bytes, usedBytes);
+      return effort.budget.giveUp(usedBytes);
     },
   };
   // No object spread in code that runs for each subhistory: it takes longer than checking a few operations.
-  const checked = (keyResult: KeyDecision, why?: string): SubhistoryResult => ({
+  const toResult = (keyResult: KeyDecision, why?: string): SubhistoryResult => ({
     decision: keyResult.decision,
     algorithm: keyResult.algorithm,
     configurations: keyResult.configurations,
@@ -73,7 +73,7 @@ export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
   });
   const undecided = (cause: GaveUp | 'limit', why?: string): SubhistoryResult => {
     const decision = { validity: 'unknown', cause, bytes, configurations: 0 } as const;
-    return checked({ decision, algorithm: algorithm ?? 'none', configurations: 0 }, why);
+    return toResult({ decision, algorithm: algorithm ?? 'none', configurations: 0 }, why);
   };
   const cause = budget.giveUp(0);
   if (cause !== undefined) return undecided(cause);
@@ -82,7 +82,7 @@ export function checkSubhistory<State>(subhistory: Subhistory<State>, effort: Ef
     algorithm === undefined ? all : all.filter((one) => one.name === algorithm && one.applies(subhistory));
   if (chosen.length === 0) return undecided('limit', `${algorithm} does not apply`);
   try {
-    return checked(decideKey(subhistory, { budget, configurations }, chosen));
+    return toResult(decideKey(subhistory, { budget, configurations }, chosen));
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     return undecided('memory', `hit a memory limit (${(error as Error).message})`);

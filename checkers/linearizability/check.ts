@@ -61,10 +61,10 @@ export async function check<State>(
       Int32Array.from(decision.order, (row) => subhistory.operation(row).id),
     );
   }
-  const assumedOf = options.assumptions === true ? model : undefined;
-  // Loaded when used, because most histories are valid.
+  const assumptionModel = options.assumptions === true ? model : undefined;
+  // Loaded lazily, because most histories are valid.
   const counterexamples = verdicts.some(({ decision }) => decision.validity === 'invalid')
-    ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumedOf)
+    ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : [];
   return summarize({
     ...checked,
@@ -102,15 +102,15 @@ async function checkKeys<State>(
   { nilReads, algorithm, threads: allowed }: Pick<CheckOptions, 'nilReads' | 'algorithm' | 'threads'>,
 ): Promise<CheckedKeys<State> | { readonly refusal: string }> {
   const recorded = history.readingFailures(model);
-  const whole = partition(nilReads === 'unknown' ? withoutNilReads(recorded) : recorded, model);
-  if ('refusal' in whole) return whole;
+  const partitioned = partition(nilReads === 'unknown' ? withoutNilReads(recorded) : recorded, model);
+  if ('refusal' in partitioned) return partitioned;
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
-  const subhistories = [...whole.subhistories].sort((a, b) => a.size - b.size);
-  const queue = new KeyQueue(subhistories, keysBudget(budget, whole.operations), algorithm);
+  const subhistories = [...partitioned.subhistories].sort((a, b) => a.size - b.size);
+  const queue = new KeyQueue(subhistories, keysBudget(budget, partitioned.operations), algorithm);
   const maxThreads = threadsFor(allowed, budget.memoryBytes);
   await checkInThisThread(queue, maxThreads > 0 && subhistories.every(({ model }) => fitsInThread(model)));
   const threads = Math.min(maxThreads, queue.left);
   if (threads > 0) await (await import('./threads/check-in-threads.ts')).checkInThreads(queue, threads);
-  const { operations, succeeded } = whole;
+  const { operations, succeeded } = partitioned;
   return { operations, succeeded, verdicts: queue.verdicts, threads };
 }

@@ -8,7 +8,7 @@ import { NEVER, type Subhistory } from './subhistory.ts';
 /** Rows in a legal order. If there is none: undefined, or the position `near` of the decision. */
 export type FoundOrder = Int32Array | number | undefined | 'unclear';
 
-/** To be called at each step of a loop over the operations. Throws when the budget has run out. */
+/** Call at each step of a loop over the operations. Throws when the budget has run out. */
 export type Poll = () => void;
 
 interface DirectAlgorithm extends Pick<Algorithm, 'name' | 'applies'> {
@@ -16,7 +16,7 @@ interface DirectAlgorithm extends Pick<Algorithm, 'name' | 'applies'> {
   readonly orderAt: <State>(subhistory: Subhistory<State>, end: number, poll: Poll) => FoundOrder;
 }
 
-/** Estimated memory for each operation. Less than the minimum is not checked against the budget. */
+/** Estimated memory per operation. Totals below MIN_BYTES are not checked against the budget. */
 const BYTES_PER_ROW = 80;
 const MIN_BYTES = 1 << 16;
 const STEPS_PER_POLL = 1024;

@@ -7,7 +7,7 @@ import { scripted } from './testing/history-script.fixture.ts';
 import { hardKeys, inProcess, isCompiled } from './threads/compiled-check.fixture.ts';
 
 const invalid = { subhistory: { key: 'a', size: 1 }, decision: { validity: 'invalid' } } as Parameters<
-  KeysBudget['decided']
+  KeysBudget['recordVerdict']
 >[0];
 const valid = { subhistory: { key: 'a', size: 1 }, decision: { validity: 'valid' } } as typeof invalid;
 
@@ -35,9 +35,9 @@ function badKey(pushes: number): string {
 describe('the budget of all keys', () => {
   it('leaves the other keys a share of the time once one key is invalid', () => {
     const keys = keysBudget({ giveUp: () => undefined, timeLeftMs: () => 0 }, 100);
-    keys.decided(valid);
+    keys.recordVerdict(valid);
     expect(keys.giveUp(0)).toBeUndefined();
-    keys.decided(invalid);
+    keys.recordVerdict(invalid);
     const end = performance.now() + 1;
     while (performance.now() < end);
     expect(keys.giveUp(0)).toBe('time');
@@ -45,7 +45,7 @@ describe('the budget of all keys', () => {
 
   it('sets no limit if the check has none', () => {
     const keys = keysBudget(budget({}), 100);
-    keys.decided(invalid);
+    keys.recordVerdict(invalid);
     expect(keys.giveUp(0)).toBeUndefined();
   });
 

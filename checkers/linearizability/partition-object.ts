@@ -6,7 +6,7 @@ import type { Model } from '../model.ts';
 import { type Subhistory, subhistoryOf } from './subhistory.ts';
 
 /** The maximum number of part names to list. The rest are only counted. */
-const NAMED = 3;
+const MAX_LISTED_NAMES = 3;
 
 /**
  * The subhistories that can be checked separately, without those in which nothing completed. For an object without a
@@ -17,14 +17,17 @@ export function partsOf<State>(
   operations: readonly Operation[],
   key: string | undefined,
 ): Subhistory<State>[] {
-  return independent(model, operations)
+  return independentGroups(model, operations)
     .filter((group) => group.operations.some(({ result }) => result !== undefined))
     .map((group) => subhistoryOf(model, group.operations, key ?? nameOf(group.names)));
 }
 
 /** The operation ids of each independent part of the object; empty if there is only one part. */
-export function apart<State>(model: Model<State>, operations: readonly Operation[]): ReadonlySet<number>[] {
-  const groups = independent(model, operations);
+export function independentIdSets<State>(
+  model: Model<State>,
+  operations: readonly Operation[],
+): ReadonlySet<number>[] {
+  const groups = independentGroups(model, operations);
   return groups.length < 2 ? [] : groups.map((group) => new Set(group.operations.map(({ id }) => id)));
 }
 
@@ -33,15 +36,15 @@ interface Group {
   readonly names: ReadonlySet<string>;
 }
 
-function independent<State>(model: Model<State>, operations: readonly Operation[]): Group[] {
+function independentGroups<State>(model: Model<State>, operations: readonly Operation[]): Group[] {
   const whole = [{ operations, names: new Set<string>() }];
   if (model.parts === undefined) return whole;
   /** Union-find parent pointers, by name. */
-  const above = new Map<string, string>();
+  const parents = new Map<string, string>();
   const rootOf = (name: string): string => {
     let root = name;
-    for (let next = above.get(root); next !== undefined; next = above.get(root)) root = next;
-    if (root !== name) above.set(name, root);
+    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next;
+    if (root !== name) parents.set(name, root);
     return root;
   };
   for (const { call } of operations) {
@@ -49,7 +52,7 @@ function independent<State>(model: Model<State>, operations: readonly Operation[
     if (names === undefined) return whole;
     const roots = new Set(names.map(rootOf));
     const [first = ''] = roots;
-    for (const root of roots) if (root !== first) above.set(root, first);
+    for (const root of roots) if (root !== first) parents.set(root, first);
   }
   const groups = new Map<string | undefined, { operations: Operation[]; names: Set<string> }>();
   for (const operation of operations) {
@@ -65,6 +68,6 @@ function independent<State>(model: Model<State>, operations: readonly Operation[
 
 function nameOf(names: ReadonlySet<string>): string | undefined {
   if (names.size === 0) return undefined;
-  const shown = [...names].slice(0, NAMED).join(', ');
-  return names.size <= NAMED ? shown : `${shown} and ${names.size - NAMED} more`;
+  const shown = [...names].slice(0, MAX_LISTED_NAMES).join(', ');
+  return names.size <= MAX_LISTED_NAMES ? shown : `${shown} and ${names.size - MAX_LISTED_NAMES} more`;
 }

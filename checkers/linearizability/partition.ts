@@ -56,13 +56,13 @@ export function withoutRepetitions<State>(
   operations: readonly Operation[],
 ): readonly Operation[] {
   if (mayRepeat === undefined) return operations;
-  /** A mismatch reports the value found, not an answer of this kind. */
-  const answerOf = ({ call, result }: Operation) =>
+  /** The value of a mismatch is the value found, so it is never an echo. */
+  const returnedValue = ({ call, result }: Operation) =>
     call.value === undefined || result?.mismatch === true ? undefined : result?.value;
   const repeats = (operation: Operation): boolean => {
-    const answer = answerOf(operation);
-    return answer !== undefined && mayRepeat(operation.call, answer);
+    const returned = returnedValue(operation);
+    return returned !== undefined && mayRepeat(operation.call, returned);
   };
-  if (operations.some((each) => answerOf(each) !== undefined && !repeats(each))) return operations;
+  if (operations.some((each) => returnedValue(each) !== undefined && !repeats(each))) return operations;
   return operations.map((each) => (repeats(each) ? { ...each, result: {} } : each));
 }

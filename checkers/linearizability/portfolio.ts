@@ -51,8 +51,9 @@ export function decideKey<State>(
   if (keyResult === undefined) throw new Error('no algorithm applies');
   if (keyResult.decision.validity === 'valid') {
     const { order } = keyResult.decision;
-    const fault = findOrderError(subhistory, order);
-    if (fault !== undefined) throw new Error(`${keyResult.algorithm} produced an invalid order: ${fault}`);
+    const orderError = findOrderError(subhistory, order);
+    if (orderError !== undefined)
+      throw new Error(`${keyResult.algorithm} produced an invalid order: ${orderError}`);
   }
   return keyResult;
 }

@@ -33,7 +33,7 @@ export interface Checked extends Pick<Partition<unknown>, 'operations' | 'succee
 }
 
 /** Maximum number of keys listed in a sentence. */
-const NAMED = 5;
+const MAX_LISTED_KEYS = 5;
 
 export function summarize(checked: Checked): CheckResult {
   const { verdicts, counterexamples, succeeded } = checked;
@@ -51,7 +51,7 @@ export function summarize(checked: Checked): CheckResult {
 
 function sentence(validity: Validity, checked: Checked): string {
   const { verdicts, operations, counterexamples, succeeded } = checked;
-  const bad = verdicts.filter(({ decision }) => decision.validity === 'invalid');
+  const invalid = verdicts.filter(({ decision }) => decision.validity === 'invalid');
   switch (validity) {
     case 'valid': {
       const isKeyed = verdicts.some(({ subhistory }) => subhistory.key !== undefined);
@@ -60,13 +60,13 @@ function sentence(validity: Validity, checked: Checked): string {
     }
     case 'unknown':
       return succeeded || verdicts.some(({ decision }) => decision.validity === 'unknown')
-        ? undecided(verdicts, checked.budget)
+        ? describeUndecided(verdicts, checked.budget)
         : 'nothing to check: no operation succeeded';
     case 'invalid': {
       const [first] = counterexamples;
       const open = verdicts.filter(({ decision }) => decision.validity === 'unknown').length;
       const more = [
-        ...(bad.length > 1 ? [`${plural(bad.length - 1, 'more key')} with violations`] : []),
+        ...(invalid.length > 1 ? [`${plural(invalid.length - 1, 'more key')} with violations`] : []),
         ...(open > 0 ? [`${plural(open, 'key')} undecided`] : []),
       ];
       const others = more.length === 0 ? '' : ` (and ${list(more)})`;
@@ -76,17 +76,19 @@ function sentence(validity: Validity, checked: Checked): string {
   return validity satisfies never;
 }
 
-function undecided(verdicts: readonly KeyVerdict[], budget: Budget): string {
+function describeUndecided(verdicts: readonly KeyVerdict[], budget: Budget): string {
   const open = verdicts.filter(({ decision }) => decision.validity === 'unknown');
   const clauses = (['memory', 'time', 'interrupted'] as const).flatMap((cause) => {
     const keys = open.filter(
       ({ decision, why }) => why === undefined && decision.validity === 'unknown' && decision.cause === cause,
     );
-    return keys.length === 0 ? [] : [`${names(keys) ?? 'the search'} ${ranOut(cause, keys, budget)}`];
+    return keys.length === 0
+      ? []
+      : [`${describeKeys(keys) ?? 'the search'} ${describeExhaustion(cause, keys, budget)}`];
   });
   const reasons = new Set(open.flatMap(({ why }) => why ?? []));
   for (const reason of reasons) {
-    const subject = names(open.filter(({ why }) => why === reason));
+    const subject = describeKeys(open.filter(({ why }) => why === reason));
     clauses.push(subject === undefined ? reason : `${subject}: ${reason}`);
   }
   const decided = verdicts.filter(({ decision }) => decision.validity === 'valid').length;
@@ -108,15 +110,15 @@ function lacksOf({ verdicts, budget }: Checked): UnknownReason[] {
 }
 
 /** Undefined if the operations have no keys. */
-function names(verdicts: readonly KeyVerdict[]): string | undefined {
+function describeKeys(verdicts: readonly KeyVerdict[]): string | undefined {
   const keys = verdicts.flatMap(({ subhistory: { key } }) => (key === undefined ? [] : [key]));
   if (keys.length === 0) return undefined;
-  const shown = keys.slice(0, NAMED);
+  const shown = keys.slice(0, MAX_LISTED_KEYS);
   const more = keys.length - shown.length;
   return `${keys.length === 1 ? 'key' : 'keys'} ${list(more > 0 ? [...shown, `${more} more`] : shown)}`;
 }
 
-function ranOut(cause: GaveUp, verdicts: readonly KeyVerdict[], budget: Budget): string {
+function describeExhaustion(cause: GaveUp, verdicts: readonly KeyVerdict[], budget: Budget): string {
   if (cause === 'interrupted') return verdicts.length === 1 ? 'was interrupted' : 'were interrupted';
   const allowed = budget.allowance?.(cause);
   if (cause === 'time') return allowed === undefined ? 'ran out of time' : `ran out of time (${allowed})`;

@@ -33,11 +33,11 @@ function hasUniqueWrites({ needs, leaves, completed, states }: Moves): boolean {
   const { isActive: isWritten } = columnsFor(states, 0);
   isWritten[INITIAL] = 1;
   for (let row = 0; row < needs.length; row++) {
-    const left = leaves[row] as number;
-    if (left === NONE) {
+    const written = leaves[row] as number;
+    if (written === NONE) {
       if (needs[row] === NONE && completed[row] !== NEVER) return false;
-    } else if (isWritten[left] === 1) return false;
-    else isWritten[left] = 1;
+    } else if (isWritten[written] === 1) return false;
+    else isWritten[written] = 1;
   }
   return true;
 }
@@ -64,14 +64,14 @@ function makeColumns(states: number, rows: number) {
 }
 
 /** Columns up to this size are reused for the next key, or for a prefix of the same key during shrinking. */
-const MAX_KEPT = 1 << 20;
-let kept = makeColumns(0, 0);
+const MAX_CACHED_SIZE = 1 << 20;
+let cachedColumns = makeColumns(0, 0);
 
-function columnsFor(states: number, rows: number): typeof kept {
-  let columns = kept;
+function columnsFor(states: number, rows: number): typeof cachedColumns {
+  let columns = cachedColumns;
   if (columns.writer.length < states || columns.nextRead.length < rows) {
     columns = makeColumns(2 * states, 2 * rows);
-    if (states < MAX_KEPT && rows < MAX_KEPT) kept = columns;
+    if (states < MAX_CACHED_SIZE && rows < MAX_CACHED_SIZE) cachedColumns = columns;
   }
   columns.isActive.fill(0, 0, states);
   return columns;

@@ -1,4 +1,4 @@
-// The live checker for a specification.
+// Creates the live checker for a checker specification.
 
 import { modelNamed } from '../objects/registry.ts';
 import type { CheckerSpec } from '../registry.ts';

@@ -8,7 +8,7 @@ import { fromAnyState } from '../linearizability/any-state.ts';
 import { explain } from '../linearizability/explain/explain.ts';
 import { partition } from '../linearizability/partition.ts';
 import { decideKey } from '../linearizability/portfolio.ts';
-import { isBadWithin, shrink } from '../linearizability/shrink/shrink.ts';
+import { invalidityTest, shrink } from '../linearizability/shrink/shrink.ts';
 import { suffix } from '../linearizability/shrink/subhistories.ts';
 import type { Model } from '../model.ts';
 import type { LiveChecker, OnlineVerdict } from './live-checker.ts';
@@ -27,25 +27,26 @@ export interface OnlineOptions {
 }
 
 /** The recent ops of one key. */
-interface Watched {
+interface KeyState {
   readonly key: string | undefined;
   ops: Op[];
-  /**
-   * Set after older ops were dropped: the number of ops at the beginning that belong to operations which may still take effect.
-   */
+  /** Set after older ops were dropped: the number of leading ops whose operations may still take effect. */
   cut: number | undefined;
   /** The number of completions that have not been checked. */
   unchecked: number;
 }
 
-/** A key with up to this many ops is checked at each completion. A larger one is checked when a third of its ops are completions that were not checked. */
-const FEW = 16;
 /**
- * Keys that were not checked by this rule are checked every second of the history, within a limit of ops for all keys, so that
- * checking does not slow down the run.
+ * A key with up to this many ops is checked at each completion. A larger one is checked when a third of its
+ * ops are unchecked completions.
  */
-const SECOND = 1e9;
-const OPS_A_SECOND = 100_000;
+const EAGER_CHECK_OPS = 16;
+/**
+ * Keys with unchecked completions are also checked once per second of history, up to a total number of ops,
+ * so that checking does not slow down the run.
+ */
+const SECOND_NS = 1e9;
+const MAX_OPS_PER_SECOND = 100_000;
 const SHRINK_MS = 1_000;
 
 /**
@@ -55,13 +56,13 @@ const SHRINK_MS = 1_000;
 export class OnlineChecker<State> implements LiveChecker {
   readonly #model: Model<State>;
   readonly #options: Required<Omit<OnlineOptions, 'keptOfKey'>>;
-  readonly #keys = new Map<string | undefined, Watched>();
-  readonly #unchecked = new Set<Watched>();
+  readonly #keys = new Map<string | undefined, KeyState>();
+  readonly #unchecked = new Set<KeyState>();
   #verdict: OnlineVerdict = { validity: 'valid so far', sentence: 'no violation so far' };
   #size = 0;
-  #allowed = 0;
-  #next = SECOND;
-  #isOver = false;
+  #opsAllowance = 0;
+  #nextSweepAt = SECOND_NS;
+  #isStopped = false;
 
   constructor(model: Model<State>, options: OnlineOptions = {}) {
     this.#model = model;
@@ -75,31 +76,31 @@ export class OnlineChecker<State> implements LiveChecker {
 
   /** Throws for ops that break the rules of a history. After a violation, ops are ignored. */
   append(op: Op): void {
-    if (op.process === 'nemesis' || this.#isOver) return;
+    if (op.process === 'nemesis' || this.#isStopped) return;
     const why = op.type === 'invoke' ? this.#model.refuses?.(op) : undefined;
     if (why !== undefined) {
-      return this.#end('unknown', `cannot be checked: operation ${op.index} is ${op.f}, but ${why}`);
+      return this.#stop('unknown', `cannot be checked: operation ${op.index} is ${op.f}, but ${why}`);
     }
-    const watched = this.#watched(this.#model.keyed ? op.key : undefined);
-    watched.ops.push(op);
-    if (++this.#size > this.#options.kept) this.#forget();
+    const keyState = this.#stateOf(this.#model.keyed ? op.key : undefined);
+    keyState.ops.push(op);
+    if (++this.#size > this.#options.kept) this.#dropOlderOps();
     if (op.type !== 'invoke') {
-      this.#unchecked.add(watched);
-      const isDue = ++watched.unchecked * 3 >= watched.ops.length - FEW;
-      if (isDue || this.#options.sweepAlways) this.#decideKey(watched);
+      this.#unchecked.add(keyState);
+      const isDue = ++keyState.unchecked * 3 >= keyState.ops.length - EAGER_CHECK_OPS;
+      if (isDue || this.#options.sweepAlways) this.#checkKey(keyState);
     }
-    if (op.time >= this.#next) {
-      this.#next = op.time + SECOND;
-      this.#allowed = Math.min(this.#allowed, this.#options.kept) + OPS_A_SECOND;
-      this.#checkOthers();
+    if (op.time >= this.#nextSweepAt) {
+      this.#nextSweepAt = op.time + SECOND_NS;
+      this.#opsAllowance = Math.min(this.#opsAllowance, this.#options.kept) + MAX_OPS_PER_SECOND;
+      this.#sweep();
     }
   }
 
   /** The verdict on all ops so far; more may follow. */
   finish(): OnlineVerdict {
-    this.#allowed = Infinity;
-    this.#checkOthers();
-    this.#allowed = 0;
+    this.#opsAllowance = Infinity;
+    this.#sweep();
+    this.#opsAllowance = 0;
     return this.#verdict;
   }
 
@@ -108,49 +109,53 @@ export class OnlineChecker<State> implements LiveChecker {
     return this.#verdict;
   }
 
-  #watched(key: string | undefined): Watched {
-    let watched = this.#keys.get(key);
-    if (watched === undefined) {
-      watched = { key, ops: [], cut: undefined, unchecked: 0 };
-      this.#keys.set(key, watched);
+  #stateOf(key: string | undefined): KeyState {
+    let keyState = this.#keys.get(key);
+    if (keyState === undefined) {
+      keyState = { key, ops: [], cut: undefined, unchecked: 0 };
+      this.#keys.set(key, keyState);
     }
-    return watched;
+    return keyState;
   }
 
-  #checkOthers(): void {
-    for (const watched of this.#unchecked) {
-      this.#allowed -= watched.ops.length;
-      if (this.#allowed < 0 || this.#isOver) return;
-      this.#decideKey(watched);
+  #sweep(): void {
+    for (const keyState of this.#unchecked) {
+      this.#opsAllowance -= keyState.ops.length;
+      if (this.#opsAllowance < 0 || this.#isStopped) return;
+      this.#checkKey(keyState);
     }
   }
 
-  #decideKey(watched: Watched): void {
-    watched.unchecked = 0;
-    this.#unchecked.delete(watched);
-    const { key, ops, cut } = watched;
+  #checkKey(keyState: KeyState): void {
+    keyState.unchecked = 0;
+    this.#unchecked.delete(keyState);
+    const { key, ops, cut } = keyState;
     const history = History.of(ops).readingFailures(this.#model);
     const limits = { budget: budget({}), configurations: this.#options.configurations };
     if (cut !== undefined) {
       const operations = suffix(this.#model, history.operations(), cut);
-      if (isBadWithin(this.#model, limits)(operations, 'any'))
-        this.#end(
+      if (invalidityTest(this.#model, limits)(operations, 'any'))
+        this.#stop(
           'invalid',
-          `no valid order${on(key)} for the latest operations, from any starting state`,
+          `no valid order${keyClause(key)} for the latest operations, from any starting state`,
           key,
         );
       return;
     }
-    const whole = partition(history, this.#model);
-    for (const subhistory of 'refusal' in whole ? [] : whole.subhistories) {
+    const partitioned = partition(history, this.#model);
+    for (const subhistory of 'refusal' in partitioned ? [] : partitioned.subhistories) {
       const { decision } = decideKey(subhistory, limits);
       if (decision.validity === 'unknown')
-        this.#verdict = verdictOf('unknown', `checking${on(key)} is too slow to keep up with the run`, key);
+        this.#verdict = verdictOf(
+          'unknown',
+          `checking${keyClause(key)} is too slow to keep up with the run`,
+          key,
+        );
       if (decision.validity !== 'invalid') continue;
       const shrunk = shrink(subhistory, decision, budget({ timeMs: SHRINK_MS }));
       const { model, size } = subhistory;
       const found = explain({ history, model, key, all: subhistory.operations(), size, shrunk });
-      this.#end('invalid', found.sentence, key, ops[found.culprit]?.index);
+      this.#stop('invalid', found.sentence, key, ops[found.culprit]?.index);
       break;
     }
   }
@@ -158,13 +163,13 @@ export class OnlineChecker<State> implements LiveChecker {
   /**
    * Drops the older half of each key, except for operations that may still take effect. The rest is then checked from any state.
    */
-  #forget(): void {
+  #dropOlderOps(): void {
     const { kept } = this.#options;
     if (fromAnyState(this.#model) !== undefined) {
       this.#size = 0;
-      for (const watched of this.#keys.values()) {
-        const half = watched.ops.length >>> 1;
-        const older = watched.ops.slice(0, half);
+      for (const keyState of this.#keys.values()) {
+        const half = keyState.ops.length >>> 1;
+        const older = keyState.ops.slice(0, half);
         const ended = new Set<Op>();
         const invoked = new Map<Op['process'], Op>();
         for (const op of older) {
@@ -173,17 +178,17 @@ export class OnlineChecker<State> implements LiveChecker {
           else if (op.type !== 'info' && invocation !== undefined) ended.add(invocation).add(op);
         }
         const open = older.filter((op) => !ended.has(op));
-        watched.ops = [...open, ...watched.ops.slice(half)];
-        watched.cut = open.length;
-        this.#size += watched.ops.length;
+        keyState.ops = [...open, ...keyState.ops.slice(half)];
+        keyState.cut = open.length;
+        this.#size += keyState.ops.length;
       }
     }
-    if (this.#size > 10 * kept) this.#end('unknown', 'too many operations to check during the run');
+    if (this.#size > 10 * kept) this.#stop('unknown', 'too many operations to check during the run');
   }
 
-  #end(...verdict: Parameters<typeof verdictOf>): void {
+  #stop(...verdict: Parameters<typeof verdictOf>): void {
     this.#verdict = verdictOf(...verdict);
-    this.#isOver = true;
+    this.#isStopped = true;
     this.#keys.clear();
     this.#unchecked.clear();
     this.#size = 0;
@@ -204,6 +209,6 @@ function verdictOf(
   };
 }
 
-function on(key: string | undefined): string {
+function keyClause(key: string | undefined): string {
   return key === undefined ? '' : ` on key ${key}`;
 }

@@ -2,7 +2,7 @@
 // a string per op, which is many times faster than parsing. Other lines fall back on a slower reader, which reports errors.
 
 import { Buffer } from 'node:buffer';
-import { checkHeapForJson } from '../../budget/heap-limit.ts';
+import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FAIL, NEMESIS, types } from '../../history/columns.ts';
 import { UNSEEN } from '../../history/columns-builder.ts';
 import { foundOf } from '../../history/json-lines/operation-json.ts';
@@ -340,7 +340,7 @@ export class LineReader {
     const text = bytes.toString('utf8', this.#at, end);
     let id = known.get(text);
     if (id === undefined) {
-      checkHeapForJson(text);
+      requireHeapSpaceForJson(text);
       try {
         id = this.#parsed(text, meaning);
       } catch {

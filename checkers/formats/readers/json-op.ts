@@ -1,6 +1,6 @@
 // An op as a JSON object, in the form of Faultline or of another tool.
 
-import { checkHeapForJson } from '../../budget/heap-limit.ts';
+import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 import { isOpField } from '../../history/operation.ts';
 import { type Json, maxNesting } from '../../json.ts';
@@ -26,7 +26,7 @@ export function withoutFlaw(text: string): string | undefined {
 
 /** `text` must be valid JSON. */
 export function addJson(text: string, place: Place, history: ImportedHistory): void {
-  checkHeapForJson(text);
+  requireHeapSpaceForJson(text);
   const op = JSON.parse(text) as Json;
   if (typeof op !== 'object' || op === null || Array.isArray(op))
     throw new FormatError(`found ${bare(text)}; expected an op object`, place);

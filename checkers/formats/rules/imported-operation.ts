@@ -1,6 +1,6 @@
 // Converts an op of another tool from its parsed fields. A missing required field is an error; unknown fields are kept in `ext`.
 
-import { foundOf, wrong } from '../../history/json-lines/operation-json.ts';
+import { fieldError, foundOf } from '../../history/json-lines/operation-json.ts';
 import { keyText } from '../../history/key-text.ts';
 import { maxProcess, type Op, type OpType } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
@@ -91,7 +91,7 @@ function typeOf(type: Json | undefined): OpType {
   if (type === 'invoke' || type === 'ok' || type === 'fail' || type === 'info') return type;
   const name = typeof type === 'string' ? type.replace(/^:/, '').toLowerCase() : undefined;
   if (name === 'invoke' || name === 'ok' || name === 'fail' || name === 'info') return name;
-  throw wrong('type', type ?? undefined, 'invoke, ok, fail or info');
+  throw fieldError('type', type ?? undefined, 'invoke, ok, fail or info');
 }
 
 /** Other tools call the field `client`, `thread` and so on. */
@@ -109,17 +109,17 @@ function processOf(process: Json | undefined): number | string {
     // Larger numbers, such as thread ids, are treated as names.
     return process <= maxProcess ? process : String(process);
   }
-  throw wrong('process', process, 'a non-negative integer or a name');
+  throw fieldError('process', process, 'a non-negative integer or a name');
 }
 
 function textOf(field: string, value: Json | undefined, allowed: string): string {
   if (typeof value === 'string') return value;
-  throw wrong(field, value ?? undefined, allowed);
+  throw fieldError(field, value ?? undefined, allowed);
 }
 
 /** Jepsen writes nil or -1 for a missing index. */
 function indexOf(index: Json | undefined): number | undefined {
   if (index === undefined || index === null || index === -1) return undefined;
   if (typeof index === 'number' && Number.isSafeInteger(index) && index >= 0) return index;
-  throw wrong('index', index, 'a non-negative integer, or no index');
+  throw fieldError('index', index, 'a non-negative integer, or no index');
 }

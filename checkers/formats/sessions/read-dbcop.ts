@@ -1,7 +1,7 @@
 // Reads dbcop's JSON: sessions of transactions of events, optionally wrapped in an object with parameters. The event format
 // differs between dbcop versions.
 
-import { checkHeapForJson } from '../../budget/heap-limit.ts';
+import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
 import { bare, findFlaw } from '../../json-errors.ts';
@@ -15,7 +15,7 @@ type Members = { readonly [name: string]: Json | undefined };
 export function readDbcop(text: string, history: ImportedHistory): void {
   const flaw = findFlaw(text, maxNesting);
   if (flaw !== undefined) throw new FormatError(`not a dbcop history: ${flaw.what}`, placeIn(text, flaw.at));
-  checkHeapForJson(text);
+  requireHeapSpaceForJson(text);
   const file = JSON.parse(text) as Json;
   const data = Array.isArray(file) ? file : membersOf(file).data;
   const sessions = listOf(data, 'sessions').map((session, at): [number, SessionTransaction[]] => [

@@ -2,7 +2,7 @@
 // be in any order, because the times give the order. With one event per row, the order of the rows counts.
 
 import { Buffer, isUtf8 } from 'node:buffer';
-import { checkHeapFor } from '../../budget/heap-limit.ts';
+import { requireHeapSpace } from '../../budget/heap-limit.ts';
 import { typeCode } from '../../history/columns.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { keyText } from '../../history/key-text.ts';
@@ -99,7 +99,7 @@ function noHeader(text: string): FormatError {
 /** The rows below the header, without the footer of a database. */
 function dataRows(text: string, { separator, header }: TableLayout): Row[] {
   const columns = header.cells.length;
-  checkHeapFor(linesIn(text) * bytesPerRow);
+  requireHeapSpace(linesIn(text) * bytesPerRow);
   const rows = [...rowsOf(text, separator)].filter((row) => row.line > header.line && !isFooter(row));
   for (const { line, cells } of rows) {
     const isTooLong = cells.slice(columns).some((cell) => cell !== '');

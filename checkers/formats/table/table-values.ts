@@ -1,7 +1,7 @@
 // Parses the value column of a table. A single cell is ambiguous: 10 may be a number, or an id like 0a. So the whole column
 // decides: values are numbers if every cell is one, and strings otherwise.
 
-import { checkHeapForJson } from '../../budget/heap-limit.ts';
+import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { exactText, isKeptByDouble } from '../../exact-number.ts';
 import { FormatError } from '../../history/history-file-error.ts';
 import { type Json, maxNesting } from '../../json.ts';
@@ -78,7 +78,7 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   if (items !== undefined && isJson(`[${items}]`)) return jsonOf({ value: `[${items}]`, line });
   const closer = closers.get(text.charAt(0));
   if (closer === undefined) return undefined;
-  checkHeapForJson(text);
+  requireHeapSpaceForJson(text);
   const flaw = findFlaw(text, maxNesting);
   if (flaw === undefined) return JSON.parse(text) as Json;
   // Plain text may be in brackets too, such as {3F2504E0-4F89-41D3-9A0C-0305E82C3301}.

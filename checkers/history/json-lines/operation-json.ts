@@ -31,7 +31,7 @@ function errorText({ code, message }: OpError): string {
 
 type Members = { readonly [name: string]: Json };
 
-/** Other tools write a string. Throws a FormatError. */
+/** Parses an op's `error` field, which other tools write as a string. Throws a FormatError. */
 export function errorOf(error: Json): OpError {
   if (typeof error === 'string') return { code: error };
   const members = exactMembers(error, ['code', 'message']);
@@ -40,17 +40,18 @@ export function errorOf(error: Json): OpError {
     if (message === undefined) return { code };
     if (typeof message === 'string') return { code, message };
   }
-  throw wrong('error', error, '{"code": a string, "message": a string or absent}, or a string');
+  throw fieldError('error', error, '{"code": a string, "message": a string or absent}, or a string');
 }
 
-/** Throws a FormatError. */
+/** Parses an op's `found` field. Throws a FormatError. */
 export function foundOf(found: Json): { readonly value?: Json } {
   const members = exactMembers(found, ['value']);
-  if (members === undefined) throw wrong('found', found, '{"value": what was seen}, or {} for an absent key');
+  if (members === undefined)
+    throw fieldError('found', found, '{"value": what was seen}, or {} for an absent key');
   return members['value'] === undefined ? {} : { value: members['value'] };
 }
 
-/** The members of an object, or undefined if it has others than `names`. */
+/** The members of an object, or undefined if it has any that are not in `names`. */
 function exactMembers(value: Json, names: readonly string[]): Partial<Members> | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return undefined;
   const entries = Object.entries(value);
@@ -58,7 +59,7 @@ function exactMembers(value: Json, names: readonly string[]): Partial<Members> |
 }
 
 /** `found` is absent if the field is missing. */
-export function wrong(field: string, found: Json | undefined, allowed: string): FormatError {
+export function fieldError(field: string, found: Json | undefined, allowed: string): FormatError {
   if (found === undefined) return new FormatError(`${field} is missing; expected ${allowed}`);
   return new FormatError(`${field} is ${bare(JSON.stringify(found))}; expected ${allowed}`);
 }

@@ -26,12 +26,12 @@ export function assumptionFor<State>(
 ): Assumption | undefined {
   if (subhistory.size > MAX_OPERATIONS) return undefined;
   const limits = { budget: withDeadline(MAX_MS, budget), configurations: MAX_CONFIGURATIONS };
-  const isValid = (started: Model<unknown>, some: readonly Operation[]): boolean =>
-    decideKey(subhistoryOf(started, some), limits).decision.validity === 'valid';
+  const isValid = (seededModel: Model<unknown>, candidates: readonly Operation[]): boolean =>
+    decideKey(subhistoryOf(seededModel, candidates), limits).decision.validity === 'valid';
   const operations = subhistory.operations();
   for (const value of initialValues(model, operations, culprit)) {
-    const started = startingWith(model, value);
-    if (started === undefined || !isValid(started, operations)) continue;
+    const seededModel = startingWith(model, value);
+    if (seededModel === undefined || !isValid(seededModel, operations)) continue;
     const canBeUnknown = model.type?.source?.canBeUnknown === true;
     return { of: 'initial', value, object: objectOf(model), canBeUnknown };
   }

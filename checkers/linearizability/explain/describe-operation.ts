@@ -11,15 +11,16 @@ export function seconds(ns: number): string {
 }
 
 /** Long lists are shortened to their first and last values. */
-const LONG = 100;
-const ENDS = 4;
+const MAX_VALUE_LENGTH = 100;
+const VALUES_PER_END = 4;
 
 export function valueText(value: Json | undefined): string {
   if (value === undefined) return 'absent';
   const text = readableJson(value);
-  if (text.length <= LONG || !Array.isArray(value) || value.length <= 2 * ENDS) return text;
-  const some = (values: readonly Json[]): string => values.map(readableJson).join();
-  return `[${some(value.slice(0, ENDS))},…,${some(value.slice(-ENDS))}] (${value.length} values)`;
+  if (text.length <= MAX_VALUE_LENGTH || !Array.isArray(value) || value.length <= 2 * VALUES_PER_END)
+    return text;
+  const joinValues = (values: readonly Json[]): string => values.map(readableJson).join();
+  return `[${joinValues(value.slice(0, VALUES_PER_END))},…,${joinValues(value.slice(-VALUES_PER_END))}] (${value.length} values)`;
 }
 
 /** `the write of 2`. */
@@ -40,8 +41,8 @@ function fromTo(value: Json | undefined): string {
   return to === undefined ? valueText(value) : `from ${valueText(from)} to ${valueText(to)}`;
 }
 
-/** Verbs for known functions; others become `called …`. After `as` follows the value of the call. */
-const past: ReadonlyMap<string, string> = new Map([
+/** Verbs for known functions; others become `called …`. The call's value follows `as`. */
+const pastTense: ReadonlyMap<string, string> = new Map([
   ['acquire', 'acquired the lock as'],
   ['add', 'added'],
   ['append', 'appended'],
@@ -68,21 +69,21 @@ const past: ReadonlyMap<string, string> = new Map([
 /** The call and its result, as a clause after a process or node name: `read 1`, `changed the value from 1 to 2`. */
 export function did({ call, result }: Operation): string {
   const { f, value } = call;
-  const verb = past.get(f) ?? `called ${f}`;
-  const answer = result?.value;
+  const verb = pastTense.get(f) ?? `called ${f}`;
+  const returned = result?.value;
   if (f === 'cas' && result?.mismatch === true) {
     return result.untold === true
       ? `failed the cas ${fromTo(value)}`
-      : `failed the cas ${fromTo(value)} because it found ${valueText(answer)}`;
+      : `failed the cas ${fromTo(value)} because it found ${valueText(returned)}`;
   }
   if (f === 'cas') return `${verb} ${fromTo(value)}`;
-  if (f === 'contains' && typeof answer === 'boolean') {
-    return `${answer ? 'found' : 'did not find'} ${valueText(value)}`;
+  if (f === 'contains' && typeof returned === 'boolean') {
+    return `${returned ? 'found' : 'did not find'} ${valueText(value)}`;
   }
-  const told = answer === undefined ? '' : ` and got ${valueText(answer)}`;
-  if (value !== undefined) return `${verb} ${valueText(value)}${told}`;
-  if (verb.includes(' ')) return `${verb.replace(/ as$/u, '')}${told}`;
-  if (answer !== undefined) return `${verb} ${valueText(answer)}`;
+  const resultClause = returned === undefined ? '' : ` and got ${valueText(returned)}`;
+  if (value !== undefined) return `${verb} ${valueText(value)}${resultClause}`;
+  if (verb.includes(' ')) return `${verb.replace(/ as$/u, '')}${resultClause}`;
+  if (returned !== undefined) return `${verb} ${valueText(returned)}`;
   return f === 'read' || f === 'get' ? 'found the key absent' : `found nothing to ${f}`;
 }
 

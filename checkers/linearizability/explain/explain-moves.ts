@@ -24,14 +24,15 @@ export function explainMoves<State>(input: ExplanationInput<State>): Explanation
   const { culprit, operations, shape } = shrunk;
   const other = operations.find(({ id }) => id !== culprit.id);
   if (model.move === undefined) return undefined;
-  if (isImpossible(model, culprit)) return impossible(culprit);
+  if (isImpossible(model, culprit)) return explainImpossible(culprit);
   if (shape === 'never-written') {
     const seen = needsOf(input, culprit);
     const isSource = (failed: Operation): boolean => stateKeys(model, failed).leaves === seen;
-    return failedTookEffect(input, culprit, isSource) ?? neverWritten(input);
+    return failedTookEffect(input, culprit, isSource) ?? explainNeverWritten(input);
   }
-  if (other === undefined || shape === 'other') return failedCas(input) ?? readsDisagree(input);
-  return shape === 'double-cas' ? doubleCas(input, other) : oldValue(input, other);
+  if (other === undefined || shape === 'other')
+    return explainFailedCas(input) ?? explainDisagreeingReads(input);
+  return shape === 'double-cas' ? explainDoubleCas(input, other) : explainStaleValue(input, other);
 }
 
 /** The state that the operation is known to have observed. */
@@ -53,7 +54,7 @@ function foundText(value: string): string {
   return value === 'absent' ? 'the key absent' : value;
 }
 
-function impossible(culprit: Operation): Explanation {
+function explainImpossible(culprit: Operation): Explanation {
   return {
     shape: 'other',
     title: 'impossible result',
@@ -62,7 +63,7 @@ function impossible(culprit: Operation): Explanation {
   };
 }
 
-function neverWritten<State>(input: ExplanationInput<State>): Explanation {
+function explainNeverWritten<State>(input: ExplanationInput<State>): Explanation {
   const { model, shrunk } = input;
   const { culprit } = shrunk;
   const value = model.move?.(culprit.call, culprit.result).needs?.state as Json | undefined;
@@ -82,9 +83,9 @@ function neverWritten<State>(input: ExplanationInput<State>): Explanation {
 }
 
 /** Explains a value that was observed although `newer` had replaced it, or had observed a newer one. */
-function oldValue<State>(input: ExplanationInput<State>, newer: Operation): Explanation {
+function explainStaleValue<State>(input: ExplanationInput<State>, newer: Operation): Explanation {
   const { culprit, shape } = input.shrunk;
-  const because = [whyOver(input, newer)];
+  const because = [whyOverwritten(input, newer)];
   const { isLost, foundBy, context = [] } = fateOf(input, newer);
   if (isLost === true) {
     return {
@@ -107,18 +108,18 @@ function oldValue<State>(input: ExplanationInput<State>, newer: Operation): Expl
     );
   }
   if (shape === 'reads-backwards') {
-    const open = eitherOrder(input, newer);
+    const open = explainBothOrders(input, newer);
     if (open !== undefined) return open;
     const happened = `${acted(culprit)}, although${earlier(input.history, newer, culprit)} ${actor(newer)} had ${did(newer)}, which is newer`;
     return { shape, title: 'reads going backwards', happened, because };
   }
   const happened = `${acted(culprit)} and missed ${confirmed(input, newer, culprit)}`;
-  const doubt = isLost === false ? '' : ', which may be lost: no later read returned it';
-  return { shape, title: 'stale read', happened: `${happened}${doubt}`, because, context };
+  const caveat = isLost === false ? '' : ', which may be lost: no later read returned it';
+  return { shape, title: 'stale read', happened: `${happened}${caveat}`, because, context };
 }
 
 /** Explains two observations by both orders of the writes that they saw, if these overlapped; otherwise undefined. */
-function eitherOrder<State>(input: ExplanationInput<State>, first: Operation): Explanation | undefined {
+function explainBothOrders<State>(input: ExplanationInput<State>, first: Operation): Explanation | undefined {
   const { model, all, shrunk } = input;
   const { culprit } = shrunk;
   const seen = [first, culprit].map((reader) => {
@@ -139,13 +140,13 @@ function eitherOrder<State>(input: ExplanationInput<State>, first: Operation): E
     happened: `${acted(first)}, and then ${acted(culprit)}, but only one of the two values can have been written last`,
     because: likely.map(({ reader, value, writers }) => {
       const other = reader === first ? later : earlier;
-      const shown = reader === first ? shownBefore(input, first) : '';
+      const shown = reader === first ? observedEarlierClause(input, first) : '';
       return `if ${value} was written first (by ${numbered(writers)}), ${other.value} had replaced it before ${noun(reader)} began${shown}`;
     }),
   };
 }
 
-interface Fate {
+interface WriteFate {
   /** True if the value was lost, rather than just not yet replicated; undefined if a single read cannot tell. */
   readonly isLost?: boolean;
   /** The operations that observed the old value after the newer one was written. */
@@ -154,7 +155,7 @@ interface Fate {
   readonly context?: readonly Operation[];
 }
 
-const late: Fate = { isLost: false, foundBy: [] };
+const notLost: WriteFate = { isLost: false, foundBy: [] };
 
 /** An operation that observed the value of the write `newer`: the first one after the culprit, or else the last one. */
 function findWitness<State>(input: ExplanationInput<State>, newer: Operation): Operation | undefined {
@@ -171,17 +172,17 @@ function findWitness<State>(input: ExplanationInput<State>, newer: Operation): O
   return isAmbiguous ? undefined : witness;
 }
 
-function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
+function fateOf<State>(input: ExplanationInput<State>, newer: Operation): WriteFate {
   const { model, all, shrunk } = input;
   const [old, lost] = [needsOf(input, shrunk.culprit), stateKeys(model, newer).leaves];
   const sources = sourcesOf(model, all, shrunk.culprit);
-  if (lost === undefined || sources.some(({ invokedAt }) => invokedAt > newer.invokedAt)) return late;
+  if (lost === undefined || sources.some(({ invokedAt }) => invokedAt > newer.invokedAt)) return notLost;
   const seen = all.filter((one) => needsOf(input, one) !== undefined);
   const since = seen.filter((one) => isBefore(newer, one));
   const foundBy = since.filter((one) => needsOf(input, one) === old);
-  if (foundBy.length === 0) return late;
-  const again = seen.find((one) => isBefore(shrunk.culprit, one) && needsOf(input, one) === lost);
-  if (again !== undefined) return { ...late, context: [again] };
+  if (foundBy.length === 0) return notLost;
+  const laterObserver = seen.find((one) => isBefore(shrunk.culprit, one) && needsOf(input, one) === lost);
+  if (laterObserver !== undefined) return { ...notLost, context: [laterObserver] };
   // A cas executes on the authoritative copy, so it cannot be a stale read.
   if (foundBy.some(({ call }) => model.move?.(call, undefined).leaves !== undefined))
     return { isLost: true, foundBy };
@@ -196,8 +197,8 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
   const [first, latest = first] = [foundBy[0], foundBy.at(-1)] as [Operation, Operation?];
   const later = seen.filter((one) => isBefore(first, one));
   const lastReaders = new Map(later.map((one) => [needsOf(input, one), one]));
-  const kept = lastReaders.get(lost);
-  if (kept !== undefined) return { ...late, context: [first, kept] };
+  const survivorRead = lastReaders.get(lost);
+  if (survivorRead !== undefined) return { ...notLost, context: [first, survivorRead] };
   const foundAfter = (position: number): Operation =>
     foundBy.find(({ invokedAt }) => invokedAt > position) ?? latest;
   const last = latest.invokedAt;
@@ -205,14 +206,14 @@ function fateOf<State>(input: ExplanationInput<State>, newer: Operation): Fate {
     const { leaves } = stateKeys(model, write);
     const reader = leaves === undefined ? undefined : lastReaders.get(leaves);
     if (reader !== undefined && write.invokedAt > newer.invokedAt && write.completedAt < last)
-      return { ...late, context: [first, write, reader, foundAfter(write.completedAt)] };
+      return { ...notLost, context: [first, write, reader, foundAfter(write.completedAt)] };
   }
   if (gone.length > 0) return { isLost: true, foundBy: gone };
   const other = later.find((one) => one.invokedAt < last && needsOf(input, one) !== old);
-  if (other !== undefined) return { ...late, context: [first, other, foundAfter(other.invokedAt)] };
+  if (other !== undefined) return { ...notLost, context: [first, other, foundAfter(other.invokedAt)] };
   // A node that has not been read since may still have it.
-  const asked = new Set(foundBy.map(({ node }) => node));
-  const isGone = foundBy.length > 1 && all.every(({ node }) => asked.has(node));
+  const nodesRead = new Set(foundBy.map(({ node }) => node));
+  const isGone = foundBy.length > 1 && all.every(({ node }) => nodesRead.has(node));
   return isGone ? { isLost: true, foundBy } : { foundBy };
 }
 
@@ -222,14 +223,14 @@ function possibleSources<State>({ model, all, shrunk: { culprit } }: Explanation
 }
 
 /** Why the culprit's value could no longer be current once `newer` had taken effect. */
-function whyOver<State>(input: ExplanationInput<State>, newer: Operation): string {
+function whyOverwritten<State>(input: ExplanationInput<State>, newer: Operation): string {
   const sources = possibleSources(input);
-  if (sources.length === 0) return wasThere(seenText(input));
+  if (sources.length === 0) return describeInitialValue(seenText(input));
   if (sources.length === 1 && needsOf(input, newer) === needsOf(input, input.shrunk.culprit))
     return `${describeSources(input)}, and ${noun(newer)} replaced it`;
   return (
     `${describeSources(input)}, and ${sources.length === 1 ? 'it' : 'they'} took effect ` +
-    `before ${noun(newer)} began at ${timeAt(input, newer.invokedAt)}${shownBefore(input, newer)}`
+    `before ${noun(newer)} began at ${timeAt(input, newer.invokedAt)}${observedEarlierClause(input, newer)}`
   );
 }
 
@@ -247,19 +248,19 @@ function describeSources<State>(input: ExplanationInput<State>): string {
 }
 
 /** Names the operation that had seen the culprit's value before `newer` began, if its write had not completed by then. */
-function shownBefore<State>(input: ExplanationInput<State>, newer: Operation): string {
+function observedEarlierClause<State>(input: ExplanationInput<State>, newer: Operation): string {
   if (possibleSources(input).every((source) => isBefore(source, newer))) return '';
   const seen = needsOf(input, input.shrunk.culprit);
   const witness = input.all.find((one) => isBefore(one, newer) && needsOf(input, one) === seen);
   return witness === undefined ? '' : `, because ${noun(witness)} had seen it`;
 }
 
-function wasThere(value: string): string {
-  const there = value === 'absent' ? 'the key was absent' : `the value was ${value}`;
-  return `${there} at the start, and no operation that could restore that had begun`;
+function describeInitialValue(value: string): string {
+  const initial = value === 'absent' ? 'the key was absent' : `the value was ${value}`;
+  return `${initial} at the start, and no operation that could restore that had begun`;
 }
 
-function doubleCas<State>(input: ExplanationInput<State>, rival: Operation): Explanation {
+function explainDoubleCas<State>(input: ExplanationInput<State>, rival: Operation): Explanation {
   const value = seenText(input);
   const [source] = possibleSources(input);
   return {
@@ -267,7 +268,7 @@ function doubleCas<State>(input: ExplanationInput<State>, rival: Operation): Exp
     title: 'two successful cas from one value',
     happened: `${acted(rival)} and ${acted(input.shrunk.culprit)}, though the value became ${value} only once`,
     because: [
-      source === undefined ? wasThere(value) : describeSources(input),
+      source === undefined ? describeInitialValue(value) : describeSources(input),
       `the first of the two replaced ${value}, so the other cannot have found it`,
     ],
   };
@@ -277,22 +278,22 @@ function doubleCas<State>(input: ExplanationInput<State>, rival: Operation): Exp
  * A cas that failed although the value was the expected one. The history only records that it failed, not the value
  * found.
  */
-function failedCas<State>({ shrunk }: ExplanationInput<State>): Explanation | undefined {
+function explainFailedCas<State>({ shrunk }: ExplanationInput<State>): Explanation | undefined {
   const failed = shrunk.operations.filter(({ result }) => result?.untold === true);
   if (failed.length === 0) return undefined;
   const expected = [...new Set(failed.map(({ call }) => valueText((call.value as readonly Json[])[0])))];
-  const was = expected.join(' or ');
+  const expectedText = expected.join(' or ');
   return {
     shape: 'failed-cas',
     title: 'spurious cas failure',
-    happened: `${failed.slice(0, 3).map(acted).join(' and ')}, though the value was ${was}${failed.length === 1 ? ' throughout' : ' in every order'}`,
+    happened: `${failed.slice(0, 3).map(acted).join(' and ')}, though the value was ${expectedText}${failed.length === 1 ? ' throughout' : ' in every order'}`,
     because: [
-      `a cas fails only if the value differs from the expected one (${was}), and none of these operations could have changed it in time`,
+      `a cas fails only if the value differs from the expected one (${expectedText}), and none of these operations could have changed it in time`,
     ],
   };
 }
 
-function readsDisagree<State>(input: ExplanationInput<State>): Explanation | undefined {
+function explainDisagreeingReads<State>(input: ExplanationInput<State>): Explanation | undefined {
   const { operations } = input.shrunk;
   const [first, second, ...more] = operations;
   if (first === undefined || second === undefined || more.length > 0) return undefined;

@@ -17,19 +17,19 @@ import { noun, observation, seconds } from './describe-operation.ts';
 import { explainMoves } from './explain-moves.ts';
 import { acted, type Explanation, type ExplanationInput, spanOf } from './explanation.ts';
 import { longestOrders } from './longest-orders.ts';
-import { type OldRead, oldestRead } from './oldest-read.ts';
+import { oldestRead, type StaleRead } from './oldest-read.ts';
 
-const EXPLAINED = 5;
+const MAX_EXPLAINED_KEYS = 5;
 /** Time limit for shrinking one key: the larger of this value and a multiple of the time spent on checking it. */
-const SHRINK_MS = 3000;
-const SHRINK_TIMES = 4;
+const MIN_SHRINK_MS = 3000;
+const SHRINK_TIME_FACTOR = 4;
 /** The minimum time for explaining a violation, even if the budget has run out. */
-const MORE_MS = 500;
+const MIN_EXPLAIN_MS = 500;
 
 /** Reads that are staler than this are reported first. */
-const OLD_NS = 100e6;
+const STALENESS_THRESHOLD_NS = 100e6;
 /** In longer histories, finding the stalest read takes more time than it is worth. */
-const MAX_SEARCHED = 200_000;
+const MAX_STALEST_READ_OPERATIONS = 200_000;
 
 /**
  * Explains the keys with the stalest reads, then those with the shortest histories, which are the easiest to understand.
@@ -40,28 +40,28 @@ export async function explainWorst<State>(
   history: History,
   verdicts: readonly Verdict<State>[],
   budget: Budget,
-  assumedOf: Model<State> | undefined,
+  assumptionModel: Model<State> | undefined,
 ): Promise<Counterexample[]> {
   const result: Counterexample[] = [];
-  const limit = withMoreTime(MORE_MS, budget);
-  const bad = verdicts
+  const limit = withMoreTime(MIN_EXPLAIN_MS, budget);
+  const invalidKeys = verdicts
     .flatMap(({ subhistory, decision, ms }) => {
       if (decision.validity !== 'invalid') return [];
       const { model, size } = subhistory;
-      const isSearched = size <= MAX_SEARCHED && limit.giveUp(0) === undefined;
-      const old = isSearched ? oldReads(history, model, subhistory.operations()) : [];
-      return [{ subhistory, decision, ms, old }];
+      const isSearched = size <= MAX_STALEST_READ_OPERATIONS && limit.giveUp(0) === undefined;
+      const staleReads = isSearched ? stalestReads(history, model, subhistory.operations()) : [];
+      return [{ subhistory, decision, ms, old: staleReads }];
     })
     .sort((a, b) => compareReads(a.old[0], b.old[0]) || a.subhistory.size - b.subhistory.size);
-  for (const { subhistory, decision, ms, old } of bad.slice(0, EXPLAINED)) {
+  for (const { subhistory, decision, ms, old: staleReads } of invalidKeys.slice(0, MAX_EXPLAINED_KEYS)) {
     const { key, model, size } = subhistory;
     const all = subhistory.operations();
-    const within = withDeadline(Math.max(SHRINK_MS, SHRINK_TIMES * ms), limit);
-    const first = shrink(subhistory, decision, within);
-    const explained = [...old.map(({ shrunk }) => shrunk), first]
+    const shrinkBudget = withDeadline(Math.max(MIN_SHRINK_MS, SHRINK_TIME_FACTOR * ms), limit);
+    const first = shrink(subhistory, decision, shrinkBudget);
+    const explained = [...staleReads.map(({ shrunk }) => shrunk), first]
       .map((shrunk) => explain({ history, model, key, all, size, shrunk }))
       .sort((a, b) => compareViolations(history, a, b))[0] as Counterexample;
-    const validIf = assumedOf && assumptionFor(subhistory, assumedOf, first.culprit, limit);
+    const validIf = assumptionModel && assumptionFor(subhistory, assumptionModel, first.culprit, limit);
     result.push(validIf === undefined ? explained : { ...explained, validIf });
     await setImmediate();
   }
@@ -72,17 +72,17 @@ export async function explainWorst<State>(
  * The stalest read during a fault, the stalest overall, and the stalest whose missed write was never observed, if they are
  * stale enough.
  */
-function oldReads<State>(
+function stalestReads<State>(
   history: History,
   model: Model<State>,
   operations: readonly Operation[],
-): readonly OldRead[] {
+): readonly StaleRead[] {
   const inFault = oldestRead(history, model, operations, { inFault: true });
   return [
     inFault,
     inFault?.faults === 0 ? undefined : oldestRead(history, model, operations),
     oldestRead(history, model, operations, { lost: true }),
-  ].filter((read) => read !== undefined && read.age > OLD_NS) as OldRead[];
+  ].filter((read) => read !== undefined && read.age > STALENESS_THRESHOLD_NS) as StaleRead[];
 }
 
 function compareViolations(history: History, a: Counterexample, b: Counterexample): number {
@@ -93,20 +93,25 @@ function compareViolations(history: History, a: Counterexample, b: Counterexampl
   );
 }
 
-type Staleness = Pick<OldRead, 'age' | 'faults'>;
+type Staleness = Pick<StaleRead, 'age' | 'faults'>;
 
 function compareReads(a: Staleness | undefined, b: Staleness | undefined): number {
   return (b?.faults ?? 0) - (a?.faults ?? 0) || (b?.age ?? 0) - (a?.age ?? 0);
 }
 
-const lostData: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
-const onlyOld: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'reads-disagree', 'other'];
+const lostDataShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lost-append'];
+const staleDataShapes: readonly ViolationShape[] = [
+  'stale-read',
+  'reads-backwards',
+  'reads-disagree',
+  'other',
+];
 
 /** Lost data ranks above wrong data, which ranks above stale data. Violations that may be recording artifacts come last. */
 function rank({ shape, validIf }: Counterexample): number {
   if (validIf !== undefined) return 3;
-  if (lostData.includes(shape)) return 0;
-  return onlyOld.includes(shape) ? 2 : 1;
+  if (lostDataShapes.includes(shape)) return 0;
+  return staleDataShapes.includes(shape) ? 2 : 1;
 }
 
 /** Undefined unless the violation is a read that missed one earlier operation. Short ages count as 0. */
@@ -114,7 +119,7 @@ function stalenessOf(history: History, { operations, culprit }: Counterexample):
   const [newer, read, ...more] = operations;
   if (newer === undefined || read?.id !== culprit || more.length > 0) return undefined;
   const age = history.time(read.invokedAt) - history.time(Math.min(newer.completedAt, read.invokedAt));
-  return { age: age > OLD_NS ? age : 0, faults: countSharedFaults(history, newer, read) };
+  return { age: age > STALENESS_THRESHOLD_NS ? age : 0, faults: countSharedFaults(history, newer, read) };
 }
 
 /** `size`: the number of operations on the key. */
@@ -136,12 +141,12 @@ export function explain<State>(input: ExplanationInput<State> & { readonly size:
   const explanation =
     (type?.explain === undefined ? explainMoves(plain) : type.explain(plain)) ?? explainNoOrder(plain);
   const { shape, title, happened, because, observed = [], context = [], failed } = explanation;
-  const on = culprit.call.key === undefined ? '' : ` on key ${culprit.call.key}`;
+  const keyClause = culprit.call.key === undefined ? '' : ` on key ${culprit.call.key}`;
   const shown = refusals === undefined ? plain.shrunk.operations : [plain.shrunk.culprit];
   return {
     ...(key === undefined ? {} : { key }),
     shape,
-    sentence: `${title}${on}: ${happened}`,
+    sentence: `${title}${keyClause}: ${happened}`,
     observed: [...observed, ...shown.map((operation) => observation(history, operation))],
     because: [...forcedOrder(history, operations), ...because],
     operations,
@@ -187,7 +192,7 @@ function initialOf<State>(model: Model<State>): { value?: Json } {
   return state === undefined ? {} : { value: state as Json };
 }
 
-const SENTENCES = 12;
+const MAX_ORDER_CLAUSES = 12;
 
 /** The general explanation, for violations without a known pattern. */
 function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
@@ -214,7 +219,7 @@ function explainNoOrder<State>(input: ExplanationInput<State>): Explanation {
   };
 }
 
-/** Shows the wrong answer alone, because the proof takes many operations. */
+/** Shows only the wrong result, because the proof takes many operations. */
 function explainRefusals<State>(
   { all, shrunk: { culprit } }: ExplanationInput<State>,
   refusals: readonly Refusal[],
@@ -241,7 +246,7 @@ function explainRefusals<State>(
   };
 }
 
-/** The reasons why the answer is illegal in the orders of the other operations. */
+/** The reasons why the result is illegal in the orders of the other operations. */
 function reasonsOf(refusals: readonly Refusal[]): readonly string[] {
   return refusals.length === 0
     ? ['the operations up to that point have no valid order']
@@ -259,7 +264,7 @@ export function forcedOrder(history: History, operations: readonly Operation[]):
     const firstEnd = later.reduce((end, b) => Math.min(end, b.completedAt), Infinity);
     for (const b of later) {
       if (b.invokedAt > firstEnd) break;
-      if (clauses.length === SENTENCES) return [...clauses, 'and so on'];
+      if (clauses.length === MAX_ORDER_CLAUSES) return [...clauses, 'and so on'];
       clauses.push(
         `${noun(a)} comes before ${noun(b)}, because it had completed at ${seconds(history.time(a.completedAt))} ` +
           `and the other began at ${seconds(history.time(b.invokedAt))}`,

@@ -128,12 +128,12 @@ export function neverPut<State>(
   seen: Operation,
   { value, verb, call, at = '' }: { value: Json; verb: string; call: string; at?: string },
 ): Explanation {
-  const refused = failedTookEffect(
+  const fromFailed = failedTookEffect(
     input,
     seen,
     (failed) => failed.call.f === call && sameValue(failed.call.value, value),
   );
-  if (refused !== undefined) return refused;
+  if (fromFailed !== undefined) return fromFailed;
   const text = `${valueText(value)}${at}`;
   const alike = lookalike(input.all, value);
   const later =
@@ -155,14 +155,14 @@ export function neverPut<State>(
 export function failedTookEffect<State>(
   { history, model, key }: ExplanationInput<State>,
   seen: Operation,
-  isIt: (failed: Operation) => boolean,
+  matches: (failed: Operation) => boolean,
 ): Explanation | undefined {
   for (let id = 0; id < seen.completedAt; id++) {
     const end = history.partner(id);
     if (end < id || history.type(end) !== 'fail' || history.isNemesis(id)) continue;
     if (model.keyed && history.key(id) !== key) continue;
     const operation = failedOperation(history, id);
-    if (!isIt(operation)) continue;
+    if (!matches(operation)) continue;
     const error = history.error(end)?.code;
     const reason = error === undefined ? '' : ` (${error})`;
     return {

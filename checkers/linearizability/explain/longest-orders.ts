@@ -9,10 +9,10 @@ import { noun } from './describe-operation.ts';
 
 /** Enough to try every order of about ten operations. For more operations, longer orders may be missed. */
 const MAX_STEPS = 10_000;
-const SHOWN_ORDERS = 3;
-const SHOWN_REMAINING = 20;
+const MAX_SHOWN_ORDERS = 3;
+const MAX_SHOWN_REMAINING = 20;
 
-interface Found {
+interface PartialOrder {
   readonly model: Model<unknown>;
   readonly order: readonly Operation[];
   readonly state: unknown;
@@ -34,19 +34,19 @@ export function longestOrders<State>(
   all: readonly Operation[] = operations,
 ): LongestOrder[] {
   const seen = new Set<string>();
-  let longest: Found[] = [];
+  let longest: PartialOrder[] = [];
   let max = 0;
-  const extend = (found: Found, completed: number): void => {
+  const extend = (found: PartialOrder, completed: number): void => {
     const { model: from, order, state } = found;
-    const left = operations.filter((operation) => !order.includes(operation));
-    const name = `${left.map(({ id }) => id).join()} ${typeof from.key(state)} ${from.key(state)}`;
+    const remaining = operations.filter((operation) => !order.includes(operation));
+    const name = `${remaining.map(({ id }) => id).join()} ${typeof from.key(state)} ${from.key(state)}`;
     if (seen.has(name) || seen.size === MAX_STEPS) return;
     seen.add(name);
     if (completed > max) longest = [];
     max = Math.max(max, completed);
     if (completed === max) longest.push(found);
-    const firstEnd = Math.min(...left.map(({ completedAt }) => completedAt));
-    for (const operation of left) {
+    const firstEnd = Math.min(...remaining.map(({ completedAt }) => completedAt));
+    for (const operation of remaining) {
       if (operation.invokedAt > firstEnd) continue;
       const step = from.step(state, operation.call, operation.result);
       if (step.ok)
@@ -66,9 +66,9 @@ export function longestOrders<State>(
   const realistic = longest.filter(({ order }) => isLegalFrom(model, before, order));
   return (realistic.length > 0 ? realistic : longest)
     .sort((a, b) => a.order.length - b.order.length)
-    .slice(0, SHOWN_ORDERS)
+    .slice(0, MAX_SHOWN_ORDERS)
     .map((found) => {
-      const end = whatIsLeft(operations, found, culprit);
+      const end = toLongestOrder(operations, found, culprit);
       const last = found.order.at(-1);
       const isObserved = last === undefined || model.isObserver(last.call, last.result);
       return realistic.length > 0 || isObserved
@@ -105,17 +105,17 @@ function isLegalFrom<State>(model: Model<State>, start: State, order: readonly O
   return true;
 }
 
-function whatIsLeft(
+function toLongestOrder(
   operations: readonly Operation[],
-  { model, order, state }: Found,
+  { model, order, state }: PartialOrder,
   culprit: Operation,
 ): LongestOrder {
-  const left = operations
+  const remaining = operations
     .filter((operation) => !order.includes(operation))
     .sort((a, b) => Number(isCrashed(a)) - Number(isCrashed(b)) || a.invokedAt - b.invokedAt);
-  const first = left.reduce(
+  const first = remaining.reduce(
     (earliest, one) => (one.completedAt < earliest.completedAt ? one : earliest),
-    left[0] ?? culprit,
+    remaining[0] ?? culprit,
   );
   const whyNotNext = (operation: Operation): string => {
     if (operation.invokedAt > first.completedAt)
@@ -128,10 +128,10 @@ function whatIsLeft(
   return {
     order: order.map(({ id }) => id),
     stateBefore: model.describe(state),
-    remaining: left
-      .slice(0, SHOWN_REMAINING)
+    remaining: remaining
+      .slice(0, MAX_SHOWN_REMAINING)
       .map((operation): Remaining => ({ id: operation.id, why: whyNotNext(operation) })),
-    remainingNotListed: Math.max(0, left.length - SHOWN_REMAINING),
+    remainingNotListed: Math.max(0, remaining.length - MAX_SHOWN_REMAINING),
   };
 }
 

@@ -6,10 +6,10 @@ import { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 
-const names = ['read', 'get'];
+const readFunctions = ['read', 'get'];
 
 export function isRead({ call }: Operation): boolean {
-  return names.includes(call.f);
+  return readFunctions.includes(call.f);
 }
 
 export function isNilRead(operation: Operation): boolean {
@@ -20,12 +20,12 @@ export function isNilRead(operation: Operation): boolean {
 /** The history with an unknown outcome for each read that returned nothing. Errors are not copied. */
 export function withoutNilReads(history: History): History {
   const { columns, dictionary, found, untold } = history.raw;
-  const reads = names.map((name) => dictionary.intern(name));
-  const nothing = [ABSENT, dictionary.intern(null)];
+  const reads = readFunctions.map((name) => dictionary.intern(name));
+  const nilValues = [ABSENT, dictionary.intern(null)];
   const type = columns.type.map((code, index) =>
     code === typeCode.ok &&
     reads.includes(columns.f[index] as number) &&
-    nothing.includes(columns.value[index] as number)
+    nilValues.includes(columns.value[index] as number)
       ? INFO
       : code,
   );

@@ -9,12 +9,12 @@ import type { Model } from '../../model.ts';
 import { stateKeys } from '../shrink/direct-contradiction.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 
-export interface OldRead {
+export interface StaleRead {
   /** The write that was missed, and the read. */
   readonly shrunk: Shrunk;
-  /** Nanoseconds between the two. */
+  /** Nanoseconds between the write's completion and the read's invocation. */
   readonly age: number;
-  /** The number of faults that span both. */
+  /** The number of faults that span both the write and the read. */
   readonly faults: number;
 }
 
@@ -24,20 +24,20 @@ interface Value {
   writes: number;
   /** The invocation of the last write. */
   readonly writtenAt: number;
-  /** When it had certainly taken effect: its write had completed, or it had been read. */
+  /** When the value had certainly taken effect: its write had completed, or it had been read. */
   certainAt: number;
 }
 
 /**
- * `lost`: only of writes that no operation has ever observed. `inFault`: the oldest among the reads that share the most faults with
- * the missed write.
+ * With `lost`, considers only writes that no operation observed. With `inFault`, returns the oldest of the
+ * reads that share the most faults with the missed write.
  */
 export function oldestRead<State>(
   history: History,
   model: Model<State>,
   operations: readonly Operation[],
   { lost = false, inFault = false }: { readonly lost?: boolean; readonly inFault?: boolean } = {},
-): OldRead | undefined {
+): StaleRead | undefined {
   if (model.move === undefined) return undefined;
   const values = new Map<Key, Value>([
     [model.key(model.init()), { writes: 1, writtenAt: -1, certainAt: -1 }],
@@ -64,7 +64,7 @@ export function oldestRead<State>(
     const value = observedBy(i);
     if (value !== undefined) value.certainAt = Math.min(value.certainAt, completedAt);
   });
-  // By invocation, with the first completion of each and all later ones.
+  // Sorted by invocation. `firstDone[i]` is the write that completes first among those from `i` on.
   const writes = operations
     .filter(({ result }, i) => {
       const leaves = keys[i]?.leaves;
@@ -76,7 +76,7 @@ export function oldestRead<State>(
     const [own, later] = [writes[i], firstDone[i + 1]];
     if (own !== undefined && later !== undefined && later.completedAt < own.completedAt) firstDone[i] = later;
   }
-  let oldest: OldRead | undefined;
+  let oldest: StaleRead | undefined;
   operations.forEach((read, i) => {
     const value = observedBy(i);
     if (read.result === undefined || value?.writes !== 1 || value.certainAt < value.writtenAt) return;

@@ -3,7 +3,7 @@
 import type { Budget, GaveUp } from '../../checker.ts';
 
 /** Thrown to stop a search. The search catches it. */
-export class GivingUp extends Error {
+export class SearchAborted extends Error {
   readonly reason: GaveUp | 'limit';
   constructor(reason: GaveUp | 'limit') {
     super(reason);
@@ -12,7 +12,7 @@ export class GivingUp extends Error {
 }
 
 /** Number of steps between two checks of the budget. */
-const STEPS_PER_LOOK = 2048;
+const STEPS_PER_POLL = 2048;
 
 export class Effort {
   configurations = 0;
@@ -28,19 +28,19 @@ export class Effort {
     this.#maxConfigurations = maxConfigurations;
   }
 
-  /** Counts steps and regularly checks the budget. Throws {@link GivingUp}. */
+  /** Counts steps and regularly checks the budget. Throws {@link SearchAborted}. */
   spend(steps: number): void {
     this.#steps += steps;
-    if (this.#steps < STEPS_PER_LOOK) return;
+    if (this.#steps < STEPS_PER_POLL) return;
     this.#steps = 0;
-    if (this.configurations > this.#maxConfigurations) throw new GivingUp('limit');
+    if (this.configurations > this.#maxConfigurations) throw new SearchAborted('limit');
     this.allocate(0);
   }
 
-  /** Call before memory is allocated. Throws {@link GivingUp}. */
+  /** Call before memory is allocated. Throws {@link SearchAborted}. */
   allocate(bytes: number): void {
     this.bytes += bytes;
     const cause = this.#budget.giveUp(this.bytes);
-    if (cause !== undefined) throw new GivingUp(cause);
+    if (cause !== undefined) throw new SearchAborted(cause);
   }
 }

@@ -16,7 +16,7 @@
 // block before it for good, so all ways to extend that block are tried first.
 
 import { CrashedUses } from './crashed-uses.ts';
-import { type Effort, GivingUp } from './effort.ts';
+import { type Effort, SearchAborted } from './effort.ts';
 import { DOMINATED, Layer, MODE, SINCE, STATE, type Step, USES } from './layer.ts';
 import type { OpenOperations } from './open-operations.ts';
 import { CHANGE, OBSERVER, OVERWRITE, type Timeline } from './timeline.ts';
@@ -40,7 +40,7 @@ export class Expansion<State> {
   layer: Layer;
   #before: Layer;
   /** Configurations that have not placed the completing operation, or whose hidden block can be extended. */
-  readonly #between: Layer;
+  readonly #intermediate: Layer;
   readonly #open: OpenOperations;
   readonly #timeline: Timeline;
   readonly #transitions: Transitions<State>;
@@ -49,7 +49,7 @@ export class Expansion<State> {
   readonly #effort: Effort;
   /** Copies of the configuration being extended and of its successor, since adding configurations can move the data. */
   readonly #source: Int32Array;
-  readonly #here: Int32Array;
+  readonly #successor: Int32Array;
   #sourceStep: Step | undefined;
   #step: Step | undefined;
   /** By class: the last visit in which an operation of it was placed, in the current and in a hidden block. */
@@ -69,9 +69,9 @@ export class Expansion<State> {
     this.#effort = effort;
     this.layer = new Layer(open, this.uses, effort);
     this.#before = new Layer(open, this.uses, effort);
-    this.#between = new Layer(open, this.uses, effort);
+    this.#intermediate = new Layer(open, this.uses, effort);
     this.#source = new Int32Array(this.layer.words);
-    this.#here = new Int32Array(this.layer.words);
+    this.#successor = new Int32Array(this.layer.words);
     this.#tried = new Int32Array(2 * open.timeline.classes.length);
   }
 
@@ -87,35 +87,36 @@ export class Expansion<State> {
   }
 
   /**
-   * Processes the completion of an open operation at event `now`. With `isSparing`, as few crashed operations as
-   * possible are used. Returns whether all possibilities were tried.
+   * Processes the completion of an open operation at event `now`. With `minimizeCrashed`, as few crashed
+   * operations as possible are used. Returns whether all possibilities were tried.
    */
-  complete(row: number, now: number, isSparing: boolean): boolean {
+  complete(row: number, now: number, minimizeCrashed: boolean): boolean {
     this.#target = row;
     this.#now = now;
-    const between = this.#between;
+    const intermediate = this.#intermediate;
     [this.layer, this.#before] = [this.#before, this.layer];
     this.layer.clear();
-    between.clear();
+    intermediate.clear();
     for (let i = 0; i < this.#before.count; i++) {
-      this.#enter(this.#before, i);
+      this.#load(this.#before, i);
       this.#reset();
       if (this.#isPlaced(row)) this.#emit();
-      else between.add(this.#here, this.#step);
+      else intermediate.add(this.#successor, this.#step);
     }
     let visited = 0;
     let crashed = 0;
     for (let round = 0; ; round++) {
       // The list grows during this loop.
-      for (; visited < between.count; visited++) if (this.#enter(between, visited)) this.#placeOpen();
+      for (; visited < intermediate.count; visited++)
+        if (this.#load(intermediate, visited)) this.#placeOpen();
       if (crashed === visited || this.#open.crashed.size === 0) return true;
-      if (isSparing && (this.layer.count > 0 || round === MAX_CRASHED)) return false;
-      for (; crashed < visited; crashed++) if (this.#enter(between, crashed)) this.#placeCrashed();
+      if (minimizeCrashed && (this.layer.count > 0 || round === MAX_CRASHED)) return false;
+      for (; crashed < visited; crashed++) if (this.#load(intermediate, crashed)) this.#placeCrashed();
     }
   }
 
   /** Copies a configuration to extend it; returns false if it is dominated. */
-  #enter({ data, words, steps }: Layer, index: number): boolean {
+  #load({ data, words, steps }: Layer, index: number): boolean {
     const at = index * words;
     if (data[at + STATE] === DOMINATED) return false;
     for (let i = 0; i < words; i++) this.#source[i] = data[at + i] as number;
@@ -128,21 +129,21 @@ export class Expansion<State> {
   /** Starts a successor of the configuration that is being extended. */
   #reset(): void {
     const source = this.#source;
-    for (let i = 0; i < source.length; i++) this.#here[i] = source[i] as number;
+    for (let i = 0; i < source.length; i++) this.#successor[i] = source[i] as number;
     this.#step = this.#sourceStep;
   }
 
   #isPlaced(row: number): boolean {
     const { word, bit } = this.#timeline;
-    return ((this.#here[word[row] as number] as number) & (bit[row] as number)) !== 0;
+    return ((this.#successor[word[row] as number] as number) & (bit[row] as number)) !== 0;
   }
 
   /** Moves the configuration to the next layer, without the bit of the completing operation. */
   #emit(): void {
     const { word, bit } = this.#timeline;
-    this.#here[MODE] = BEFORE;
-    (this.#here[word[this.#target] as number] as number) &= ~(bit[this.#target] as number);
-    this.layer.add(this.#here, this.#step);
+    this.#successor[MODE] = BEFORE;
+    (this.#successor[word[this.#target] as number] as number) &= ~(bit[this.#target] as number);
+    this.layer.add(this.#successor, this.#step);
   }
 
   #placeOpen(): void {
@@ -153,20 +154,23 @@ export class Expansion<State> {
     for (const row of rows[CHANGE]) {
       const isOld = (start[row] as number) < since;
       // An old operation could also go into a hidden block later, a young one could not. So try one of each.
-      if ((isOld || !isHidden) && this.#isNext(row, isOld)) this.#place(row, isHidden);
+      if ((isOld || !isHidden) && this.#claimIfFirst(row, isOld)) this.#place(row, isHidden);
     }
     if (mode !== BEFORE && mode !== EXTENDED) return;
     const target = this.#target;
     const mayHide = mode === BEFORE && (start[target] as number) < since;
     const isOverwrite = classes[classOf[target] as number]?.kind === OVERWRITE;
     for (const row of isOverwrite ? [target] : rows[OVERWRITE]) {
-      if (this.#isNext(row, false)) this.#place(row, false);
-      if (mayHide && (start[row] as number) < since && this.#isNext(row, true)) this.#place(row, true);
+      if (this.#claimIfFirst(row, false)) this.#place(row, false);
+      if (mayHide && (start[row] as number) < since && this.#claimIfFirst(row, true)) this.#place(row, true);
     }
   }
 
-  /** Whether the operation is not placed, and the first of its class and group in this visit. */
-  #isNext(row: number, group: boolean): boolean {
+  /**
+   * Whether the operation is unplaced and the first of its class and group in this visit. If so, marks it as
+   * tried.
+   */
+  #claimIfFirst(row: number, group: boolean): boolean {
     const { word, bit, class: classOf } = this.#timeline;
     if (((this.#source[word[row] as number] as number) & (bit[row] as number)) !== 0) return false;
     const at = 2 * (classOf[row] as number) + (group ? 1 : 0);
@@ -181,7 +185,7 @@ export class Expansion<State> {
     if (to === ILLEGAL) return;
     this.#reset();
     this.#mark(row, isHidden);
-    this.#arrive(index, to, isHidden);
+    this.#finishStep(index, to, isHidden);
   }
 
   /** The state of the block that is being extended. */
@@ -191,7 +195,7 @@ export class Expansion<State> {
   }
 
   #mark(row: number, isHidden: boolean): void {
-    (this.#here[this.#timeline.word[row] as number] as number) |= this.#timeline.bit[row] as number;
+    (this.#successor[this.#timeline.word[row] as number] as number) |= this.#timeline.bit[row] as number;
     this.#step = { rowOrClass: row, isCrashed: false, isHidden, before: this.#step };
   }
 
@@ -200,16 +204,16 @@ export class Expansion<State> {
     const [mode, since] = [this.#source[MODE] as number, this.#source[SINCE] as number];
     const isOverwrite = classes[classOf[this.#target] as number]?.kind === OVERWRITE;
     for (const [index, starts] of this.#open.crashed) {
-      if (classes[index]?.kind === CHANGE) this.#use(index, starts, mode >= HIDDEN);
+      if (classes[index]?.kind === CHANGE) this.#useCrashed(index, starts, mode >= HIDDEN);
       else if (!isOverwrite && (mode === BEFORE || mode === EXTENDED)) {
-        this.#use(index, starts, false);
-        if (mode === BEFORE && (start[this.#target] as number) < since) this.#use(index, starts, true);
+        this.#useCrashed(index, starts, false);
+        if (mode === BEFORE && (start[this.#target] as number) < since) this.#useCrashed(index, starts, true);
       }
     }
   }
 
   /** `starts`: the invocation events of the crashed operations of the class. */
-  #use(index: number, starts: readonly number[], isHidden: boolean): void {
+  #useCrashed(index: number, starts: readonly number[], isHidden: boolean): void {
     const [since, uses] = [this.#source[SINCE] as number, this.#source[USES] as number];
     const [, early, late] = this.uses.of(uses, index);
     const old = starts.findLastIndex((start) => start < since) + 1;
@@ -218,36 +222,36 @@ export class Expansion<State> {
     const state = this.#state();
     const to = this.#transitions.after(state, index);
     if (to === ILLEGAL || (to === state && this.#timeline.classes[index]?.kind === CHANGE)) return;
-    if (this.#isUnlimited && to > MAX_STATES * this.#timeline.start.length) throw new GivingUp('limit');
+    if (this.#isUnlimited && to > MAX_STATES * this.#timeline.start.length) throw new SearchAborted('limit');
     this.#reset();
-    if (!this.#isUnlimited) this.#here[USES] = this.uses.withOneMore(uses, index, isLate);
+    if (!this.#isUnlimited) this.#successor[USES] = this.uses.withOneMore(uses, index, isLate);
     this.#step = { rowOrClass: index, isCrashed: true, isHidden, before: this.#step };
-    this.#arrive(index, to, isHidden);
+    this.#finishStep(index, to, isHidden);
   }
 
   /** Completes a step: enters the new state and places the observers that are legal in it. */
-  #arrive(index: number, to: number, isHidden: boolean): void {
-    const here = this.#here;
-    if (isHidden) here[MODE] = HIDDEN + to;
+  #finishStep(index: number, to: number, isHidden: boolean): void {
+    const successor = this.#successor;
+    if (isHidden) successor[MODE] = HIDDEN + to;
     else {
-      here[STATE] = to;
+      successor[STATE] = to;
       if (this.#timeline.classes[index]?.kind === OVERWRITE) {
-        here[SINCE] = this.#now;
-        here[USES] = this.uses.allEarly(here[USES] as number);
-        here[MODE] = OVERWRITTEN;
-      } else if (here[MODE] === BEFORE) here[MODE] = EXTENDED;
+        successor[SINCE] = this.#now;
+        successor[USES] = this.uses.allEarly(successor[USES] as number);
+        successor[MODE] = OVERWRITTEN;
+      } else if (successor[MODE] === BEFORE) successor[MODE] = EXTENDED;
     }
-    this.#observe(to, isHidden);
+    this.#placeObservers(to, isHidden);
     const isDone = this.#isPlaced(this.#target);
     // A hidden block cannot be extended later, so continue with it even if the completing operation is placed.
-    if (!isDone || isHidden) this.#between.add(here, this.#step);
+    if (!isDone || isHidden) this.#intermediate.add(successor, this.#step);
     if (isDone) this.#emit();
   }
 
-  #observe(state: number, isHidden: boolean): void {
+  #placeObservers(state: number, isHidden: boolean): void {
     const { class: classOf, start } = this.#timeline;
     for (const row of this.#open.rows[OBSERVER]) {
-      if (this.#isPlaced(row) || (isHidden && (start[row] as number) >= (this.#here[SINCE] as number)))
+      if (this.#isPlaced(row) || (isHidden && (start[row] as number) >= (this.#successor[SINCE] as number)))
         continue;
       if (this.#transitions.after(state, classOf[row] as number) !== ILLEGAL) this.#mark(row, isHidden);
     }

@@ -10,14 +10,14 @@ import { type Subhistory, subhistoryOf } from '../subhistory.ts';
 import { search } from './layered-search.ts';
 import { timelineOf } from './timeline.ts';
 
-/** Initial beam width: the number of configurations kept in each layer. */
-const WIDTH = 6;
+/** The number of configurations kept in each layer. */
+const INITIAL_BEAM_WIDTH = 6;
 /**
  * When the search is stuck, the operations just before that position are checked separately. These are the window sizes,
  * and the configuration limit for each.
  */
-const STRETCHES = [8, 32, 128, 512];
-const PER_STRETCH = 100_000;
+const WINDOW_SIZES = [8, 32, 128, 512];
+const CONFIGURATIONS_PER_WINDOW = 100_000;
 
 export const generalSearch: Algorithm = { name: 'search', applies: () => true, decide };
 
@@ -28,7 +28,7 @@ function decide<State>(subhistory: Subhistory<State>, limits: Limits): Decision 
     subhistory.operation((timeline.events[event] as number) >> 1).completedAt;
   const decision = search(model, timeline, {
     ...limits,
-    width: WIDTH,
+    width: INITIAL_BEAM_WIDTH,
     isHopeless: (event) =>
       hasNoOrderFromAnyState(model, subhistory.operations(), completionAt(event), limits.budget),
   });
@@ -50,11 +50,11 @@ function hasNoOrderFromAnyState<State>(
     .map(({ completedAt }) => completedAt)
     .filter((position) => position < Infinity)
     .sort((a, b) => b - a);
-  const limits = { budget, configurations: PER_STRETCH, width: Infinity, isUnlimited: true };
-  return STRETCHES.some((length) => {
-    const some = suffix(model, known, ends[length] ?? 0);
-    return fromEachState(model, some)?.every(
-      (from) => search(from, timelineOf(subhistoryOf(from, some)), limits).validity === 'invalid',
+  const limits = { budget, configurations: CONFIGURATIONS_PER_WINDOW, width: Infinity, isUnlimited: true };
+  return WINDOW_SIZES.some((length) => {
+    const window = suffix(model, known, ends[length] ?? 0);
+    return fromEachState(model, window)?.every(
+      (from) => search(from, timelineOf(subhistoryOf(from, window)), limits).validity === 'invalid',
     );
   });
 }

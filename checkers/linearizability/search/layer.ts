@@ -5,7 +5,7 @@
 import type { CrashedUses } from './crashed-uses.ts';
 import type { Effort } from './effort.ts';
 import type { OpenOperations } from './open-operations.ts';
-import { FIRST_WORDS, OVERWRITE } from './timeline.ts';
+import { HEADER_WORDS, OVERWRITE } from './timeline.ts';
 
 /** The state, or {@link DOMINATED} for a removed configuration. */
 export const STATE = 0;
@@ -19,7 +19,7 @@ export const USES = 3;
 export const DOMINATED = -1;
 
 /** Configuration numbers restart at this value, so that they fit in 32 bits. */
-const LAST_BASE = 2 ** 30;
+const MAX_BASE = 2 ** 30;
 
 /** The last operation placed, and the steps before it. */
 export interface Step {
@@ -31,7 +31,7 @@ export interface Step {
   readonly before: Step | undefined;
 }
 
-export type Content = Readonly<Pick<Layer, 'data' | 'steps'>>;
+export type LayerSnapshot = Readonly<Pick<Layer, 'data' | 'steps'>>;
 
 export class Layer {
   readonly words: number;
@@ -65,7 +65,7 @@ export class Layer {
     this.#base += this.count;
     this.count = 0;
     this.steps = [];
-    if (this.#base < LAST_BASE) return;
+    if (this.#base < MAX_BASE) return;
     this.#first.fill(0);
     this.#base = 1;
   }
@@ -102,8 +102,11 @@ export class Layer {
     this.steps[this.count++] = step;
   }
 
-  /** If the operation is placed in every configuration, removes its bit from them. They stay as different as before. */
-  forget(word: number, bit: number): boolean {
+  /**
+   * If the operation is placed in every configuration, clears its bit in all of them and returns true. The
+   * configurations remain distinct.
+   */
+  releaseBit(word: number, bit: number): boolean {
     const { data, words } = this;
     const end = this.count * words;
     this.#effort.spend(this.count);
@@ -112,7 +115,9 @@ export class Layer {
     return true;
   }
 
-  /** Removes all other configurations and keeps the order. No configuration can be added until the layer is cleared. */
+  /**
+   * Keeps the configurations that satisfy `isKept`, in order. None can be added until the layer is cleared.
+   */
   keep(isKept: (at: number) => boolean): void {
     const { data, words, steps, count } = this;
     let kept = 0;
@@ -125,11 +130,11 @@ export class Layer {
     this.count = kept;
   }
 
-  copy(): Content {
+  copy(): LayerSnapshot {
     return { data: this.data.slice(0, this.count * this.words), steps: this.steps.slice(0, this.count) };
   }
 
-  restore({ data, steps }: Content): void {
+  restore({ data, steps }: LayerSnapshot): void {
     this.clear();
     while (this.data.length < data.length) this.#grow();
     this.data.set(data);
@@ -141,7 +146,7 @@ export class Layer {
     const { data } = this;
     let hash =
       Math.imul(data[at + STATE] as number, 0x9e3779b1) ^ Math.imul(data[at + MODE] as number, 0x27d4eb2f);
-    for (let i = FIRST_WORDS; i < this.#overwrites; i++) {
+    for (let i = HEADER_WORDS; i < this.#overwrites; i++) {
       hash = Math.imul((hash ^ (hash >>> 15)) + (data[at + i] as number), 0x85ebca6b);
     }
     return (hash ^ (hash >>> 13) ^ (hash >>> 22)) & (this.#first.length - 1);
@@ -164,7 +169,7 @@ export class Layer {
   #isComparable(a: number, b: number): boolean {
     const { data } = this;
     if (data[a + STATE] !== data[b + STATE] || data[a + MODE] !== data[b + MODE]) return false;
-    for (let i = FIRST_WORDS; i < this.#overwrites; i++) if (data[a + i] !== data[b + i]) return false;
+    for (let i = HEADER_WORDS; i < this.#overwrites; i++) if (data[a + i] !== data[b + i]) return false;
     return true;
   }
 

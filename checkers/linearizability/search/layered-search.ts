@@ -9,9 +9,9 @@
 
 import type { Model } from '../../model.ts';
 import type { Decision, Limits } from '../algorithm.ts';
-import { Effort, GivingUp } from './effort.ts';
+import { Effort, SearchAborted } from './effort.ts';
 import { Expansion } from './expansion.ts';
-import { type Content, STATE, type Step, USES } from './layer.ts';
+import { type LayerSnapshot, STATE, type Step, USES } from './layer.ts';
 import { OpenOperations } from './open-operations.ts';
 import { CHANGE, type Kind, OBSERVER, OVERWRITE, type Timeline } from './timeline.ts';
 import { Transitions } from './transitions.ts';
@@ -32,7 +32,7 @@ interface SearchOptions extends Limits {
 }
 
 /** Each backtrack multiplies the beam width and the backtracking distance by this factor. */
-const FACTOR = 3;
+const BACKTRACK_FACTOR = 3;
 /**
  * The numbers of backtracks after which `isHopeless` is called, crashed operations are no longer used sparingly, and the
  * beam width becomes unlimited.
@@ -41,9 +41,9 @@ const HOPELESS_CHECK_LEVEL = 2;
 const EXACT_USES_LEVEL = 6;
 const UNLIMITED_WIDTH_LEVEL = 8;
 /** Number of completions that change the layer between two checkpoints. */
-const BETWEEN = 12;
+const CHECKPOINT_INTERVAL = 12;
 /** Layers with more configurations are not stored as checkpoints. */
-const MAX_KEPT = 4096;
+const MAX_CHECKPOINT_SIZE = 4096;
 const BYTES_PER_ROW = 60;
 
 interface Checkpoint {
@@ -51,7 +51,7 @@ interface Checkpoint {
   readonly at: number;
   /** Whether no configuration had been left out up to this event. */
   readonly isComplete: boolean;
-  readonly content: Content;
+  readonly content: LayerSnapshot;
 }
 
 /** In an invalid decision, `reached` is the event of the completion that no configuration survived. */
@@ -61,7 +61,7 @@ export function search<State>(model: Model<State>, timeline: Timeline, options: 
     effort.allocate(timeline.start.length * BYTES_PER_ROW);
     return new LayeredSearch(model, timeline, options, effort).run();
   } catch (error) {
-    if (!(error instanceof GivingUp)) throw error;
+    if (!(error instanceof SearchAborted)) throw error;
     const { bytes, configurations } = effort;
     return { validity: 'unknown', cause: error.reason, bytes, configurations };
   }
@@ -90,7 +90,7 @@ class LayeredSearch<State> {
     const first = new Int32Array(layer.words);
     first[STATE] = transitions.number(model.init());
     layer.add(first, undefined);
-    this.#keep(-1);
+    this.#saveCheckpoint(-1);
   }
 
   run(): Decision {
@@ -100,17 +100,17 @@ class LayeredSearch<State> {
       const event = events[at] as number;
       const row = event >> 1;
       if ((event & 1) === 0) {
-        this.#open.pass(event);
+        this.#open.advance(event);
         if (this.#open.rows[OBSERVER].includes(row)) this.#expansion.placeObserver(row);
         continue;
       }
-      if (this.#expansion.layer.forget(word[row] as number, bit[row] as number)) {
-        this.#open.pass(event);
+      if (this.#expansion.layer.releaseBit(word[row] as number, bit[row] as number)) {
+        this.#open.advance(event);
         continue;
       }
-      const isSparing = this.#level < EXACT_USES_LEVEL && this.#options.width < Infinity;
-      if (!this.#expansion.complete(row, at, isSparing)) this.#isComplete = false;
-      this.#open.pass(event);
+      const minimizeCrashed = this.#level < EXACT_USES_LEVEL && this.#options.width < Infinity;
+      if (!this.#expansion.complete(row, at, minimizeCrashed)) this.#isComplete = false;
+      this.#open.advance(event);
       if (this.#expansion.layer.count === 0) {
         if (
           this.#isComplete ||
@@ -118,46 +118,50 @@ class LayeredSearch<State> {
         ) {
           return { validity: 'invalid', reached: at, configurations: this.#effort.configurations };
         }
-        at = this.#goBack(at);
+        at = this.#backtrack(at);
         continue;
       }
       if (this.#level > 0 && at > this.#wideUntil) this.#level = 0;
-      this.#cut(at);
-      if (++expansions % BETWEEN === 0) this.#keep(at);
+      this.#prune(at);
+      if (++expansions % CHECKPOINT_INTERVAL === 0) this.#saveCheckpoint(at);
     }
     const order = orderOf(this.#open, this.#expansion.layer.steps[0]);
     return { validity: 'valid', order, configurations: this.#effort.configurations };
   }
 
   get #width(): number {
-    return this.#level >= UNLIMITED_WIDTH_LEVEL ? Infinity : this.#options.width * FACTOR ** this.#level;
+    return this.#level >= UNLIMITED_WIDTH_LEVEL
+      ? Infinity
+      : this.#options.width * BACKTRACK_FACTOR ** this.#level;
   }
 
-  #keep(at: number): void {
+  #saveCheckpoint(at: number): void {
     const { layer } = this.#expansion;
-    if (this.#options.width === Infinity || (at >= 0 && layer.count > MAX_KEPT)) return;
+    if (this.#options.width === Infinity || (at >= 0 && layer.count > MAX_CHECKPOINT_SIZE)) return;
     this.#effort.allocate(4 * layer.count * layer.words);
     this.#checkpoints.push({ at, isComplete: this.#isComplete, content: layer.copy() });
   }
 
   /** Restores a checkpoint before this event for a search with a wider beam, and returns its position. */
-  #goBack(from: number): number {
+  #backtrack(from: number): number {
     this.#level++;
     const open = 32 * (this.#timeline.firstWord[3] - this.#timeline.firstWord[0]);
-    const to = from - open * FACTOR ** (this.#level - 1);
+    const to = from - open * BACKTRACK_FACTOR ** (this.#level - 1);
     this.#wideUntil = Math.max(this.#wideUntil, from + open);
-    const isAll = this.#width === Infinity;
-    const index = this.#checkpoints.findLastIndex(({ at, isComplete }) => at <= to && (isComplete || !isAll));
-    const kept = this.#checkpoints[Math.max(0, index)] as Checkpoint;
+    const isExhaustive = this.#width === Infinity;
+    const index = this.#checkpoints.findLastIndex(
+      ({ at, isComplete }) => at <= to && (isComplete || !isExhaustive),
+    );
+    const checkpoint = this.#checkpoints[Math.max(0, index)] as Checkpoint;
     this.#checkpoints.length = Math.max(0, index) + 1;
-    for (let at = from; at > kept.at; at--) this.#open.takeBack(this.#timeline.events[at] as number);
-    this.#expansion.layer.restore(kept.content);
-    this.#isComplete = kept.isComplete;
-    return kept.at;
+    for (let at = from; at > checkpoint.at; at--) this.#open.rewind(this.#timeline.events[at] as number);
+    this.#expansion.layer.restore(checkpoint.content);
+    this.#isComplete = checkpoint.isComplete;
+    return checkpoint.at;
   }
 
   /** Keeps only the best configurations if there are many more than the beam width. */
-  #cut(now: number): void {
+  #prune(now: number): void {
     const { layer } = this.#expansion;
     const width = this.#width;
     layer.keep(() => true);
@@ -175,9 +179,10 @@ class LayeredSearch<State> {
   }
 
   /**
-   * Rates a configuration. Remaining overwrites are good, because they are legal in any state; remaining other
-   * changes are bad. Operations that complete soon count little. Used crashed operations are a last resort. The
-   * weights were tuned on long histories to minimize returns; the verdict does not depend on them.
+   * Rates a configuration. Remaining overwrites are good, because they are legal in any state; remaining
+   * other changes are bad. Operations that complete soon count little. Used crashed operations are a last
+   * resort. The weights were tuned on long histories to minimize backtracking; the verdict does not depend on
+   * them.
    */
   #score(at: number, now: number): number {
     const { data } = this.#expansion.layer;

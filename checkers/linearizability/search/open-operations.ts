@@ -1,4 +1,5 @@
-// The open operations at an event. Events can be passed forwards, and backwards when the search returns to a checkpoint.
+// The open operations at an event. Advances event by event, and rewinds when the search returns to a
+// checkpoint.
 
 import { NEVER } from '../subhistory.ts';
 import type { Kind, Timeline } from './timeline.ts';
@@ -14,20 +15,20 @@ export class OpenOperations {
     this.timeline = timeline;
   }
 
-  pass(event: number): void {
+  advance(event: number): void {
     if ((event & 1) === 0) this.#add(event >> 1);
     else this.#remove(event >> 1);
   }
 
-  /** Undoes `pass` for the last event passed. */
-  takeBack(event: number): void {
+  /** Undoes `advance` for the most recent event. */
+  rewind(event: number): void {
     if ((event & 1) === 0) this.#remove(event >> 1);
     else this.#add(event >> 1);
   }
 
   #add(row: number): void {
     const { start, end } = this.timeline;
-    const rows = this.#rowsLike(row);
+    const rows = this.#listFor(row);
     if (end[row] === NEVER) {
       rows.push(start[row] as number);
       return;
@@ -40,7 +41,7 @@ export class OpenOperations {
   }
 
   #remove(row: number): void {
-    const rows = this.#rowsLike(row);
+    const rows = this.#listFor(row);
     if (this.timeline.end[row] !== NEVER) {
       for (let at = rows.indexOf(row) + 1; at < rows.length; at++) rows[at - 1] = rows[at] as number;
       rows.pop();
@@ -48,7 +49,7 @@ export class OpenOperations {
     else rows.pop();
   }
 
-  #rowsLike(row: number): number[] {
+  #listFor(row: number): number[] {
     const { class: classOf, classes, end } = this.timeline;
     const index = classOf[row] as number;
     if (end[row] !== NEVER) return this.rows[classes[index]?.kind as Kind];

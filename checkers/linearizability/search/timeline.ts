@@ -16,7 +16,7 @@ export const OBSERVER = 2;
 export type Kind = typeof CHANGE | typeof OVERWRITE | typeof OBSERVER;
 
 /** Number of words before the bits in a configuration. The bits mark the open operations that are placed, by kind. */
-export const FIRST_WORDS = 4;
+export const HEADER_WORDS = 4;
 
 /** Equal calls with equal results, which have the same effect on every state. */
 export interface CallClass {
@@ -65,9 +65,14 @@ export function timelineOf<State>(subhistory: Subhistory<State>): Timeline {
     }
     count++;
   }
-  const overwrites = FIRST_WORDS + ((slots[CHANGE] + 31) >>> 5);
+  const overwrites = HEADER_WORDS + ((slots[CHANGE] + 31) >>> 5);
   const observers = overwrites + ((slots[OVERWRITE] + 31) >>> 5);
-  const firstWord = [FIRST_WORDS, overwrites, observers, observers + ((slots[OBSERVER] + 31) >>> 5)] as const;
+  const firstWord = [
+    HEADER_WORDS,
+    overwrites,
+    observers,
+    observers + ((slots[OBSERVER] + 31) >>> 5),
+  ] as const;
   const word = new Uint16Array(size);
   const bit = new Int32Array(size);
   for (let row = 0; row < size; row++) {
@@ -103,11 +108,11 @@ function nameOfMove({ needs, leaves, completed, states }: Moves, row: number): n
 }
 
 function nameOfCall({ call: { f, key = '', value }, result }: Operation): string {
-  const answer =
+  const outcome =
     result === undefined
       ? 'crashed'
       : `${textOf(result.value)}${result.mismatch === true ? '!' : ''}${result.untold === true ? '?' : ''}`;
-  return `${f}\n${key}\n${textOf(value)}\n${answer}`;
+  return `${f}\n${key}\n${textOf(value)}\n${outcome}`;
 }
 
 function textOf(value: Json | undefined): string {
@@ -117,10 +122,10 @@ function textOf(value: Json | undefined): string {
 function callClass<State>(model: Model<State>, { call, result }: Operation): CallClass {
   const { needs, leaves, forbids } = model.move?.(call, result) ?? {};
   const isMove = model.move !== undefined && forbids === undefined;
-  const keeps =
+  const keepsState =
     leaves === undefined || (needs !== undefined && model.key(leaves.state) === model.key(needs.state));
   const kind =
-    model.isObserver(call, result) || (isMove && keeps)
+    model.isObserver(call, result) || (isMove && keepsState)
       ? OBSERVER
       : isMove && needs === undefined
         ? OVERWRITE

@@ -6,8 +6,8 @@ import type { CallClass, Timeline } from './timeline.ts';
 
 export const ILLEGAL = -1;
 
-const FIELDS = 3;
-const MAX_BITS = 16;
+const CACHE_ENTRY_SIZE = 3;
+const MAX_CACHE_BITS = 16;
 const STATE_BYTES = 100;
 
 export class Transitions<State> {
@@ -17,7 +17,7 @@ export class Transitions<State> {
   readonly #numbers = new Map<string | number, number>();
   readonly #states: State[] = [];
   /** The cache, indexed by a hash of state and class: the state, the class plus one, and the state after the call. */
-  readonly #known: Int32Array;
+  readonly #cache: Int32Array;
   readonly #shift: number;
 
   constructor(model: Model<State>, { classes, class: { length } }: Timeline, effort: Effort) {
@@ -25,9 +25,11 @@ export class Transitions<State> {
     this.#classes = classes;
     this.#effort = effort;
     // A short history looks up few transitions.
-    const bits = Math.ceil(Math.min(MAX_BITS, 8 + Math.log2(classes.length + 1), 2 + Math.log2(length + 1)));
+    const bits = Math.ceil(
+      Math.min(MAX_CACHE_BITS, 8 + Math.log2(classes.length + 1), 2 + Math.log2(length + 1)),
+    );
     this.#shift = 32 - bits;
-    this.#known = new Int32Array(FIELDS << bits);
+    this.#cache = new Int32Array(CACHE_ENTRY_SIZE << bits);
   }
 
   number(state: State): number {
@@ -43,15 +45,16 @@ export class Transitions<State> {
 
   /** The state after the call, or ILLEGAL. */
   after(state: number, index: number): number {
-    const known = this.#known;
-    const at = FIELDS * (Math.imul(Math.imul(state, 0x9e3779b1) + index, 0x85ebca6b) >>> this.#shift);
-    if (known[at] === state && known[at + 1] === index + 1) return known[at + 2] as number;
+    const cache = this.#cache;
+    const at =
+      CACHE_ENTRY_SIZE * (Math.imul(Math.imul(state, 0x9e3779b1) + index, 0x85ebca6b) >>> this.#shift);
+    if (cache[at] === state && cache[at + 1] === index + 1) return cache[at + 2] as number;
     const { call, result } = (this.#classes[index] as CallClass).call;
     const step = this.#model.step(this.#states[state] as State, call, result);
     const after = step.ok ? this.number(step.state) : ILLEGAL;
-    known[at] = state;
-    known[at + 1] = index + 1;
-    known[at + 2] = after;
+    cache[at] = state;
+    cache[at + 1] = index + 1;
+    cache[at + 2] = after;
     return after;
   }
 }

@@ -59,7 +59,7 @@ export function directContradiction<State>(
   operations: readonly Operation[],
   culprit: Operation,
 ): Contradiction | undefined {
-  const { needs: seen, leaves: left } = stateKeys(model, culprit);
+  const { needs: seen, leaves: produced } = stateKeys(model, culprit);
   if (seen === undefined) return undefined;
   const alone = { operations: [culprit], start: 'initial' } as const;
   if (isImpossible(model, culprit)) return { ...alone, shape: 'other' };
@@ -68,18 +68,22 @@ export function directContradiction<State>(
   if (sources.length === 0 && !wasInitial) return { ...alone, shape: 'never-written' };
   const pair = (shape: RegisterShape, other: Operation | undefined): Contradiction | undefined =>
     other && { shape, operations: [other, culprit].sort((a, b) => a.invokedAt - b.invokedAt), start: 'any' };
-  const cameUpOnce = sources.length + (wasInitial ? 1 : 0) === 1;
+  const wasProducedOnce = sources.length + (wasInitial ? 1 : 0) === 1;
   const others = operations.filter(({ id, result }) => id !== culprit.id && result !== undefined);
-  const observers = cameUpOnce ? others.filter((one) => stateKeys(model, one).needs === seen) : [];
+  const observers = wasProducedOnce ? others.filter((one) => stateKeys(model, one).needs === seen) : [];
   const rival = latest(observers.filter((one) => stateKeys(model, one).leaves !== undefined));
-  if (left !== undefined && rival !== undefined) return pair('double-cas', rival);
+  if (produced !== undefined && rival !== undefined) return pair('double-cas', rival);
   // An observed operation has taken effect, even if it has not completed.
   const firstSeen = observers.reduce((end, { completedAt }) => Math.min(end, completedAt), Infinity);
-  const over = sources.reduce((end, { completedAt }) => Math.max(end, Math.min(completedAt, firstSeen)), -1);
+  const writtenBy = sources.reduce(
+    (end, { completedAt }) => Math.max(end, Math.min(completedAt, firstSeen)),
+    -1,
+  );
   const newer = others.filter((one) => {
-    if (one.completedAt >= culprit.invokedAt || (one.invokedAt <= over && !cameUpOnce)) return false;
+    if (one.completedAt >= culprit.invokedAt || (one.invokedAt <= writtenBy && !wasProducedOnce))
+      return false;
     const { needs, leaves } = stateKeys(model, one);
-    return (leaves ?? needs ?? seen) !== seen && (one.invokedAt > over || needs === seen);
+    return (leaves ?? needs ?? seen) !== seen && (one.invokedAt > writtenBy || needs === seen);
   });
   const write = latest(newer.filter((one) => stateKeys(model, one).leaves !== undefined));
   return pair('stale-read', write) ?? pair('reads-backwards', latest(newer));

@@ -15,10 +15,10 @@ export interface Refusal {
 }
 
 /** The maximum number of reasons that still makes a useful explanation. */
-const MOST = 4;
+const MAX_REASONS = 4;
 
 /** Replaces the culprit's call and accepts any answer. */
-const any: Call = { f: 'any answer' };
+const wildcardCall: Call = { f: 'any answer' };
 
 /**
  * The reasons that refute the culprit's answer in all orders of `operations` that would be legal with another answer.
@@ -32,9 +32,9 @@ export function refusalsOf<State>(
   limits: Limits,
 ): Refusal[] | undefined {
   const found = new Map<string, Refusal>();
-  const open = operations.map((one) => (one.id === culprit.id ? { ...one, call: any } : one));
-  while (found.size <= MOST && limits.budget.giveUp(0) === undefined) {
-    const { decision } = decideKey(subhistoryOf(acceptingOther(model, culprit, found), open), limits);
+  const relaxed = operations.map((one) => (one.id === culprit.id ? { ...one, call: wildcardCall } : one));
+  while (found.size <= MAX_REASONS && limits.budget.giveUp(0) === undefined) {
+    const { decision } = decideKey(subhistoryOf(withWildcard(model, culprit, found), relaxed), limits);
     if (decision.validity === 'unknown') return undefined;
     if (decision.validity === 'invalid') return found.size === 0 ? undefined : [...found.values()];
     const order = Array.from(decision.order, (row) => operations[row] as Operation);
@@ -46,10 +46,10 @@ export function refusalsOf<State>(
 }
 
 /**
- * The model with one change: the call {@link any} is accepted with any answer, unless the culprit's answer is refuted
+ * The model with one change: the call {@link wildcardCall} is accepted with any answer, unless the culprit's answer is refuted
  * for a known reason.
  */
-function acceptingOther<State>(
+function withWildcard<State>(
   model: Model<State>,
   { call, result }: Operation,
   known: ReadonlyMap<string, Refusal>,
@@ -59,13 +59,13 @@ function acceptingOther<State>(
     keyed: model.keyed,
     init: () => model.init(),
     step(state, one, outcome) {
-      if (one.f !== any.f) return model.step(state, one, outcome);
+      if (one.f !== wildcardCall.f) return model.step(state, one, outcome);
       const step = model.step(state, call, result);
       return step.ok || known.has(step.why()) ? step : model.step(state, call, undefined);
     },
     key: (state) => model.key(state),
     describe: (state) => model.describe(state),
-    isObserver: (one, outcome) => one.f !== any.f && model.isObserver(one, outcome),
+    isObserver: (one, outcome) => one.f !== wildcardCall.f && model.isObserver(one, outcome),
   };
 }
 

@@ -30,18 +30,18 @@ export interface Shrunk {
 }
 
 /** Configuration limit of one check while shrinking. An undecided subset counts as linearizable. */
-const CONFIGURATIONS = 200_000;
+const MAX_CONFIGURATIONS = 200_000;
 /** A larger counterexample is explained by the reasons that refute the culprit's answer, if there are any. */
-const READABLE = 8;
-/** Time for shrinking the counterexample before these reasons are searched for. */
-const TIMEOUT_MS = 2000;
+const MAX_READABLE_OPERATIONS = 8;
+/** The time spent on shrinking before searching for refuting reasons. */
+const SHRINK_TIMEOUT_MS = 2000;
 /** The operations of a larger counterexample are not shown. */
-const LISTED = 64;
+const MAX_LISTED_OPERATIONS = 64;
 /** In a shorter history, the first violation is located even if the time is up. */
-const LONG = 10_000;
+const LONG_HISTORY_OPERATIONS = 10_000;
 
 /** Whether the operations certainly have no order from `start`. */
-type IsBad = (operations: readonly Operation[], start: Start) => boolean;
+type IsInvalid = (operations: readonly Operation[], start: Start) => boolean;
 
 /**
  * Shrinks a subhistory that is not linearizable. Returns the intermediate result if the budget runs out.
@@ -49,46 +49,46 @@ type IsBad = (operations: readonly Operation[], start: Start) => boolean;
 export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, budget: Budget): Shrunk {
   const { model } = subhistory;
   // If the history was slow to decide, most of its subsets are just as slow.
-  const limits = { budget, configurations: CONFIGURATIONS + 2 * decision.configurations };
+  const limits = { budget, configurations: MAX_CONFIGURATIONS + 2 * decision.configurations };
   const operations = subhistory.operations();
   const direct = algorithmsFor(model).find((one) => one.isInvalidAt !== undefined && one.applies(subhistory));
-  const isBad = isBadWithin(model, limits);
+  const isInvalid = invalidityTest(model, limits);
   if (
     direct !== undefined &&
     model.type?.removable !== undefined &&
     model.move === undefined &&
-    operations.length >= LONG
+    operations.length >= LONG_HISTORY_OPERATIONS
   ) {
     // A prefix of a long backlog cannot be shrunk: its open operations may have taken any of the values that are left.
-    const few = withoutRemovable(model, operations, (some) => isBad(some, 'initial'), budget);
-    if (few.length < LONG)
-      return shrink(subhistoryOf(model, few), { validity: 'invalid', configurations: 0 }, budget);
+    const reduced = withoutRemovable(model, operations, (subset) => isInvalid(subset, 'initial'), budget);
+    if (reduced.length < LONG_HISTORY_OPERATIONS)
+      return shrink(subhistoryOf(model, reduced), { validity: 'invalid', configurations: 0 }, budget);
   }
-  const isBadAt = (end: number): boolean =>
-    (operations.length < LONG || budget.giveUp(0) === undefined) &&
-    (direct?.isInvalidAt?.(subhistory, end) ?? isBad(prefix(model, operations, end), 'initial'));
-  const end = earliestBadEnd(operations, isBadAt, decision);
+  const isInvalidAt = (end: number): boolean =>
+    (operations.length < LONG_HISTORY_OPERATIONS || budget.giveUp(0) === undefined) &&
+    (direct?.isInvalidAt?.(subhistory, end) ?? isInvalid(prefix(model, operations, end), 'initial'));
+  const end = earliestInvalidEnd(operations, isInvalidAt, decision);
   const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
   const known = prefix(model, operations, end);
   const contradiction = directContradiction(model, known, culprit);
   if (contradiction !== undefined) return { ...contradiction, culprit };
 
-  if (known.length > LISTED && budget.giveUp(0) !== undefined)
+  if (known.length > MAX_LISTED_OPERATIONS && budget.giveUp(0) !== undefined)
     return { operations: known, culprit, start: 'initial', shape: 'other', refusals: [] };
-  const patient = { ...limits, budget: withDeadline(TIMEOUT_MS, budget) };
-  const few = shrunk(model, known, { operations, culprit }, patient);
-  if (few.operations.length <= READABLE) return few;
+  const timedLimits = { ...limits, budget: withDeadline(SHRINK_TIMEOUT_MS, budget) };
+  const few = minimize(model, known, { operations, culprit }, timedLimits);
+  if (few.operations.length <= MAX_READABLE_OPERATIONS) return few;
   const refusals = refusalsOf(model, known, culprit, limits);
-  if (refusals === undefined && few.operations.length <= LISTED) return few;
+  if (refusals === undefined && few.operations.length <= MAX_LISTED_OPERATIONS) return few;
   return { ...few, refusals: refusals ?? [] };
 }
 
-export function isBadWithin<State>(model: Model<State>, limits: Limits): IsBad {
-  return (some, start) => {
+export function invalidityTest<State>(model: Model<State>, limits: Limits): IsInvalid {
+  return (subset, start) => {
     if (limits.budget.giveUp(0) !== undefined) return false;
     const from = start === 'any' ? fromAnyState(model) : model;
     if (from === undefined) return false;
-    return decideKey(subhistoryOf<unknown>(from, some), limits).decision.validity === 'invalid';
+    return decideKey(subhistoryOf<unknown>(from, subset), limits).decision.validity === 'invalid';
   };
 }
 
@@ -96,9 +96,9 @@ export function isBadWithin<State>(model: Model<State>, limits: Limits): IsBad {
  * The position of the earliest completion up to which the operations are not linearizable, or of a later one if time
  * runs out.
  */
-function earliestBadEnd(
+function earliestInvalidEnd(
   operations: readonly Operation[],
-  isBadAt: (end: number) => boolean,
+  isInvalidAt: (end: number) => boolean,
   { reached = 0, by = Infinity, near = 0 }: Partial<Invalid>,
 ): number {
   const all = new Float64Array(operations.length);
@@ -112,51 +112,58 @@ function earliestBadEnd(
   }
   const ends = all.subarray(0, count).sort();
   const guess = ends.findIndex((end) => end >= (last?.completedAt ?? near));
-  return ends[firstTrue(ends.length - 1, (index) => isBadAt(ends[index] ?? 0), guess)] ?? 0;
+  return ends[firstTrue(ends.length - 1, (index) => isInvalidAt(ends[index] ?? 0), guess)] ?? 0;
 }
 
 /**
- * Removes operations that are not needed. The others may lack results, and are returned with those that were `recorded`.
+ * Removes operations that are not needed. The rest may lack results in `known`, and are returned as
+ * `recorded`.
  */
-function shrunk<State>(
+function minimize<State>(
   model: Model<State>,
   known: readonly Operation[],
   recorded: { readonly operations: readonly Operation[]; readonly culprit: Operation },
   limits: Limits,
 ): Shrunk {
-  const isBad = isBadWithin(model, limits);
-  const window = latestBadSuffix(model, known, isBad, limits.budget);
+  const isInvalid = invalidityTest(model, limits);
+  const window = shortestInvalidSuffix(model, known, isInvalid, limits.budget);
   const start = window === undefined ? 'initial' : 'any';
-  const few = withoutRemovable(model, window ?? known, (some) => isBad(some, start), limits.budget);
-  const ids = new Set(few.map(({ id }) => id));
+  const reduced = withoutRemovable(
+    model,
+    window ?? known,
+    (subset) => isInvalid(subset, start),
+    limits.budget,
+  );
+  const ids = new Set(reduced.map(({ id }) => id));
   // A restored result only adds a constraint, so operations without an order still have none.
   const operations = recorded.operations.filter(({ id }) => ids.has(id));
   // The culprit may only have proved that another operation did not take effect. It can then have been removed.
   const end = operations.includes(recorded.culprit)
     ? recorded.culprit.completedAt
-    : earliestBadEnd(operations, (at) => isBad(prefix(model, operations, at), start), {});
+    : earliestInvalidEnd(operations, (at) => isInvalid(prefix(model, operations, at), start), {});
   const culprit = operations.find(({ completedAt }) => completedAt === end) as Operation;
   return { operations, culprit, start, shape: 'other' };
 }
 
 /** The shortest suffix of the operations without an order from any state; undefined if the state before it matters. */
-function latestBadSuffix<State>(
+function shortestInvalidSuffix<State>(
   model: Model<State>,
   operations: readonly Operation[],
-  isBad: IsBad,
+  isInvalid: IsInvalid,
   budget: Budget,
 ): readonly Operation[] | undefined {
   if (fromAnyState(model) === undefined) return undefined;
   const starts = operations.map(({ invokedAt }) => invokedAt).sort((a, b) => b - a);
   const from = (index: number): Operation[] => suffix(model, operations, starts[index] ?? 0);
-  const isBadFrom = (index: number): boolean => budget.giveUp(0) === undefined && isBad(from(index), 'any');
-  const found = from(firstTrue(starts.length - 1, isBadFrom));
-  return isBad(found, 'any') ? found : undefined;
+  const isInvalidFrom = (index: number): boolean =>
+    budget.giveUp(0) === undefined && isInvalid(from(index), 'any');
+  const found = from(firstTrue(starts.length - 1, isInvalidFrom));
+  return isInvalid(found, 'any') ? found : undefined;
 }
 
 /**
- * The first index at which `test` holds, if it holds for all later indices and at `last`. Fast near `guess`. From 0 on, the
- * first tests are of few operations.
+ * Galloping search for the first index at which `test` holds, given that it holds for all later indices and
+ * at `last`. Fast near `guess`. Starting at 0 keeps the first tests small.
  */
 function firstTrue(last: number, test: (index: number) => boolean, guess = 0): number {
   let [low, high] = [0, last];
@@ -175,7 +182,7 @@ function firstTrue(last: number, test: (index: number) => boolean, guess = 0): n
 function withoutRemovable<State>(
   model: Model<State>,
   operations: readonly Operation[],
-  isBad: (some: readonly Operation[]) => boolean,
+  isInvalid: (subset: readonly Operation[]) => boolean,
   budget: Budget,
 ): readonly Operation[] {
   let rest = operations;
@@ -184,9 +191,9 @@ function withoutRemovable<State>(
     if (size === 1) before = rest.length;
     const units = removable(model, rest);
     for (let i = 0; i < units.length && budget.giveUp(0) === undefined; i += size) {
-      const gone = new Set(units.slice(i, i + size).flatMap((unit) => [...unit]));
-      const fewer = rest.filter(({ id }) => !gone.has(id));
-      if (fewer.length < rest.length && isBad(fewer)) rest = fewer;
+      const removed = new Set(units.slice(i, i + size).flatMap((unit) => [...unit]));
+      const fewer = rest.filter(({ id }) => !removed.has(id));
+      if (fewer.length < rest.length && isInvalid(fewer)) rest = fewer;
     }
     size = Math.ceil(size / 2);
   }

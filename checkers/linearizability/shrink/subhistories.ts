@@ -3,7 +3,7 @@
 
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
-import { apart } from '../partition-object.ts';
+import { independentIdSets } from '../partition-object.ts';
 
 /**
  * The history as known at this position: without operations invoked later, and without the results of open
@@ -61,10 +61,14 @@ export function removable<State>(
   model: Model<State>,
   operations: readonly Operation[],
 ): ReadonlySet<number>[] {
-  const together = model.type?.removable?.(operations) ?? [];
+  const typeSpecific = model.type?.removable?.(operations) ?? [];
   if (model.move === undefined) {
     const observers = operations.filter(({ call, result }) => model.isObserver(call, result));
-    return [...observers.map(({ id }) => new Set([id])), ...apart(model, operations), ...together];
+    return [
+      ...observers.map(({ id }) => new Set([id])),
+      ...independentIdSets(model, operations),
+      ...typeSpecific,
+    ];
   }
   let lastForbidding = -1;
   const moves = operations.map(({ id, call, result, invokedAt, completedAt }) => {
@@ -85,5 +89,5 @@ export function removable<State>(
     }
   }
   const whole = [...values].filter(([value, ids]) => !linked.has(value) && ids.size > 1);
-  return [...single, ...whole.map(([, ids]) => ids), ...together];
+  return [...single, ...whole.map(([, ids]) => ids), ...typeSpecific];
 }

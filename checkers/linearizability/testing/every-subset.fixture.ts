@@ -5,12 +5,13 @@
 import type { Operation } from '../../history/operation.ts';
 import type { Model } from '../../model.ts';
 
-const MOST = 16;
+const MAX_OPERATIONS = 16;
 
 /** Whether the operations have a legal order. Throws a RangeError for more than sixteen operations. */
 export function everySubset<State>(model: Model<State>, operations: readonly Operation[]): boolean {
   const count = operations.length;
-  if (count > MOST) throw new RangeError(`${count} operations; at most ${MOST} can be tried in every subset`);
+  if (count > MAX_OPERATIONS)
+    throw new RangeError(`${count} operations; at most ${MAX_OPERATIONS} can be tried in every subset`);
   /** For each operation, a bit set of the operations that completed before its invocation and must come before it. */
   const before = operations.map(({ invokedAt }) => bits(operations, (one) => one.completedAt < invokedAt));
   const completed = bits(operations, ({ completedAt }) => completedAt !== Infinity);

@@ -42,14 +42,14 @@ function parseLine(line: string): Omit<NewOp, 'time'> {
 export function historyOf(operations: readonly Operation[], key?: string): History {
   const ends: { readonly at: number; readonly op: Omit<NewOp, 'time'> }[] = [];
   for (const { process, call, result, invokedAt, completedAt } of operations) {
-    const asked = { ...call, process, ...(key === undefined ? {} : { key }) };
-    ends.push({ at: invokedAt, op: { ...asked, type: 'invoke' } });
+    const invocation = { ...call, process, ...(key === undefined ? {} : { key }) };
+    ends.push({ at: invokedAt, op: { ...invocation, type: 'invoke' } });
     if (result === undefined) continue;
-    const { value: _, ...bare } = asked;
+    const { value: _, ...bare } = invocation;
     const { mismatch, untold, ...found } = result;
     const op: Omit<NewOp, 'time'> =
       mismatch === true
-        ? { ...asked, type: 'fail', ...(untold ? {} : { found }), error: { code: 'cas-mismatch' } }
+        ? { ...invocation, type: 'fail', ...(untold ? {} : { found }), error: { code: 'cas-mismatch' } }
         : { ...bare, ...found, type: 'ok' };
     ends.push({ at: completedAt, op });
   }

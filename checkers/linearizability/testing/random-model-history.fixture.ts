@@ -79,7 +79,7 @@ export function randomModelHistory(
     const choice = dice.below(choices);
     const one = open[choice];
     if (one === undefined) {
-      const process = takeOut(idle, dice.below(idle.length));
+      const process = swapRemove(idle, dice.below(idle.length));
       const crashes = dice.chance(crashed);
       started++;
       open.push({
@@ -96,34 +96,34 @@ export function randomModelHistory(
         one.result = object.anyAnswer(one.call);
       }
     } else if (one.crashed) {
-      finished.push(ended(one, undefined, Infinity));
-      takeOut(open, choice);
+      finished.push(toOperation(one, undefined, Infinity));
+      swapRemove(open, choice);
       idle.push(one.process + processes);
       if (one.takesEffect && one.result === undefined) lingering.push(one);
     } else if (one.result !== undefined) {
       const result = dice.chance(wrong) ? object.anyAnswer(one.call, one.result) : one.result;
-      finished.push(ended(one, result, position++));
-      takeOut(open, choice);
+      finished.push(toOperation(one, result, position++));
+      swapRemove(open, choice);
       idle.push(one.process);
     }
     if (lingering.length > 0 && dice.chance(0.1)) {
-      const late = takeOut(lingering, dice.below(lingering.length));
+      const late = swapRemove(lingering, dice.below(lingering.length));
       object.apply(late.call);
     }
   }
-  for (const one of open) finished.push(ended(one, undefined, Infinity));
+  for (const one of open) finished.push(toOperation(one, undefined, Infinity));
   return finished.sort((a, b) => a.invokedAt - b.invokedAt);
 }
 
 /** Removes an element and moves the last one to its place. */
-function takeOut<T>(from: T[], place: number): T {
-  const taken = from[place] as T;
+function swapRemove<T>(from: T[], index: number): T {
+  const taken = from[index] as T;
   const last = from.pop() as T;
-  if (place < from.length) from[place] = last;
+  if (index < from.length) from[index] = last;
   return taken;
 }
 
-function ended(
+function toOperation(
   { call, invokedAt, process }: Open,
   result: Result | undefined,
   completedAt: number,

@@ -29,8 +29,8 @@ function registerWith(functions: readonly string[]): Make {
       anyAnswer({ f }) {
         if (f === 'write') return {};
         if (f === 'cas' && dice.chance(0.5)) return {};
-        const told = dice.chance(0.1) ? {} : { value: dice.pick(values) };
-        return f === 'cas' ? { ...told, mismatch: true } : told;
+        const reported = dice.chance(0.1) ? {} : { value: dice.pick(values) };
+        return f === 'cas' ? { ...reported, mismatch: true } : reported;
       },
     };
   };
@@ -39,9 +39,9 @@ function registerWith(functions: readonly string[]): Make {
 /** Most cas operations that fail do not report the value found. */
 function strictRegister(dice: Dice): SimulatedObject {
   const object = registerWith(['read', 'write', 'cas', 'cas'])(dice);
-  const told = dice.chance(0.7) ? 0 : dice.random();
+  const reportRate = dice.chance(0.7) ? 0 : dice.random();
   const silenced = (result: Result): Result =>
-    result.mismatch !== true || dice.chance(told) ? result : { mismatch: true, untold: true };
+    result.mismatch !== true || dice.chance(reportRate) ? result : { mismatch: true, untold: true };
   return {
     call: object.call,
     apply: (call) => silenced(object.apply(call) as Result),
@@ -53,7 +53,7 @@ function versionedRegister(dice: Dice, increment = () => 1): SimulatedObject {
   let version = 0;
   let state: Json | undefined;
   const values = [1, 2];
-  const told = dice.random();
+  const reportRate = dice.random();
   const now = (): Result => (state === undefined ? {} : { value: [version, state] });
   const any = (): Result =>
     dice.chance(0.1) ? {} : { value: [1 + dice.below(Math.max(2, version)), dice.pick(values)] };
@@ -69,7 +69,7 @@ function versionedRegister(dice: Dice, increment = () => 1): SimulatedObject {
       if (from !== state) return { ...now(), mismatch: true };
       version += increment();
       state = to;
-      return dice.chance(told) ? now() : {};
+      return dice.chance(reportRate) ? now() : {};
     },
     anyAnswer({ f, value }) {
       if (f === 'read') return any();
@@ -134,9 +134,9 @@ function map(dice: Dice): SimulatedObject {
     },
     anyAnswer(call) {
       const answers = new Map(namesIn(call).map((key) => [key, dice.chance(0.2) ? undefined : number()]));
-      const told = { value: of([...answers.keys()], (key) => answers.get(key)) };
-      if (call.f === 'read') return told;
-      return call.f === 'cas' && dice.chance(0.5) ? { ...told, mismatch: true } : {};
+      const reported = { value: of([...answers.keys()], (key) => answers.get(key)) };
+      if (call.f === 'read') return reported;
+      return call.f === 'cas' && dice.chance(0.5) ? { ...reported, mismatch: true } : {};
     },
   };
 }
@@ -174,7 +174,7 @@ function lock(isFenced: boolean): Make {
 
 function counter(dice: Dice): SimulatedObject {
   let state = 0;
-  const told = dice.random();
+  const reportRate = dice.random();
   return {
     call() {
       if (dice.chance(0.4)) return { f: 'read' };
@@ -184,9 +184,10 @@ function counter(dice: Dice): SimulatedObject {
     apply({ f, value }) {
       if (f === 'read') return { value: state };
       state += f === 'add' ? (value as number) : f === 'increment' ? 1 : -1;
-      return dice.chance(told) ? { value: state } : {};
+      return dice.chance(reportRate) ? { value: state } : {};
     },
-    anyAnswer: ({ f }) => (f !== 'read' && !dice.chance(told) ? {} : { value: state + dice.below(5) - 2 }),
+    anyAnswer: ({ f }) =>
+      f !== 'read' && !dice.chance(reportRate) ? {} : { value: state + dice.below(5) - 2 },
   };
 }
 
@@ -194,7 +195,7 @@ function set(dice: Dice): SimulatedObject {
   const state = new Set<Json>();
   const elements = [1, 'x', 3].slice(0, 1 + dice.below(3));
   const wholeReads = dice.chance(0.5) ? 0 : dice.random() * 0.5;
-  const told = dice.random();
+  const reportRate = dice.random();
   return {
     call: () =>
       dice.chance(wholeReads)
@@ -207,17 +208,17 @@ function set(dice: Dice): SimulatedObject {
       if (f === 'contains') return { value: isIn };
       if (f === 'add') state.add(element);
       else state.delete(element);
-      return dice.chance(told) ? { value: isIn === (f === 'remove') } : {};
+      return dice.chance(reportRate) ? { value: isIn === (f === 'remove') } : {};
     },
     anyAnswer({ f }) {
       if (f === 'read') return { value: elements.filter(() => dice.chance(0.5)) };
-      return f !== 'contains' && !dice.chance(told) ? {} : { value: dice.chance(0.5) };
+      return f !== 'contains' && !dice.chance(reportRate) ? {} : { value: dice.chance(0.5) };
     },
   };
 }
 
 /** A sequence of values. `take` removes one value from the appropriate end. */
-function row(put: string, get: string, take: (values: Json[]) => Json | undefined): Make {
+function sequence(put: string, get: string, take: (values: Json[]) => Json | undefined): Make {
   return (dice) => {
     const state: Json[] = [];
     const isUnique = dice.chance(0.5);
@@ -268,7 +269,7 @@ export const simulatedObjects: Readonly<Record<string, Make>> = {
   'fenced-lock': lock(true),
   counter,
   set,
-  queue: row('enqueue', 'dequeue', (values) => values.shift()),
-  stack: row('push', 'pop', (values) => values.pop()),
+  queue: sequence('enqueue', 'dequeue', (values) => values.shift()),
+  stack: sequence('push', 'pop', (values) => values.pop()),
   list,
 };

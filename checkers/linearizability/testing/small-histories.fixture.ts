@@ -13,12 +13,14 @@ export interface SmallHistory {
   readonly operations: Operation[];
 }
 
-/** Two to `most` operations of two to eight processes, usually with at most four different values. */
-export function smallHistory(seed: number, most = 8): SmallHistory {
+/**
+ * Two to `maxOperations` operations by two to eight processes, usually with at most four different values.
+ */
+export function smallHistory(seed: number, maxOperations = 8): SmallHistory {
   const random = randomNumbers(seed ^ 0x5bd1e995);
   const withCas = random() < 0.8;
   const operations = randomHistory(seed, {
-    operations: 2 + Math.floor(random() * (most - 1)),
+    operations: 2 + Math.floor(random() * (maxOperations - 1)),
     processes: 2 + Math.floor(random() * 7),
     ...(random() < 0.2 ? {} : { values: 1 + Math.floor(random() * 4) }),
     writes: 0.1 + random() * 0.6,
@@ -38,7 +40,7 @@ export function failure(seed: number, what: string, operations: readonly Operati
   return new Error(`seed ${seed}: ${what}\n${lines.join('\n')}`);
 }
 
-/** The same model without `move`. */
+/** A copy of the model without `move`. */
 export function withoutMoves<State>(model: Model<State>): Model<State> {
   const silent = { ...model };
   delete silent.move;

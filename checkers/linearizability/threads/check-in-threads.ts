@@ -5,15 +5,15 @@ import { Worker } from 'node:worker_threads';
 import { heapLimitBytes } from '../../budget/heap-limit.ts';
 import type { GaveUp } from '../../checker.ts';
 import type { SubhistoryResult } from '../check-subhistory.ts';
-import type { KeyQueue, Open } from '../key-queue.ts';
+import type { KeyQueue, PendingKey } from '../key-queue.ts';
 import type { Answer, Task } from './check-thread.ts';
 
 /** Milliseconds between two checks of the budget. */
-const LOOK_MS = 20;
+const POLL_INTERVAL_MS = 20;
 
 interface Thread {
   readonly worker: Worker;
-  /** The answer on its key if the thread dies. */
+  /** Resolves with the result for the thread's current key if the thread dies. */
   readonly death: Promise<Answer>;
 }
 
@@ -32,9 +32,9 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
   const checkKeys = async (): Promise<void> => {
     let thread: Thread | undefined;
     try {
-      for (let open = queue.next(); open !== undefined; open = queue.next()) {
+      for (let pending = queue.next(); pending !== undefined; pending = queue.next()) {
         if (cause !== undefined) {
-          queue.checked(open, without(cause));
+          queue.record(pending, undecidedResult(cause));
           continue;
         }
         thread ??= startThread();
@@ -42,24 +42,24 @@ export async function checkInThreads<State>(queue: KeyQueue<State>, threads: num
         const answered = new Promise<Answer>((resolve) => {
           worker.once('message', resolve);
         });
-        worker.postMessage(taskOf(open, algorithm, memoryBytes), []);
+        worker.postMessage(taskOf(pending, algorithm, memoryBytes), []);
         const answer = await Promise.race([answered, death, stopped]);
         if (answer !== undefined && 'thrown' in answer) throw answer.thrown;
         if (answer?.isLast === true) thread = undefined;
-        queue.checked(open, answer?.keyResult ?? without(cause ?? 'interrupted'));
+        queue.record(pending, answer?.keyResult ?? undecidedResult(cause ?? 'interrupted'));
       }
     } finally {
       void thread?.worker.terminate();
     }
   };
-  const looks = setInterval(() => {
+  const pollTimer = setInterval(() => {
     cause = budget.giveUp(0);
     if (cause !== undefined) stop();
-  }, LOOK_MS);
+  }, POLL_INTERVAL_MS);
   try {
     await Promise.all(Array.from({ length: threads }, checkKeys));
   } finally {
-    clearInterval(looks);
+    clearInterval(pollTimer);
     // After an error, this ends the other threads.
     cause ??= 'interrupted';
     stop();
@@ -77,11 +77,11 @@ function startThread(): Thread {
   const death = new Promise<Answer>((resolve) => {
     const end = (keyResult: SubhistoryResult): void => resolve({ keyResult, isLast: true });
     const die = (reason: string): void =>
-      end(without('interrupted', `its thread exited unexpectedly (${reason})`));
+      end(undecidedResult('interrupted', `its thread exited unexpectedly (${reason})`));
     worker.on('error', (error: Error & { readonly code?: string }) => {
       if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY') die(error.message);
       const allowed = heap.toLocaleString('en-US');
-      end(without('memory', `ran out of memory (${allowed} MB of heap allowed by Node.js)`));
+      end(undecidedResult('memory', `ran out of memory (${allowed} MB of heap allowed by Node.js)`));
     });
     worker.on('exit', (code) => die(`exit code ${code}`));
   });
@@ -89,7 +89,7 @@ function startThread(): Thread {
 }
 
 function taskOf<State>(
-  { subhistory, effort }: Open<State>,
+  { subhistory, effort }: PendingKey<State>,
   algorithm: string | undefined,
   memoryBytes: number | undefined,
 ): Task {
@@ -99,7 +99,7 @@ function taskOf<State>(
   return { model, operations: subhistory.operations(), configurations: effort, algorithm, memoryBytes };
 }
 
-function without(cause: GaveUp, why?: string): SubhistoryResult {
+function undecidedResult(cause: GaveUp, why?: string): SubhistoryResult {
   const decision = { validity: 'unknown', cause, bytes: 0, configurations: 0 } as const;
   return { decision, algorithm: 'none', configurations: 0, bytes: 0, ms: 0, why };
 }

@@ -23,10 +23,10 @@ export type Answer =
   | { readonly keyResult: SubhistoryResult; readonly isLast?: true }
   | { readonly thrown: unknown };
 
-async function answer({ model: { module, name, initial }, ...task }: Task): Promise<Answer> {
+async function runTask({ model: { module, name, initial }, ...task }: Task): Promise<Answer> {
   try {
-    const makers = (await import(module)) as Readonly<Record<string, (initial?: Json) => Model<unknown>>>;
-    const model = makers[name]?.(initial);
+    const factories = (await import(module)) as Readonly<Record<string, (initial?: Json) => Model<unknown>>>;
+    const model = factories[name]?.(initial);
     if (model === undefined) throw new Error(`${module} does not export ${name}`);
     const { operations, configurations, algorithm, memoryBytes } = task;
     const limits = budget(memoryBytes === undefined ? {} : { memoryBytes });
@@ -46,5 +46,5 @@ async function answer({ model: { module, name, initial }, ...task }: Task): Prom
 }
 
 parentPort?.on('message', (task: Task) => {
-  void answer(task).then((message) => parentPort?.postMessage(message, []));
+  void runTask(task).then((message) => parentPort?.postMessage(message, []));
 });

@@ -8,10 +8,13 @@ export const MAX_THREADS = 16;
 /** Each thread has its own heap. That is only worthwhile if its search can use at least this much memory. */
 const BYTES_PER_THREAD = 64 * 2 ** 20;
 
-/** The number of threads for a requested number `wanted` and a memory limit; 0: check in the calling thread. */
-export function threadsFor(wanted: number | undefined, memoryBytes = Infinity): number {
+/**
+ * The number of threads to use, given the requested number and a memory limit; 0: check in the calling
+ * thread.
+ */
+export function threadsFor(requested: number | undefined, memoryBytes = Infinity): number {
   const affordable = Math.max(1, Math.floor(memoryBytes / BYTES_PER_THREAD));
-  return Math.min(wanted ?? availableParallelism(), affordable, MAX_THREADS);
+  return Math.min(requested ?? availableParallelism(), affordable, MAX_THREADS);
 }
 
 /**
