@@ -16,7 +16,7 @@ export class HeapGuard {
   #measuredAt = -Infinity;
   #isFull = false;
 
-  /** `now` in milliseconds of `performance.now()`. The result may be up to {@link POLL_INTERVAL_MS} old. */
+  /** `now` is a `performance.now()` timestamp. The result may be up to {@link POLL_INTERVAL_MS} old. */
   isFull(now: number): boolean {
     if (now - this.#measuredAt < POLL_INTERVAL_MS) return this.#isFull;
     this.#measuredAt = now;

@@ -7,7 +7,7 @@ type Random = () => number;
 type Damage = (bytes: Buffer, random: Random) => Buffer;
 
 /** Text that is inserted at a random position. */
-const foreign =
+const insertions =
   '[ { } ] ( ) " \\ # #_ ## #{ ^ : ; , - nil N 1e999 /* {"a":1,"a":2} \\ud800 \n \r \u0000 \u2028 \ufeff'
     .split(' ')
     .concat('9'.repeat(400));
@@ -25,13 +25,13 @@ const damages: readonly (readonly [weight: number, damage: Damage])[] = [
   [5, (bytes, random) => bytes.subarray(upTo(bytes.length, random))],
   [10, (bytes, random) => replaced(bytes, upTo(bytes.length, random), 1, '')],
   [10, flip],
-  [10, (bytes, random) => replaced(bytes, upTo(bytes.length, random), 0, pick(foreign, random))],
+  [10, (bytes, random) => replaced(bytes, upTo(bytes.length, random), 0, pick(insertions, random))],
   [2, (bytes, random) => replaced(bytes, upTo(bytes.length, random), 0, pick(deep, random).repeat(2_000))],
-  [20, (bytes, random) => withOther(bytes, token, () => pick(otherTypes, random), random)],
+  [20, (bytes, random) => replaceMatch(bytes, token, () => pick(otherTypes, random), random)],
   // Causes repeated ids, completions of other operations and overlapping operations of one process.
-  [20, (bytes, random) => withOther(bytes, token, (all) => pick(all, random), random)],
-  [10, (bytes, random) => withOther(bytes, op, (all) => pick(all, random), random)],
-  [5, (bytes, random) => withOther(bytes, op, () => '', random)],
+  [20, (bytes, random) => replaceMatch(bytes, token, (all) => pick(all, random), random)],
+  [10, (bytes, random) => replaceMatch(bytes, op, (all) => pick(all, random), random)],
+  [5, (bytes, random) => replaceMatch(bytes, op, () => '', random)],
   [5, (bytes, random) => lines(bytes, random, (line, next) => [line, line, next])],
   [5, (bytes, random) => lines(bytes, random, (_, next) => [next])],
   [5, (bytes, random) => lines(bytes, random, (line, next) => [next, line])],
@@ -62,9 +62,9 @@ function flip(bytes: Buffer, random: Random): Buffer {
   return flipped;
 }
 
-/** A random integer from 0 to `most`. */
-function upTo(most: number, random: Random): number {
-  return Math.floor(random() * (most + 1));
+/** A random integer from 0 to `max`. */
+function upTo(max: number, random: Random): number {
+  return Math.floor(random() * (max + 1));
 }
 
 function pick<T>(from: readonly T[], random: Random): T {
@@ -76,7 +76,7 @@ function replaced(bytes: Buffer, at: number, length: number, text: string): Buff
 }
 
 /** Replaces one random match of `pattern` by the result of `other`, which gets all matches. */
-function withOther(
+function replaceMatch(
   bytes: Buffer,
   pattern: RegExp,
   other: (all: readonly string[]) => string,

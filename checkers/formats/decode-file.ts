@@ -1,5 +1,5 @@
-// Decodes a file to UTF-8: unpacks gzip, and converts UTF-16 and CR line ends. The encoding is detected by the first bytes and not by the name, so
-// that pipes work too.
+// Decodes a file to UTF-8: decompresses gzip, and converts UTF-16 and CR line endings. The encoding is
+// detected from the first bytes rather than the file name, so that pipes work too.
 
 import { Buffer } from 'node:buffer';
 import { once } from 'node:events';
@@ -41,25 +41,27 @@ const unreadable: readonly Signature[] = [
 export class FileDecoder {
   readonly #name: string;
   /** Whether the data ended too early, so that {@link decode} returned only the beginning of the file. */
-  isCut = false;
+  isTruncated = false;
 
-  /** `name` stands for the file in messages. */
+  /** `name` is the file name for messages. */
   constructor(name: string) {
     this.#name = name;
   }
 
-  /** In chunks, whatever the size of the file. Throws a HistoryFileError. */
+  /** Decodes chunk by chunk, so the file may have any size. Throws a HistoryFileError. */
   async *decode(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    const { beginning, whole } = await opened(chunks);
+    const { beginning, whole } = await peek(chunks);
     const lineEnds = new LineEnds();
-    for await (const chunk of this.#textOf(hasBytes(beginning, gzip) ? this.#unpacked(whole) : whole))
+    for await (const chunk of this.#textOf(hasBytes(beginning, gzip) ? this.#decompress(whole) : whole))
       yield lineEnds.convert(chunk);
     yield* lineEnds.end();
   }
 
   async *#textOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    const { beginning, whole } = await opened(chunks);
-    const signature = unreadable.find((each) => hasBytes(beginning, each.bytes, each.at));
+    const { beginning, whole } = await peek(chunks);
+    const signature = unreadable.find((toAsyncGenerator) =>
+      hasBytes(beginning, toAsyncGenerator.bytes, toAsyncGenerator.at),
+    );
     if (signature !== undefined) throw this.#error(`is ${signature.what}; ${signature.fix}`);
     const encoding = utf16EncodingOf(beginning);
     if (encoding !== undefined) yield* this.#fromUtf16(whole, encoding);
@@ -72,16 +74,16 @@ export class FileDecoder {
     else yield* whole;
   }
 
-  async *#unpacked(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  async *#decompress(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     try {
       yield* gunzipped(chunks);
     } catch (error) {
       const { code = '', message } = error as NodeJS.ErrnoException;
-      // The source can fail too.
+      // Not a zlib error: the source stream failed.
       if (!code.startsWith('Z_')) throw error;
       if (code !== 'Z_BUF_ERROR')
         throw this.#error(`is a damaged gzip file (${message}); copy it again from its source`, error);
-      this.isCut = true;
+      this.isTruncated = true;
     }
   }
 
@@ -96,7 +98,7 @@ export class FileDecoder {
         throw this.#error('is corrupt UTF-16 text; save it as UTF-8', error);
       }
     }
-    if (length % 2 === 1) this.isCut = true;
+    if (length % 2 === 1) this.isTruncated = true;
   }
 
   #error(message: string, cause?: unknown): HistoryFileError {
@@ -104,15 +106,15 @@ export class FileDecoder {
   }
 }
 
-interface Opened {
+interface Peeked {
   /** Enough bytes to detect the encoding, or all if there are fewer. */
   readonly beginning: Uint8Array;
   /** The whole stream, including the bytes that were already read. */
   readonly whole: AsyncIterable<Uint8Array>;
 }
 
-async function opened(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Opened> {
-  const rest = each(chunks);
+async function peek(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<Peeked> {
+  const rest = toAsyncGenerator(chunks);
   let beginning = new Uint8Array();
   while (beginning.length < signatureBytes) {
     const next = await rest.next();
@@ -120,30 +122,30 @@ async function opened(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>):
     // A copy, because the source may reuse its buffer.
     beginning = Uint8Array.from(Buffer.concat([beginning, next.value]));
   }
-  return { beginning, whole: joined(beginning, rest) };
+  return { beginning, whole: prepend(beginning, rest) };
 }
 
-async function* each(
+async function* toAsyncGenerator(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
 ): AsyncGenerator<Uint8Array, void> {
   yield* chunks;
 }
 
-async function* joined(beginning: Uint8Array, rest: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* prepend(beginning: Uint8Array, rest: AsyncGenerator<Uint8Array>): AsyncGenerator<Uint8Array> {
   if (beginning.length > 0) yield beginning;
   yield* rest;
 }
 
-/** A slice of this size unpacks to 17 MB at most, because gzip packs data to a thousandth at best. */
+/** A slice of this size expands to at most 17 MB, because gzip's best compression ratio is about 1000:1. */
 const sliceBytes = 16 * 1024;
 
-/** If the data end too early, everything before is returned first. */
+/** If the data is truncated, yields everything up to that point before throwing. */
 async function* gunzipped(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const gunzip = createGunzip({ chunkSize: 2 ** 20 });
   const parts: Uint8Array[] = [];
   gunzip.on('data', (part: Uint8Array) => void parts.push(part));
   const end = once(gunzip, 'end');
-  // Awaited at the end.
+  // Prevents an unhandled rejection; the promise is awaited below.
   end.catch(() => {});
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length && !gunzip.readableEnded; at += sliceBytes) {
@@ -151,7 +153,7 @@ async function* gunzipped(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
       await Promise.race([end, new Promise<void>((resolve) => gunzip.write(slice, () => resolve()))]);
       yield* parts.splice(0);
     }
-    // What follows the last member is padding.
+    // Anything after the last gzip member is padding.
     if (gunzip.readableEnded) break;
   }
   gunzip.end();
@@ -162,7 +164,10 @@ async function* gunzipped(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uin
   }
 }
 
-/** Binary formats have a zero byte near their beginning. Text can have some after a power failure, but only at its end. */
+/**
+ * Binary formats have a zero byte near their beginning. Text can have some after a power loss, but only at
+ * its end.
+ */
 function isBinary(bytes: Uint8Array): boolean {
   return bytes.subarray(0, 16).includes(0);
 }

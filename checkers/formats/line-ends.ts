@@ -1,4 +1,5 @@
-// Converts CR line ends to LF. The first line end of a text decides, so that other files are not copied.
+// Converts CR line endings to LF. The first line ending decides whether to convert, so other files are not
+// copied.
 
 import { Buffer } from 'node:buffer';
 
@@ -32,7 +33,7 @@ export class LineEnds {
     return converted;
   }
 
-  /** What was held back. */
+  /** Flushes the line ending that was held back, if any. */
   end(): Uint8Array[] {
     return this.#holdsCr ? [Uint8Array.of(LF)] : [];
   }

@@ -9,7 +9,7 @@ import type { Json } from '../json.ts';
 const plain = fc.jsonValue({ maxDepth: 3 }).map((value) => JSON.parse(JSON.stringify(value)) as Json);
 
 /** Values that resemble the special encodings of the formats. */
-const odd = fc.constantFrom<Json[]>(
+const tricky = fc.constantFrom<Json[]>(
   ':read',
   ':',
   '::a',
@@ -37,7 +37,7 @@ const odd = fc.constantFrom<Json[]>(
 );
 export const json: fc.Arbitrary<Json> = fc.oneof(
   { arbitrary: plain, weight: 3 },
-  { arbitrary: odd, weight: 2 },
+  { arbitrary: tricky, weight: 2 },
 );
 
 const text = fc.oneof(

@@ -14,7 +14,7 @@ import { LogLines } from './lines/log-lines.ts';
 import { type LineFormat, OperationLines } from './lines/operation-lines.ts';
 import { readJsonItems } from './readers/read-json-items.ts';
 import { textOfBytes } from './readers/text-of-bytes.ts';
-import { type FormatName, formatOf, maxBeginning, titleOf } from './registry.ts';
+import { type FormatName, formatOf, maxDetectionBytes, titleOf } from './registry.ts';
 import { ImportedHistory } from './rules/imported-history.ts';
 import type { CodeStyle } from './rules/imported-value.ts';
 import { withoutNullReads } from './rules/null-reads.ts';
@@ -25,9 +25,9 @@ import { readTable } from './table/read-table.ts';
 export { HistoryFileError } from '../history/history-file-error.ts';
 export type { LoadedHistory, ReadOptions } from '../history/history-reader.ts';
 
-/** Shorter ones need little memory. A small gzip file can unpack to a long one. */
-const LARGE_TEXT = 2 ** 28;
-/** An estimate of what is still needed for each byte read so far: 3 GB of text take up to 5.6 GB until they are checked. */
+/** Shorter texts need little memory. A small gzip file can expand to a long text. */
+const MEMORY_CHECK_THRESHOLD_BYTES = 2 ** 28;
+/** Estimated memory still needed per byte read so far: checking 3 GB of text takes up to 5.6 GB. */
 const GROWTH_PER_BYTE = 0.5;
 
 const chunkBytes = 1024 * 1024;
@@ -42,7 +42,10 @@ export async function readHistoryFile(path: string, options: ReadOptions = {}): 
   return checkable(await readFileForConversion(path, options), path, options);
 }
 
-/** The same, but returns a history that cannot be checked with an `ambiguity`, so that it can still be converted. */
+/**
+ * Like {@link readHistoryFile}, but a history that cannot be checked is returned with an `ambiguity`, so that
+ * it can still be converted.
+ */
 export async function readFileForConversion(path: string, options: ReadOptions = {}): Promise<LoadedHistory> {
   try {
     await using file = await open(path);
@@ -72,7 +75,7 @@ export async function* chunksOf(file: FileHandle): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** Reads a history from chunks of bytes. `name` stands for the file in messages. Throws a HistoryFileError. */
+/** Reads a history from chunks of bytes. `name` is the file name for messages. Throws a HistoryFileError. */
 export async function readHistory(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   name: string,
@@ -81,7 +84,10 @@ export async function readHistory(
   return checkable(await readForConversion(chunks, name, options), name, options);
 }
 
-/** The same, but returns a history that cannot be checked with an `ambiguity`, so that it can still be converted. */
+/**
+ * Like {@link readHistory}, but a history that cannot be checked is returned with an `ambiguity`, so that it
+ * can still be converted.
+ */
 export async function readForConversion(
   chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   name: string,
@@ -94,11 +100,11 @@ export async function readForConversion(
   try {
     for await (const chunk of decoder.decode(chunks)) {
       textBytes += chunk.length;
-      if (textBytes > LARGE_TEXT) requireSystemMemory(textBytes * GROWTH_PER_BYTE);
+      if (textBytes > MEMORY_CHECK_THRESHOLD_BYTES) requireSystemMemory(textBytes * GROWTH_PER_BYTE);
       requireHeapSpace(chunk.length * HEAP_PER_BYTE);
       source.push(chunk);
     }
-    return decoder.isCut ? partial(source) : source.end();
+    return decoder.isTruncated ? finishTruncated(source) : source.end();
   } catch (error) {
     if (!isTooLarge(error)) throw error;
     const message = `is too large for the available memory: ${(error as Error).message}`;
@@ -107,13 +113,13 @@ export async function readForConversion(
 }
 
 /** The history in the readable part of truncated compressed data. */
-function partial(source: Source): LoadedHistory {
-  const loaded = source.end({ isCut: true });
+function finishTruncated(source: Source): LoadedHistory {
+  const loaded = source.end({ isTruncated: true });
   const notes = [...loaded.notes, 'the file is truncated; only the part that remains is checked'];
   return { ...loaded, notes, truncated: loaded.truncated ?? { line: loaded.history.length + 1, text: '' } };
 }
 
-/** `name` stands for the file in messages. Throws a HistoryFileError. */
+/** Parses a history from text. `name` is the file name for messages. Throws a HistoryFileError. */
 export function parseHistory(text: string, name: string, options: ReadOptions = {}): LoadedHistory {
   const source = new Source(name, options);
   const lineEnds = new LineEnds();
@@ -164,11 +170,11 @@ const styles: Partial<Record<FormatName, CodeStyle>> = {
   'jepsen-log': 'keyword',
 };
 
-/** Fewer than most ops have. Room for all of them at once saves copies. */
-const bytesPerOp = 64;
-const maxReserved = 2 ** 23;
+/** A low estimate, used to reserve room for all ops at once and avoid copying. */
+const minBytesPerOp = 64;
+const maxReservedOps = 2 ** 23;
 
-/** Buffers chunks until the format is known, and for formats without an op on each line until the end. */
+/** Buffers chunks until the format is known, or until the end of the file if the format is not line-based. */
 class Source {
   readonly #name: string;
   readonly #keyed: boolean | undefined;
@@ -176,8 +182,8 @@ class Source {
   #format: FormatName | undefined;
   #lines: OperationLines | undefined;
   #history: ImportedHistory | undefined;
-  #held = Buffer.alloc(0);
-  #heldBytes = 0;
+  #buffer = Buffer.alloc(0);
+  #bufferedBytes = 0;
 
   constructor(name: string, { format, keyed, strict }: ReadOptions, size = 0) {
     this.#name = name;
@@ -187,53 +193,53 @@ class Source {
   }
 
   push(chunk: Uint8Array): void {
-    this.#read(() => {
+    this.#withErrorContext(() => {
       if (this.#lines !== undefined) {
         this.#lines.push(chunk);
         return;
       }
-      this.#hold(chunk);
-      this.#format ??= formatOf(this.#beginning(), this.#heldBytes >= maxBeginning);
+      this.#append(chunk);
+      this.#format ??= formatOf(this.#beginning(), this.#bufferedBytes >= maxDetectionBytes);
       if (this.#format !== undefined && isLineFormat(this.#format)) this.#openLines(this.#format);
     });
   }
 
-  /** A copy, because the source may reuse its buffer. */
-  #hold(chunk: Uint8Array): void {
-    const length = this.#heldBytes + chunk.length;
-    // As text, they are in the heap.
+  /** Copies the chunk, because the source may reuse its buffer. */
+  #append(chunk: Uint8Array): void {
+    const length = this.#bufferedBytes + chunk.length;
+    // The bytes will be decoded into a string on the heap.
     requireHeapSpace(2 * length);
-    if (length > this.#held.length) {
-      const isFirst = this.#heldBytes === 0;
+    if (length > this.#buffer.length) {
+      const isFirst = this.#bufferedBytes === 0;
       const larger = Buffer.allocUnsafeSlow(isFirst ? length : Math.max(this.#size, 2 * length));
-      this.#held.copy(larger, 0, 0, this.#heldBytes);
-      this.#held = larger;
+      this.#buffer.copy(larger, 0, 0, this.#bufferedBytes);
+      this.#buffer = larger;
     }
-    this.#held.set(chunk, this.#heldBytes);
-    this.#heldBytes = length;
+    this.#buffer.set(chunk, this.#bufferedBytes);
+    this.#bufferedBytes = length;
   }
 
-  #takeHeld(): Buffer {
-    const held = this.#held.subarray(0, this.#heldBytes);
-    this.#held = Buffer.alloc(0);
+  #takeBuffered(): Buffer {
+    const held = this.#buffer.subarray(0, this.#bufferedBytes);
+    this.#buffer = Buffer.alloc(0);
     return held;
   }
 
   #openLines(format: LineFormatName): OperationLines {
     const history = this.#open(format);
-    history.builder.reserve(Math.min(Math.ceil(this.#size / bytesPerOp), maxReserved));
+    history.builder.reserve(Math.min(Math.ceil(this.#size / minBytesPerOp), maxReservedOps));
     const lines = new OperationLines(history, new lineFormats[format](history));
     this.#lines = lines;
-    lines.push(this.#takeHeld());
+    lines.push(this.#takeBuffered());
     return lines;
   }
 
-  /** `isCut`: the rest of the file is missing. */
-  end({ isCut = false } = {}): LoadedHistory {
-    return this.#read(() => {
+  /** `isTruncated`: the rest of the file is missing. */
+  end({ isTruncated = false } = {}): LoadedHistory {
+    return this.#withErrorContext(() => {
       this.#format ??= formatOf(this.#beginning(), true) ?? 'jsonl';
       // Rows may be in any order, so the missing ones may be from any time.
-      if (isCut && (this.#format === 'csv' || this.#format === 'sessions'))
+      if (isTruncated && (this.#format === 'csv' || this.#format === 'sessions'))
         throw new FormatError('the file is truncated, so rows are missing; copy it again');
       const format = this.#format;
       if (isLineFormat(format)) {
@@ -242,7 +248,7 @@ class Source {
         return lines.history.end(format);
       }
       const history = this.#open(format);
-      readers[format]({ bytes: this.#takeHeld() }, history);
+      readers[format]({ bytes: this.#takeBuffered() }, history);
       return history.end(format);
     });
   }
@@ -253,7 +259,7 @@ class Source {
   }
 
   /** Adds the file and the format to errors, since the format may have been detected wrongly. */
-  #read<T>(read: () => T): T {
+  #withErrorContext<T>(read: () => T): T {
     try {
       return read();
     } catch (thrown) {
@@ -271,7 +277,7 @@ class Source {
   }
 
   #beginning(): string {
-    return this.#held.toString('utf8', 0, Math.min(this.#heldBytes, maxBeginning));
+    return this.#buffer.toString('utf8', 0, Math.min(this.#bufferedBytes, maxDetectionBytes));
   }
 }
 

@@ -8,14 +8,17 @@ import {
 import { FileDecoder } from './decode-file.ts';
 import { chunksOf } from './read-history-file.ts';
 
-/** Returns undefined for a file in another form, which {@link readHistoryFile} reads or refuses. Throws a HistoryFileError. */
+/**
+ * Returns undefined for a file in another form, which {@link readHistoryFile} reads or rejects. Throws a
+ * HistoryFileError.
+ */
 export async function readTransactionLines(path: string): Promise<TransactionLines | undefined> {
   const decoder = new FileDecoder(path);
   const file = await open(path);
   try {
     const reader = new TransactionLineReader((await file.stat()).size);
     for await (const chunk of decoder.decode(chunksOf(file))) if (!reader.push(chunk)) return undefined;
-    return decoder.isCut ? undefined : reader.end();
+    return decoder.isTruncated ? undefined : reader.end();
   } finally {
     await file.close();
   }

@@ -9,7 +9,7 @@ export type FormatName = (typeof formatNames)[number];
 
 export interface FormatEntry {
   readonly name: FormatName;
-  /** The name within a sentence. */
+  /** The format's name as used in a sentence. */
   readonly title: string;
   /** One line for the list of formats. */
   readonly description: string;
@@ -56,42 +56,46 @@ export type WrittenFormat = (typeof writtenFormats)[number];
  * The format of a file by its beginning; undefined if more of the file is needed. Unknown content counts as JSON, whose reader gives
  * the error.
  */
-export function formatOf(beginning: string, isAll: boolean): FormatName | undefined {
+export function formatOf(beginning: string, isWholeFile: boolean): FormatName | undefined {
   const text = beginning.replace(/^\ufeff/, '').trimStart();
-  const mayGoOn = !isAll && beginning.length < maxBeginning;
+  const mayContinue = !isWholeFile && beginning.length < maxDetectionBytes;
   const lineEnd = text.indexOf('\n');
   const line = lineEnd === -1 ? text : text.slice(0, lineEnd);
   if (isLogLine(line)) return 'jepsen-log';
   if (hasSessions(text)) return 'sessions';
   if (!/^[{[]/.test(text) && layoutOf(text) !== undefined) return 'csv';
-  const [first, second, third] = text.slice(0, maxBeginning).replaceAll(/\s+/g, '').slice(0, 3).split('');
-  if (first === undefined) return mayGoOn ? undefined : 'jsonl';
+  const [first, second, third] = text
+    .slice(0, maxDetectionBytes)
+    .replaceAll(/\s+/g, '')
+    .slice(0, 3)
+    .split('');
+  if (first === undefined) return mayContinue ? undefined : 'jsonl';
   if (/[;#(]/.test(first)) return 'edn';
-  if (first === '{') return bracketed(second, mayGoOn, 'jsonl');
-  if (first === '[' && second === '{') return bracketed(third, mayGoOn, 'json');
-  if (first === '[' && second === undefined && mayGoOn) return undefined;
+  if (first === '{') return ednOrJson(second, mayContinue, 'jsonl');
+  if (first === '[' && second === '{') return ednOrJson(third, mayContinue, 'json');
+  if (first === '[' && second === undefined && mayContinue) return undefined;
   if (first === '[') return /^[;#:(,]/.test(second ?? '') || /[\s[]:[a-z]/.test(line) ? 'edn' : 'json';
-  if (lineEnd === -1 && mayGoOn) return undefined;
-  if (isTableHead(line)) return 'csv';
+  if (lineEnd === -1 && mayContinue) return undefined;
+  if (isTableHeader(line)) return 'csv';
   if (text.split('\n').some(isLogLine)) return 'jepsen-log';
   // A title may precede the header of a table, so more text is needed.
-  return mayGoOn ? undefined : 'jsonl';
+  return mayContinue ? undefined : 'jsonl';
 }
 
 /** Whether the line consists of column names with separators. */
-function isTableHead(line: string): boolean {
+function isTableHeader(line: string): boolean {
   return /^"?[A-Za-z]\w{0,50}"?(?:[,;\t]"?\w{0,50}"?){1,50}\r?$/.test(line);
 }
 
 /** EDN or JSON, determined by the character after the opening bracket of a map. */
-function bracketed(next: string | undefined, mayGoOn: boolean, json: FormatName): FormatName | undefined {
-  if (next === undefined) return mayGoOn ? undefined : json;
+function ednOrJson(next: string | undefined, mayContinue: boolean, json: FormatName): FormatName | undefined {
+  if (next === undefined) return mayContinue ? undefined : json;
   // A Python dict has single quotes, for which the JSON reader has a message.
   return /["'}]/.test(next) ? json : 'edn';
 }
 
 /** The format is always known after this many bytes. */
-export const maxBeginning = 64 * 1024;
+export const maxDetectionBytes = 64 * 1024;
 
 /** Whether the line is an op or a line of one of Jepsen's loggers. */
 function isLogLine(line: string): boolean {

@@ -77,18 +77,18 @@ function jsonObject(fields: readonly Field[]): string {
 }
 
 /** Fields whose strings are written as keywords. */
-const names = new Set<string>(['type', 'process', 'f', marks.type]);
+const keywordFields = new Set<string>(['type', 'process', 'f', marks.type]);
 
 function ednLine(fields: readonly Field[]): string {
   const entries = fields.map(([name, value]) => {
     if (name === marks.fields) return otherFields(value);
-    return `${named(name)} ${names.has(name) && typeof value === 'string' ? named(value) : ednText(value)}`;
+    return `${keywordOrString(name)} ${keywordFields.has(name) && typeof value === 'string' ? keywordOrString(value) : ednText(value)}`;
   });
   return `{${entries.join(', ')}}`;
 }
 
 /** A keyword if the name is valid as one, otherwise a string. */
-function named(name: string): string {
+function keywordOrString(name: string): string {
   return isKeywordText(`:${name}`) ? `:${name}` : stringText(name);
 }
 

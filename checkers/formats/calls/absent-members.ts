@@ -2,7 +2,10 @@ import type { Json } from '../../json.ts';
 import { type Members, membersOf } from '../../objects/map/map-members.ts';
 import type { CallReader } from './known-calls.ts';
 
-/** Many clients return null for each absent key of a map. Here a read leaves these keys out, unless a call stores null. */
+/**
+ * Many clients return null for each absent key of a map. Removes these keys from reads, unless a call stores
+ * null.
+ */
 export const absentMembers: CallReader = (loaded) => {
   const { history } = loaded;
   const hasNull = (members: Members | undefined): boolean =>
@@ -11,7 +14,9 @@ export const absentMembers: CallReader = (loaded) => {
     ({ type, f, value }) => type === 'ok' && f === 'read' && hasNull(membersOf(value)),
   );
   if (reads.length === 0) return loaded;
-  const stores = history.opsWhere(({ f, value }) => f !== 'read' && hasNull(membersOf(value)?.map(stored)));
+  const stores = history.opsWhere(
+    ({ f, value }) => f !== 'read' && hasNull(membersOf(value)?.map(storedEntry)),
+  );
   if (stores.length > 0) return loaded;
   const changed = history.changed((op) => {
     if (op.type !== 'ok' || op.f !== 'read') return op;
@@ -21,7 +26,7 @@ export const absentMembers: CallReader = (loaded) => {
   return { ...loaded, history: changed };
 };
 
-/** What a write, or a cas `[from, to]`, stores. */
-function stored([key, value]: readonly [string, Json]): readonly [string, Json] {
+/** The entry that a write, or a cas `[from, to]`, stores. */
+function storedEntry([key, value]: readonly [string, Json]): readonly [string, Json] {
   return [key, Array.isArray(value) && value.length === 2 ? (value[1] as Json) : value];
 }

@@ -1,10 +1,10 @@
-// Results that are true or false.
+// Handles results that are booleans.
 
 import { HistoryError } from '../../history/history.ts';
 import { textOf } from '../rules/versioned-values.ts';
 import type { CallReader } from './known-calls.ts';
 
-/** A row of a table has one value. For a lock, true or false is its result and not the name of an owner. */
+/** A table row has only one value. For a lock, true or false is the call's result, not an owner's name. */
 export const booleanLockResults: CallReader = (loaded) => {
   const { history } = loaded;
   const invocations = history.opsWhere(({ type, value }) => type === 'invoke' && typeof value === 'boolean');

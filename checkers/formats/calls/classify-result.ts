@@ -10,7 +10,7 @@ export type ResultKind = 'none' | 'acknowledged' | 'declined' | 'unknown';
 
 const acknowledgements =
   /^(?:|true|(?:\w+_)?ok|done|success|succeeded|ack|acked|acknowledged|accepted|applied|committed|stored|written|created|updated|deleted|swapped|added|inserted|appended|queued|enqueued|pushed|acquired|locked|granted|released|unlocked)$/;
-const refusals = /^(?:false|(?:cas_)?mismatch|busy|full|rejected|refused|denied)$/;
+const rejections = /^(?:false|(?:cas_)?mismatch|busy|full|rejected|refused|denied)$/;
 
 export function isAcknowledgement(word: string): boolean {
   return acknowledgements.test(plainName(word));
@@ -20,7 +20,7 @@ export function classifyResult(f: string, argument: Json | undefined, result: Js
   if (result === undefined || result === null || sameValue(result, argument)) return 'none';
   if (typeof result === 'boolean') return result ? 'acknowledged' : 'declined';
   if (typeof result === 'string') {
-    if (refusals.test(plainName(result))) return 'declined';
+    if (rejections.test(plainName(result))) return 'declined';
     return isAcknowledgement(result) ? 'acknowledged' : 'unknown';
   }
   const members = membersOf(result);

@@ -4,8 +4,8 @@ import type { CallReader } from './known-calls.ts';
 const signs: Readonly<Record<string, number>> = { increment: 1, decrement: -1 };
 
 /**
- * An increment of 5 is an add of 5. The value in a row of a table may also be the count that the call returned, which the checkers
- * refuse.
+ * Converts an increment by 5 to an add of 5. Tables are left alone: the value in a row may also be the count
+ * that the call returned, which the checkers reject.
  */
 export const counterAmounts: CallReader = (loaded) => {
   const { history, format } = loaded;

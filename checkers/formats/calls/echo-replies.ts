@@ -2,7 +2,10 @@ import { sameValue } from '../../json.ts';
 import { membersOf } from '../../objects/map/map-members.ts';
 import type { CallReader } from './known-calls.ts';
 
-/** Maelstrom records the whole body of a reply, such as `{:type "echo_ok", :echo "text"}`. */
+/**
+ * Extracts the echoed text. Maelstrom records the whole reply body, such as `{:type "echo_ok", :echo
+ * "text"}`.
+ */
 export const echoReplies: CallReader = (loaded) => {
   const { history } = loaded;
   const changed = history.changed((op) => {

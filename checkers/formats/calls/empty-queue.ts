@@ -4,16 +4,16 @@ import { readableJson } from '../../readable-json.ts';
 import type { CallReader } from './known-calls.ts';
 
 const markers = new Set([':exhausted', ':empty']);
-const takes = new Set(['dequeue', 'drain']);
+const removalFunctions = new Set(['dequeue', 'drain']);
 
-/** Some clients return a keyword where the queue was empty. Here such a call has no value. */
+/** Some clients return a keyword when the queue is empty. Removes that value from such calls. */
 export const emptyQueue: CallReader = (loaded) => {
   const { history } = loaded;
   const marked: number[] = [];
   for (let index = 0; index < history.length; index++) {
-    if (history.type(index) !== 'ok' || !takes.has(history.f(index))) continue;
+    if (history.type(index) !== 'ok' || !removalFunctions.has(history.f(index))) continue;
     const value = history.value(index);
-    // In JSON, keywords have no colon, and only a drain has no single element as its value.
+    // JSON keywords have no colon. A drain returns a list, so a string that it returns must be a keyword.
     const name =
       history.f(index) === 'drain' && typeof value === 'string' ? `:${value.replace(/^:/, '')}` : value;
     if (typeof name === 'string' && markers.has(name)) marked.push(index);

@@ -1,6 +1,6 @@
 import type { History } from '../../history/history.ts';
 
-/** The same history, in which these completions are definite failures. */
+/** A copy of the history in which these completions are definite failures. */
 export function withFailedCalls(history: History, completions: readonly number[]): History {
   const failed = new Set(completions);
   return history.changed((op) => {

@@ -1,7 +1,7 @@
 import type { History } from '../../history/history.ts';
 import type { CallReader } from './known-calls.ts';
 
-/** Renames functions: `names` has the ones of other tools, with what they are called here. */
+/** Renames functions. `names` maps other tools' names to Faultline's. */
 export function functionNames(names: Readonly<Record<string, string>>): CallReader {
   return (loaded) => {
     const found = Object.keys(names).filter((name) => hasFunction(loaded.history, name));

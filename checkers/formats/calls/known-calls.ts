@@ -1,5 +1,5 @@
-// Other tools name the calls of an object differently, or write their values in another form. This converts them to the calls that the
-// models and checkers know. What remains unknown is refused there.
+// Other tools name an object's calls differently, or write their values in another form. This module converts
+// them to the calls that the models and checkers know, which reject any that remain unknown.
 
 import { HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
@@ -25,13 +25,13 @@ interface CallSettings {
   readonly skipResults?: boolean;
 }
 
-/** Returns the same history if there is nothing to convert. Throws a HistoryError for what could mean two things. */
+/** Returns its input if there is nothing to convert. Throws a HistoryError for an ambiguous call. */
 export type CallReader = (loaded: LoadedHistory, settings: CallSettings) => LoadedHistory;
 
 const conditional: UpdateRule = { canDecline: true };
 const write: UpdateRule = { hint: 'record a write that returns the previous value as a cas [previous, new]' };
-const withCount: UpdateRule = { isModeled: isInteger };
-const withBoolean: UpdateRule = { isModeled: (result) => typeof result === 'boolean' };
+const returnsCount: UpdateRule = { isModeled: isInteger };
+const returnsBoolean: UpdateRule = { isModeled: (result) => typeof result === 'boolean' };
 
 const register = [
   functionNames({ get: 'read', put: 'write', set: 'write', del: 'delete', remove: 'delete' }),
@@ -57,7 +57,7 @@ function lock(isToken: (result: Json) => boolean): readonly CallReader[] {
   ];
 }
 
-/** By the name of a model or of an object's checker. */
+/** By model name or object checker name. */
 const readers: Readonly<Record<string, readonly CallReader[]>> = {
   register,
   'cas-register': register,
@@ -72,11 +72,11 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   counter: [
     functionNames({ inc: 'increment', incr: 'increment', dec: 'decrement', decr: 'decrement' }),
     counterAmounts,
-    updateResults({ add: withCount, increment: withCount, decrement: withCount }),
+    updateResults({ add: returnsCount, increment: returnsCount, decrement: returnsCount }),
   ],
   set: [
     functionNames({ broadcast: 'add', insert: 'add' }),
-    updateResults({ add: withBoolean, remove: withBoolean }),
+    updateResults({ add: returnsBoolean, remove: returnsBoolean }),
     containsResults,
   ],
   queue: [updateResults({ enqueue: conditional }), emptyQueue],
@@ -88,7 +88,9 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens],
 };
 
-/** `name` stands for the file, and `object` for what checks it. Throws a HistoryFileError. */
+/**
+ * `name` is the file name for messages, and `object` the model or object checker. Throws a HistoryFileError.
+ */
 export function withKnownCalls(
   loaded: LoadedHistory,
   name: string,

@@ -9,19 +9,19 @@ import type { CallReader } from './known-calls.ts';
 const ownerNames = ['client', 'owner', 'holder', 'node'];
 const tokenNames = ['fence', 'token'];
 const functions = new Set(['acquire', 'release']);
-/** Two different values may also be an owner, and another client that released its lock. */
-const minIds = 3;
+/** Two distinct values could also be an owner and another client that released its lock. */
+const minRequestIds = 3;
 
 /**
- * Jepsen's tests of Hazelcast call a lock with an id of the request, and get `{client, fence, uid}`. Here a call has its owner as its
- * value, or none, and an acquire returns its token.
+ * Jepsen's Hazelcast tests call a lock with a request ID and get `{client, fence, uid}` back. Converts such
+ * calls so that their value is the owner, if known, and an acquire returns its token.
  */
 export const lockOwners: CallReader = (loaded) => {
   const { history, notes } = loaded;
   const calls = history.opsWhere(({ f }) => functions.has(f));
-  const answers = calls.filter(({ type, value }) => type === 'ok' && membersOf(value) !== undefined);
-  if (answers.length === 0 && !haveRequestIds(calls)) return loaded;
-  for (const { index, f, value } of answers) {
+  const replies = calls.filter(({ type, value }) => type === 'ok' && membersOf(value) !== undefined);
+  if (replies.length === 0 && !haveRequestIds(calls)) return loaded;
+  for (const { index, f, value } of replies) {
     if (memberIn(value, [...ownerNames, ...tokenNames]) !== undefined) continue;
     const found = bare(readableJson(value ?? null));
     throw new HistoryError(
@@ -29,7 +29,7 @@ export const lockOwners: CallReader = (loaded) => {
       `the ${f} returned ${found}; expected its token, or a map with client and fence`,
     );
   }
-  const owners = ownersOf(calls, answers);
+  const owners = ownersOf(calls, replies);
   const changed = history.changed((op) => {
     if (!functions.has(op.f)) return op;
     const { value: _, ...rest } = op;
@@ -43,10 +43,10 @@ export const lockOwners: CallReader = (loaded) => {
   return { ...loaded, history: changed, notes: [...notes, note] };
 };
 
-/** By process; undefined unless each has exactly one. */
-function ownersOf(calls: readonly Op[], answers: readonly Op[]): ReadonlyMap<Process, Json> | undefined {
+/** The owner by process; undefined unless each process has exactly one. */
+function ownersOf(calls: readonly Op[], replies: readonly Op[]): ReadonlyMap<Process, Json> | undefined {
   const owners = new Map<Process, Json>();
-  for (const { process, value } of answers) {
+  for (const { process, value } of replies) {
     const owner = memberIn(value, ownerNames);
     if (owner === undefined || !sameValue(owners.get(process) ?? owner, owner)) return undefined;
     owners.set(process, owner);
@@ -58,21 +58,21 @@ function tokenOf({ f, value, index }: Op, history: History): Json | undefined {
   if (f !== 'acquire' || sameValue(value, history.value(history.partner(index)))) return undefined;
   if (membersOf(value) === undefined) return value;
   const token = memberIn(value, tokenNames);
-  // Hazelcast has 0 where there is no token.
+  // Hazelcast uses 0 for no token.
   return token === 0 ? undefined : token;
 }
 
-/** Whether no two calls have the same value, as if each had the id of its request. */
+/** Whether all calls have distinct values, which suggests that they are request IDs. */
 function haveRequestIds(calls: readonly Op[]): boolean {
   const invocations = calls.filter(({ type }) => type === 'invoke');
   const ids = new Set(
     invocations.flatMap(({ value }) => (value === undefined ? [] : [canonicalJson(value)])),
   );
-  const areNew = ids.size === invocations.length && ids.size >= minIds;
-  return areNew && invocations.some(({ f }) => f === 'release');
+  const areUnique = ids.size === invocations.length && ids.size >= minRequestIds;
+  return areUnique && invocations.some(({ f }) => f === 'release');
 }
 
-/** The first of these members. Keywords of EDN have a colon. */
+/** The first member with one of these names, ignoring the colon of an EDN keyword. */
 function memberIn(value: Json | undefined, names: readonly string[]): Json | undefined {
   const members = new Map(membersOf(value)?.map(([name, member]) => [name.replace(/^:/u, ''), member]));
   const name = names.find((each) => members.has(each));

@@ -4,8 +4,9 @@ import type { Op } from '../../history/operation.ts';
 import type { CallReader } from './known-calls.ts';
 
 /**
- * A cas from null creates a key. A cas to null, a delete and a write of nil delete it. Then null is the value of an absent key, which each
- * key has at first. Only JSON lines can tell the two apart, and only where both occur.
+ * A cas from null creates a key. A cas to null, a delete and a write of nil delete it. In such a history null
+ * is the value of an absent key, and the initial value of every key. Only JSON lines can distinguish null
+ * from absent, and only if both occur.
  */
 export const nullKeys: CallReader = (loaded, { nilReads }) => {
   const { history, format, notes } = loaded;

@@ -6,8 +6,8 @@ import { readableJson } from '../../readable-json.ts';
 import type { CallReader } from './known-calls.ts';
 
 /**
- * A write of 7 may complete with what the store keeps for it, such as `{value: 7, version: 1}`, and reads return the same. Then 7 is
- * what is compared. Other completions, such as "OK", are no values.
+ * A write of 7 may complete with the record that the store keeps, such as `{value: 7, version: 1}`, which
+ * reads also return. Only the 7 is then compared. Other completions, such as "OK", are not values.
  */
 export const storedValues: CallReader = (loaded) => {
   const { history, notes } = loaded;
@@ -16,37 +16,42 @@ export const storedValues: CallReader = (loaded) => {
   if (first === undefined) return loaded;
   const reads = completionsOf(history, 'read').filter((index) => (history.value(index) ?? null) !== null);
   const [argument, stored] = [history.value(history.partner(first)), history.value(first) as Json];
-  const place = Object.keys(Object(stored)).find((name) => sameValue(memberOf(stored, name), argument));
-  const hasPlace = (index: number): boolean => memberOf(history.value(index), place ?? '') !== undefined;
-  const isPlace = (index: number): boolean =>
-    sameValue(memberOf(history.value(index), place ?? ''), history.value(history.partner(index)));
-  if (place !== undefined && reads.length > 0 && reads.every(hasPlace) && writes.every(isPlace)) {
+  const member = Object.keys(Object(stored)).find((name) => sameValue(memberOf(stored, name), argument));
+  const hasMember = (index: number): boolean => memberOf(history.value(index), member ?? '') !== undefined;
+  const memberMatchesArgument = (index: number): boolean =>
+    sameValue(memberOf(history.value(index), member ?? ''), history.value(history.partner(index)));
+  if (
+    member !== undefined &&
+    reads.length > 0 &&
+    reads.every(hasMember) &&
+    writes.every(memberMatchesArgument)
+  ) {
     const changed = history.changed((op) => {
-      const inner = op.type === 'ok' && op.f !== 'cas' ? memberOf(op.value, place) : undefined;
+      const inner = op.type === 'ok' && op.f !== 'cas' ? memberOf(op.value, member) : undefined;
       return inner === undefined ? op : { ...op, value: inner };
     });
-    const note = `a write of ${textOf(argument)} returned ${textOf(stored)}, so only ${bare(place)} of each value that was read is compared`;
+    const note = `a write of ${textOf(argument)} returned ${textOf(stored)}, so only ${bare(member)} of each value that was read is compared`;
     return { ...loaded, history: changed, notes: [...notes, note] };
   }
-  refuseUnclear(history, writes, reads);
+  rejectAmbiguousValues(history, writes, reads);
   return loaded;
 };
 
-/** Throws a HistoryError if a read returned what a write had returned, and no call was given that. */
-function refuseUnclear(history: History, writes: readonly number[], reads: readonly number[]): void {
+/** Throws a HistoryError if a read returned a write's result that was never the argument of any call. */
+function rejectAmbiguousValues(history: History, writes: readonly number[], reads: readonly number[]): void {
   const { value } = history.raw.columns;
   const returned = new Map(writes.map((index) => [value[index], index]));
-  const unclear = reads.filter((index) => returned.has(value[index]));
-  if (unclear.length === 0) return;
-  const given = new Set<number | undefined>();
+  const ambiguous = reads.filter((index) => returned.has(value[index]));
+  if (ambiguous.length === 0) return;
+  const passedValues = new Set<number | undefined>();
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke') continue;
     const argument = history.value(index);
-    given.add(value[index]);
+    passedValues.add(value[index]);
     if (history.f(index) === 'cas' && Array.isArray(argument))
-      given.add(history.raw.dictionary.intern(argument[1] as Json));
+      passedValues.add(history.raw.dictionary.intern(argument[1] as Json));
   }
-  const read = unclear.find((index) => !given.has(value[index]));
+  const read = ambiguous.find((index) => !passedValues.has(value[index]));
   if (read === undefined) return;
   const write = returned.get(value[read]) ?? read;
   const [argument, stored] = [history.value(history.partner(write)), history.value(write)];

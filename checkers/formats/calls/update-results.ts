@@ -13,11 +13,11 @@ export interface UpdateRule {
   readonly canDecline?: boolean;
   /** Whether the model knows results of this form. */
   readonly isModeled?: (result: Json) => boolean;
-  /** More advice for an unknown result. */
+  /** Extra advice for the error about an unknown result. */
   readonly hint?: string;
 }
 
-/** `rules`: by function. */
+/** Creates a reader that applies `rules`, which are keyed by function. */
 export function updateResults(rules: Readonly<Record<string, UpdateRule>>): CallReader {
   return (loaded, { skipResults }) => {
     if (skipResults === true) return loaded;

@@ -9,8 +9,8 @@ import { isKeywordText } from './edn-names.ts';
 export const JSON_TEXT = ':faultline/json';
 
 export function setOf(items: readonly Json[]): Json {
-  checkOnce(items, 'the item');
-  return { 'edn/set': inOrder(items) };
+  rejectDuplicates(items, 'the item');
+  return { 'edn/set': sortCanonically(items) };
 }
 
 /** `items`: alternating keys and values. `namespace`: the default for keywords that have none. */
@@ -36,11 +36,11 @@ export function mapOfEntries(entries: readonly (readonly [Json, Json])[]): Json 
     const members = Object.fromEntries(entries) as { readonly [name: string]: Json };
     if (Object.keys(members).length === entries.length) return members;
   }
-  checkOnce(
+  rejectDuplicates(
     entries.map(([key]) => key),
     'the key',
   );
-  return { 'edn/map': inOrder(entries) };
+  return { 'edn/map': sortCanonically(entries) };
 }
 
 /** Keys with a namespace keep it. The namespace `_` stands for none. */
@@ -50,7 +50,7 @@ function inNamespace(key: Json, namespace: string): Json {
   return key.includes('/') ? key : `:${namespace}/${key.slice(1)}`;
 }
 
-function checkOnce(forms: readonly Json[], what: string): void {
+function rejectDuplicates(forms: readonly Json[], what: string): void {
   const seen = new Set<string>();
   for (const form of forms) {
     const text = canonicalJson(form);
@@ -62,7 +62,7 @@ function checkOnce(forms: readonly Json[], what: string): void {
   }
 }
 
-function inOrder(values: readonly Json[]): Json[] {
+function sortCanonically(values: readonly Json[]): Json[] {
   return values
     .map((value) => [canonicalJson(value), value] as const)
     .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0))

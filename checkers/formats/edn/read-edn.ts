@@ -9,8 +9,8 @@ import { mapOf, setOf } from './edn-collections.ts';
 import { isSymbolText } from './edn-names.ts';
 import { endOfToken, isSpace, readCharacter, readString, readToken } from './read-token.ts';
 
-/** Keywords repeat in every op. */
-const maxTokens = 256;
+/** Tokens are cached because keywords repeat in every op. */
+const maxCachedTokens = 256;
 const stringEnd = /["\\]/g;
 const SEMICOLON = 0x3b;
 
@@ -22,7 +22,7 @@ export class EdnReader {
   /** The index in the text. */
   at = 0;
   /** The index at which the outermost form began. */
-  #begun = 0;
+  #formStart = 0;
   /** Whether the last form reaches the end of the text, which may have cut it off. */
   isAtEnd = false;
 
@@ -33,7 +33,7 @@ export class EdnReader {
     this.#line = line;
   }
 
-  /** The next form; undefined at the end of the text. Throws a FormatError with its place. */
+  /** The next form; undefined at the end of the text. Throws a FormatError with its position. */
   next(): Json | undefined {
     try {
       return this.skip() ? this.#form(0) : undefined;
@@ -48,14 +48,14 @@ export class EdnReader {
     const text = this.#text;
     for (; this.at < text.length; this.at++) {
       const code = text.charCodeAt(this.at);
-      if (depth === 0) this.#begun = this.at;
+      if (depth === 0) this.#formStart = this.at;
       if (code === SEMICOLON) {
         const end = text.indexOf('\n', this.at);
         this.at = end === -1 ? text.length : end;
       } else if (isSpace(code)) continue;
       else if (!text.startsWith('#_', this.at)) return true;
       else {
-        this.#following(depth, 2, '#_');
+        this.#formAfterPrefix(depth, 2, '#_');
         // The loop continues with the character after the form.
         this.at--;
       }
@@ -64,9 +64,9 @@ export class EdnReader {
     return false;
   }
 
-  #endsTooEarly(): never {
+  #failUnexpectedEnd(): never {
     this.isAtEnd = true;
-    const { line, column } = placeIn(this.#text, this.#begun, this.#line);
+    const { line, column } = placeIn(this.#text, this.#formStart, this.#line);
     throw new FormatError(
       `unexpected end of input; expected the rest of the form that starts at line ${line}, column ${column}`,
     );
@@ -78,10 +78,10 @@ export class EdnReader {
   }
 
   /** The form after a tag or a discard of this length. */
-  #following(depth: number, length: number, what: string): Json {
+  #formAfterPrefix(depth: number, length: number, what: string): Json {
     this.#checkNesting(depth);
     this.at += length;
-    if (!this.skip(depth + 1)) this.#endsTooEarly();
+    if (!this.skip(depth + 1)) this.#failUnexpectedEnd();
     const character = this.#text.charAt(this.at);
     if (')]}'.includes(character))
       throw new FormatError(`found "${character}" after ${quoted(what)}; expected an EDN form`);
@@ -118,7 +118,7 @@ export class EdnReader {
     this.at += length;
     const items: Json[] = [];
     for (;;) {
-      if (!this.skip(depth + 1)) this.#endsTooEarly();
+      if (!this.skip(depth + 1)) this.#failUnexpectedEnd();
       const character = this.#text.charAt(this.at);
       if (character === closer) {
         const form = close(items);
@@ -163,7 +163,7 @@ export class EdnReader {
     let form = this.#tokens.get(token);
     if (form === undefined) {
       form = readToken(token);
-      if (typeof form === 'string' && this.#tokens.size < maxTokens) this.#tokens.set(token, form);
+      if (typeof form === 'string' && this.#tokens.size < maxCachedTokens) this.#tokens.set(token, form);
     }
     this.at += token.length;
     return form;
@@ -188,7 +188,7 @@ export class EdnReader {
       return this.#bracket(depth, token.length + 1, '}', (items) => mapOf(items, name));
     const tag = token.slice(1);
     if (isSymbolText(tag))
-      return { 'edn/tagged': [tag, this.#following(depth, token.length, `the tag ${token}`)] };
+      return { 'edn/tagged': [tag, this.#formAfterPrefix(depth, token.length, `the tag ${token}`)] };
     const found = quoted(this.#text.slice(this.at, this.at + 12));
     throw new FormatError(`found ${found}; after "#", expected {, _, #Inf, :namespace{ or a tag`);
   }

@@ -15,7 +15,7 @@ const ratioPattern = /^([+-]?[0-9]+)\/([1-9][0-9]*)$/;
 /** The maximum length of numbers that are kept as text. */
 const maxDigits = 400;
 
-const words: ReadonlyMap<string, Json> = new Map<string, Json>([
+const literals: ReadonlyMap<string, Json> = new Map<string, Json>([
   ['nil', null],
   ['true', true],
   ['false', false],
@@ -26,8 +26,8 @@ const words: ReadonlyMap<string, Json> = new Map<string, Json>([
 
 /** Parses a token that is neither a string nor a character. */
 export function readToken(token: string): Json {
-  const word = words.get(token);
-  if (word !== undefined) return word;
+  const literal = literals.get(token);
+  if (literal !== undefined) return literal;
   if (/^[+-]?[0-9]/.test(token)) return readNumber(token);
   if (isKeywordText(token)) return token;
   if (isSymbolText(token)) return { 'edn/symbol': token };
@@ -69,7 +69,7 @@ export const characterNames: ReadonlyMap<string, string> = new Map([
   ['formfeed', '\f'],
 ]);
 
-/** `token` is without its backslash. */
+/** Parses a character literal. `token` excludes the backslash. */
 export function readCharacter(token: string): Json {
   const code = /^u([0-9a-fA-F]{4})$/.exec(token)?.[1];
   const character = code === undefined ? characterNames.get(token) : String.fromCharCode(Number(`0x${code}`));

@@ -18,7 +18,7 @@ export function ednText(json: Json): string {
   const only = members.length === 1 ? members[0] : undefined;
   if (only === undefined || !(only[0].startsWith('edn/') || only[0] === JSON_TEXT)) return natural;
   // The value may use these names for other purposes, so a text is used only if it reads back as the same value.
-  return [specialText(...only), natural].find((text) => isTextOf(json, text)) ?? asText(json);
+  return [specialText(...only), natural].find((text) => readsBackAs(json, text)) ?? asText(json);
 }
 
 function textsOf(values: readonly Json[]): string {
@@ -29,7 +29,7 @@ function asText(json: Json): string {
   return `{${JSON_TEXT} ${stringText(canonicalJson(json))}}`;
 }
 
-function isTextOf(json: Json, text: string): boolean {
+function readsBackAs(json: Json, text: string): boolean {
   try {
     const [form, ...others] = readEdn(text);
     return form !== undefined && others.length === 0 && canonicalJson(form) === canonicalJson(json);
@@ -69,14 +69,14 @@ function plainText(value: Json): string {
 /** Control characters and lone surrogates are escaped, because other tools may not preserve them. */
 export function stringText(text: string): string {
   const plain = text.replaceAll('\\', '\\\\').replaceAll('"', '\\"').replaceAll('\n', '\\n');
-  return `"${plain.replaceAll(/[\p{Cc}\p{Cs}]/gu, numbered)}"`;
+  return `"${plain.replaceAll(/[\p{Cc}\p{Cs}]/gu, unicodeEscape)}"`;
 }
 
 function characterText(character: string): string {
   const [name] = [...characterNames].find(([, named]) => named === character) ?? [];
-  return `\\${name ?? character.replace(/[\p{Cc}\p{Cs}\s]/u, (each) => numbered(each).slice(1))}`;
+  return `\\${name ?? character.replace(/[\p{Cc}\p{Cs}\s]/u, (each) => unicodeEscape(each).slice(1))}`;
 }
 
-function numbered(character: string): string {
+function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }

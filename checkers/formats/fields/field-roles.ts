@@ -1,7 +1,7 @@
 // Recognizes by name the extra fields and columns that change what an operation means.
 
 import type { Json } from '../../json.ts';
-import { isAnswer, plainName } from '../table/table-columns.ts';
+import { isResultColumn, plainName } from '../table/table-columns.ts';
 
 export type FieldRole =
   /** What the call returned. */
@@ -16,17 +16,17 @@ export type FieldRole =
   | 'status'
   /** False if a read found no value. */
   | 'presence'
-  /** A precondition, previous value or option that no model has. */
+  /** A precondition, previous value or option that no model supports. */
   | 'modifier'
   /** The argument of an increment. */
   | 'amount'
   /** The key. */
   | 'key'
-  /** Together with the key, it may identify the object. */
+  /** May identify the object together with the key. */
   | 'scope'
-  /** It may be the key. */
+  /** May be the key. */
   | 'object'
-  /** It may be the key, but often identifies the request or the client. */
+  /** May be the key, but often identifies the request or the client. */
   | 'identifier';
 
 const patterns: readonly (readonly [FieldRole, RegExp])[] = [
@@ -65,7 +65,7 @@ export function roleOf(name: string): FieldRole | undefined {
     if (roles.size === maxCachedNames) roles.clear();
     const plain = plainName(name);
     const role = patterns.find(([, pattern]) => pattern.test(plain))?.[0];
-    roles.set(name, role ?? (isAnswer(name) ? 'result' : undefined));
+    roles.set(name, role ?? (isResultColumn(name) ? 'result' : undefined));
   }
   return roles.get(name);
 }
@@ -119,7 +119,7 @@ export function reportsError(name: string, value: Json, f: string): boolean {
   return /^[45]\d\d$|fail|error|abort|reject|conflict|mismatch|time[d_ -]*out|unknown|^false$/i.test(status);
 }
 
-/** Also as tables and databases write it. */
+/** Whether the value means false, including the spellings of tables and databases. */
 export function isFalse(value: Json): boolean {
   return value === false || value === 0 || (typeof value === 'string' && /^(?:false|f|no|0)$/i.test(value));
 }

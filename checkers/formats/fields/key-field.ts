@@ -13,7 +13,7 @@ export const keyField: FieldReader = (loaded, { name, values }) => {
   const role = roleOf(name);
   if (role !== 'key' && role !== 'scope' && role !== 'object' && role !== 'identifier') return undefined;
   const { history, notes } = loaded;
-  /** By invocation. */
+  /** The field's value by invocation index. */
   const keys = new Map<number, Json>();
   for (const [index, value] of values) {
     const invocation = history.type(index) === 'invoke' ? index : history.partner(index);

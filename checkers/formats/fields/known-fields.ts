@@ -1,5 +1,5 @@
-// Applies the extra fields of a recording that change what its operations mean, or refuses them. Models see only the function,
-// the key and the value, so any other field would be ignored.
+// Applies or rejects the extra fields of a recording that change what its operations mean. Models see only
+// the function, the key and the value, so any other field would be ignored.
 
 import { type History, HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
@@ -33,10 +33,10 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
   let loaded = recorded;
   const unused: string[] = [];
   try {
-    refuseErrors(recorded.history);
+    rejectErrorsInOk(recorded.history);
     for (const field of extraFields(recorded.history)) {
       const { name } = field;
-      refuseUnsupported(loaded.history, field);
+      rejectUnsupported(loaded.history, field);
       const read = successField(loaded, field) ?? resultField(loaded, field) ?? keyField(loaded, field);
       if (read !== undefined) loaded = read;
       else if (!knownElsewhere.has(name) && processNameOf([name]) === undefined) unused.push(bare(name));
@@ -59,14 +59,18 @@ const successField: FieldReader = (loaded, { name, values }) => {
     )
     .map(([index]) => index);
   if (failed.length === 0) return loaded;
-  const unclear = failed.find((index) => !conditionalCalls.has(history.f(index)));
-  if (unclear !== undefined) throw contradiction(history, unclear, name, values.get(unclear));
+  const contradictory = failed.find((index) => !conditionalCalls.has(history.f(index)));
+  if (contradictory !== undefined)
+    throw contradiction(history, contradictory, name, values.get(contradictory));
   const note = `operations with ${bare(name)} false are treated as failed`;
   return { ...loaded, history: withFailedCalls(history, failed), notes: [...notes, note] };
 };
 
-/** Jepsen tests also record harmless errors in an ok, such as `:not-found` for a read. */
-function refuseErrors(history: History): void {
+/**
+ * Rejects only errors that contradict an ok: Jepsen tests also record harmless ones, such as `:not-found` for
+ * a read.
+ */
+function rejectErrorsInOk(history: History): void {
   for (const index of history.raw.errors) {
     if (
       history.type(index) !== 'ok' ||
@@ -79,7 +83,7 @@ function refuseErrors(history: History): void {
   }
 }
 
-function refuseUnsupported(history: History, { name, values }: ExtraField): void {
+function rejectUnsupported(history: History, { name, values }: ExtraField): void {
   const role = roleOf(name);
   if (role === undefined) return;
   for (const [index, value] of values) {

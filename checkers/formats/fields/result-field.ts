@@ -22,9 +22,9 @@ export const resultField: FieldReader = (loaded, { name, values }) => {
     const f = history.f(index);
     const hasArgument = (history.value(history.partner(index)) ?? null) !== null;
     // Faultline keeps in `returned` what an adapter returned in addition to its acknowledgement.
-    const isAside =
+    const isSupplementary =
       role !== 'result' || (name === 'returned' && history.value(index) !== undefined && result !== false);
-    if (hasArgument && isAside) continue;
+    if (hasArgument && isSupplementary) continue;
     const isQuery = /^(?:read|get|dequeue|pop|drain|poll|generate|txn)$/.test(f);
     const isStatus =
       name === 'found'
@@ -35,7 +35,7 @@ export const resultField: FieldReader = (loaded, { name, values }) => {
     // A raw response next to the values that were taken from it.
     if (isQuery && withOwnResults.has(f) && (isMap || result === null || role !== 'result')) continue;
     if (isQuery && (withOwnResults.has(f) || (isMap && !hasMaps)))
-      throw unclearResult(index, f, name, result);
+      throw ambiguousResultError(index, f, name, result);
     column[index] = dictionary.intern(result === null && format !== 'jsonl' ? undefined : result);
     isUsed = true;
   }
@@ -68,7 +68,7 @@ function describeValues(history: History): {
   return { withOwnResults, hasMaps };
 }
 
-function unclearResult(index: number, f: string, name: string, result: Json): HistoryError {
+function ambiguousResultError(index: number, f: string, name: string, result: Json): HistoryError {
   return new HistoryError(
     index,
     `the ${f} has ${bare(name)} ${textOf(result)}, but no result in value; put the result in value, or remove the field`,

@@ -15,7 +15,7 @@ import { LineReader } from './line-reader.ts';
 import type { LineFormat } from './operation-lines.ts';
 
 /** Fields whose keywords are read as plain strings, as in JSON. */
-const names = new Set(['type', 'process', 'f', marks.type]);
+const nameFields = new Set(['type', 'process', 'f', marks.type]);
 
 type Entry = readonly [key: Json, value: Json];
 
@@ -42,12 +42,12 @@ export class EdnLines implements LineFormat {
     return true;
   }
 
-  /** The ops may stand in one vector or list. */
+  /** The ops may be wrapped in one vector or list. */
   readRest(text: string, line: number): void {
     const history = this.#history;
     // One level for the op itself, and one for the tag of its record.
     const reader = new EdnReader(text, maxNesting + 2, line);
-    const places = new TextPlaces(text, line);
+    const positions = new TextPlaces(text, line);
     const cutOff = (at: number): void =>
       history.cutOff(placeIn(text, at, line), placeIn(text, text.length, line).line);
     let start = 0;
@@ -66,7 +66,7 @@ export class EdnLines implements LineFormat {
           return;
         }
         const form = reader.next();
-        if (form !== undefined) addForm(form, places.of(start), history);
+        if (form !== undefined) addForm(form, positions.of(start), history);
         start = reader.at;
       }
       if (closer !== undefined) cutOff(text.length);
@@ -82,9 +82,9 @@ export class EdnLines implements LineFormat {
   }
 }
 
-/** Undefined if the text holds another number of forms, or a part of one. */
+/** The single form in the text; undefined if there are none, several, or an incomplete one. */
 function onlyFormOf(text: string): Json | undefined {
-  // Comments and discarded forms may reach over several lines.
+  // Comments and discarded forms may span several lines.
   if (!/^\s*(?:\{|#[a-z])/.test(text)) return undefined;
   try {
     const reader = new EdnReader(text, maxNesting + 2);
@@ -120,7 +120,7 @@ function fieldsOf(entries: readonly Entry[]): Fields {
   return fields;
 }
 
-/** The names of fields by key, because every op has the same ones. */
+/** Caches field names by key, because every op has the same ones. */
 const knownNames = new Map<string, string | undefined>();
 
 /** The name of a field. A string counts only if no keyword has this name, because only then does the writer use a string. */
@@ -144,7 +144,7 @@ function entriesOf(form: Json): readonly Entry[] | undefined {
 }
 
 function fieldValue(name: string, value: Json): Json {
-  if (names.has(name)) {
+  if (nameFields.has(name)) {
     if (typeof value === 'string') return isKeywordText(value) ? value.slice(1) : value;
     return memberOf(value, 'edn/symbol') ?? memberOf(value, 'edn/string') ?? value;
   }

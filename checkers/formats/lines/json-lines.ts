@@ -1,7 +1,7 @@
 // Ops as JSON objects, usually one on each line.
 
 import type { Buffer } from 'node:buffer';
-import { addJson, withoutFlaw } from '../readers/json-op.ts';
+import { addJson, toLosslessJson } from '../readers/json-op.ts';
 import { readJsonItems } from '../readers/read-json-items.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { LineReader } from './line-reader.ts';
@@ -21,7 +21,7 @@ export class JsonLines implements LineFormat {
   }
 
   readLine(text: string, line: number): boolean {
-    const json = /^[ \t]*\{/.test(text) ? withoutFlaw(text) : undefined;
+    const json = /^[ \t]*\{/.test(text) ? toLosslessJson(text) : undefined;
     if (json !== undefined) addJson(json, { line, column: 1 }, this.#history);
     return json !== undefined;
   }

@@ -2,16 +2,16 @@
 // ID. Millions of lines match this way.
 
 import { Buffer } from 'node:buffer';
-import { OTHER } from './line-reader.ts';
+import { FALLBACK } from './line-reader.ts';
 
 const zero = 48;
 const nine = 57;
-const nanosOfDigit = Array.from({ length: 9 }, (_, place) => 10 ** (8 - place));
+const nanosOfDigit = Array.from({ length: 9 }, (_, position) => 10 ** (8 - position));
 
 export class KnownPrefix {
-  /** Up to the second. */
+  /** The prefix up to and including the seconds of its timestamp. */
   readonly #head: Buffer;
-  /** Each number is a 0. */
+  /** The rest of the prefix, with each number replaced by 0. */
   readonly #tail: Buffer;
   readonly #hasFraction: boolean;
   /** The fraction of the second in the line that was recognized last. */
@@ -24,23 +24,26 @@ export class KnownPrefix {
     this.#hasFraction = headLength > 0 && /^[.,]\d/.test(tail);
   }
 
-  /** Where the prefix of the line that begins at `start` ends; OTHER if it is another one. */
+  /**
+   * The end of the prefix of the line that begins at `start`; FALLBACK if the line has a different prefix.
+   */
   endIn(bytes: Buffer, start: number): number {
     const head = this.#head;
     const tail = this.#tail;
     let at = start;
-    for (let i = 0; i < head.length; i++) if (bytes[at++] !== head[i]) return OTHER;
+    for (let i = 0; i < head.length; i++) if (bytes[at++] !== head[i]) return FALLBACK;
     this.nanos = 0;
     for (let i = 0; i < tail.length; i++) {
       let byte = bytes[at++]!;
       if (tail[i] !== zero) {
-        if (byte !== tail[i]) return OTHER;
+        if (byte !== tail[i]) return FALLBACK;
         continue;
       }
-      if (!isDigit(byte)) return OTHER;
+      if (!isDigit(byte)) return FALLBACK;
       const isFraction = i === 1 && this.#hasFraction;
-      for (let place = 0; isDigit(byte); place++) {
-        if (isFraction && place < nanosOfDigit.length) this.nanos += (byte - zero) * nanosOfDigit[place]!;
+      for (let position = 0; isDigit(byte); position++) {
+        if (isFraction && position < nanosOfDigit.length)
+          this.nanos += (byte - zero) * nanosOfDigit[position]!;
         byte = bytes[at++]!;
       }
       at--;

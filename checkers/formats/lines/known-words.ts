@@ -20,7 +20,7 @@ export class KnownWords {
     );
   }
 
-  /** The number of the word, or -1. `likely` is compared first. */
+  /** The index of the word at `at`, or -1. `likely` is compared first. */
   find(view: DataView, at: number, likely: number): number {
     if (at + 8 > view.byteLength) return -1;
     const [first, next] = [view.getInt32(at, true), view.getInt32(at + 4, true)];

@@ -8,7 +8,7 @@ import { damaged } from '../damaged-bytes.fixture.ts';
 import { ednText } from '../edn/write-edn.ts';
 import { readForConversion } from '../read-history-file.ts';
 import type { FormatName } from '../registry.ts';
-import { LineReader, OTHER } from './line-reader.ts';
+import { FALLBACK, LineReader } from './line-reader.ts';
 
 const files = process.env['FAULTLINE_LONG'] === '1' ? 50_000 : 500;
 const ops = 16;
@@ -132,8 +132,10 @@ it.each(written)(
       const bytes = seed % 4 === 0 ? damaged(whole, next) : whole;
       const ways = [vi.spyOn(LineReader.prototype, 'read'), vi.spyOn(LineReader.prototype, 'readMessage')];
       const fast = await read(bytes, format);
-      counts.fast += ways.flatMap(({ mock }) => mock.results).filter(({ value }) => value !== OTHER).length;
-      for (const way of ways) way.mockReturnValue(OTHER);
+      counts.fast += ways
+        .flatMap(({ mock }) => mock.results)
+        .filter(({ value }) => value !== FALLBACK).length;
+      for (const way of ways) way.mockReturnValue(FALLBACK);
       const slow = await read(bytes, format);
       for (const way of ways) way.mockRestore();
       expect(fast, `seed ${seed}: ${bytes.toString()}`).toEqual(slow);

@@ -16,8 +16,8 @@ import { importError } from '../rules/imported-value.ts';
 import { KnownWords } from './known-words.ts';
 import { TextNumbers } from './text-numbers.ts';
 
-/** Instead of a position or a number of the dictionary: the line needs the slower reader. */
-export const OTHER = 0x7fffffff;
+/** Returned instead of a position or a dictionary number if the line needs the slower reader. */
+export const FALLBACK = 0x7fffffff;
 
 const tab = 9;
 const newline = 10;
@@ -41,13 +41,13 @@ const closeBrace = 125;
 const [INDEX, TYPE, PROCESS, F, KEY, VALUE, NODE, TIME, ERROR] = [0, 1, 2, 3, 4, 5, 6, 7, 8] as const;
 const fieldNames = 'index type process f key value node time error'.split(' ');
 const required = (1 << TYPE) | (1 << PROCESS) | (1 << F);
-/** How each notation writes names. `found` has another meaning in files of other tools. */
+/** How each notation writes names. `found` has another meaning in other tools' files. */
 const notations = {
   json: { fields: new KnownWords([...fieldNames, 'found'], '"'), types: new KnownWords(types, '"') },
   edn: { fields: new KnownWords(fieldNames, ' '), types: new KnownWords(types, '') },
 } as const;
 
-/** The characters of keywords that need no check. */
+/** The keyword characters that need no validation. */
 const nameBytes = new Uint8Array(256);
 for (const byte of Buffer.from('abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.?!*+'))
   nameBytes[byte] = 1;
@@ -56,11 +56,11 @@ for (const byte of Buffer.from('abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUV
 const maxDigits = 15;
 const integers = /^\[(?:0|[1-9]\d{0,14})(?:,(?:0|[1-9]\d{0,14}))*\]$/;
 /** Longer strings rarely repeat. */
-const maxKeptLength = 256;
-const maxKept = 10_000;
+const maxCachedLength = 256;
+const maxCacheSize = 10_000;
 
 /** Undefined for an absent value. Throws for a value that needs the slower reader. */
-type Meaning = (json: Json) => Json | undefined;
+type Convert = (json: Json) => Json | undefined;
 
 export class LineReader {
   readonly #history: ImportedHistory;
@@ -74,7 +74,7 @@ export class LineReader {
   readonly #texts: TextNumbers;
   readonly #values = new Map<string, number>();
   readonly #errors = new Map<string, number>();
-  readonly #founds = new Map<string, number>();
+  readonly #foundValues = new Map<string, number>();
   #at = 0;
 
   constructor(history: ImportedHistory, notation: keyof typeof notations) {
@@ -97,30 +97,30 @@ export class LineReader {
     const isEdn = this.#isEdn;
     this.#at = start;
     if (isEdn && bytes[start] === hash) this.#skipTag(bytes);
-    if (bytes[this.#at++] !== openBrace) return OTHER;
-    let [seen, field, index, type, process, time] = [0, -1, -1, 0, OTHER, -1];
+    if (bytes[this.#at++] !== openBrace) return FALLBACK;
+    let [seen, field, index, type, process, time] = [0, -1, -1, 0, FALLBACK, -1];
     let [f, key, value, node, error, found] = [ABSENT, ABSENT, ABSENT, ABSENT, ABSENT, UNSEEN];
     for (;;) {
       if (bytes[this.#at] === space) this.#at++;
       field = this.#word(bytes, view, this.#fields, field + 1);
-      if (field === -1 || (seen & (1 << field)) !== 0) return OTHER;
+      if (field === -1 || (seen & (1 << field)) !== 0) return FALLBACK;
       if (!isEdn) {
-        if (bytes[this.#at++] !== colon) return OTHER;
+        if (bytes[this.#at++] !== colon) return FALLBACK;
         if (bytes[this.#at] === space) this.#at++;
       }
       seen |= 1 << field;
       switch (field) {
         case INDEX:
           index = this.#integer(bytes);
-          if (index === -1) return OTHER;
+          if (index === -1) return FALLBACK;
           break;
         case TYPE:
           type = this.#word(bytes, view, this.#types, 0);
-          if (type === -1) return OTHER;
+          if (type === -1) return FALLBACK;
           break;
         case PROCESS:
           process = this.#process(bytes);
-          if (process === OTHER) return OTHER;
+          if (process === FALLBACK) return FALLBACK;
           break;
         case F:
           f = this.#name(bytes);
@@ -137,38 +137,39 @@ export class LineReader {
           break;
         case TIME:
           time = this.#integer(bytes);
-          if (time === -1) return OTHER;
+          if (time === -1) return FALLBACK;
           break;
         case ERROR:
           error = this.#form(bytes, this.#errors, this.#error);
           break;
         default:
-          found = this.#form(bytes, this.#founds, (json) => foundOf(json).value);
-          if (found === OTHER) return OTHER;
+          found = this.#form(bytes, this.#foundValues, (json) => foundOf(json).value);
+          if (found === FALLBACK) return FALLBACK;
       }
       const next = bytes[this.#at++];
       if (next === closeBrace) break;
-      if (next !== comma && !(isEdn && next === space)) return OTHER;
+      if (next !== comma && !(isEdn && next === space)) return FALLBACK;
     }
-    const isRead = f !== OTHER && key !== OTHER && value !== OTHER && node !== OTHER && error !== OTHER;
-    if (!isRead || (seen & required) !== required || !this.#endsLine(bytes)) return OTHER;
+    const isRead =
+      f !== FALLBACK && key !== FALLBACK && value !== FALLBACK && node !== FALLBACK && error !== FALLBACK;
+    if (!isRead || (seen & required) !== required || !this.#consumeLineEnd(bytes)) return FALLBACK;
     const isAdded = this.#history.addNumbers(index, type, process, time, f, key, node, value, error, found);
-    return isAdded ? this.#at : OTHER;
+    return isAdded ? this.#at : FALLBACK;
   }
 
   /** Reads a log message such as `0 :invoke :write 3`. `time` is -1 if the line has none. */
   readMessage(bytes: Buffer, view: DataView, start: number, time: number): number {
     this.#at = start;
     const process = this.#process(bytes);
-    if (process === OTHER || !this.#skipBlanks(bytes)) return OTHER;
+    if (process === FALLBACK || !this.#skipBlanks(bytes)) return FALLBACK;
     const type = this.#word(bytes, view, this.#types, 0);
-    if (type === -1 || !this.#skipBlanks(bytes)) return OTHER;
+    if (type === -1 || !this.#skipBlanks(bytes)) return FALLBACK;
     const f = this.#name(bytes);
-    if (f === OTHER || !this.#skipBlanks(bytes)) return OTHER;
+    if (f === FALLBACK || !this.#skipBlanks(bytes)) return FALLBACK;
     // For fail and info, a keyword may be an error in place of the value.
-    if (process === NEMESIS || (type >= FAIL && bytes[this.#at] === colon)) return OTHER;
+    if (process === NEMESIS || (type >= FAIL && bytes[this.#at] === colon)) return FALLBACK;
     const value = this.#value(bytes);
-    if (value === OTHER || !this.#endsLine(bytes)) return OTHER;
+    if (value === FALLBACK || !this.#consumeLineEnd(bytes)) return FALLBACK;
     const result = value === this.#null ? ABSENT : value;
     const isAdded = this.#history.addNumbers(
       -1,
@@ -182,10 +183,10 @@ export class LineReader {
       ABSENT,
       UNSEEN,
     );
-    return isAdded ? this.#at : OTHER;
+    return isAdded ? this.#at : FALLBACK;
   }
 
-  readonly #error: Meaning = (json) => {
+  readonly #error: Convert = (json) => {
     if (json === null) return undefined;
     const { error, isExact } = importError(json, this.#history.style);
     if (!isExact) throw new TypeError('the original error has to be kept');
@@ -195,23 +196,23 @@ export class LineReader {
   /** Skips a record's tag such as `#jepsen.history.Op`. */
   #skipTag(bytes: Buffer): void {
     const first = bytes[this.#at + 1]!;
-    // Others, such as `#_`, have another meaning.
+    // Only a letter starts a tag; `#_` and the like mean something else.
     if (first >= 97 && first <= 122) while (nameBytes[bytes[++this.#at]!] === 1);
   }
 
-  /** Returns false if there are none. */
+  /** Returns false if there were no blanks to skip. */
   #skipBlanks(bytes: Buffer): boolean {
     const start = this.#at;
     while (bytes[this.#at] === tab || bytes[this.#at] === space) this.#at++;
     return this.#at > start;
   }
 
-  #endsLine(bytes: Buffer): boolean {
+  #consumeLineEnd(bytes: Buffer): boolean {
     if (bytes[this.#at] === carriageReturn) this.#at++;
     return bytes[this.#at++] === newline;
   }
 
-  /** The number of the word in quotes, or of the keyword; -1 for others. */
+  /** The index in `words` of the next quoted word or keyword; -1 if it is not one of them. */
   #word(bytes: Buffer, view: DataView, words: KnownWords, likely: number): number {
     const isWord = bytes[this.#at] === (this.#isEdn ? colon : quote);
     const word = isWord ? words.find(view, this.#at + 1, likely) : -1;
@@ -223,18 +224,18 @@ export class LineReader {
     const first = bytes[this.#at]!;
     if (first === quote || first === colon) {
       const name = this.#name(bytes);
-      return name === this.#nemesis ? NEMESIS : name === OTHER ? OTHER : this.#clientNamed(name);
+      return name === this.#nemesis ? NEMESIS : name === FALLBACK ? FALLBACK : this.#clientNamed(name);
     }
     const process = this.#integer(bytes);
-    return process === -1 || process > OTHER ? OTHER : process;
+    return process === -1 || process > FALLBACK ? FALLBACK : process;
   }
 
-  /** The slower way gives clients with names their numbers. */
+  /** Only the slower reader assigns numbers to named clients. */
   #clientNamed(name: number): number {
-    return this.#history.lives.names.get(this.#dictionary.get(name) as string) ?? OTHER;
+    return this.#history.renumbering.names.get(this.#dictionary.get(name) as string) ?? FALLBACK;
   }
 
-  /** An integer from 0, or -1. */
+  /** Reads a non-negative integer; -1 if there is none. */
   #integer(bytes: Buffer): number {
     const start = this.#at;
     let at = start;
@@ -250,21 +251,21 @@ export class LineReader {
   /** A string in JSON, and a keyword without its colon in EDN. */
   #name(bytes: Buffer): number {
     if (!this.#isEdn) return this.#text(bytes);
-    return bytes[this.#at] === colon ? this.#keyword(bytes, false) : OTHER;
+    return bytes[this.#at] === colon ? this.#keyword(bytes, false) : FALLBACK;
   }
 
   #key(bytes: Buffer): number {
     const isText = bytes[this.#at] === quote;
     const key = this.#value(bytes);
-    return key === OTHER || (isText && !this.#isEdn) ? key : this.#keys.of(key);
+    return key === FALLBACK || (isText && !this.#isEdn) ? key : this.#keys.of(key);
   }
 
   #value(bytes: Buffer): number {
     const start = this.#at;
     const value = this.#plain(bytes, pairDepth);
-    if (value !== OTHER) return value;
+    if (value !== FALLBACK) return value;
     this.#at = start;
-    return this.#form(bytes, this.#values, asItIs);
+    return this.#form(bytes, this.#values, identity);
   }
 
   /** An integer, a string, a keyword, null or a plain pair. */
@@ -272,44 +273,44 @@ export class LineReader {
     const first = bytes[this.#at]!;
     if (first === quote) return this.#text(bytes);
     if ((first >= zero && first <= nine) || first === minus) return this.#number(bytes, first === minus);
-    if (first === openBracket) return depth === 0 ? OTHER : this.#pair(bytes, depth - 1);
+    if (first === openBracket) return depth === 0 ? FALLBACK : this.#pair(bytes, depth - 1);
     if (this.#isEdn && first === colon) return this.#keyword(bytes, true);
-    if (first !== letterN) return OTHER;
+    if (first !== letterN) return FALLBACK;
     const word = this.#isEdn ? 'nil' : 'null';
-    if (bytes.toString('latin1', this.#at, this.#at + word.length) !== word) return OTHER;
+    if (bytes.toString('latin1', this.#at, this.#at + word.length) !== word) return FALLBACK;
     this.#at += word.length;
-    return isEnd(bytes[this.#at]!) ? this.#null : OTHER;
+    return isEnd(bytes[this.#at]!) ? this.#null : FALLBACK;
   }
 
   #pair(bytes: Buffer, depth: number): number {
     this.#at++;
     const one = this.#plain(bytes, depth);
     const next = bytes[this.#at++];
-    if (one === OTHER || (next !== comma && !(this.#isEdn && next === space))) return OTHER;
+    if (one === FALLBACK || (next !== comma && !(this.#isEdn && next === space))) return FALLBACK;
     if (bytes[this.#at] === space) this.#at++;
     const two = this.#plain(bytes, depth);
-    return two !== OTHER && bytes[this.#at++] === closeBracket
+    return two !== FALLBACK && bytes[this.#at++] === closeBracket
       ? this.#dictionary.internPair(one, two)
-      : OTHER;
+      : FALLBACK;
   }
 
   #number(bytes: Buffer, isNegative: boolean): number {
     if (isNegative) this.#at++;
     const value = this.#integer(bytes);
-    // The slower way handles -0.
-    if (value === -1 || (isNegative && value === 0) || !isEnd(bytes[this.#at]!)) return OTHER;
+    // The slower reader handles -0.
+    if (value === -1 || (isNegative && value === 0) || !isEnd(bytes[this.#at]!)) return FALLBACK;
     return this.#dictionary.intern(isNegative ? -value : value);
   }
 
   #text(bytes: Buffer): number {
-    if (bytes[this.#at] !== quote) return OTHER;
+    if (bytes[this.#at] !== quote) return FALLBACK;
     const start = this.#at + 1;
     // EDN marks strings that look like keywords.
-    if (this.#isEdn && bytes[start] === colon) return OTHER;
+    if (this.#isEdn && bytes[start] === colon) return FALLBACK;
     let at = start;
     let [a, b, c] = [0, 0, 0];
     for (let byte = bytes[at]!; byte !== quote; byte = bytes[++at]!) {
-      if (byte < space || byte === backslash) return OTHER;
+      if (byte < space || byte === backslash) return FALLBACK;
       c = (c << 8) | (b >>> 24);
       b = (b << 8) | (a >>> 24);
       a = (a << 8) | byte;
@@ -328,45 +329,45 @@ export class LineReader {
       b = (b << 8) | (a >>> 24);
       a = (a << 8) | byte;
     }
-    if (at === start || !isEnd(bytes[at]!)) return OTHER;
+    if (at === start || !isEnd(bytes[at]!)) return FALLBACK;
     this.#at = at;
     return this.#texts.withLastBytes(bytes, hasColon ? start - 1 : start, at, a, b, c);
   }
 
-  /** The number of what any other form means. */
-  #form(bytes: Buffer, known: Map<string, number>, meaning: Meaning): number {
+  /** Parses and converts any other form, and returns its dictionary number. */
+  #form(bytes: Buffer, cache: Map<string, number>, convert: Convert): number {
     const end = endOfForm(bytes, this.#at);
-    if (end === OTHER) return OTHER;
+    if (end === FALLBACK) return FALLBACK;
     const text = bytes.toString('utf8', this.#at, end);
-    let id = known.get(text);
+    let id = cache.get(text);
     if (id === undefined) {
       requireHeapSpaceForJson(text);
       try {
-        id = this.#parsed(text, meaning);
+        id = this.#parse(text, convert);
       } catch {
-        return OTHER;
+        return FALLBACK;
       }
-      if (id === OTHER) return OTHER;
-      if (known.size === maxKept) known.clear();
-      if (text.length <= maxKeptLength) known.set(text, id);
+      if (id === FALLBACK) return FALLBACK;
+      if (cache.size === maxCacheSize) cache.clear();
+      if (text.length <= maxCachedLength) cache.set(text, id);
     }
     this.#at = end;
     return id;
   }
 
-  #parsed(text: string, meaning: Meaning): number {
-    if (meaning === asItIs) {
+  #parse(text: string, convert: Convert): number {
+    if (convert === identity) {
       const list = this.#isEdn ? text.replaceAll(' ', ',') : text;
       if (integers.test(list)) return this.#dictionary.internCanonical(list);
     }
     if (!this.#isEdn) {
-      if (findFlaw(text, maxNesting) !== undefined) return OTHER;
-      return this.#dictionary.intern(meaning(JSON.parse(text) as Json));
+      if (findFlaw(text, maxNesting) !== undefined) return FALLBACK;
+      return this.#dictionary.intern(convert(JSON.parse(text) as Json));
     }
     const [form, ...others] = readEdn(text, maxNesting);
-    // Values that only this program writes, see imported-value.ts.
-    if (form === undefined || others.length > 0 || text.includes(':faultline/')) return OTHER;
-    return this.#dictionary.intern(meaning(form));
+    // Values that only Faultline writes; see imported-value.ts.
+    if (form === undefined || others.length > 0 || text.includes(':faultline/')) return FALLBACK;
+    return this.#dictionary.intern(convert(form));
   }
 }
 
@@ -376,10 +377,10 @@ function endOfForm(bytes: Buffer, start: number): number {
   let inString = false;
   for (let at = start; ; at++) {
     const byte = bytes[at]!;
-    if (byte === backslash || (byte === semicolon && !inString)) return OTHER;
+    if (byte === backslash || (byte === semicolon && !inString)) return FALLBACK;
     if (byte === quote) inString = !inString;
     else if (inString) {
-      if (byte < space) return OTHER;
+      if (byte < space) return FALLBACK;
       continue;
     } else if (byte === openBracket || byte === openBrace || byte === 40) depth++;
     else if (byte === closeBracket || byte === closeBrace || byte === 41) {
@@ -387,7 +388,7 @@ function endOfForm(bytes: Buffer, start: number): number {
       depth--;
     } else if (!isEnd(byte)) continue;
     else if (depth === 0) return at;
-    else if (byte < space) return OTHER;
+    else if (byte < space) return FALLBACK;
     else continue;
     if (depth === 0 && !inString) return at + 1;
   }
@@ -398,6 +399,6 @@ function isEnd(byte: number): boolean {
   return byte <= space || byte === comma || byte === closeBracket || byte === closeBrace;
 }
 
-function asItIs(json: Json): Json {
+function identity(json: Json): Json {
   return json;
 }

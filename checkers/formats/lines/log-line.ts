@@ -17,8 +17,8 @@ export interface LogLine {
 }
 
 /**
- * The namespace that logs operations depends on the version of Jepsen, and what follows its name on the layout. Some versions add the
- * time as `[ 1350999542 ]`.
+ * The namespace that logs operations depends on the Jepsen version, and the text after it on the log layout.
+ * Some versions add the time as `[ 1350999542 ]`.
  */
 const logger = String.raw`\s*|[^\n]{0,300}?\bj(?:epsen)?\.(?:util|print)(?: -|:)?\s+(?:\[ \d{1,20} \] )?`;
 /** Other layouts leave out the name of the logger. */
@@ -30,12 +30,14 @@ const opPatterns = [
 ];
 const beginningPattern = new RegExp(String.raw`^(${logger})\d{1,12}\s+:`);
 
-/** Whether the line is an object with a message of Jepsen, as its option `:logging-json?` writes. */
+/** Whether the line is a JSON log record, as Jepsen writes with `:logging-json?`. */
 export function isJsonLog(line: string): boolean {
   return /^\{.*"logger_name":\s*"jepsen\./.test(line);
 }
 
-/** The same line as other layouts write it. One that is cut off stays as it is. */
+/**
+ * Converts a JSON log record to a plain log line. Truncated records and other lines are returned unchanged.
+ */
 export function plainLine(line: string): string {
   if (!isJsonLog(line)) return line;
   try {
@@ -66,7 +68,7 @@ export function prefixOfOp(line: string): string | undefined {
 /** The fields of an op. Throws a FormatError if the value of a client op cannot be read. */
 export function fieldsOf({ process, type, f, rest }: LogLine, time: Json = null): Fields {
   const isClient = /^\d/.test(process);
-  const { value, error } = isClient ? valueAndError(rest) : reportOf(rest);
+  const { value, error } = isClient ? valueAndError(rest) : nemesisValue(rest);
   // For fail and info, older versions of Jepsen print the error in place of the value.
   const isError =
     isClient &&
@@ -107,7 +109,7 @@ function errorOf(text: string): Json {
 }
 
 /** The value of a nemesis op may be any text. */
-function reportOf(rest: string): { readonly value: Json; readonly error?: undefined } {
+function nemesisValue(rest: string): { readonly value: Json; readonly error?: undefined } {
   try {
     const forms = readEdn(rest, maxNesting);
     return { value: forms.length > 1 ? rest : (forms[0] ?? null) };

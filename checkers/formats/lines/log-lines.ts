@@ -5,7 +5,7 @@ import { FormatError } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { KnownPrefix } from './known-prefix.ts';
-import { LineReader, OTHER } from './line-reader.ts';
+import { FALLBACK, LineReader } from './line-reader.ts';
 import { LogClock } from './log-clock.ts';
 import { fieldsOf, isJsonLog, type LogLine, logLineOf, plainLine, prefixOfOp } from './log-line.ts';
 import type { LineFormat } from './operation-lines.ts';
@@ -17,14 +17,14 @@ export class LogLines implements LineFormat {
   readonly #reader: LineReader;
   readonly #clock = new LogClock();
   readonly #decoder = new TextDecoder();
-  #isText = true;
-  #others = 0;
+  #isValidUtf8 = true;
+  #skippedLines = 0;
   /** Whether ops have a logger's prefix. Similar lines without one are then part of other messages. */
-  #isLogged: boolean | undefined;
+  #hasLoggerPrefix: boolean | undefined;
   /** The prefix of the last client op that {@link readLine} read. */
   #prefix: KnownPrefix | undefined;
-  /** How a client op begins, as {@link shapeOf} has it. */
-  #beginning = '';
+  /** The start of the last client op, normalized by {@link shapeOf}. */
+  #opStartShape = '';
 
   constructor(history: ImportedHistory) {
     this.#history = history;
@@ -32,15 +32,15 @@ export class LogLines implements LineFormat {
   }
 
   readFast(bytes: Buffer, view: DataView, start: number): number {
-    if (this.#isLogged === undefined) return OTHER;
-    if (!this.#isLogged) return this.#reader.readMessage(bytes, view, start, -1);
-    const message = this.#prefix?.endIn(bytes, start) ?? OTHER;
-    if (message === OTHER) return OTHER;
+    if (this.#hasLoggerPrefix === undefined) return FALLBACK;
+    if (!this.#hasLoggerPrefix) return this.#reader.readMessage(bytes, view, start, -1);
+    const message = this.#prefix?.endIn(bytes, start) ?? FALLBACK;
+    if (message === FALLBACK) return FALLBACK;
     return this.#reader.readMessage(bytes, view, message, this.#clock.timeAt(this.#prefix!.nanos) ?? -1);
   }
 
   textOf(bytes: Buffer): string {
-    this.#isText = isUtf8(bytes);
+    this.#isValidUtf8 = isUtf8(bytes);
     return this.#decoder.decode(bytes);
   }
 
@@ -55,11 +55,11 @@ export class LogLines implements LineFormat {
     const op = this.#opIn(text);
     if (op !== undefined) {
       // Invalid UTF-8 is an error only in a line with an op.
-      if (!this.#isText) throw new FormatError(`invalid UTF-8; expected ${allowed}`, { line });
+      if (!this.#isValidUtf8) throw new FormatError(`invalid UTF-8; expected ${allowed}`, { line });
       this.#add(op, text, line);
-    } else if (!this.#isOther(prefixOfOp(text)) && prefixOfOp(text) !== undefined)
+    } else if (!this.#isPartOfOtherMessage(prefixOfOp(text)) && prefixOfOp(text) !== undefined)
       throw new FormatError(`found ${bare(text)}; expected ${allowed}`, { line });
-    else if (text !== '') this.#others++;
+    else if (text !== '') this.#skippedLines++;
   }
 
   /** The last line may be cut off. */
@@ -77,24 +77,25 @@ export class LogLines implements LineFormat {
         if (!(error instanceof FormatError) || history.builder.length === 0) throw error;
         history.cutOff({ line }, line, text);
       }
-    } else if (text !== '' && (isJsonLog(text) || this.#isBeginning(text)))
+    } else if (text !== '' && (isJsonLog(text) || this.#mayBeTruncatedOp(text)))
       history.cutOff({ line }, line, text);
     else if (text !== '') this.readLine(whole, line);
-    if (this.#others > 0) history.notes.push(`skipped ${this.#others} lines that contain no operation`);
+    if (this.#skippedLines > 0)
+      history.notes.push(`skipped ${this.#skippedLines} lines that contain no operation`);
   }
 
   #opIn(text: string): LogLine | undefined {
     const op = logLineOf(text);
-    return this.#isOther(op?.prefix) ? undefined : op;
+    return this.#isPartOfOtherMessage(op?.prefix) ? undefined : op;
   }
 
-  #isOther(prefix: string | undefined): boolean {
-    return this.#isLogged === true && prefix?.trim() === '';
+  #isPartOfOtherMessage(prefix: string | undefined): boolean {
+    return this.#hasLoggerPrefix === true && prefix?.trim() === '';
   }
 
   #add(op: LogLine, text: string, line: number): void {
     const { prefix, process, rest } = op;
-    this.#isLogged ??= prefix.trim() !== '';
+    this.#hasLoggerPrefix ??= prefix.trim() !== '';
     const time = this.#clock.timeIn(prefix);
     try {
       this.#history.add(fieldsOf(op, time), { line, column: 1 });
@@ -103,20 +104,20 @@ export class LogLines implements LineFormat {
       const column = text.length - rest.length + (error.place?.column ?? 1);
       throw new FormatError(error.message, { line, column });
     }
-    // The clock now has the second of this line.
+    // The clock has moved to this line's second, so the cached prefix is stale.
     this.#prefix = undefined;
     if (!/^\d/.test(process)) return;
-    // Without a time, numbers in the prefix might be one that this line has damaged.
+    // Without a timestamp the prefix must match exactly: a number in it could be part of a damaged op.
     this.#prefix = new KnownPrefix(prefix, this.#clock.length || prefix.length);
-    this.#beginning = shapeOf(`${prefix}0\t:`);
+    this.#opStartShape = shapeOf(`${prefix}0\t:`);
   }
 
   /**
    * Whether the text may be the beginning of an op. Apart from numbers, it is then a prefix of the last op's beginning, or the other
    * way round.
    */
-  #isBeginning(text: string): boolean {
-    const last = this.#beginning;
+  #mayBeTruncatedOp(text: string): boolean {
+    const last = this.#opStartShape;
     const shape = shapeOf(text);
     return last.startsWith(shape) || (last !== '' && shape.startsWith(last));
   }

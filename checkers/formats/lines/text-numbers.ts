@@ -3,14 +3,14 @@
 import type { Buffer } from 'node:buffer';
 import type { Dictionary } from '../../history/value-dictionary.ts';
 
-/** Texts of up to 12 bytes are in a table of this many places. */
-const shortBytes = 12;
-const placeBits = 12;
+/** Strings of up to this many bytes are cached in a hash table. */
+const maxCachedBytes = 12;
+const slotBits = 12;
 
 export class TextNumbers {
   readonly #dictionary: Dictionary;
-  /** For each place: the bytes of a text in three numbers, its length, and its number in the dictionary. */
-  readonly #short = new Int32Array(5 << placeBits);
+  /** For each slot: a string's bytes packed into three numbers, its length, and its dictionary number. */
+  readonly #cache = new Int32Array(5 << slotBits);
 
   constructor(dictionary: Dictionary) {
     this.#dictionary = dictionary;
@@ -26,16 +26,19 @@ export class TextNumbers {
     return this.withLastBytes(bytes, start, end, a, b, c);
   }
 
-  /** A variant for callers that have already read the last bytes: `a` has the last four, and `c` the first of them. */
+  /**
+   * Like {@link of}, for callers that have already packed the last 12 bytes: `a` holds the last four, `c` the
+   * first four.
+   */
   withLastBytes(bytes: Buffer, start: number, end: number, a: number, b: number, c: number): number {
     const length = end - start;
-    const short = this.#short;
-    const place = 5 * (Math.imul(a ^ Math.imul(b, 0x9e3779b1) ^ c, 0x85ebca6b) >>> (32 - placeBits));
+    const cache = this.#cache;
+    const slot = 5 * (Math.imul(a ^ Math.imul(b, 0x9e3779b1) ^ c, 0x85ebca6b) >>> (32 - slotBits));
     const isKnown =
-      short[place] === a && short[place + 1] === b && short[place + 2] === c && short[place + 3] === length;
-    if (isKnown && length > 0) return short[place + 4]!;
+      cache[slot] === a && cache[slot + 1] === b && cache[slot + 2] === c && cache[slot + 3] === length;
+    if (isKnown && length > 0) return cache[slot + 4]!;
     const id = this.#dictionary.intern(bytes.toString('utf8', start, end));
-    if (length <= shortBytes) short.set([a, b, c, length, id], place);
+    if (length <= maxCachedBytes) cache.set([a, b, c, length, id], slot);
     return id;
   }
 }

@@ -1,4 +1,4 @@
-// An op as a JSON object, in the form of Faultline or of another tool.
+// Reads an op from a JSON object, as written by Faultline or another tool.
 
 import { requireHeapSpaceForJson } from '../../budget/heap-limit.ts';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
@@ -10,18 +10,22 @@ import { type Fields, marks } from '../rules/imported-operation.ts';
 import { namedMicroOps } from '../rules/micro-operations.ts';
 import { isTimeName } from '../table/table-columns.ts';
 
-/** A field that a number would round. Times may be nanoseconds since 1970. */
+/** A field with an integer that a double would round, such as a time in nanoseconds since 1970. */
 const largeNumber = /"(\w{1,50})"(\s*:\s*)(\d{16,25})(?=\s*[,}])/g;
 
 type Members = { readonly [name: string]: Json };
 
-/** The text, in which a time too large for a number is a string; undefined if the text is not valid JSON even then. */
-export function withoutFlaw(text: string): string | undefined {
+/** Quotes the times that are too large for a double. Returns undefined if the text has any other problem. */
+export function toLosslessJson(text: string): string | undefined {
   if (findFlaw(text, maxNesting + 2, isOpField) === undefined) return text;
-  const other = text.replaceAll(largeNumber, (field: string, name: string, colon: string, digits: string) =>
-    isTimeName(name) ? `"${name}"${colon}"${digits}"` : field,
+  const withQuotedTimes = text.replaceAll(
+    largeNumber,
+    (field: string, name: string, colon: string, digits: string) =>
+      isTimeName(name) ? `"${name}"${colon}"${digits}"` : field,
   );
-  return other === text || findFlaw(other, maxNesting + 2, isOpField) !== undefined ? undefined : other;
+  return withQuotedTimes === text || findFlaw(withQuotedTimes, maxNesting + 2, isOpField) !== undefined
+    ? undefined
+    : withQuotedTimes;
 }
 
 /** `text` must be valid JSON. */

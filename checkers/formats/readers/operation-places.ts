@@ -2,8 +2,8 @@
 
 import type { Place } from '../../history/history-file-error.ts';
 
-/** The numbers of an entry: the index of its first op, its line and its column, or 0. */
-const WIDTH = 3;
+/** An entry holds the index of its first op, its line, and its column (0 if unknown). */
+const ENTRY_SIZE = 3;
 
 export class OperationPlaces {
   #runs = Int32Array.of(0, 1, 1);
@@ -12,7 +12,7 @@ export class OperationPlaces {
   /** The largest distance in lines between the beginnings of two consecutive ops. */
   maxLines = 1;
 
-  /** Must be called in the order of the ops. Ops without a call are on the lines after the last one with a call. */
+  /** Call in op order. An op that is not added is assumed to be on the line after the previous op. */
   add(index: number, { line, column = 0 }: Place): void {
     const last = this.#last;
     const first = this.#runs[last]!;
@@ -20,7 +20,7 @@ export class OperationPlaces {
     if (expected === line && this.#runs[last + 2] === column) return;
     if (index > first) {
       this.maxLines = Math.max(this.maxLines, line - expected + 1);
-      this.#last += WIDTH;
+      this.#last += ENTRY_SIZE;
     }
     const at = this.#last;
     if (at === this.#runs.length) {
@@ -35,7 +35,7 @@ export class OperationPlaces {
 
   of(index: number): Place {
     let at = this.#last;
-    while (at > 0 && this.#runs[at]! > index) at -= WIDTH;
+    while (at > 0 && this.#runs[at]! > index) at -= ENTRY_SIZE;
     const column = this.#runs[at + 2]!;
     return { line: this.#runs[at + 1]! + index - this.#runs[at]!, column: column === 0 ? undefined : column };
   }

@@ -5,7 +5,7 @@ import { isOpField } from '../../history/operation.ts';
 import { maxNesting } from '../../json.ts';
 import { bare, findFlaw, quoted } from '../../json-errors.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
-import { addJson, withoutFlaw } from './json-op.ts';
+import { addJson, toLosslessJson } from './json-op.ts';
 import { placeIn, TextPlaces } from './text-of-bytes.ts';
 
 /** Adds the ops of a text that begins on line `line`. Throws a FormatError, or a HistoryFileError. */
@@ -28,10 +28,10 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
     }
     if (character === ',' || character === ']' || character === '}') throw unexpected('an op object');
     const end = endOfItem(text, at);
-    if (end === undefined) return cutOff(text, at, line, history);
+    if (end === undefined) return handleTruncation(text, at, line, history);
     const item = text.slice(at, end);
-    const json = withoutFlaw(item);
-    if (json === undefined) throw flawIn(text, at, item, line, history);
+    const json = toLosslessJson(item);
+    if (json === undefined) throw syntaxError(text, at, item, line, history);
     addJson(json, places.of(at), history);
     at = nextItem(text, end, true);
   }
@@ -39,9 +39,9 @@ export function readJsonItems(text: string, line: number, history: ImportedHisto
     history.cutOff(placeIn(text, text.length, line), placeIn(text, text.length, line).line);
 }
 
-/** Skips white space, and commas behind an item: missing and additional ones are accepted. */
-function nextItem(text: string, from: number, isBehindItem: boolean): number {
-  const blanks = isBehindItem ? ' \t\r\n,' : ' \t\r\n';
+/** Skips white space, and any commas after an item: missing and extra commas are accepted. */
+function nextItem(text: string, from: number, isAfterItem: boolean): number {
+  const blanks = isAfterItem ? ' \t\r\n,' : ' \t\r\n';
   let at = from;
   while (at < text.length && blanks.includes(text.charAt(at))) at++;
   return at;
@@ -64,16 +64,16 @@ function endOfItem(text: string, start: number): number | undefined {
   return depth === 0 ? text.length : undefined;
 }
 
-/** A flaw before the last line of the item means damage, not a file that is cut off. */
-function cutOff(text: string, at: number, line: number, history: ImportedHistory): void {
+/** A syntax error before the item's last line means that the file is damaged, not truncated. */
+function handleTruncation(text: string, at: number, line: number, history: ImportedHistory): void {
   const item = text.slice(at);
-  const flaw = findFlaw(item, maxNesting + 2, isOpField);
-  const isDamaged = history.builder.length === 0 || (flaw?.at ?? 0) < item.trimEnd().lastIndexOf('\n');
-  if (flaw !== undefined && isDamaged) throw flawIn(text, at, item, line, history);
+  const problem = findFlaw(item, maxNesting + 2, isOpField);
+  const isDamaged = history.builder.length === 0 || (problem?.at ?? 0) < item.trimEnd().lastIndexOf('\n');
+  if (problem !== undefined && isDamaged) throw syntaxError(text, at, item, line, history);
   history.cutOff(placeIn(text, at, line), placeIn(text, text.length, line).line, item);
 }
 
-function flawIn(
+function syntaxError(
   text: string,
   at: number,
   item: string,
@@ -93,6 +93,6 @@ function flawIn(
       place,
     );
   }
-  const flaw = findFlaw(item, maxNesting + 2, isOpField);
-  return new FormatError(`invalid JSON op: ${flaw?.what}`, placeIn(text, at + (flaw?.at ?? 0), line));
+  const problem = findFlaw(item, maxNesting + 2, isOpField);
+  return new FormatError(`invalid JSON op: ${problem?.what}`, placeIn(text, at + (problem?.at ?? 0), line));
 }

@@ -1,9 +1,12 @@
-// The text of a file that is read whole, and locations in it.
+// Decodes a file that is read whole, and converts offsets in it to lines and columns.
 
 import { type Buffer, constants, isUtf8 } from 'node:buffer';
 import { FormatError, type Place } from '../../history/history-file-error.ts';
 
-/** Throws a FormatError if the bytes are not UTF-8. A character that the end cuts off is left out. `line`: where the bytes begin. */
+/**
+ * Throws a FormatError if the bytes are not UTF-8. A truncated last character is dropped. The bytes begin on
+ * `line`.
+ */
 export function textOfBytes(bytes: Buffer, line = 1): string {
   if (bytes.length > constants.MAX_STRING_LENGTH)
     throw new FormatError('larger than 512 MB; a file this large must have one JSON or EDN op per line');
@@ -13,12 +16,12 @@ export function textOfBytes(bytes: Buffer, line = 1): string {
     const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: line > 1 });
     return decoder.decode(bytes, { stream: true });
   } catch {
-    const place = { line: line + linesBeforeFlaw(bytes), column: 1 };
+    const place = { line: line + countValidUtf8Lines(bytes), column: 1 };
     throw new FormatError('invalid UTF-8; save the file as UTF-8', place);
   }
 }
 
-export function linesBeforeFlaw(bytes: Buffer): number {
+export function countValidUtf8Lines(bytes: Buffer): number {
   let start = 0;
   for (let lines = 0; ; lines++) {
     const end = bytes.indexOf(10, start);
@@ -27,7 +30,7 @@ export function linesBeforeFlaw(bytes: Buffer): number {
   }
 }
 
-/** Lines and columns of positions in a text, which must be asked for in increasing order. */
+/** Converts offsets in a text to lines and columns. Offsets must be queried in increasing order. */
 export class TextPlaces {
   readonly #text: string;
   #line: number;

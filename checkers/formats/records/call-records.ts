@@ -1,4 +1,4 @@
-// Whole operations as objects, with the fields that a table has as columns.
+// Reads whole operations from objects whose fields are named like a table's columns.
 
 import type { Place } from '../../history/history-file-error.ts';
 import { FormatError } from '../../history/history-file-error.ts';
@@ -6,7 +6,7 @@ import type { Json } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { addWholeCalls } from '../table/read-table.ts';
-import { callsOf, questions } from '../table/table-calls.ts';
+import { callsOf, queryFunctions } from '../table/table-calls.ts';
 import { columnsOf } from '../table/table-columns.ts';
 import { noteOfExtras } from '../table/table-extras.ts';
 import type { RecordForm } from './record-form.ts';
@@ -51,7 +51,9 @@ export class CallRecords implements RecordForm {
     const value = names[roles.get('value') ?? -1] ?? '';
     const values = calls.map(({ f, type }, at) =>
       // A failed read may have an error in place of its result.
-      questions.has(f) && (type === 'fail' || type === 'info') ? undefined : this.#records[at]?.get(value),
+      queryFunctions.has(f) && (type === 'fail' || type === 'info')
+        ? undefined
+        : this.#records[at]?.get(value),
     );
     addWholeCalls(calls, values, { start, end }, false, history);
   }

@@ -3,7 +3,7 @@
 import type { History } from '../../history/history.ts';
 import { isTransaction } from '../../transactions/micro-operation.ts';
 
-/** The same history, whose calls are all `txn` if the first one is a transaction. */
+/** Renames all client calls to `txn` if the first one is a transaction. */
 export function nameTransactions(history: History): History {
   for (let index = 0; index < history.length; index++) {
     if (history.type(index) !== 'invoke' || history.isNemesis(index)) continue;

@@ -15,19 +15,19 @@ export interface RecordForm {
   end?(history: ImportedHistory): void;
 }
 
-/** Undefined for events with a type and a function. Throws a FormatError for a file that is no history. */
+/** Undefined for events with a type and a function. Throws a FormatError if the file is not a history. */
 export function formOf(fields: Fields): RecordForm | undefined {
   const type = fields.get('type') ?? null;
   const isInvocation = typeof type === 'string' && /^:?invoke$/i.test(type);
   if (!isInvocation && hasCallTimes(fields)) return new CallRecords();
-  if (type === null) throw noEvent([...fields.keys()]);
+  if (type === null) throw notAnEventError([...fields.keys()]);
   const isUnnamed = (fields.get('f') ?? null) === null;
   if (isTransaction(fields.get('value')) && (isUnnamed || !isInvocation))
     return new TransactionRecords(isInvocation);
   return undefined;
 }
 
-function noEvent(names: readonly string[]): FormatError {
+function notAnEventError(names: readonly string[]): FormatError {
   if (names.some((name) => /^:?valid\?$/.test(name))) {
     return new FormatError(
       "this file holds Jepsen's checker results; pass the history.edn in the same directory",

@@ -4,25 +4,25 @@
 import { type History, HistoryError } from '../../history/history.ts';
 import { isPair } from '../../history/keys.ts';
 import { type Json, sameValue } from '../../json.ts';
-import { argumentOf, isNothing, isUnwritten, textOf } from './versioned-values.ts';
+import { argumentOf, isNilPair, isUnwritten, textOf } from './versioned-values.ts';
 
 /** Why the values have versions, as a clause; undefined if they have none. Throws a HistoryError for an ambiguous history. */
 export function whyVersioned(history: History): string | undefined {
-  const { fitting, other, write, read, nothing, whole } = signsOf(history);
-  if (other !== undefined) {
+  const { versionedArgument, plainArgument, write, read, nilRead, listResult } = collectEvidence(history);
+  if (plainArgument !== undefined) {
     if (write === undefined) return undefined;
     throw new HistoryError(
-      other,
-      `its value is ${textOf(history.value(other))}, but ${clause(history, write)}; either every call or none must have a [version value] pair (--no-versioned)`,
+      plainArgument,
+      `its value is ${textOf(history.value(plainArgument))}, but ${describeCall(history, write)}; either every call or none must have a [version value] pair (--no-versioned)`,
     );
   }
-  const sign = write ?? nothing ?? (fitting === undefined ? undefined : read);
-  if (whole === undefined && sign !== undefined) return clause(history, sign);
-  const isList = whole !== undefined && sign === undefined;
-  if (fitting === undefined || isList) return undefined;
+  const proof = write ?? nilRead ?? (versionedArgument === undefined ? undefined : read);
+  if (listResult === undefined && proof !== undefined) return describeCall(history, proof);
+  const isList = listResult !== undefined && proof === undefined;
+  if (versionedArgument === undefined || isList) return undefined;
   throw new HistoryError(
-    fitting,
-    `its value ${textOf(history.value(fitting))} could be a [version value] pair or a list; pass --versioned or --no-versioned`,
+    versionedArgument,
+    `its value ${textOf(history.value(versionedArgument))} could be a [version value] pair or a list; pass --versioned or --no-versioned`,
   );
 }
 
@@ -42,35 +42,35 @@ export function keyedVersion(history: History): number | undefined {
 }
 
 /** The index of the first call of each kind. */
-interface Signs {
+interface Evidence {
   /** A write or cas that has the form `[nil value]`. */
-  fitting?: number;
+  versionedArgument?: number;
   /** A write or cas without this form. */
-  other?: number;
+  plainArgument?: number;
   /** A write of `[nil 7]` that returned `[4 7]`. */
   write?: number;
   /** A read that returned `[4 7]`, although only lists are written. */
   read?: number;
-  /** A read with `[nil nil]`, or one that returned that nothing was written. */
-  nothing?: number;
+  /** A read invoked with `[nil nil]`, or one that found the key unwritten. */
+  nilRead?: number;
   /** A call that returned `[4 [nil 7]]`: the list is the value. */
-  whole?: number;
+  listResult?: number;
 }
 
-function signsOf(history: History): Signs {
-  const signs: Signs = {};
+function collectEvidence(history: History): Evidence {
+  const evidence: Evidence = {};
   for (let index = 0; index < history.length; index++) {
     if (!isClientCall(history, index)) continue;
     const value = history.value(index);
     const result = resultOf(history, index);
     const f = history.f(index);
     if (f === 'read') {
-      if (isNothing(value) || isUnwritten(result)) signs.nothing ??= index;
-      if (isPlain(result)) signs.read ??= index;
+      if (isNilPair(value) || isUnwritten(result)) evidence.nilRead ??= index;
+      if (isPlain(result)) evidence.read ??= index;
     } else {
       const argument = argumentOf(f, value);
-      if (argument === undefined) signs.other ??= index;
-      else signs.fitting ??= index;
+      if (argument === undefined) evidence.plainArgument ??= index;
+      else evidence.versionedArgument ??= index;
       // A cas looks the same in both forms: [nil [7 8]] may go from nil to the list.
       if (
         f === 'write' &&
@@ -79,13 +79,13 @@ function signsOf(history: History): Signs {
         result[0] !== null &&
         sameValue(result[1], argument)
       ) {
-        signs.write ??= index;
+        evidence.write ??= index;
       }
     }
     if (isPair(result) && result[0] !== null && isPair(result[1]) && result[1][0] === null)
-      signs.whole ??= index;
+      evidence.listResult ??= index;
   }
-  return signs;
+  return evidence;
 }
 
 /** Whether this is a pair of a version and a value that is neither a pair nor nil. */
@@ -102,7 +102,7 @@ function resultOf(history: History, index: number): Json | undefined {
   return completion !== -1 && history.type(completion) === 'ok' ? history.value(completion) : undefined;
 }
 
-function clause(history: History, index: number): string {
+function describeCall(history: History, index: number): string {
   const value = history.value(index);
   const result = resultOf(history, index);
   const of = value === undefined ? '' : ` of ${textOf(value)}`;

@@ -23,26 +23,26 @@ export class ImportedHistory {
   readonly style: CodeStyle;
   /** Assumptions of the reader, one sentence each. */
   readonly notes: string[] = [];
-  readonly lives = new ProcessRenumbering();
+  readonly renumbering = new ProcessRenumbering();
   readonly #times = new Timestamps();
   readonly #places = new OperationPlaces();
   /** The line of each op, from a reader that knows them all at once and does not call {@link startAt}. */
   lines: Int32Array | undefined;
-  readonly builder = new HistoryBuilder(this.lives);
+  readonly builder = new HistoryBuilder(this.renumbering);
   #keyed: boolean | undefined;
-  /** Set by a reader that makes up processes for calls without one. */
+  /** Set by a reader that assigns processes to calls that have none. */
   areClientsUnknown = false;
   /** The index of the last op in the file minus its position in the history. */
   #indexOffset = 0;
   #isRenumbered = false;
-  #cut: LoadedHistory['truncated'];
+  #truncated: LoadedHistory['truncated'];
   /** Undefined before the first record; null if records are events. */
   #form: RecordForm | null | undefined;
   /** Whether only per-process order is known, and not real-time order. Set before the first op. */
   hasSessionsOnly = false;
-  #isMarked = false;
+  #hasSessionsMark = false;
 
-  /** `keyed` is detected if undefined. `name` stands for the file in messages. */
+  /** `keyed` is detected if undefined. `name` is the file name for messages. */
   constructor(name: string, style: CodeStyle, keyed: boolean | undefined) {
     this.#name = name;
     this.style = style;
@@ -64,18 +64,18 @@ export class ImportedHistory {
   addEvent(fields: Fields, place: Place): void {
     try {
       const op = importOperation(fields, this.style);
-      if (this.hasSessionsOnly && !this.#isMarked) op.ext = { ...op.ext, [marks.order]: 'sessions' };
-      this.#isMarked = this.hasSessionsOnly;
+      if (this.hasSessionsOnly && !this.#hasSessionsMark) op.ext = { ...op.ext, [marks.order]: 'sessions' };
+      this.#hasSessionsMark = this.hasSessionsOnly;
       if (this.builder.length === 0) this.#readMark(fields.get(marks.keyed));
       this.#checkIndex(op.index);
       this.startAt(place);
       op.time = this.#times.next(op.time, this.builder.lastTime);
       const isUnnamed = op.process === '';
-      const overlaps = this.lives.whileOpen.count;
-      if (typeof op.process === 'string') this.#nameProcess(op, op.process);
+      const overlaps = this.renumbering.whileOpen.count;
+      if (typeof op.process === 'string') this.#resolveNamedProcess(op, op.process);
       // The time and the process have been converted to numbers above.
       this.builder.append(op as NewOp);
-      if (isUnnamed && this.lives.whileOpen.count > overlaps) {
+      if (isUnnamed && this.renumbering.whileOpen.count > overlaps) {
         throw new FormatError(
           'process is missing while two operations are in flight; give each op a process number or name',
         );
@@ -89,8 +89,9 @@ export class ImportedHistory {
   }
 
   /**
-   * The same for an op whose fields are numbers of the builder's dictionary. `index` and `time` are -1 if the file has none. Returns
-   * false, and changes nothing, if the op needs {@link add}, which notes or refuses what is unusual.
+   * Like {@link addEvent}, for an op whose fields are dictionary numbers. `index` and `time` are -1 if the
+   * file has none. Returns false, and changes nothing, if the op needs {@link add}, which notes or rejects
+   * unusual input.
    */
   addNumbers(
     index: number,
@@ -109,8 +110,8 @@ export class ImportedHistory {
     const offset = index === -1 ? this.#indexOffset - 1 : index - builder.length;
     if (this.#form || (index !== -1 && builder.length > 0 && offset < this.#indexOffset)) return false;
     const now = time < before ? before : time;
-    const breach = builder.appendNumbers(type, process, now, f, key, node, value, error, found);
-    if (breach !== undefined) return false;
+    const brokenRule = builder.appendNumbers(type, process, now, f, key, node, value, error, found);
+    if (brokenRule !== undefined) return false;
     if (time < before || time === -1) this.#times.next(time === -1 ? undefined : time, before);
     if (offset !== 0 || this.#indexOffset !== 0) this.#setOffset(offset, index !== -1);
     return true;
@@ -121,7 +122,9 @@ export class ImportedHistory {
     if (isGiven && offset !== 0) this.#isRenumbered = true;
   }
 
-  /** Sets where an op begins, by default the next one. Ops without a call are on the lines after it. */
+  /**
+   * Records where an op begins, by default the next one. Later ops are assumed to be on the following lines.
+   */
   startAt(place: Place, index = this.builder.length): void {
     this.#places.add(index, place);
   }
@@ -132,21 +135,22 @@ export class ImportedHistory {
   }
 
   /**
-   * The file ends at `endLine`, within an item that begins at `place`. Throws a HistoryFileError unless this can be the last op, cut
-   * off: an item with more lines than any op means damage in the middle of the file.
+   * Records that the file ends at `endLine`, inside an item that begins at `place`. Throws a HistoryFileError
+   * unless this can be a truncated last op: an item with more lines than any op means damage in the middle of
+   * the file.
    */
   cutOff(place: Place, endLine: number, text = ''): void {
     this.startAt(place);
     if (this.builder.length === 0 || endLine - place.line > this.#places.maxLines) {
       throw this.error('unexpected end of input; the item that starts here is incomplete', place);
     }
-    this.#cut = { line: place.line, text };
+    this.#truncated = { line: place.line, text };
   }
 
   /** Throws a HistoryFileError. */
   end(format: FormatName): LoadedHistory {
     const form = this.#form;
-    // What it adds now are events.
+    // From here on, the form adds plain events.
     this.#form = null;
     form?.end?.(this);
     if (this.builder.length === 0) {
@@ -167,9 +171,9 @@ export class ImportedHistory {
       history,
       format,
       notes,
-      ...(this.areClientsUnknown || this.lives.names.has('') ? { areClientsUnknown: true } : {}),
+      ...(this.areClientsUnknown || this.renumbering.names.has('') ? { areClientsUnknown: true } : {}),
       lineOf: (event) => this.#placeOf(event).line,
-      ...(this.#cut === undefined ? {} : { truncated: this.#cut }),
+      ...(this.#truncated === undefined ? {} : { truncated: this.#truncated }),
       ...(ambiguity === undefined ? {} : { ambiguity }),
     };
   }
@@ -213,9 +217,9 @@ export class ImportedHistory {
    * A process with a name is a client if it invokes operations. Other named processes only report events and count as the
    * nemesis.
    */
-  #nameProcess(op: ImportedOperation, name: string): void {
-    const isClient = !/nemesis/i.test(name) && (op.type === 'invoke' || this.lives.names.has(name));
-    op.process = isClient ? this.lives.named(name) : 'nemesis';
+  #resolveNamedProcess(op: ImportedOperation, name: string): void {
+    const isClient = !/nemesis/i.test(name) && (op.type === 'invoke' || this.renumbering.names.has(name));
+    op.process = isClient ? this.renumbering.named(name) : 'nemesis';
     if (!isClient && name !== 'nemesis' && name !== '') op.ext = { [marks.process]: name, ...op.ext };
   }
 
@@ -231,16 +235,16 @@ export class ImportedHistory {
   /** Nil alone is an absent value. Within a pair its meaning is unknown, so the history cannot be checked. */
   #ambiguousNil(history: History): HistoryFileError | undefined {
     const { dictionary } = history.raw;
-    const nothing = dictionary.intern(null);
+    const nil = dictionary.intern(null);
     const cas = firstCall(history, 'cas', (value) => {
       const second = dictionary.member(value, 1);
-      const isUnclear = second === nothing || dictionary.member(second, 0) !== NO_PAIR;
-      return dictionary.member(value, 0) === nothing && isUnclear;
+      const isAmbiguous = second === nil || dictionary.member(second, 0) !== NO_PAIR;
+      return dictionary.member(value, 0) === nil && isAmbiguous;
     });
     const read = firstCall(
       history,
       'read',
-      (value) => dictionary.member(value, 0) === nothing && dictionary.member(value, 1) === nothing,
+      (value) => dictionary.member(value, 0) === nil && dictionary.member(value, 1) === nil,
     );
     const first = Math.min(cas ?? Infinity, read ?? Infinity);
     if (first === Infinity) return undefined;
@@ -253,7 +257,7 @@ export class ImportedHistory {
 
   #notes(): string[] {
     const notes: string[] = [];
-    const { missing, back } = this.#times;
+    const { missing, backward: back } = this.#times;
     if (this.hasSessionsOnly) {
       notes.push('the history has session order but no real-time order, so real-time levels are not checked');
     } else if (missing > 0) {
@@ -266,7 +270,7 @@ export class ImportedHistory {
         `${back === 1 ? '1 timestamp goes' : `${back} timestamps go`} backward, so line order is used`,
       );
     if (this.#isRenumbered) notes.push('indices are renumbered from 0');
-    const { afterInfo, whileOpen, names } = this.lives;
+    const { afterInfo, whileOpen, names } = this.renumbering;
     const unnamed = names.has('') ? 'ops without a process are treated as coming from one client' : undefined;
     if (unnamed !== undefined) notes.push(unnamed);
     if (names.size > 1 || (names.size === 1 && unnamed === undefined)) {
@@ -275,18 +279,18 @@ export class ImportedHistory {
     }
     if (afterInfo.count > 0) {
       notes.push(
-        `${this.#goesOn(afterInfo, 'after an info')}, although that operation may still take effect; it is treated as a new process`,
+        `${this.#describeReuse(afterInfo, 'after an info')}, although that operation may still take effect; it is treated as a new process`,
       );
     }
     if (whileOpen.count > 0) {
       notes.push(
-        `${this.#goesOn(whileOpen, 'before its operation has completed')}; it is treated as a new process, and the operation stays indeterminate unless it completes`,
+        `${this.#describeReuse(whileOpen, 'before its operation has completed')}; it is treated as a new process, and the operation stays indeterminate unless it completes`,
       );
     }
     return notes;
   }
 
-  #goesOn({ count, first }: { readonly count: number; readonly first: number }, when: string): string {
+  #describeReuse({ count, first }: { readonly count: number; readonly first: number }, when: string): string {
     const { line } = this.#placeOf(first);
     return count === 1
       ? `a process is reused ${when} (line ${line})`
@@ -297,16 +301,16 @@ export class ImportedHistory {
 /** The first read whose value is `[key nil]`, or `[key [nil nil]]` with versions. */
 function firstKeyedRead(history: History): number | undefined {
   const { dictionary } = history.raw;
-  const nothing = dictionary.intern(null);
+  const nil = dictionary.intern(null);
   return firstCall(history, 'read', (value) => {
     const [first, second] = [dictionary.member(value, 0), dictionary.member(value, 1)];
-    if (first === NO_PAIR || first === nothing) return false;
-    const isNothing = dictionary.member(second, 0) === nothing && dictionary.member(second, 1) === nothing;
-    return second === nothing || isNothing;
+    if (first === NO_PAIR || first === nil) return false;
+    const isNilPair = dictionary.member(second, 0) === nil && dictionary.member(second, 1) === nil;
+    return second === nil || isNilPair;
   });
 }
 
-/** The first client's call of `f` whose value, by its number in the dictionary, passes the test. */
+/** The index of the first client invocation of `f` whose value (a dictionary number) satisfies `test`. */
 function firstCall(history: History, f: string, test: (value: number) => boolean): number | undefined {
   const { columns, dictionary } = history.raw;
   const name = dictionary.intern(f);

@@ -23,9 +23,9 @@ export const marks = {
   found: 'faultline/found',
   /** The type of a nemesis op, for which Jepsen has only info. */
   type: 'faultline/type',
-  /** On an op of transactions: its functions are strings, not names. */
+  /** On a transaction op: its micro-operation functions are strings, not keywords. */
   strings: 'faultline/strings',
-  /** In `ext` of the first op of a client: `sessions` if only the order of each process is known. */
+  /** In `ext` of the first client op: `sessions` if only per-process order is known. */
   order: 'faultline/order',
   /** In `ext`: the name of a process that is neither a client nor the nemesis. */
   process: 'faultline/process',
@@ -33,19 +33,19 @@ export const marks = {
   error: 'faultline/error',
   /** In `ext`: a node whose name is not a string. */
   node: 'faultline/node',
-  /** In `ext`: the field `found` of another tool, which has another meaning there. */
+  /** In `ext`: another tool's `found` field, which has a different meaning. */
   otherFound: 'faultline/other-found',
   /** In `ext`: the entries of an EDN op whose keys are not names. */
   fields: 'faultline/fields',
 } as const;
 
-/** A map of fields, read-only. */
+/** A read-only map of fields. */
 export interface Fields {
   get(name: string): Json | undefined;
   keys(): Iterable<string>;
 }
 
-const own = new Set(['index', 'time', 'type', 'process', 'f', 'key', 'value', 'node', 'error']);
+const opFields = new Set(['index', 'time', 'type', 'process', 'f', 'key', 'value', 'node', 'error']);
 const consumed = new Set<string>([marks.found, marks.type, marks.keyed]);
 
 /** Throws a FormatError. */
@@ -58,10 +58,10 @@ export function importOperation(fields: Fields, style: CodeStyle): ImportedOpera
     process: processOf(processIn(fields)),
     f: textOf('f', fields.get('f'), 'a keyword or a string'),
   };
-  const isOwn = style === 'own';
+  const isNative = style === 'own';
   const key = fields.get('key') ?? null;
-  if (key !== null) op.key = isOwn && typeof key === 'string' ? key : keyText(key);
-  const value = isOwn ? fields.get('value') : importValue(fields.get('value') ?? null);
+  if (key !== null) op.key = isNative && typeof key === 'string' ? key : keyText(key);
+  const value = isNative ? fields.get('value') : importValue(fields.get('value') ?? null);
   if (value !== undefined) op.value = value;
   const node = fields.get('node') ?? null;
   if (typeof node === 'string') op.node = node;
@@ -72,11 +72,11 @@ export function importOperation(fields: Fields, style: CodeStyle): ImportedOpera
     op.error = read.error;
     if (!read.isExact) ext.push([marks.error, error]);
   }
-  const found = fields.get(isOwn ? 'found' : marks.found);
+  const found = fields.get(isNative ? 'found' : marks.found);
   if (found !== undefined) op.found = foundOf(found);
   for (const name of fields.keys()) {
-    if (own.has(name) || consumed.has(name) || (isOwn && name === 'found')) continue;
-    // A field `found` of another tool has another meaning, so it gets another name.
+    if (opFields.has(name) || consumed.has(name) || (isNative && name === 'found')) continue;
+    // Another tool's `found` field has a different meaning, so it is renamed.
     ext.push([name === 'found' ? marks.otherFound : name, fields.get(name) as Json]);
   }
   // An assignment would set the prototype for a field named __proto__.

@@ -29,15 +29,17 @@ function onlyMember(value: Json, name: string): Json | undefined {
   return names.length === 1 && names[0] === name ? (value as { [name: string]: Json })[name] : undefined;
 }
 
-/** How a format writes names such as error codes. EDN uses keywords if possible. `own` is the form of Faultline. */
+/**
+ * How a format writes names such as error codes. EDN uses keywords if possible. `own` is Faultline's format.
+ */
 export type CodeStyle = 'keyword' | 'string' | 'own';
 
 export function exportError(error: OpError, style: CodeStyle): Json {
   const { code, message } = error;
   const name = style === 'keyword' && isKeywordText(`:${code}`) ? `:${code}` : code;
   const short = message === undefined ? name : [name, message];
-  const { error: back, isExact } = importError(short, style);
-  if (isExact && back.code === code && back.message === message) return short;
+  const { error: reimported, isExact } = importError(short, style);
+  if (isExact && reimported.code === code && reimported.message === message) return short;
   return message === undefined ? { code } : { code, message };
 }
 
@@ -58,8 +60,8 @@ export function importError(
     }
   } else if (typeof json === 'object' && json !== null) {
     const { code, message, ...rest } = json as { [name: string]: Json };
-    const isOurs = Object.keys(rest).length === 0 && (message === undefined || typeof message === 'string');
-    if (isOurs && typeof code === 'string') {
+    const isNative = Object.keys(rest).length === 0 && (message === undefined || typeof message === 'string');
+    if (isNative && typeof code === 'string') {
       const error = message === undefined ? { code } : { code, message };
       return { error, isExact: true };
     }

@@ -1,5 +1,5 @@
-// Converts the function names of micro-operations in transactions. They are keywords in EDN and in Faultline (":append"), and
-// plain strings in JSON of other tools. Values of the form [key transaction] stay unchanged.
+// Converts the function names of micro-operations in transactions. They are keywords in EDN and in Faultline
+// (":append"), and plain strings in other tools' JSON. Values of the form [key transaction] stay unchanged.
 
 import type { Json } from '../../json.ts';
 import { isKeywordText } from '../edn/edn-names.ts';
@@ -12,7 +12,7 @@ export function namedMicroOps(value: Json): Json {
   return withHeads(value, (head) => `:${head}`);
 }
 
-/** The inverse; undefined if {@link namedMicroOps} would not restore the value. */
+/** The inverse of {@link namedMicroOps}; undefined if that would not restore the value. */
 export function plainMicroOps(value: Json): Json | undefined {
   const heads = headsOf(value);
   if (heads?.every((head) => isKeywordText(head) && !head.startsWith('::')) === true) {

@@ -15,13 +15,13 @@ export function withoutNullReads(loaded: LoadedHistory): LoadedHistory {
 
 function nullReads(history: History): number[] {
   const { columns, dictionary } = history.raw;
-  const nothing = dictionary.intern(null);
+  const nil = dictionary.intern(null);
   const numbersOf = (...names: string[]) => new Set(names.map((name) => dictionary.intern(name)));
   const queries = numbersOf('read', 'get', 'dequeue', 'pop');
   const deletes = numbersOf('delete', 'del', 'remove');
   const reads: number[] = [];
   for (let index = 0; index < columns.value.length; index++) {
-    if (columns.value[index] !== nothing || columns.process[index] === NEMESIS) continue;
+    if (columns.value[index] !== nil || columns.process[index] === NEMESIS) continue;
     if (queries.has(columns.f[index]!)) reads.push(index);
     else if (columns.type[index] === INVOKE && !deletes.has(columns.f[index]!)) return [];
   }

@@ -10,7 +10,10 @@ import { type Json, sameValue } from '../../json.ts';
 import { keyedVersion, whyVersioned } from './detect-versions.ts';
 import { argumentOf, isUnwritten, textOf } from './versioned-values.ts';
 
-/** Returns the same history if its values have no versions. `name` stands for the file. Throws a HistoryFileError. */
+/**
+ * Returns its input if the values have no versions. `name` is the file name for messages. Throws a
+ * HistoryFileError.
+ */
 export function withoutVersions(
   loaded: LoadedHistory,
   name: string,
@@ -29,11 +32,12 @@ export function withoutVersions(
         `its value ${value} could be a [key [version value]] pair; pass --keyed or --no-keyed`,
       );
     }
-    if (versioned === true) return { ...rest, notes, history: history.changed((op) => split(op, history)) };
+    if (versioned === true)
+      return { ...rest, notes, history: history.changed((op) => removeVersion(op, history)) };
     const why = whyVersioned(history);
-    if (why === undefined) return withAbsent(loaded);
+    if (why === undefined) return withUnwrittenAsAbsent(loaded);
     const note = `${why}, so all values are treated as [version value] pairs; pass --no-versioned if they are not`;
-    return { ...rest, notes: [...notes, note], history: history.changed((op) => split(op, history)) };
+    return { ...rest, notes: [...notes, note], history: history.changed((op) => removeVersion(op, history)) };
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error;
     const { index, message } = error;
@@ -42,7 +46,7 @@ export function withoutVersions(
 }
 
 /** In this form only results have versions. A read of a key that was never written may have a marker such as [0 nil] as its value. */
-function withAbsent(loaded: LoadedHistory): LoadedHistory {
+function withUnwrittenAsAbsent(loaded: LoadedHistory): LoadedHistory {
   const { history, notes } = loaded;
   const isUnwrittenRead = ({ type, f, value }: Op) => type === 'ok' && f === 'read' && isUnwritten(value);
   const read = [...history].find(isUnwrittenRead);
@@ -55,28 +59,30 @@ function withAbsent(loaded: LoadedHistory): LoadedHistory {
   return { ...loaded, history: cleared, notes: [...notes, note] };
 }
 
-function split(op: Op, history: History): Op {
+function removeVersion(op: Op, history: History): Op {
   const { value, found, ...rest } = op;
   const { f, type, index } = op;
-  const saw = found === undefined ? {} : { found: member(seen(index, found.value)) };
-  if (f === 'read') return { ...rest, ...saw, ...member(type === 'ok' ? seen(index, value) : undefined) };
-  if (type === 'ok') return { ...rest, ...member(made(op, history.value(history.partner(index)))) };
+  const foundField = found === undefined ? {} : { found: valueField(readResult(index, found.value)) };
+  if (f === 'read')
+    return { ...rest, ...foundField, ...valueField(type === 'ok' ? readResult(index, value) : undefined) };
+  if (type === 'ok')
+    return { ...rest, ...valueField(updateResult(op, history.value(history.partner(index)))) };
   const argument = argumentOf(f, value);
-  if (argument !== undefined) return { ...rest, ...saw, value: argument };
+  if (argument !== undefined) return { ...rest, ...foundField, value: argument };
   // A completion with an unknown outcome may have an error in place of its value.
-  if (type !== 'invoke') return { ...op, ...saw };
+  if (type !== 'invoke') return { ...op, ...foundField };
   throw new HistoryError(
     index,
     `its value is ${textOf(value)}; with versioned values, expected [nil value], or [nil [old new]] for a cas, with no other nil`,
   );
 }
 
-function member(value: Json | undefined): { readonly value?: Json } {
+function valueField(value: Json | undefined): { readonly value?: Json } {
   return value === undefined ? {} : { value };
 }
 
 /** The result of a read; undefined if nothing was written. */
-function seen(index: number, value: Json | undefined): Json | undefined {
+function readResult(index: number, value: Json | undefined): Json | undefined {
   if (value === undefined || isUnwritten(value)) return undefined;
   if (isPair(value) && isVersion(value[0]) && value[1] !== null) return value;
   throw new HistoryError(
@@ -85,8 +91,8 @@ function seen(index: number, value: Json | undefined): Json | undefined {
   );
 }
 
-/** The result of a write or a cas: the version that it made, if known, and its argument. */
-function made({ index, f, value }: Op, call: Json | undefined): Json | undefined {
+/** The result of a write or a cas: the version that it created, if known, and its argument. */
+function updateResult({ index, f, value }: Op, call: Json | undefined): Json | undefined {
   if (value === undefined) return undefined;
   const argument = argumentOf(f, call);
   if (isPair(value) && argument !== undefined && sameValue(value[1], argument)) {

@@ -6,10 +6,10 @@ import { bare } from '../../json-errors.ts';
 
 /** Whether a read returned that the key was never written: no version, or version 0. */
 export function isUnwritten(value: Json | undefined): boolean {
-  return isNothing(value) || sameValue(value, [0, null]);
+  return isNilPair(value) || sameValue(value, [0, null]);
 }
 
-export function isNothing(value: Json | undefined): boolean {
+export function isNilPair(value: Json | undefined): boolean {
   return isPair(value) && value[0] === null && value[1] === null;
 }
 

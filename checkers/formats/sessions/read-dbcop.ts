@@ -13,8 +13,9 @@ type Members = { readonly [name: string]: Json | undefined };
 
 /** Throws a FormatError, or a HistoryFileError. */
 export function readDbcop(text: string, history: ImportedHistory): void {
-  const flaw = findFlaw(text, maxNesting);
-  if (flaw !== undefined) throw new FormatError(`not a dbcop history: ${flaw.what}`, placeIn(text, flaw.at));
+  const problem = findFlaw(text, maxNesting);
+  if (problem !== undefined)
+    throw new FormatError(`not a dbcop history: ${problem.what}`, placeIn(text, problem.at));
   requireHeapSpaceForJson(text);
   const file = JSON.parse(text) as Json;
   const data = Array.isArray(file) ? file : membersOf(file).data;
@@ -25,7 +26,7 @@ export function readDbcop(text: string, history: ImportedHistory): void {
   addSessions(new Map(sessions), history);
 }
 
-/** Older versions mark each event that failed. Such writes are aborted, whatever became of the others. */
+/** Older versions mark each event that failed. Such writes are aborted, whatever happens to the others. */
 function transactionsOf({ events, committed, success }: Members): SessionTransaction[] {
   const isCommitted = committed ?? success;
   if (typeof isCommitted !== 'boolean')

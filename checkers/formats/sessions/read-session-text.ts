@@ -1,4 +1,5 @@
-// Reads texts in which lines separate the sessions: dbcop's `[x:=1 y==2]`, and the tests of AWDIT, with an operation on each line.
+// Reads text formats with separator lines between sessions: dbcop's `[x:=1 y==2]`, and AWDIT's tests, with
+// one operation per line.
 
 import { FormatError } from '../../history/history-file-error.ts';
 import { bare } from '../../json-errors.ts';
@@ -38,7 +39,10 @@ export function readDbcopText(text: string, history: ImportedHistory): void {
   addSessions(new Map(sessions.entries()), history);
 }
 
-/** `w 0 1`, with a line of dashes between transactions and one of equals signs between sessions. Throws the same. */
+/**
+ * `w 0 1`, with a line of dashes between transactions and a line of equals signs between sessions. Throws a
+ * FormatError or a HistoryFileError.
+ */
 export function readAwditTest(text: string, history: ImportedHistory): void {
   const sessions: SessionOperation[][][] = [[[]]];
   for (const [line, content] of linesOf(text)) {
@@ -59,7 +63,7 @@ export function readAwditTest(text: string, history: ImportedHistory): void {
   addSessions(new Map(transactions.entries()), history);
 }
 
-/** Without comments and empty lines. */
+/** The numbered lines, without comments and empty lines. */
 function linesOf(text: string): (readonly [line: number, content: string])[] {
   return text
     .split('\n')

@@ -30,7 +30,7 @@ export function addSessions(sessions: Sessions, history: ImportedHistory): void 
   if (operationsOf(sessions).some(isInitial))
     history.notes.push('a read of 0 is treated as a read of a key that was never written');
   const rounds = Math.max(0, ...[...sessions.values()].map(({ length }) => length));
-  // In rounds, because real time is likelier to be like this than one session after the other.
+  // Interleave the sessions: that is closer to real time than one session after the other.
   for (let round = 0; round < rounds; round++) {
     for (const isEnd of [false, true]) {
       for (const [session, transactions] of sessions) {
@@ -73,8 +73,8 @@ function isZeroWrite({ isWrite, value }: SessionOperation): boolean {
 }
 
 /**
- * The same without a first transaction that writes 0 to all keys: it ran before the others. Throws a FormatError if another one writes
- * 0 too and the value was read.
+ * Removes a first transaction that writes 0 to all keys, which ran before the others. Throws a FormatError if
+ * another transaction also writes 0 and that value was read.
  */
 export function withoutInitialWrites(sessions: Sessions): Sessions {
   const [first] = sessions;
@@ -84,15 +84,15 @@ export function withoutInitialWrites(sessions: Sessions): Sessions {
   const reads = new Set(
     operations.filter(({ isWrite, value }) => !isWrite && value === 0).map(({ key }) => canonicalJson(key)),
   );
-  const unclear = operations.find((each) => isZeroWrite(each) && reads.has(canonicalJson(each.key)));
-  if (unclear === undefined) return rest;
+  const ambiguous = operations.find((each) => isZeroWrite(each) && reads.has(canonicalJson(each.key)));
+  if (ambiguous === undefined) return rest;
   throw new FormatError(
-    `writes 0 to key ${canonicalJson(unclear.key)}, whose initial value is also 0, so reads of 0 are ambiguous; write a different value`,
-    unclear,
+    `writes 0 to key ${canonicalJson(ambiguous.key)}, whose initial value is also 0, so reads of 0 are ambiguous; write a different value`,
+    ambiguous,
   );
 }
 
-/** A number, or a string of digits if a number would lose some. */
+/** Parses an integer, but keeps it as a string if a double would lose digits. */
 export function exactInteger(digits: string): number | string {
   const value = Number(digits);
   return Number.isSafeInteger(value) ? value : digits;

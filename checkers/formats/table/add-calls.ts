@@ -7,16 +7,16 @@ import { ABSENT } from '../../history/value-dictionary.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { CallColumns } from './call-columns.ts';
 import { sortEvents } from './sort-events.ts';
-import { questions } from './table-calls.ts';
+import { queryFunctions } from './table-calls.ts';
 
-/** Larger numbers of clients count as names. */
-const largestClient = 999_999_999;
+/** Larger client numbers are treated as names. */
+const maxClientNumber = 999_999_999;
 
-/** What is known of a client's processes. */
+/** The state of a client's processes. */
 interface Client {
   /** The processes that can make the next call. */
   readonly idle: number[];
-  /** The last call, if it has no answer. */
+  /** The last call if it never completed, otherwise -1. */
   unanswered: number;
 }
 
@@ -26,14 +26,14 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   const { client: clientOf, f, key, node, value, error, type, end, line } = calls;
   history.areClientsUnknown = clientOf.includes(ABSENT);
   const nemesis = dictionary.intern('nemesis');
-  const asks = new Set([...questions].map((name) => dictionary.intern(name)));
+  const queries = new Set([...queryFunctions].map((name) => dictionary.intern(name)));
   let next = clientOf.reduce((highest, client) => Math.max(highest, processOf(client) + 1), 0);
   const processes = new Int32Array(clientOf.length);
   const lines = new Int32Array(2 * clientOf.length);
   history.lines = lines;
   const clients = new Map<number, Client>();
   const add = (call: number, code: number, time: number): void => {
-    const isAnswered = code === typeCode.ok || !asks.has(f[call]!);
+    const isAnswered = code === typeCode.ok || !queries.has(f[call]!);
     const isAdded = history.addNumbers(
       -1,
       code,
@@ -81,11 +81,11 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
 /** The process that corresponds to the client's number; NEMESIS, which no client uses, for named clients. */
 function processOf(client: number): number {
   const process = -2 - client;
-  return process >= 0 && process <= largestClient ? process : NEMESIS;
+  return process >= 0 && process <= maxClientNumber ? process : NEMESIS;
 }
 
 /** Makes all times relative to the first call. Throws a FormatError. */
-export function countFromFirst({ start, end, line }: CallColumns): void {
+export function makeTimesRelative({ start, end, line }: CallColumns): void {
   const first = start.reduce((min, time) => Math.min(min, time), Infinity);
   for (let call = 0; call < start.length; call++) {
     for (const times of [start, end]) {
@@ -100,6 +100,6 @@ export function countFromFirst({ start, end, line }: CallColumns): void {
 }
 
 export function indeterminateCallsNote(count: number, line: number): string {
-  const some = count === 1 ? 'a failed call is' : `${count} failed calls are`;
-  return `${some} treated as indeterminate (line ${line}); put fail in a type column if it definitely had no effect`;
+  const subject = count === 1 ? 'a failed call is' : `${count} failed calls are`;
+  return `${subject} treated as indeterminate (line ${line}); put fail in a type column if it definitely had no effect`;
 }

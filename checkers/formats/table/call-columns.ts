@@ -1,4 +1,4 @@
-// The calls of a table in columns, without an object for each.
+// A table's calls, stored in columns instead of one object per call.
 
 import type { Op } from '../../history/operation.ts';
 import { ABSENT, type Dictionary } from '../../history/value-dictionary.ts';
@@ -52,7 +52,7 @@ export function cellNumber(text: string, dictionary: Dictionary): number {
   return text === '' ? ABSENT : dictionary.intern(cellValue(text));
 }
 
-/** A key in the form of an integer is one, so that messages show it without quotes. */
+/** Parses a cell as an integer if it is one, so that messages show such keys without quotes. */
 export function cellValue(text: string): number | string {
   const number = Number(text);
   return String(number) === text && Number.isSafeInteger(number) ? number : text;

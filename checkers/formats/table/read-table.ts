@@ -1,5 +1,5 @@
-// Reads histories from tables, such as exports of a database, a spreadsheet or a log. With one operation per row, the rows may
-// be in any order, because the times give the order. With one event per row, the order of the rows counts.
+// Reads histories from tables, such as database, spreadsheet or log exports. With one operation per row, the
+// rows may be in any order, because the times give the order. With one event per row, row order matters.
 
 import { Buffer, isUtf8 } from 'node:buffer';
 import { requireHeapSpace } from '../../budget/heap-limit.ts';
@@ -9,10 +9,10 @@ import { keyText } from '../../history/key-text.ts';
 import { ABSENT } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
-import { linesBeforeFlaw } from '../readers/text-of-bytes.ts';
+import { countValidUtf8Lines } from '../readers/text-of-bytes.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
-import { addCalls, countFromFirst, indeterminateCallsNote } from './add-calls.ts';
+import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
 import { scanTable } from './scan-table.ts';
 import { callsOf, type TableCall, valuesOf } from './table-calls.ts';
@@ -21,17 +21,21 @@ import { noteOfExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
 import { type Row, rowsOf } from './table-rows.ts';
 import { likelyUnit, TimeReader } from './table-times.ts';
-import { isNothing } from './table-values.ts';
+import { isPlaceholder } from './table-values.ts';
 
-const wanted = 'f, start_ms and end_ms (or _s, _us, _ns), and optionally process, key, value and type';
+const expectedColumns =
+  'f, start_ms and end_ms (or _s, _us, _ns), and optionally process, key, value and type';
 
 /** A typical table's header fits in this many bytes. */
-const maxBeginning = 2 ** 16;
+const maxHeaderBytes = 2 ** 16;
 
 /** Heap for each row (measured: 400 to 500). */
 const bytesPerRow = 300;
 
-/** Throws a FormatError, or a HistoryFileError. Clears `file.bytes` when they are not needed any more, since the calls need as much memory. */
+/**
+ * Throws a FormatError or a HistoryFileError. Clears `file.bytes` once they are no longer needed, since the
+ * calls take as much memory again.
+ */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes } = history;
   const scanned = scanCalls(file.bytes, history);
@@ -42,7 +46,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   }
   const text = textOf(file.bytes, notes);
   const layout = layoutOf(text);
-  if (layout === undefined) throw noHeader(text);
+  if (layout === undefined) throw missingHeaderError(text);
   const rows = dataRows(text, layout);
   const extras = noteOfExtras(layout, rows);
   if (extras !== undefined) notes.push(extras);
@@ -57,7 +61,7 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
 }
 
 function scanCalls(bytes: Buffer, history: ImportedHistory): CallColumns | undefined {
-  const layout = isUtf8(bytes) ? layoutOf(bytes.toString('utf8', 0, maxBeginning)) : undefined;
+  const layout = isUtf8(bytes) ? layoutOf(bytes.toString('utf8', 0, maxHeaderBytes)) : undefined;
   return layout && scanTable(bytes, layout, history);
 }
 
@@ -78,7 +82,7 @@ export function addWholeCalls(
 function textOf(bytes: Buffer, notes: string[]): string {
   const text = new TextDecoder().decode(bytes);
   if (isUtf8(bytes)) return text;
-  const line = linesBeforeFlaw(bytes) + 1;
+  const line = countValidUtf8Lines(bytes) + 1;
   // Text in a code page rarely contains valid UTF-8 sequences, so a mixture of both means damage.
   if (/[^\p{ASCII}\ufffd]/u.test(text)) {
     const message = 'a mix of valid and invalid UTF-8; save the file as UTF-8';
@@ -90,13 +94,13 @@ function textOf(bytes: Buffer, notes: string[]): string {
   return new TextDecoder('windows-1252').decode(bytes);
 }
 
-function noHeader(text: string): FormatError {
+function missingHeaderError(text: string): FormatError {
   const [first] = rowsOf(text, /[,;\t|]/.exec(text)?.[0] ?? ',');
   const found = first === undefined ? 'nothing' : `the columns ${bare(first.cells.join(', '))}`;
-  return new FormatError(`found ${found}; expected ${wanted}`, { line: first?.line ?? 1 });
+  return new FormatError(`found ${found}; expected ${expectedColumns}`, { line: first?.line ?? 1 });
 }
 
-/** The rows below the header, without the footer of a database. */
+/** The rows below the header, without a database client's footer. */
 function dataRows(text: string, { separator, header }: TableLayout): Row[] {
   const columns = header.cells.length;
   requireHeapSpace(linesIn(text) * bytesPerRow);
@@ -161,7 +165,7 @@ function columnsOfCalls(
   for (const [index, call] of calls.entries()) {
     const { line, cells, type } = call;
     const from = times.read(cells[start.at] ?? '', start, line);
-    const isMissing = type === 'info' || isNothing(endOf(call)) || times.isMissing(endOf(call));
+    const isMissing = type === 'info' || isPlaceholder(endOf(call)) || times.isMissing(endOf(call));
     if (type === 'invoke')
       throw new FormatError('type is invoke in a row that has an end time; expected ok, fail or info', {
         line,
@@ -179,13 +183,14 @@ function columnsOfCalls(
     columns.start[index] = Number(from - origin);
     if (until !== undefined) columns.end[index] = Number(until - origin);
   }
-  const endless = calls.find((call) => /^-\d/.test(endOf(call)) && times.isMissing(endOf(call)));
-  if (endless !== undefined)
+  const firstWithoutEnd = calls.find((call) => /^-\d/.test(endOf(call)) && times.isMissing(endOf(call)));
+  if (firstWithoutEnd !== undefined)
     notes.push(
-      `${end.name} is ${endOf(endless)} (line ${endless.line}), so the outcome is treated as unknown`,
+      `${end.name} is ${endOf(firstWithoutEnd)} (line ${firstWithoutEnd.line}), so the outcome is treated as unknown`,
     );
-  const unsure = calls.filter(({ type, isUnsure }) => type === 'info' && isUnsure);
-  if (unsure[0] !== undefined) notes.push(indeterminateCallsNote(unsure.length, unsure[0].line));
+  const indeterminate = calls.filter(({ type, isIndeterminate: isUnsure }) => type === 'info' && isUnsure);
+  if (indeterminate[0] !== undefined)
+    notes.push(indeterminateCallsNote(indeterminate.length, indeterminate[0].line));
   for (const [index, call] of calls.entries()) {
     columns.line[index] = call.line;
     columns.type[index] = typeCode[call.type ?? 'ok'];
@@ -197,7 +202,7 @@ function columnsOfCalls(
     if (call.error !== '') columns.error.set(index, dictionary.intern({ code: call.error }));
     if (call.ext !== undefined) columns.ext.set(index, call.ext);
   }
-  countFromFirst(columns);
+  makeTimesRelative(columns);
   return columns;
 }
 

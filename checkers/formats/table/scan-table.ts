@@ -9,14 +9,14 @@ import { ABSENT, type Dictionary, NO_PAIR } from '../../history/value-dictionary
 import { TextNumbers } from '../lines/text-numbers.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importValue } from '../rules/imported-value.ts';
-import { countFromFirst, indeterminateCallsNote } from './add-calls.ts';
+import { indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, firstCalls } from './call-columns.ts';
-import { noteOfPlaceholders, outcomes, questions } from './table-calls.ts';
-import { digitsOf, isAnswer, type Role, type TimeColumn } from './table-columns.ts';
-import { isMeasure, noteOfExtras } from './table-extras.ts';
+import { noteOfPlaceholders, outcomes, queryFunctions } from './table-calls.ts';
+import { digitsOf, isResultColumn, type Role, type TimeColumn } from './table-columns.ts';
+import { isMetadata, noteOfExtras } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import { likelyUnit } from './table-times.ts';
-import { isNothing, ValueReader } from './table-values.ts';
+import { isPlaceholder, ValueReader } from './table-values.ts';
 
 const tab = 9;
 const newline = 10;
@@ -30,12 +30,12 @@ const zero = 48;
 const openBracket = 91;
 const closeBracket = 93;
 /** Lines that begin with these may be comments or rules. */
-const specialLines = Buffer.from('#/`-+=:');
-/** A time has these digits, and nine more. */
+const specialLineStarts = Buffer.from('#/`-+=:');
+/** A time is split into its last nine digits and at most this many before them. */
 const maxHighDigits = 15;
-const shortInteger = 9;
+const maxLowDigits = 9;
 
-/** Thrown within this file at the first cell that it does not expect. */
+/** Thrown at the first cell that the fast path cannot handle. Never escapes this module. */
 class UnsupportedTable extends Error {}
 
 /** Undefined for an unusual table. `bytes` are valid UTF-8. */
@@ -48,7 +48,7 @@ export function scanTable(
   const isSupported =
     start !== undefined &&
     end !== undefined &&
-    others.every(({ name }) => isMeasure(name)) &&
+    others.every(({ name }) => isMetadata(name)) &&
     layout.separator < '~';
   if (!isSupported) return undefined;
   try {
@@ -110,38 +110,39 @@ class TableScanner {
     ).map((role) => roles.get(role) ?? -1) as [number, number, number, number, number, number, number];
     const keys = new KeyNumbers(dictionary);
     const nemesis = dictionary.intern('nemesis');
-    const known = memo((cell) => (isNothing(this.#text(cell)) ? ABSENT : cell));
+    const known = memo((cell) => (isPlaceholder(this.#text(cell)) ? ABSENT : cell));
     const functions = memo((cell) => this.#functionOf(cell));
     const types = memo((cell) => this.#typeOf(known(cell)));
     const keyOf = memo((cell) => keys.of(known(cell)));
     const nodeOf = memo((cell) => dictionary.intern(this.#text(known(cell)) || undefined));
     const unit = this.#start.unit ?? this.#end.unit;
-    let likely = unit;
-    const unsure = { count: 0, line: 0 };
+    let guessedUnit = unit;
+    const indeterminate = { count: 0, line: 0 };
     let count = 0;
     for (; this.#at < this.#bytes.length; line++) {
-      if (!this.#findCells()) continue;
-      likely ??= likelyUnit(this.#textAt(this.#start.at));
+      if (!this.#scanRow()) continue;
+      guessedUnit ??= likelyUnit(this.#textAt(this.#start.at));
       const outcome = types(this.#cell(type));
       const code = outcome & 3;
       const client = known(this.#cell(process));
       if (client === nemesis || known(this.#cell(error)) !== ABSENT) throw new UnsupportedTable();
-      const begun = this.#time(this.#start, digitsOf(this.#start.unit ?? likely));
+      const startTime = this.#time(this.#start, digitsOf(this.#start.unit ?? guessedUnit));
       const hasEnd = this.#from[this.#end.at]! < this.#to[this.#end.at]!;
-      // Such as -1 for a call that did not end.
+      // A placeholder such as -1, for a call that did not end.
       if (hasEnd && this.#bytes[this.#from[this.#end.at]!] === minus) throw new UnsupportedTable();
       // The end of an operation with an unknown outcome is ignored, but must be a well-formed time.
-      const until = hasEnd ? this.#time(this.#end, digitsOf(this.#end.unit ?? likely)) : Number.NaN;
-      const ended = code === typeCode.info ? Number.NaN : until;
-      // Without an end, only the outcome may say so.
-      if (ended < begun || (!hasEnd && outcome !== 1 + UNSAID && code !== typeCode.info))
+      const until = hasEnd ? this.#time(this.#end, digitsOf(this.#end.unit ?? guessedUnit)) : Number.NaN;
+      const endTime = code === typeCode.info ? Number.NaN : until;
+      // A call without an end must have no outcome, or an unknown one.
+      if (endTime < startTime || (!hasEnd && outcome !== 1 + UNCONFIRMED && code !== typeCode.info))
         throw new UnsupportedTable();
       if (
         unit === undefined &&
         this.#to[this.#start.at]! - this.#from[this.#start.at]! > this.#longestStart.length
       )
         this.#longestStart = this.#textAt(this.#start.at);
-      if (code === typeCode.info && outcome >= UNSAID && unsure.count++ === 0) unsure.line = line;
+      if (code === typeCode.info && outcome >= UNCONFIRMED && indeterminate.count++ === 0)
+        indeterminate.line = line;
       calls.line[count] = line;
       calls.client[count] = client;
       calls.f[count] = functions(this.#cell(f));
@@ -149,16 +150,16 @@ class TableScanner {
       calls.node[count] = nodeOf(this.#cell(node));
       calls.value[count] = this.#value(value);
       calls.type[count] = code;
-      calls.start[count] = begun;
-      calls.end[count++] = ended;
+      calls.start[count] = startTime;
+      calls.end[count++] = endTime;
     }
-    if (unit === undefined && likelyUnit(this.#longestStart) !== likely) throw new UnsupportedTable();
+    if (unit === undefined && likelyUnit(this.#longestStart) !== guessedUnit) throw new UnsupportedTable();
     const rows = firstCalls(calls, count);
-    countFromFirst(rows);
+    makeTimesRelative(rows);
     const notes = [
       this.#noteOfExtras(),
       this.#readValues(rows),
-      unsure.count > 0 && indeterminateCallsNote(unsure.count, unsure.line),
+      indeterminate.count > 0 && indeterminateCallsNote(indeterminate.count, indeterminate.line),
     ];
     this.#history.notes.push(...notes.filter((note) => typeof note === 'string'));
     return rows;
@@ -172,7 +173,7 @@ class TableScanner {
       const end = this.#bytes.indexOf(newline, this.#at);
       this.#at = end === -1 ? this.#bytes.length : end + 1;
     }
-    // Old files have only these at the ends of lines.
+    // Old files end lines with a lone CR.
     if (/\r(?!\n)/.test(this.#bytes.toString('latin1', 0, this.#at))) throw new UnsupportedTable();
     return line + 1;
   }
@@ -189,11 +190,11 @@ class TableScanner {
   }
 
   /** Finds the bounds of the cells of a line; false if it is empty. */
-  #findCells(): boolean {
+  #scanRow(): boolean {
     const bytes = this.#bytes;
     const width = this.#from.length;
     let at = this.#at;
-    if (specialLines.includes(bytes[at]!)) throw new UnsupportedTable();
+    if (specialLineStarts.includes(bytes[at]!)) throw new UnsupportedTable();
     for (let column = 0; ; column++) {
       at = this.#skipBlanks(at);
       let from = at;
@@ -216,7 +217,8 @@ class TableScanner {
         to = at;
         while (to > from && (bytes[to - 1] === space || bytes[to - 1] === tab)) to--;
         // Other characters may count as white space.
-        if (to > from && (isOdd(bytes[from]!) || isOdd(bytes[to - 1]!))) throw new UnsupportedTable();
+        if (to > from && (mayBeSpace(bytes[from]!) || mayBeSpace(bytes[to - 1]!)))
+          throw new UnsupportedTable();
       }
       const isLast = at >= bytes.length || bytes[at] !== this.#separator;
       if (isLast && column === 0 && from === to) {
@@ -264,7 +266,7 @@ class TableScanner {
     return isText ? this.#texts.of(bytes, from, to) : cellNumber(this.#textAt(column), this.#dictionary);
   }
 
-  /** The same, except that `[1,2]`, the value of a cas, has the number of the pair. */
+  /** Like `#cell`, except that `[1,2]`, the value of a cas, gets the dictionary number of the pair. */
   #value(column: number): number {
     if (column === -1) return ABSENT;
     const bytes = this.#bytes;
@@ -277,11 +279,11 @@ class TableScanner {
     return one === -1 || two === -1 ? this.#cell(column) : this.#dictionary.internPair(-2 - one, -2 - two);
   }
 
-  /** A short integer from 0, or -1. */
+  /** Parses a short non-negative integer; -1 for anything else. */
   #integer(from: number, to: number): number {
     const bytes = this.#bytes;
     const length = to - from;
-    if (length < 1 || length > shortInteger || (length > 1 && bytes[from] === zero)) return -1;
+    if (length < 1 || length > maxLowDigits || (length > 1 && bytes[from] === zero)) return -1;
     let number = 0;
     for (let at = from; at < to; at++) {
       const digit = bytes[at]! - zero;
@@ -297,24 +299,24 @@ class TableScanner {
   }
 
   /** Nanoseconds since the first time that was read. */
-  #time({ at: column }: TimeColumn, places: number): number {
+  #time({ at: column }: TimeColumn, decimals: number): number {
     const bytes = this.#bytes;
     const [from, to] = [this.#from[column]!, this.#to[column]!];
     let dot = from;
     while (dot < to && bytes[dot] !== point) dot++;
-    const digits = dot - from + places;
-    if (dot === from || dot === to - 1 || digits > maxHighDigits + shortInteger) throw new UnsupportedTable();
+    const digits = dot - from + decimals;
+    if (dot === from || dot === to - 1 || digits > maxHighDigits + maxLowDigits) throw new UnsupportedTable();
     if (dot < to) this.#hasDecimals = true;
     let [high, low] = [0, 0];
     for (let index = 0, at = from; index < digits; index++, at++) {
       if (at === dot) at++;
       const digit = at < to ? bytes[at]! - zero : 0;
       if (digit < 0 || digit > 9) throw new UnsupportedTable();
-      if (index < digits - shortInteger) high = 10 * high + digit;
+      if (index < digits - maxLowDigits) high = 10 * high + digit;
       else low = 10 * low + digit;
     }
-    // Digits after the last place are left out.
-    for (let at = dot + 1 + places; at < to; at++)
+    // Digits below a nanosecond are validated but ignored.
+    for (let at = dot + 1 + decimals; at < to; at++)
       if (bytes[at]! < zero || bytes[at]! > zero + 9) throw new UnsupportedTable();
     if (this.#originHigh === -1) [this.#originHigh, this.#originLow] = [high, low];
     return (high - this.#originHigh) * 1e9 + low - this.#originLow;
@@ -326,20 +328,20 @@ class TableScanner {
     return this.#dictionary.intern(name);
   }
 
-  /** The code of the type, plus UNSAID if nothing says that the call certainly failed. */
+  /** The type code, plus UNCONFIRMED if the cell does not state a definite outcome. */
   #typeOf(cell: number): number {
     const name = this.#text(cell).toLowerCase();
-    if (name === '') return typeCode.ok + UNSAID;
+    if (name === '') return typeCode.ok + UNCONFIRMED;
     const type = outcomes.get(name);
     if (type === undefined || type === 'invoke') throw new UnsupportedTable();
     const { header, columns } = this.#layout;
-    // What they mean depends on the function.
+    // In a result column, the meaning of true and false depends on the function.
     if (
       (name === 'true' || name === 'false') &&
-      isAnswer(header.cells[columns.roles.get('type') ?? -1] ?? '')
+      isResultColumn(header.cells[columns.roles.get('type') ?? -1] ?? '')
     )
       throw new UnsupportedTable();
-    return typeCode[type] + (name === 'false' ? UNSAID : 0);
+    return typeCode[type] + (name === 'false' ? UNCONFIRMED : 0);
   }
 
   #noteOfExtras(): string | undefined {
@@ -347,22 +349,22 @@ class TableScanner {
     return noteOfExtras(this.#layout, [{ line: 0, cells }]);
   }
 
-  /** Replaces the cells by their values. Returns a note of placeholders. */
+  /** Replaces the cells by their values. Returns a note if any were placeholders. */
   #readValues({ value, f, type, line }: CallColumns): string | undefined {
     const dictionary = this.#dictionary;
-    const asks = new Set([...questions].map((name) => dictionary.intern(name)));
+    const queries = new Set([...queryFunctions].map((name) => dictionary.intern(name)));
     const isText = (cell: number): boolean => cell >= 0 && dictionary.member(cell, 0) === NO_PAIR;
-    const placeholder = memo((cell) => (isNothing(this.#text(cell)) ? 1 : 0));
+    const placeholder = memo((cell) => (isPlaceholder(this.#text(cell)) ? 1 : 0));
     const placeholders = { count: 0, line: 0, text: '' };
     const given = new Map<number, number>();
     for (let call = 0; call < value.length; call++) {
       const cell = value[call]!;
-      const isQuestion = asks.has(f[call]!);
-      if (isQuestion && type[call]! >= typeCode.fail) value[call] = ABSENT;
+      const isQuery = queries.has(f[call]!);
+      if (isQuery && type[call]! >= typeCode.fail) value[call] = ABSENT;
       else if (!isText(cell)) continue;
       else if (placeholder(cell) === 1) {
-        // Whether they are arguments depends on the other calls.
-        if (!isQuestion) throw new UnsupportedTable();
+        // Whether a placeholder is an argument depends on the other calls.
+        if (!isQuery) throw new UnsupportedTable();
         if (placeholders.count++ === 0)
           Object.assign(placeholders, { line: line[call], text: this.#text(cell) });
         value[call] = ABSENT;
@@ -375,19 +377,19 @@ class TableScanner {
       mayHaveCommas,
       mayHaveCommas && !this.#hasDecimals ? undefined : false,
     );
-    const areTexts = typeof reader.read({ line: 0, value: '1' }) === 'string';
+    const areStrings = typeof reader.read({ line: 0, value: '1' }) === 'string';
     const valueOf = memo((cell) =>
       dictionary.intern(importValue(reader.read({ line: 0, value: this.#text(cell) }))),
     );
     for (let call = 0; call < value.length; call++) {
-      if (isText(value[call]!) || (areTexts && value[call] !== ABSENT)) value[call] = valueOf(value[call]!);
+      if (isText(value[call]!) || (areStrings && value[call] !== ABSENT)) value[call] = valueOf(value[call]!);
     }
     return placeholders.count === 0 ? undefined : noteOfPlaceholders(placeholders);
   }
 }
 
-/** Added to the code of a type that no cell confirms. */
-const UNSAID = 4;
+/** Added to a type code that is inferred rather than stated in a cell. */
+const UNCONFIRMED = 4;
 
 function memo(compute: (cell: number) => number): (cell: number) => number {
   const known = new Map<number, number>();
@@ -401,6 +403,6 @@ function memo(compute: (cell: number) => number): (cell: number) => number {
   };
 }
 
-function isOdd(byte: number): boolean {
+function mayBeSpace(byte: number): boolean {
   return byte <= space || byte >= 128;
 }

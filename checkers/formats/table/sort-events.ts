@@ -24,19 +24,19 @@ export function sortEvents(calls: CallColumns): Uint32Array {
     while (to < order.length && timeOf(order[to]!) === timeOf(order[from]!)) to++;
     if (to === from + 1) continue;
     const [one, two] = [order[from]!, order[from + 1]!];
-    // Most of them, so they go without an array for each.
+    // The common case, handled without allocating an array.
     if (to === from + 2 && calls.client[one >>> 1] !== calls.client[two >>> 1]) {
       if (one % 2 === 1 && two % 2 === 0) [order[from], order[from + 1]] = [two, one];
       continue;
     }
-    const same = order.subarray(from, to);
-    if (ranks === undefined && hasNextCall(same, calls.client)) ranks = ranksOf(calls, order);
-    same.sort((a, b) => rankOf(a) - rankOf(b) || a - b);
+    const tied = order.subarray(from, to);
+    if (ranks === undefined && hasNextCall(tied, calls.client)) ranks = ranksOf(calls, order);
+    tied.sort((a, b) => rankOf(a) - rankOf(b) || a - b);
   }
   return order;
 }
 
-/** Whether a client ends a call and starts one in these events of the same time. */
+/** Whether a client both ends and starts a call among these simultaneous events. */
 function hasNextCall(events: Uint32Array, client: Int32Array): boolean {
   const ended = new Set<number>();
   for (const event of events) if (event % 2 === 1) ended.add(client[event >>> 1]!);
@@ -44,32 +44,37 @@ function hasNextCall(events: Uint32Array, client: Int32Array): boolean {
 }
 
 /** For fewer events, the tables of a radix sort cost more than its speed saves. */
-const MANY = 10_000;
-/** Moves for each event while sorting by insertion. A table in the order of its calls needs about as many as there are clients. */
-const FEW_MOVES = 50;
+const MIN_RADIX_SORT_EVENTS = 10_000;
+/**
+ * The limit for insertion sort. A table in call order needs about as many moves per event as it has clients.
+ */
+const MAX_MOVES_PER_EVENT = 50;
 
-/** Keeps the order of equal times. */
+/** A stable sort by time. */
 function sortByTime(events: Uint32Array, timeOf: TimeOf): Uint32Array {
-  if (events.length < MANY) return events.sort((a, b) => timeOf(a) - timeOf(b));
-  return insertInOrder(events, timeOf) ? events : radixSort(events, timeOf);
+  if (events.length < MIN_RADIX_SORT_EVENTS) return events.sort((a, b) => timeOf(a) - timeOf(b));
+  return tryInsertionSort(events, timeOf) ? events : radixSort(events, timeOf);
 }
 
-/** False if the order needs too many moves. The events are then partly sorted, and equal times still in order. */
-function insertInOrder(events: Uint32Array, timeOf: TimeOf): boolean {
-  let moves = FEW_MOVES * events.length;
+/**
+ * Returns false if sorting takes too many moves. The events are then partly sorted, with equal times still in
+ * order.
+ */
+function tryInsertionSort(events: Uint32Array, timeOf: TimeOf): boolean {
+  let moves = MAX_MOVES_PER_EVENT * events.length;
   for (let i = 1; i < events.length; i++) {
     const event = events[i]!;
     const time = timeOf(event);
-    let place = i;
-    for (; place > 0 && timeOf(events[place - 1]!) > time; place--) events[place] = events[place - 1]!;
-    events[place] = event;
-    moves -= i - place;
+    let at = i;
+    for (; at > 0 && timeOf(events[at - 1]!) > time; at--) events[at] = events[at - 1]!;
+    events[at] = event;
+    moves -= i - at;
     if (moves < 0) return false;
   }
   return true;
 }
 
-/** It is several times as fast as comparing millions of events. */
+/** Several times as fast as a comparison sort for millions of events. */
 function radixSort(events: Uint32Array, timeOf: TimeOf): Uint32Array {
   let sorted = events;
   let free: Uint32Array = new Uint32Array(events.length);
@@ -77,20 +82,20 @@ function radixSort(events: Uint32Array, timeOf: TimeOf): Uint32Array {
     const scale = digit < 2 ? 1 : 2 ** -32;
     const shift = 16 * (digit % 2);
     const digitOf = (event: number): number => ((timeOf(event) * scale) >>> shift) & 0xffff;
-    const places = new Uint32Array(2 ** 16 + 1);
-    for (const event of sorted) places[digitOf(event) + 1]!++;
-    if (places.includes(sorted.length)) continue;
-    for (let value = 1; value < places.length; value++) places[value]! += places[value - 1]!;
-    for (const event of sorted) free[places[digitOf(event)]!++] = event;
+    const offsets = new Uint32Array(2 ** 16 + 1);
+    for (const event of sorted) offsets[digitOf(event) + 1]!++;
+    if (offsets.includes(sorted.length)) continue;
+    for (let value = 1; value < offsets.length; value++) offsets[value]! += offsets[value - 1]!;
+    for (const event of sorted) free[offsets[digitOf(event)]!++] = event;
     [sorted, free] = [free, sorted];
   }
   return sorted;
 }
 
 /**
- * The ranks of consecutive calls of a client, the second of which starts at the time at which the first ends. Other starts of the same
- * time come before them, and other ends after them. With ranks for several clients, calls of different clients would get an order,
- * so for each time and key only one client has them.
+ * Ranks a client's back-to-back calls, where one starts at the time at which the other ends. Other starts at
+ * that time come before them, and other ends after them. Ranking several clients would impose an order
+ * between their calls, so only one client is ranked per time and key.
  */
 function ranksOf(calls: CallColumns, events: Uint32Array): ReadonlyMap<number, number> {
   const { key, start } = calls;
@@ -98,9 +103,9 @@ function ranksOf(calls: CallColumns, events: Uint32Array): ReadonlyMap<number, n
   const owners = new Map<string, number>();
   for (const [name, after] of adjacentCalls(calls, events)) {
     for (const [one, two] of after) {
-      const places = [key[one], key[two]].map((each) => `${start[two]} ${each}`);
-      if (places.some((place) => (owners.get(place) ?? name) !== name)) continue;
-      for (const place of places) owners.set(place, name);
+      const slots = [key[one], key[two]].map((each) => `${start[two]} ${each}`);
+      if (slots.some((slot) => (owners.get(slot) ?? name) !== name)) continue;
+      for (const slot of slots) owners.set(slot, name);
       ranks.set(2 * one + 1, ranks.size + 1);
       ranks.set(2 * two, ranks.size + 1);
     }

@@ -5,11 +5,11 @@ import type { Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { conditionalCalls } from '../fields/field-roles.ts';
-import { isAnswer, type Role } from './table-columns.ts';
+import { isResultColumn, type Role } from './table-columns.ts';
 import { isExtraField } from './table-extras.ts';
 import type { TableLayout } from './table-layout.ts';
 import type { Row } from './table-rows.ts';
-import { isNothing, ValueReader } from './table-values.ts';
+import { isPlaceholder, ValueReader } from './table-values.ts';
 
 type Type = 'invoke' | 'ok' | 'fail' | 'info';
 
@@ -23,15 +23,15 @@ export interface TableCall extends Row {
   readonly value: string;
   readonly type: Type | undefined;
   /** Whether only an error or the word `false` says that the call failed. It may still have taken effect. */
-  readonly isUnsure: boolean;
+  readonly isIndeterminate: boolean;
   /** The other cells that may change what the call means. */
   readonly ext: Op['ext'];
 }
 
 /** Functions whose value is their result and not their argument. */
-export const questions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop']);
+export const queryFunctions: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'pop']);
 
-/** What the words for the outcome of a call mean. */
+/** Maps the words that tables use for outcomes to op types. */
 export const outcomes: ReadonlyMap<string, Type> = new Map([
   ...['invoke', 'ok', 'fail', 'info'].map((type) => [type, type as Type] as const),
   ...['success', 'true', 'succeeded'].map((word) => [word, 'ok'] as const),
@@ -45,10 +45,10 @@ export function callsOf(
 ): TableCall[] {
   const extras = others.filter(({ name }) => isExtraField(name));
   const typeName = header.cells[roles.get('type') ?? -1] ?? '';
-  const hasResults = isAnswer(typeName);
+  const hasResults = isResultColumn(typeName);
   return rows.map(({ line, cells }) => {
     const cell = (role: Role): string => cells[roles.get(role) ?? -1] ?? '';
-    const known = (role: Role): string => (isNothing(cell(role)) ? '' : cell(role));
+    const known = (role: Role): string => (isPlaceholder(cell(role)) ? '' : cell(role));
     const f = cell('f').toLowerCase();
     if (f === '') throw new FormatError('f is missing; expected a function such as read or write', { line });
     // Without a column for the function, the column of the outcome was read as one.
@@ -66,7 +66,7 @@ export function callsOf(
     }
     const fields = extras
       .map(({ at, name }): [string, Json] => [name, cells[at] ?? ''])
-      .filter(([, text]) => text !== '' && !isNothing(text as string));
+      .filter(([, text]) => text !== '' && !isPlaceholder(text as string));
     // For these functions, true and false are what the call returned.
     const isResult =
       hasResults &&
@@ -74,7 +74,7 @@ export function callsOf(
       /^(?:true|false)$/.test(outcome) &&
       (conditionalCalls.has(f) || f === 'contains');
     if (isResult) fields.push([typeName, outcome === 'true']);
-    // Without an object spread, which takes several times the time and memory.
+    // No object spread here: it takes several times the time and memory.
     return {
       line,
       cells,
@@ -86,7 +86,7 @@ export function callsOf(
       value: cell('value'),
       ext: fields.length === 0 ? undefined : Object.fromEntries(fields),
       type: isResult ? 'ok' : (type ?? (error === '' ? undefined : 'info')),
-      isUnsure: outcome === '' || outcome === 'false',
+      isIndeterminate: outcome === '' || outcome === 'false',
     };
   });
 }
@@ -99,18 +99,20 @@ export function valuesOf(
   notes: string[],
 ): (Json | undefined)[] {
   const withArguments = new Set(
-    calls.flatMap(({ f, value }) => (value === '' || isNothing(value) || questions.has(f) ? [] : [f])),
+    calls.flatMap(({ f, value }) =>
+      value === '' || isPlaceholder(value) || queryFunctions.has(f) ? [] : [f],
+    ),
   );
   /** A placeholder such as NULL is not an argument either, if the function never has one. */
   const isAbsent = ({ f, value }: TableCall): boolean =>
-    value === '' || (isNothing(value) && !withArguments.has(f));
+    value === '' || (isPlaceholder(value) && !withArguments.has(f));
   /** A failed read may have an error in place of its result. */
   const isUnanswered = ({ f, type }: TableCall): boolean =>
-    (type === 'fail' || type === 'info') && questions.has(f);
+    (type === 'fail' || type === 'info') && queryFunctions.has(f);
   const answered = calls.filter((call) => call.client !== 'nemesis' && !isUnanswered(call));
   const given = answered.filter((call) => !isAbsent(call));
   const placeholders = answered.filter(
-    (call) => isAbsent(call) && call.value !== '' && questions.has(call.f),
+    (call) => isAbsent(call) && call.value !== '' && queryFunctions.has(call.f),
   );
   checkPlaceholders(placeholders, given, notes);
   const reader = new ValueReader(given, mayHaveCommas, hasCommas);
@@ -142,7 +144,7 @@ export function noteOfPlaceholders(found: {
   readonly text: string;
 }): string {
   const { count, line, text } = found;
-  const some = count === 1 ? 'a value' : `${count} values`;
+  const subject = count === 1 ? 'a value' : `${count} values`;
   const verb = count === 1 ? 'is' : 'are';
-  return `${some} such as ${bare(text)} (line ${line}) ${verb} treated as absent`;
+  return `${subject} such as ${bare(text)} (line ${line}) ${verb} treated as absent`;
 }

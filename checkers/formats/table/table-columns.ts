@@ -25,7 +25,7 @@ export interface TableColumns {
   readonly others: readonly { readonly at: number; readonly name: string }[];
 }
 
-const processNames = named(
+const processNames = splitNames(
   'process proc client thread worker session process_id client_id thread_id worker_id session_id pid',
 );
 
@@ -33,15 +33,15 @@ const processNames = named(
 const names: Readonly<Record<Role, readonly string[]>> = {
   process: processNames,
   // `type` is the function if no other column is, and otherwise the outcome.
-  f: named('f op operation function func fn op_type operation_type call method action command type'),
-  key: named('key k register object key_name register_id object_id'),
-  value: named('value val v arg argument'),
-  type: named('type status outcome state result success succeeded successful ok'),
-  node: named('node host server replica node_id'),
-  error: named('error err error_message exception'),
+  f: splitNames('f op operation function func fn op_type operation_type call method action command type'),
+  key: splitNames('key k register object key_name register_id object_id'),
+  value: splitNames('value val v arg argument'),
+  type: splitNames('type status outcome state result success succeeded successful ok'),
+  node: splitNames('node host server replica node_id'),
+  error: splitNames('error err error_message exception'),
 };
 
-function named(words: string): readonly string[] {
+function splitNames(words: string): readonly string[] {
   return words.split(' ');
 }
 
@@ -63,13 +63,13 @@ const units: readonly (readonly [suffix: RegExp, unit: Unit])[] = [
 export function columnsOf(cells: readonly string[]): TableColumns {
   const plain = cells.map(plainName);
   const taken = new Set<number>();
-  const find = (isWanted: (name: string, at: number) => boolean): number => {
-    const at = plain.findIndex((name, index) => !taken.has(index) && isWanted(name, index));
+  const find = (matches: (name: string, at: number) => boolean): number => {
+    const at = plain.findIndex((name, index) => !taken.has(index) && matches(name, index));
     if (at !== -1) taken.add(at);
     return at;
   };
-  const timeAt = (words: RegExp, mayBePlain = false): TimeColumn | undefined => {
-    const at = find((name) => isTimeNamed(name, words, mayBePlain));
+  const timeAt = (pattern: RegExp, mayBePlain = false): TimeColumn | undefined => {
+    const at = find((name) => isTimeNamed(name, pattern, mayBePlain));
     return at === -1
       ? undefined
       : { at, name: (cells[at] as string).trim(), unit: splitUnit(plain[at] as string).unit };
@@ -103,13 +103,13 @@ export function isTimeName(name: string): boolean {
   return (start ?? end ?? time) !== undefined;
 }
 
-/** Whether the column holds the results of calls, apart from their arguments. */
-export function isAnswer(name: string): boolean {
+/** Whether the column holds the results of calls, separately from their arguments. */
+export function isResultColumn(name: string): boolean {
   return /^(?:result|output|answer|response|returned|return|ret|read_value|found)$/.test(plainName(name));
 }
 
 /** Whether the column may mark failed calls. */
-export function isOutcome(name: string): boolean {
+export function isOutcomeColumn(name: string): boolean {
   return /^(?:is_|has_)?(?:fail(?:ed|ure)?|timeout|timed_out|errors?|(?:http_|error_|status_|return_)?(?:status|code)|rc|message|reason)$/.test(
     plainName(name),
   );
@@ -122,7 +122,7 @@ export function processNameOf(found: readonly string[]): string | undefined {
   return known === undefined ? undefined : found[plain.indexOf(known)];
 }
 
-/** In lower case, with `_` between words. */
+/** Converts a name to snake_case. */
 export function plainName(name: string): string {
   return name
     .replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2')
@@ -139,12 +139,15 @@ function splitUnit(name: string): { readonly word: string; readonly unit: Unit |
   return { word: name, unit: undefined };
 }
 
-/** `start`, `start_ms`, `start_time`, `started_at`, `ts_start`. A plain `response` is mostly the result of a call. */
-function isTimeNamed(name: string, words: RegExp, mayBePlain: boolean): boolean {
+/**
+ * Matches `start`, `start_ms`, `start_time`, `started_at`, `ts_start`. A plain `response` is usually a call's
+ * result.
+ */
+function isTimeNamed(name: string, pattern: RegExp, mayBePlain: boolean): boolean {
   const { word, unit } = splitUnit(name);
   const bare = word.replace(/^(?:time|ts|t)_|_(?:time|timestamp|ts|at|date)(?:_utc)?$/, '');
-  if (events.test(bare)) return words === events;
-  return words.test(bare) && (mayBePlain || unit !== undefined || bare !== word || plainTimes.test(bare));
+  if (events.test(bare)) return pattern === events;
+  return pattern.test(bare) && (mayBePlain || unit !== undefined || bare !== word || plainTimes.test(bare));
 }
 
 /** The power of ten that converts this unit to nanoseconds. */

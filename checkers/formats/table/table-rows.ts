@@ -3,24 +3,24 @@
 import { FormatError } from '../../history/history-file-error.ts';
 
 export interface Row {
-  /** From 1. */
+  /** 1-based. */
   readonly line: number;
   /** Trimmed, except for quoted cells. */
   readonly cells: readonly string[];
 }
 
-/** More different cells are times and values, most of which occur once. */
-const maxShared = 10_000;
+/** Further distinct cells are times and values, most of which occur only once. */
+const maxInternedCells = 10_000;
 
 /** All rows except empty rows, comments and the rule between header and data. Throws a FormatError. */
 export function* rowsOf(text: string, separator: string): Generator<Row> {
   let line = 1;
   /** Equal cells share their text, which halves the memory of a large table. */
   const known = new Map<string, string>();
-  const shared = (cell: string): string => {
+  const intern = (cell: string): string => {
     const same = known.get(cell);
     if (same !== undefined) return same;
-    if (known.size < maxShared) known.set(cell, cell);
+    if (known.size < maxInternedCells) known.set(cell, cell);
     return cell;
   };
   const cells: string[] = [];
@@ -46,13 +46,13 @@ export function* rowsOf(text: string, separator: string): Generator<Row> {
         while (at < text.length && text[at] !== separator && !isLineEnd(text[at])) at++;
         cell = text.slice(begun, at).trim();
       }
-      cells.push(shared(cell));
+      cells.push(intern(cell));
       isLast = text[at] !== separator;
       if (!isLast) at++;
     }
     at += text.startsWith('\r\n', at) ? 2 : 1;
     line++;
-    // The copy is as short as the row. An array that grew has room to spare.
+    // Copy the row, because an array that has grown has unused capacity.
     if (cells.some((each) => each !== '') && !isComment(cells) && !isRule(cells))
       yield { line: begin, cells: cells.slice() };
   }

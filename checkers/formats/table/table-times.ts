@@ -58,14 +58,14 @@ export class TimeReader {
         line,
       });
     }
-    const places = digitsOf(unit) + Number(power);
-    if (power !== '0' && places - fraction.length > digitsOf('ms')) {
+    const decimals = digitsOf(unit) + Number(power);
+    if (power !== '0' && decimals - fraction.length > digitsOf('ms')) {
       throw new FormatError(
         `${name} is ${bare(text)}, which a spreadsheet has rounded; format the column as integers`,
         { line },
       );
     }
-    return BigInt(sign + digits + fraction.padEnd(places, '0').slice(0, places));
+    return BigInt(sign + digits + fraction.padEnd(decimals, '0').slice(0, decimals));
   }
 
   #date(text: string, name: string, line: number): bigint | undefined {

@@ -9,13 +9,13 @@ import { bare, findFlaw } from '../../json-errors.ts';
 
 const numberPattern = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?$/;
 const decimalComma = /^-?(?:0|[1-9]\d*),\d+$/;
-const truth = /^(?:true|false)$/i;
+const booleanPattern = /^(?:true|false)$/i;
 /** Placeholders for an empty cell. */
-const nothing = /^(?:null|\\N|none|nil|n\/a|na|nan|undefined|-|<null>|\(null\)|\[null\])$/i;
+const placeholderPattern = /^(?:null|\\N|none|nil|n\/a|na|nan|undefined|-|<null>|\(null\)|\[null\])$/i;
 
 /** Whether the text is a placeholder for an absent value. */
-export function isNothing(text: string): boolean {
-  return nothing.test(text);
+export function isPlaceholder(text: string): boolean {
+  return placeholderPattern.test(text);
 }
 
 const closers: ReadonlyMap<string, string> = new Map([
@@ -44,7 +44,7 @@ export class ValueReader {
       if (mayHaveCommas && hasCommas !== false && decimalComma.test(text)) comma ??= cell;
       else if (numberPattern.test(text) && Number.isFinite(Number(text)))
         point ??= text.includes('.') ? cell : undefined;
-      else if (!truth.test(text) && jsonOf(cell) === undefined) {
+      else if (!booleanPattern.test(text) && jsonOf(cell) === undefined) {
         this.#isText = true;
         return;
       }
@@ -62,12 +62,12 @@ export class ValueReader {
   read(cell: Cell): Json {
     const text = cell.value;
     const isNumber = numberPattern.test(text) || (this.#hasCommas && decimalComma.test(text));
-    if (this.#isText && (isNumber || truth.test(text))) return text;
-    if (truth.test(text)) return text.toLowerCase() === 'true';
+    if (this.#isText && (isNumber || booleanPattern.test(text))) return text;
+    if (booleanPattern.test(text)) return text.toLowerCase() === 'true';
     if (isNumber) return exactNumber(text.replace(',', '.'));
     const json = jsonOf(cell);
     if (json === undefined) return text;
-    return this.#isText ? withTexts(json) : json;
+    return this.#isText ? stringifyScalars(json) : json;
   }
 }
 
@@ -79,11 +79,11 @@ function jsonOf({ value: text, line }: Cell): Json | undefined {
   const closer = closers.get(text.charAt(0));
   if (closer === undefined) return undefined;
   requireHeapSpaceForJson(text);
-  const flaw = findFlaw(text, maxNesting);
-  if (flaw === undefined) return JSON.parse(text) as Json;
+  const problem = findFlaw(text, maxNesting);
+  if (problem === undefined) return JSON.parse(text) as Json;
   // Plain text may be in brackets too, such as {3F2504E0-4F89-41D3-9A0C-0305E82C3301}.
   if (text.length > 1 && text.endsWith(closer) && !isJson(text)) return undefined;
-  throw new FormatError(`value is not valid JSON: ${flaw.what}`, { line });
+  throw new FormatError(`value is not valid JSON: ${problem.what}`, { line });
 }
 
 function isJson(text: string): boolean {
@@ -95,13 +95,13 @@ function isJson(text: string): boolean {
   }
 }
 
-/** A string of digits if a double would lose some. */
+/** Parses a number, but keeps it as a string if a double would lose digits. */
 function exactNumber(text: string): Json {
   return isKeptByDouble(text) ? Number(text) + 0 : exactText(text);
 }
 
 /** In a column of strings, numbers within arrays are strings too. */
-function withTexts(value: Json): Json {
+function stringifyScalars(value: Json): Json {
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  return Array.isArray(value) ? value.map(withTexts) : value;
+  return Array.isArray(value) ? value.map(stringifyScalars) : value;
 }

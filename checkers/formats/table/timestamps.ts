@@ -7,7 +7,7 @@ export class Timestamps {
   /** The number of ops without a usable time. */
   missing = 0;
   /** The number of timestamps that are earlier than the previous op's. */
-  back = 0;
+  backward = 0;
   /** The first time, if times are too large for a number, such as nanoseconds since 1970. Others are relative to it. */
   #origin: bigint | undefined;
 
@@ -16,7 +16,7 @@ export class Timestamps {
     const nanos = this.#nanosOf(time);
     if (nanos !== undefined && nanos >= before) return nanos;
     if (nanos === undefined) this.missing++;
-    else this.back++;
+    else this.backward++;
     return before;
   }
 
