@@ -12,7 +12,7 @@ set -euo pipefail
 
 tag=${1:-faultline-base:debian}
 suite=bookworm
-packages=libfaketime,iptables,iproute2,libstdc++6,libatomic1,ca-certificates
+packages=busybox-static,libfaketime,iptables,iproute2,libstdc++6,libatomic1,ca-certificates
 
 fail() {
   echo "base-from-debian: $*" >&2

@@ -1,5 +1,6 @@
 // The Docker part of `faultline clean`: undoes ledger entries, and removes runs on the engine whose ledger is gone.
 
+import { plural } from '../checkers/plural.ts';
 import type { Undoer } from '../harness/core/clean-up/clean-up.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
 import { heldRuns } from './attach/engine-records.ts';
@@ -8,6 +9,7 @@ import { targetUndoers } from './attach/target-changes.ts';
 import { Engine } from './engine/engine.ts';
 import { describeRemoved, orphans, removeRun, undoKind, undoRun } from './engine/leftovers.ts';
 import { removeImages } from './images/image.ts';
+import { clearImageCache } from './unpack/image-cache.ts';
 
 /** By kind of undo. */
 export const undoers: Readonly<Record<string, Undoer>> = { [undoKind]: undoRun, ...targetUndoers };
@@ -15,7 +17,7 @@ export const undoers: Readonly<Record<string, Undoer>> = { [undoKind]: undoRun, 
 interface SweepOptions {
   /** Also remove clusters that were kept with --keep. */
   readonly kept: boolean;
-  /** Also remove the images that were built here. */
+  /** Also remove the images that were built or unpacked here. */
   readonly images: boolean;
   /** Only says what would be removed. */
   readonly dryRun?: boolean;
@@ -34,6 +36,8 @@ const openTimeoutMs = 3_000;
 export async function sweep({ kept, images, dryRun = false }: SweepOptions): Promise<Swept> {
   const removed: string[] = [];
   const left: { what: string; why: string }[] = [];
+  const unpacked = images && !dryRun ? await clearImageCache() : 0;
+  if (unpacked > 0) removed.push(plural(unpacked, 'unpacked image'));
   const engine = await Engine.open(openTimeoutMs).catch((error: unknown) => {
     if (!(error instanceof EnvironmentError)) throw error;
     if (kept || images) left.push({ what: 'resources on the Docker engine', why: error.message });

@@ -9,6 +9,7 @@ import type {
   Command,
   Node,
   NodeClock,
+  NodeImage,
   NodeName,
   PortName,
   ProcessState,
@@ -16,15 +17,17 @@ import type {
   UnexpectedExit,
 } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
+import { imageCommand } from '../harness/core/images/image-config.ts';
 import { commandError } from '../harness/core/process/command-error.ts';
 import { crashExcerpt, crashReportBytes } from '../harness/core/process/process-log.ts';
 import { parseState, signalScript, stateScript } from '../harness/core/process/process-states.ts';
 import { type SignalLimits, stateAfter } from '../harness/core/process/running-node.ts';
-import { quoted, type Shell } from '../harness/core/process/shell.ts';
+import type { Shell } from '../harness/core/process/shell.ts';
 import type { Attached } from './engine/attach-stream.ts';
 import { type ClockRequest, type ContainerClock, chooseClock } from './machines/clock/node-clock.ts';
+import { ImageMachine } from './machines/image-machine.ts';
 import type { LossyDisk } from './machines/lossy-disk.ts';
-import { dataDirectory, dataMount, type Machine, outOfMemoryKills } from './machines/machine.ts';
+import { type Machine, outOfMemoryKills } from './machines/machine.ts';
 import { MachineShell, type ProcessExit } from './machines/machine-shell.ts';
 import { nodeDisk } from './machines/node-disk.ts';
 
@@ -66,7 +69,9 @@ const bundlesRoot = '/opt/faultline/dist';
 
 export class DockerNode implements Node {
   readonly name: NodeName;
-  readonly dataDirectory = dataDirectory;
+  readonly dataDirectory: string;
+  readonly image?: NodeImage;
+  readonly disk: NonNullable<Node['disk']>;
   readonly logFiles: readonly string[];
   readonly host?: string;
   argv: readonly string[] = [];
@@ -79,11 +84,28 @@ export class DockerNode implements Node {
   #isFrozen = false;
   #exitsAreExcused = false;
   #outOfMemoryKills = 0;
+  /** Whether a command has run in the current container, and may have changed its files. */
+  #isUsed = false;
+  /** Settles when the container that is being replaced is up again. */
+  #replaced: Promise<unknown> = Promise.resolve();
 
   private constructor(parts: DockerNodeParts) {
     this.name = parts.name;
     if (parts.host !== undefined) this.host = parts.host;
     this.#parts = parts;
+    const { machine } = parts;
+    this.dataDirectory = machine.layout.dataDirectory;
+    if (machine instanceof ImageMachine) this.image = this.#imageOf(machine);
+    this.disk = nodeDisk({
+      mount: machine.layout.volumeMount,
+      shell: () => this.#onShell(),
+      isLimited: () => parts.diskIsLimited,
+      setReadOnly: async (readOnly) => {
+        if ((await this.state()) !== 'dead')
+          throw this.#error('cannot change its disk while its process is running');
+        await this.#replaceContainer(readOnly);
+      },
+    });
     const logFile = join(parts.directory, 'log.txt');
     this.logFiles = [logFile];
     this.#log = createWriteStream(logFile, { flags: 'a' });
@@ -120,13 +142,19 @@ export class DockerNode implements Node {
     if ((await this.state()) !== 'dead') {
       throw this.#error('cannot wipe its data while its process is running');
     }
-    const script = `find ${dataMount} -mindepth 1 -delete && mkdir ${dataDirectory}`;
-    const { stdout, status } = await this.#onShell().run(script);
+    // A new volume holds what the image has at its mount point, which the store may need.
+    if (this.image !== undefined && !this.#isUsed) return;
+    const { stdout, status } = await this.#onShell().run(this.#parts.machine.wipeScript);
     if (status !== 0) throw this.#error(`cannot wipe its data: ${stdout.trim()}`);
+    // The store may also have written to the container's own file system.
+    if (this.image !== undefined) await this.#replaceContainer();
+    this.#isUsed = false;
   }
 
   async start(command: Command): Promise<void> {
     const { argv } = command;
+    const { machine } = this.#parts;
+    await this.#replaced;
     if (this.#shell === undefined) await this.#switchOn();
     if ((await this.state()) !== 'dead') throw this.#error('its process is already running');
     const [file = ''] = argv;
@@ -134,7 +162,8 @@ export class DockerNode implements Node {
     // Kill anything that the previous process left behind.
     if (this.argv.length > 0) await shell.run(signalScript('SIGKILL', this.#parts.limits.SIGKILL));
     this.argv = argv;
-    const { status } = await shell.run(`command -v -- ${quoted(file)}`);
+    this.#isUsed = true;
+    const { status } = await shell.run(machine.findScript(command));
     if (status !== 0)
       throw this.#error(
         `cannot start ${file}: it is not installed in the node's container, or its user may not execute it`,
@@ -142,12 +171,14 @@ export class DockerNode implements Node {
     const withClock = (await this.#clock?.wrap(command)) ?? command;
     this.#outOfMemoryKills = await outOfMemoryKills(shell);
     this.#lastWords = '';
-    this.#program = begunProgram(await shell.start(scriptOf(withClock.argv, withClock.env ?? {})));
+    this.#program = begunProgram(await shell.start(machine.execScript(withClock)));
   }
 
-  async run({ argv, env = {} }: Command, timeoutMs?: number): Promise<string> {
-    const { stdout, status } = await this.#onShell().run(scriptOf(argv, env), timeoutMs);
-    if (status !== 0) throw commandError(this.name, argv, `exit code ${status}`, stdout);
+  async run(command: Command, timeoutMs?: number): Promise<string> {
+    await this.#replaced;
+    this.#isUsed = true;
+    const { stdout, status } = await this.#onShell().run(this.#parts.machine.execScript(command), timeoutMs);
+    if (status !== 0) throw commandError(this.name, command.argv, `exit code ${status}`, stdout);
     return stdout.replace(/\n$/, '');
   }
 
@@ -221,18 +252,6 @@ export class DockerNode implements Node {
     },
   };
 
-  readonly disk = nodeDisk({
-    shell: () => this.#onShell(),
-    isLimited: () => this.#parts.diskIsLimited,
-    setReadOnly: async (readOnly) => {
-      if ((await this.state()) !== 'dead')
-        throw this.#error('cannot change its disk while its process is running');
-      await this.#parts.machine.setReadOnly(readOnly);
-      this.#isOff();
-      await this.#switchOn();
-    },
-  });
-
   get clock(): NodeClock | undefined {
     return this.#clock?.clock;
   }
@@ -265,12 +284,42 @@ export class DockerNode implements Node {
     const shell = new MachineShell(this.name, attached, (end) => void this.#processExited(end));
     this.#shell = shell;
     void this.#awaitEnd(attached, shell);
-    const made = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
-    if (made.status !== 0) throw this.#error(`cannot create its data directory: ${made.stdout.trim()}`);
+    const { machine } = this.#parts;
+    await machine.prepare(shell);
     if (this.#parts.clock === undefined) return;
-    const currentShell: Shell = { run: async (script, timeoutMs) => this.#onShell().run(script, timeoutMs) };
-    this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock);
+    const currentShell: Shell = {
+      run: async (script, timeoutMs) => {
+        if (this.#shell === undefined) await this.#replaced;
+        return this.#onShell().run(script, timeoutMs);
+      },
+    };
+    this.#clock ??= await chooseClock(this.name, currentShell, this.#parts.clock, machine.layout.clockSocket);
     await this.#clock.prepare();
+  }
+
+  #imageOf(machine: ImageMachine): NodeImage {
+    return {
+      command: (args) => imageCommand(machine.image.config, args),
+      use: async (name) => {
+        if (name === machine.image.name) return;
+        if ((await this.state()) !== 'dead')
+          throw this.#error('cannot change its image while its process is running');
+        machine.choose(name);
+        await this.#replaceContainer();
+      },
+    };
+  }
+
+  async #replaceContainer(readOnly?: boolean): Promise<void> {
+    const replace = async () => {
+      if (this.#isFrozen) await this.#thaw();
+      this.#isOff();
+      await this.#parts.machine.recreate(readOnly);
+      await this.#switchOn();
+    };
+    const replaced = this.#replaced.then(replace);
+    this.#replaced = replaced.catch(() => undefined);
+    await replaced;
   }
 
   async #awaitEnd(attached: Attached, shell: MachineShell): Promise<void> {
@@ -350,11 +399,6 @@ export class DockerNode implements Node {
   #error(reason: string): EnvironmentError {
     return new EnvironmentError(`${this.name}: ${reason}`, { node: this.name });
   }
-}
-
-function scriptOf(argv: readonly string[], variables: Readonly<Record<string, string>>): string {
-  const exports = Object.entries(variables).map(([name, value]) => `export ${name}=${quoted(value)}`);
-  return [...exports, `cd ${dataMount}`, `exec ${argv.map(quoted).join(' ')}`].join('\n');
 }
 
 function begunProgram(pid: number): Program {

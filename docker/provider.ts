@@ -6,6 +6,7 @@ import { mkdir } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { Ledger, runMark } from '../harness/core/clean-up/ledger.ts';
 import { whyNotBuilt } from '../harness/core/clock-skew/clock-binary.ts';
+import { defined } from '../harness/core/defined.ts';
 import type {
   Address,
   Capability,
@@ -30,13 +31,13 @@ import { limitedMiB, makeVolume } from './engine/make-volume.ts';
 import { directoryOnEngine } from './engine/own-container.ts';
 import { currentOwner } from './engine/owner.ts';
 import { startReaper } from './engine/reaper-connection.ts';
-import { copyImage } from './images/copy-image.ts';
-import { ensureImage } from './images/image.ts';
 import type { Software } from './images/image-inputs.ts';
+import { prepareImages, type RunImages } from './images/run-images.ts';
 import { type Helper, startHelper } from './links/helper-container.ts';
 import { whyNoClockBinary } from './machines/clock/clock-in-container.ts';
 import { faketimeRefusal, whyPackageOutOfReach } from './machines/clock/faketime-reach.ts';
 import type { ClockRequest } from './machines/clock/node-clock.ts';
+import { ImageMachine } from './machines/image-machine.ts';
 import { type LossyDisk, startLossyDisk } from './machines/lossy-disk.ts';
 import { Machine } from './machines/machine.ts';
 import { Stopwatch } from './stopwatch.ts';
@@ -104,11 +105,18 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
   refuseImpossibleClock(wanted, engines);
   const [engine, ...others] = engines;
   if (engine.config.problem !== undefined) note(engine.config.problem);
-  const mount = wanted.folder === undefined ? undefined : mountOf(wanted.folder, engine);
+  const software = softwareOf(wanted.software);
+  const hasOwnImage = software !== 'register' && software.images !== undefined;
+  const mount = wanted.folder === undefined || hasOwnImage ? undefined : mountOf(wanted.folder, engine);
   const directory = resolve(wanted.directory);
   await mkdir(join(directory, 'nodes'), { recursive: true });
   const stopwatch = new Stopwatch();
-  const { own, nodeImage } = await prepareImages(wanted, options, engines);
+  const images = await prepareImages(engines, {
+    software,
+    ...defined({ base: options.baseImage }),
+    note,
+    signal,
+  });
   stopwatch.lap('images');
   throwIfAborted(signal);
 
@@ -143,20 +151,10 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
     reaper,
     versions: {
       docker: `engine ${engine.facts.version}, API ${engine.facts.apiVersion}, ${engine.facts.system}`,
-      image: `${nodeImage.name} (${nodeImage.id})`,
-      ...(nodeImage.base && { 'base image': `${nodeImage.base.name} (${nodeImage.base.id})` }),
+      ...images.versions,
     },
   });
-  const parts: Parts = {
-    wanted,
-    options,
-    note,
-    engineOf,
-    labelled,
-    prefix,
-    directory,
-    helperImage: own.name,
-  };
+  const parts: Parts = { wanted, options, note, engineOf, labelled, prefix, directory, images };
   try {
     const network = await makeNetwork(engines, { name: prefix, run, labels: labelled('network') });
     const disks = await makeDisks(parts);
@@ -180,7 +178,6 @@ async function up(wanted: Wanted, options: DockerOptions): Promise<Environment> 
       helpers,
       disks,
       inside,
-      image: nodeImage.name,
       ...(mount === undefined ? {} : { mount }),
       namesHosts: others.length > 0,
     });
@@ -205,42 +202,22 @@ interface Parts {
   readonly labelled: (role: string, node?: string) => Record<string, string>;
   readonly prefix: string;
   readonly directory: string;
-  readonly helperImage: string;
-}
-
-/** The helper image and the node image, on all engines. */
-async function prepareImages(
-  { software: wanted, note = () => {}, signal }: Wanted,
-  { baseImage: base }: DockerOptions,
-  [engine, ...others]: readonly [Engine, ...Engine[]],
-) {
-  const image = async (software: Software) => {
-    const made = await ensureImage(engine, {
-      software,
-      ...(base === undefined ? {} : { base }),
-      note,
-      signal,
-    });
-    await Promise.all(others.map((other) => copyImage(made.name, engine, other, note)));
-    return made;
-  };
-  const own = await image('register');
-  const software = softwareOf(wanted);
-  return { own, nodeImage: software === 'register' ? own : await image(software) };
+  readonly images: RunImages;
 }
 
 const volumeOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-data`;
+const toolboxOf = ({ prefix }: Parts, node: string) => `${prefix}-${node}-toolbox`;
 const limitsDisk = ({ wanted }: Parts) => wanted.needs?.includes('disk-full') === true;
 
 /** Creates the nodes' volumes. Returns the disks that lose unsynced writes, if power loss is requested and supported. */
 async function makeDisks(parts: Parts): Promise<readonly LossyDisk[]> {
-  const { wanted, note, engineOf, labelled, prefix, helperImage } = parts;
+  const { wanted, note, engineOf, labelled, prefix, images } = parts;
   const isLimited = limitsDisk(parts);
   const started = await Promise.allSettled(
     (wanted.needs?.includes('power') === true ? wanted.nodes : []).map((name) =>
       startLossyDisk(engineOf(name), {
         container: `${prefix}-${name}-disk`,
-        image: helperImage,
+        image: images.helper,
         labels: labelled('disk', name),
         sizeMiB: isLimited ? limitedMiB : undefined,
       }),
@@ -273,16 +250,27 @@ async function startHelpers(
   hasDisks: boolean,
   onLost: (reason: string) => void,
 ): Promise<readonly Helper[]> {
-  const { wanted, engineOf, labelled, prefix, directory, helperImage } = parts;
+  const { wanted, engineOf, labelled, prefix, directory, images } = parts;
+  const needsToolbox = typeof images.nodes !== 'string';
+  await Promise.all(
+    (needsToolbox ? wanted.nodes : []).map((name) =>
+      makeVolume(engineOf(name), {
+        name: toolboxOf(parts, name),
+        labels: labelled('data', name),
+        isLimited: false,
+      }),
+    ),
+  );
   const helpers = await Promise.all(
     wanted.nodes.map((name) =>
       startHelper(engineOf(name), {
         container: `${prefix}-${name}-net`,
         node: name,
-        image: helperImage,
+        image: images.helper,
         network,
         ports,
         ...(hasDisks ? {} : { volume: volumeOf(parts, name) }),
+        ...(needsToolbox && { toolboxVolume: toolboxOf(parts, name) }),
         labels: labelled('helper', name),
         logFile: join(directory, 'nodes', `${name}-net.log`),
         onLost,
@@ -302,34 +290,35 @@ interface NodeParts {
   readonly disks: readonly LossyDisk[];
   /** The numbers of the ports inside the containers. */
   readonly inside: ReadonlyMap<PortName, number>;
-  readonly image: string;
   readonly mount?: { readonly source: string; readonly target: string };
   /** With several engines, each node names its own. */
   readonly namesHosts: boolean;
 }
 
-function startNodes(parts: Parts, { helpers, disks, inside, image, mount, namesHosts }: NodeParts) {
-  const { wanted, options, engineOf, labelled, prefix, directory } = parts;
+function startNodes(parts: Parts, { helpers, disks, inside, mount, namesHosts }: NodeParts) {
+  const { wanted, options, engineOf, labelled, prefix, directory, images } = parts;
   const { nodes, needs } = wanted;
   const helperOf = new Map(nodes.map((name, index) => [name, helpers[index] as Helper]));
   return Promise.all(
     [...helperOf].map(([name, helper], index) => {
       const clock = clockRequest(needs, engineOf(name));
+      const common = {
+        engine: engineOf(name),
+        container: `${prefix}-${name}`,
+        helper: helper.container,
+        volume: volumeOf(parts, name),
+        labels: labelled('node', name),
+        hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
+        ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
+      };
       return DockerNode.up({
         name,
         lossyDisk: disks[index],
         ...(namesHosts ? { host: nameOf(engineOf(name)) } : {}),
-        machine: new Machine({
-          engine: engineOf(name),
-          container: `${prefix}-${name}`,
-          image,
-          helper: helper.container,
-          volume: volumeOf(parts, name),
-          ...(mount === undefined ? {} : { mount }),
-          labels: labelled('node', name),
-          hasClockBinary: clock !== undefined && clock.whyFaketime === undefined,
-          ...(options.memoryMiB === undefined ? {} : { memoryBytes: options.memoryMiB * 2 ** 20 }),
-        }),
+        machine:
+          typeof images.nodes === 'string'
+            ? new Machine({ ...common, image: images.nodes, ...defined({ mount }) })
+            : new ImageMachine({ ...common, images: images.nodes, toolboxVolume: toolboxOf(parts, name) }),
         ports: publishedPorts(inside, helper),
         addressOf: (other) => helperOf.get(other)?.addresses.v4 ?? unknownNode(other, nodes),
         directory: join(directory, 'nodes', name),

@@ -1,12 +1,13 @@
 // Builds a `System` from an adapter's functions.
 
-import { dirname, resolve } from 'node:path';
-import type { Node, NodeSoftware } from '../../harness/core/environment.ts';
+import { dirname } from 'node:path';
+import type { Node } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
 import type { System } from '../../harness/core/system.ts';
 import { realTime } from '../../harness/core/time/run-time.ts';
 import { readAssertionOutput } from '../../harness/run/assertions/assertion-files.ts';
 import type { Store, StoreNode } from './adapter.ts';
+import { adapterSoftware } from './adapter-images.ts';
 import { openStoreClient } from './clients/adapter-client.ts';
 import { withNodeNames } from './clients/answering-node.ts';
 import { describeResult } from './clients/call-results.ts';
@@ -20,10 +21,18 @@ import { actOnProcess } from './nodes/store-processes.ts';
 import { parseStatus } from './nodes/store-status.ts';
 import { findApart } from './startup/find-apart.ts';
 import { StoreCluster } from './startup/store-cluster.ts';
+import { unknownFieldWarnings } from './unknown-fields.ts';
 import { validateStore } from './validate-adapter.ts';
 
-/** Turns an adapter into a `System`. `folder` is the directory with the store's binary and everything that it needs. */
-export function storeSystem<Connection = StoreNode>(given: Store<Connection>, directory?: string): System {
+/**
+ * Turns an adapter into a `System`. `directory` contains the store's binary and everything that it needs. `image` replaces the
+ * image of the newest version.
+ */
+export function storeSystem<Connection = StoreNode>(
+  given: Store<Connection>,
+  directory?: string,
+  image?: string,
+): System {
   const problem = validateStore(given);
   if (problem !== undefined) throw new UsageError(`the adapter ${problem}`);
   const pool = given.client && new ClientPool(given as unknown as Store);
@@ -37,7 +46,8 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, di
     // A `poll` reads the stream that `watch` returns.
     Object.keys({ ...calls, ...(object === 'kv' && 'watch' in calls && { poll: true }) }),
   ]);
-  const cluster = new StoreCluster(store, ports);
+  const { software, ...releases } = adapterSoftware(given, directory, image);
+  const cluster = new StoreCluster(store, ports, releases);
   const viewOf = (node: Node): StoreNode => cluster.viewOf(node);
   const seen = observations(store, cluster);
 
@@ -46,9 +56,10 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, di
     ports,
     description: {},
     ...seen,
+    definitionWarnings: unknownFieldWarnings(given),
     ...(store.versions && {
       releases: {
-        versions: store.versions,
+        versions: releases.versions,
         canDowngrade: store.canDowngrade !== false,
         of: (node) => cluster.versionOf(node),
         choose: (node, version) => void cluster.versions.set(node, version),
@@ -75,7 +86,7 @@ export function storeSystem<Connection = StoreNode>(given: Store<Connection>, di
     ...(store.usualPorts && { usualPorts: store.usualPorts }),
     ...(store.usualFaults && { usualFaults: store.usualFaults }),
     ...(directory === undefined ? {} : { folder: directory }),
-    ...softwareOf(store, directory),
+    ...(software && { software }),
     objects: Object.fromEntries(objects) as Record<string, string[]>,
     setUp: (node, nodes) => cluster.setUp(node, nodes),
     adopt(nodes) {
@@ -120,7 +131,8 @@ function observations<Connection>(
   return {
     versions: async ([first]) => {
       // Falls back on the versions of the Debian packages. Without either, nothing is recorded.
-      const argv = store.version ?? (store.packages && ['dpkg-query', '-W', ...store.packages]);
+      const packages = first?.image === undefined ? store.packages : undefined;
+      const argv = store.version ?? (packages && ['dpkg-query', '-W', ...packages]);
       if (argv === undefined) return {};
       const text = (await first?.run?.({ argv }).catch(() => undefined)) ?? '';
       const line = text.split('\n').find((each) => /\d/.test(each));
@@ -177,17 +189,4 @@ function patternOf(line: string | RegExp): RegExp {
   return typeof line === 'string'
     ? new RegExp(line.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`))
     : line;
-}
-
-function softwareOf(
-  { packages, dockerfile }: Pick<Store, 'packages' | 'dockerfile'>,
-  directory = '.',
-): { readonly software?: NodeSoftware } {
-  if (packages === undefined && dockerfile === undefined) return {};
-  return {
-    software: {
-      ...(packages && { packages }),
-      ...(dockerfile === undefined ? {} : { dockerfile: resolve(directory, dockerfile) }),
-    },
-  };
 }

@@ -78,9 +78,16 @@ export interface Store<Connection = StoreNode> {
   readonly usualPorts?: Readonly<Record<string, number>>;
   /** Debian packages to install in the containers. */
   readonly packages?: readonly string[];
+  /**
+   * The store's container image, such as `my-store:1.4`, or a `docker save` or OCI archive relative to the adapter. Nodes run it
+   * unmodified, and `start` returns the arguments for its entrypoint.
+   */
+  readonly image?: string;
   /** A Dockerfile for the containers, relative to the adapter. */
   readonly dockerfile?: string;
-  /** The store's versions, oldest first, for the `upgrade` fault. `start` gets one of them, by default the newest. */
+  /** The Dockerfile's build context, relative to the adapter. Default: the Dockerfile's directory. */
+  readonly context?: string;
+  /** The store's versions, oldest first, for the `upgrade` fault: names, tags of `image`, or images. The default is the newest. */
   readonly versions?: readonly string[];
   /** False if an older version cannot run on data written by a newer one. */
   readonly canDowngrade?: boolean;

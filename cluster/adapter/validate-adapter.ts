@@ -1,5 +1,7 @@
 // Validates an adapter before any of its functions is called.
 
+import { isImageName } from '../../harness/core/images/image-name.ts';
+import { isImageVersion } from './adapter-images.ts';
 import { findFaultError } from './nodes/store-faults.ts';
 
 const expected = 'an adapter needs a name and the functions start, read and write';
@@ -39,6 +41,7 @@ export function validateStore(exported: unknown): string | undefined {
   if (lonely !== undefined) return `defines ${lonely[0]}, which also requires ${lonely[1]}`;
   return (
     findListError(store) ??
+    findImageError(store) ??
     findPortError(store['ports']) ??
     findVersionError(store['versions']) ??
     findSettingError(store['settings']) ??
@@ -54,8 +57,6 @@ function findListError(store: Fields): string | undefined {
   });
   if (wrong !== undefined)
     return `has invalid ${wrong}; expected a list of strings, such as ['${wrong === 'usualFaults' ? 'kill:all' : 'redis-server'}']`;
-  if (store['dockerfile'] !== undefined && typeof store['dockerfile'] !== 'string')
-    return 'has a dockerfile that is not a path';
   const unclear = ['syncsLater', 'clientsFollowLeader', 'canDowngrade'].find(
     (name) => !['undefined', 'boolean'].includes(typeof store[name]),
   );
@@ -74,6 +75,15 @@ function findListError(store: Fields): string | undefined {
   return definite === undefined || isTable
     ? undefined
     : "has an invalid definite; expected a list of strings, numbers and regular expressions, such as ['READONLY', 503]";
+}
+
+function findImageError(store: Fields): string | undefined {
+  const { image, dockerfile } = store;
+  const odd = ['dockerfile', 'context'].find((name) => !['undefined', 'string'].includes(typeof store[name]));
+  // Without a Dockerfile, `context` may be one of the adapter's own members.
+  if (odd !== undefined && dockerfile !== undefined) return `has a ${odd} that is not a path`;
+  if (image === undefined || (typeof image === 'string' && isImageName(image))) return undefined;
+  return `has the invalid image ${JSON.stringify(image)}; expected a name such as 'my-store:1.4', or an archive such as './my-store.tar'`;
 }
 
 function findObjectError({ objects, client }: Fields): string | undefined {
@@ -97,11 +107,12 @@ function findObjectError({ objects, client }: Fields): string | undefined {
 function findVersionError(versions: unknown): string | undefined {
   if (!Array.isArray(versions)) return undefined;
   const wrong = versions.find(
-    (one: string, i) => !/^[\w+-]+(?:\.[\w+-]+)*$/.test(one) || versions.indexOf(one) !== i,
+    (one: string, i) =>
+      !(/^[\w+-]+(?:\.[\w+-]+)*$/.test(one) || isImageVersion(one)) || versions.indexOf(one) !== i,
   ) as string | undefined;
   return wrong === undefined
     ? undefined
-    : `has the invalid version ${JSON.stringify(wrong)}; expected unique names such as "1.4", oldest first`;
+    : `has the invalid version ${JSON.stringify(wrong)}; expected unique names such as "1.4", or images such as "my-store:1.4", oldest first`;
 }
 
 /** Settings are written as `--settings a=1,b=2`. */

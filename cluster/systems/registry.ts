@@ -27,6 +27,8 @@ export interface SystemOptions {
   readonly mutant?: string;
   /** The keys are divided among so many Raft groups. Only Faultline's register has groups. */
   readonly groups?: number;
+  /** A container image to run instead of the Debian packages. Built-in systems take none. */
+  readonly image?: string;
 }
 
 export interface SystemEntry {
@@ -60,7 +62,7 @@ export const systems: readonly SystemEntry[] = [
       'primary-backup',
       'a built-in primary-backup register without consensus; loses acknowledged writes on failover',
       anySize,
-      primaryBackupSystem,
+      () => primaryBackupSystem(),
     ),
     isOurs: true,
   },
@@ -223,7 +225,7 @@ function registerWith(reads: Consistency, about: string): SystemEntry {
 }
 
 function etcdWith(name: string, about: string, options: EtcdOptions): SystemEntry {
-  const entry = withoutMutants(name, about, anySize, () => etcdSystem({ name, ...options }));
+  const entry = withoutMutants(name, about, anySize, (image) => etcdSystem({ name, ...options }, image));
   return { ...entry, file: 'cluster/systems/etcd/etcd.ts' };
 }
 
@@ -239,26 +241,26 @@ function variant<Connection>(
   make: () => Store<Connection>,
   nodes = anySize,
 ): SystemEntry {
-  return withoutMutants(name, about, nodes, () => storeSystem(make()));
+  return withoutMutants(name, about, nodes, (image) => storeSystem(make(), undefined, image));
 }
 
 function withoutMutants(
   name: string,
   about: string,
   nodes: SystemEntry['nodes'],
-  make: () => System,
+  make: (image?: string) => System,
 ): SystemEntry {
   return {
     name,
     about,
     nodes,
     isOurs: false,
-    make({ mutant, groups }) {
+    make({ mutant, groups, image }) {
       if (mutant !== undefined)
         throw new UsageError(`--mutant: only the register system has mutants, not ${name}`);
       if (groups !== undefined)
         throw new UsageError(`--groups: only the register system has Raft groups, not ${name}`);
-      return make();
+      return make(image);
     },
   };
 }

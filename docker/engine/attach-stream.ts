@@ -15,9 +15,7 @@ export interface Attached {
 /** The container need not be running yet. */
 async function attach(engine: Engine, container: string): Promise<Attached> {
   return engine.attempt(`attach to ${container}`, async (docker) => {
-    const stream = (await docker
-      .getContainer(container)
-      .attach({ stream: true, hijack: true, stdin: true, stdout: true, stderr: true })) as Duplex;
+    const stream = await openStream(docker, container);
     const stdout = new PassThrough();
     const stderr = new PassThrough();
     docker.modem.demuxStream(stream, stdout, stderr);
@@ -33,6 +31,23 @@ async function attach(engine: Engine, container: string): Promise<Attached> {
       stream.on('close', end);
     });
     return { stdin: stream, stdout, stderr, closed };
+  });
+}
+
+/** Dockerode's own `attach` also sends its options as the request body, which Podman passes on to the container's stdin. */
+function openStream({ modem }: Dockerode, container: string): Promise<Duplex> {
+  const request = {
+    path: `/containers/${container}/attach?`,
+    method: 'POST',
+    options: { stream: true, stdin: true, stdout: true, stderr: true },
+    file: Buffer.alloc(0),
+    isStream: true,
+    hijack: true,
+    openStdin: true,
+    statusCodes: { 200: true, 404: 'no such container', 500: 'server error' },
+  };
+  return new Promise((resolve, reject) => {
+    modem.dial(request, (error, stream) => (error ? reject(error) : resolve(stream as Duplex)));
   });
 }
 

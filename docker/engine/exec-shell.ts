@@ -1,4 +1,4 @@
-// Runs commands in a container that Faultline did not start. The engine owns each command's process, so none is left to the
+// Runs commands in a container with `docker exec`. The engine owns each command's process, so none is left to the
 // container's main process.
 
 import { PassThrough } from 'node:stream';
@@ -14,6 +14,7 @@ export function execShell(
   engine: Engine,
   { id, container }: { readonly id: string; readonly container: string },
   user = '0',
+  sh = 'sh',
 ): Shell {
   return {
     async run(script, timeoutMs = defaultTimeoutMs) {
@@ -21,7 +22,7 @@ export function execShell(
         `run a command in ${container}`,
         async (docker) => {
           const command = await docker.getContainer(id).exec({
-            Cmd: ['sh', '-c', `sh -c "$1" 2>&1; printf '\\nstatus %s' "$?"`, 'sh', script],
+            Cmd: [sh, '-c', `"$0" -c "$1" 2>&1; printf '\\nstatus %s' "$?"`, sh, script],
             User: user,
             Env: ['LD_PRELOAD='],
             AttachStdout: true,

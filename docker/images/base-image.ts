@@ -38,7 +38,7 @@ export async function ensureBase(
     return localImage;
   }
   note(`pulling the base image ${name}`);
-  const reason = await pull(engine, name, signal);
+  const reason = await pullImage(engine, name, signal);
   const pulled = reason === undefined ? await imageOnEngine(engine, name) : undefined;
   if (pulled !== undefined) return pulled;
   signal.throwIfAborted();
@@ -81,7 +81,11 @@ export async function imageOnEngine(engine: Engine, name: string): Promise<BaseI
 }
 
 /** Returns the reason if the image could not be pulled. */
-async function pull(engine: Engine, name: string, signal: AbortSignal): Promise<string | undefined> {
+export async function pullImage(
+  engine: Engine,
+  name: string,
+  signal: AbortSignal,
+): Promise<string | undefined> {
   const { login, problem } = await registryLogin(engine.config, name);
   const withProblem = (reason: string) => (problem === undefined ? reason : `${reason}; ${problem}`);
   try {

@@ -1,5 +1,6 @@
 // Copies an image from one engine to another through this process, so that all nodes run the same one.
 
+import { text } from 'node:stream/consumers';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nameOf } from '../engine/hosts.ts';
@@ -23,14 +24,12 @@ export async function copyImage(
   }
   note(`copying the image ${name} to ${nameOf(to)}`);
   const image = await from.attempt(`read the image ${name}`, (docker) => docker.getImage(name).get());
-  await to.attempt(
-    `copy the image ${name} to ${nameOf(to)}`,
-    async (docker) => {
-      const answer = await docker.loadImage(image);
-      for await (const _ of answer);
-    },
-    copyTimeoutMs,
-  );
+  await loadImage(to, image, `copy the image ${name} to ${nameOf(to)}`);
   if ((await imageOnEngine(to, name)) === undefined)
     throw new EnvironmentError(`the image ${name} is missing on ${nameOf(to)} after it was copied`);
+}
+
+/** Sends an image archive to the engine, and returns the engine's output. `what` completes "could not …". */
+export function loadImage(engine: Engine, archive: NodeJS.ReadableStream, what: string): Promise<string> {
+  return engine.attempt(what, async (docker) => text(await docker.loadImage(archive)), copyTimeoutMs);
 }

@@ -37,6 +37,12 @@ export async function imageInputs(software: Software): Promise<ImageInputs> {
   return { dockerfile, defaultBase: baseOf(dockerfile), files: [] };
 }
 
+/** The inputs of the image that adds a static BusyBox to the base image. */
+export async function toolboxInputs(): Promise<ImageInputs> {
+  const dockerfile = await readFile(besideDist('docker/toolbox.Dockerfile'), 'utf8');
+  return { dockerfile, defaultBase: baseOf(dockerfile), files: [] };
+}
+
 /** The inputs of an image from a user's Dockerfile. */
 export async function ownInputs(path: string): Promise<BuildInputs & { readonly defaultBase?: string }> {
   const dockerfile = await readFile(path, 'utf8').catch((error: Error) => {

@@ -1,12 +1,15 @@
 // The images of the nodes. An image is built if there is none for the current inputs.
 
+import { dirname } from 'node:path';
 import { Readable } from 'node:stream';
+import type { NodeSoftware } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { type Engine, statusOf } from '../engine/engine.ts';
 import { inputsLabel } from '../engine/labels.ts';
 import { registryLogin } from '../engine/registry-login.ts';
 import { type BaseImage, baseAdvice, ensureBase, imageOnEngine } from './base-image.ts';
 import { type BuildEvent, BuildProgress } from './build-progress.ts';
+import { buildWithClient, needsClient } from './docker-build.ts';
 import {
   type BuildInputs,
   contextOf,
@@ -14,6 +17,7 @@ import {
   inputsDigest,
   ownInputs,
   type Software,
+  toolboxInputs,
 } from './image-inputs.ts';
 
 /** Includes downloading packages on a slow connection. */
@@ -29,7 +33,7 @@ export interface Image {
   readonly base?: BaseImage;
 }
 
-interface ImageOptions {
+export interface ImageOptions {
   readonly software: Software;
   /** The base image; defaults to FAULTLINE_BASE_IMAGE, then to the Dockerfile's. */
   readonly base?: string;
@@ -39,31 +43,56 @@ interface ImageOptions {
 }
 
 /** Throws EnvironmentError: one line with the failed step, its last output and advice. */
-export async function ensureImage(engine: Engine, wishes: ImageOptions): Promise<Image> {
-  const { software, base: asked, note, signal } = wishes;
+export async function ensureImage(engine: Engine, options: ImageOptions): Promise<Image> {
+  const { software, base: asked, note, signal } = options;
   const inputs = await imageInputs(software);
-  const own = software === 'register' ? undefined : software.dockerfile;
+  const { dockerfile, context, packages } = software === 'register' ? ({} as NodeSoftware) : software;
   const base =
-    own === undefined
+    dockerfile === undefined
       ? await ensureBase(engine, { asked, byDefault: inputs.defaultBase, note, signal })
-      : await ensureOwnBase(engine, own, wishes);
-  const name = software === 'register' ? software : (software.packages?.[0] ?? 'system');
+      : await buildDockerfile(engine, { dockerfile, context }, options);
+  const name = software === 'register' ? software : (packages?.[0] ?? 'system');
   return ensureBuilt(engine, { name, inputs, base, note, signal });
 }
 
-/** The image of a user's Dockerfile. With `ARG BASE=…` it is built on the same base as the others. */
-async function ensureOwnBase(
+/** The base image plus a static BusyBox. Throws EnvironmentError. */
+export async function ensureToolbox(
   engine: Engine,
-  path: string,
-  { base: asked, note, signal }: ImageOptions,
+  { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
+): Promise<Image> {
+  const inputs = await toolboxInputs();
+  const base = await ensureBase(engine, { asked, byDefault: inputs.defaultBase, note, signal });
+  return ensureBuilt(engine, { name: 'toolbox', inputs, base, note, signal });
+}
+
+/** Builds a user's Dockerfile. With `ARG BASE=…`, it is built on the same base as the other images. */
+export async function buildDockerfile(
+  engine: Engine,
+  {
+    dockerfile,
+    context = dirname(dockerfile),
+  }: { readonly dockerfile: string; readonly context: string | undefined },
+  { base: asked, note, signal }: Omit<ImageOptions, 'software'>,
 ): Promise<BaseImage> {
-  const inputs = await ownInputs(path);
+  const inputs = await ownInputs(dockerfile);
   const { defaultBase } = inputs;
   const base =
     defaultBase === undefined
       ? undefined
       : await ensureBase(engine, { asked, byDefault: defaultBase, note, signal });
-  return ensureBuilt(engine, { name: 'own', inputs, base, note, signal });
+  if (!needsClient(inputs.dockerfile))
+    return ensureBuilt(engine, { name: 'own', inputs, base, note, signal });
+  note(`building ${dockerfile}`);
+  const id = await buildWithClient(engine, {
+    dockerfile,
+    context,
+    buildArguments: { ...engine.buildProxies(), ...(base && { BASE: base.name }) },
+    labels: { [inputsLabel]: 'dockerfile' },
+    signal,
+  });
+  const [repo, tag] = ['faultline/own', id.replace('sha256:', '').slice(0, 12)];
+  await engine.attempt(`tag the image of ${dockerfile}`, (docker) => docker.getImage(id).tag({ repo, tag }));
+  return { name: `${repo}:${tag}`, id };
 }
 
 async function ensureBuilt(
@@ -94,8 +123,8 @@ interface BuildOptions {
  * Returns the image ID. Sends all files to the engine, which may be remote. If builds run concurrently, the last to finish
  * gets the name, and the others' images are equivalent.
  */
-async function build(engine: Engine, wishes: BuildOptions): Promise<string> {
-  const { name, inputs, base, digestOfInputs, note, signal } = wishes;
+async function build(engine: Engine, options: BuildOptions): Promise<string> {
+  const { name, inputs, base, digestOfInputs, note, signal } = options;
   const ended = new AbortController();
   const progress = new BuildProgress((step) => note(`image ${name}: ${step}`));
   const { login } = await registryLogin(

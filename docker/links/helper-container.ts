@@ -8,6 +8,7 @@ import { HelperConnection } from '../../harness/network/helper/helper-connection
 import { probePort } from '../../harness/network/helper/protocol.ts';
 import { createAttachable, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
+import { toolboxMount } from '../machines/image-machine.ts';
 import { dataMount } from '../machines/machine.ts';
 
 interface HelperOptions {
@@ -19,6 +20,8 @@ interface HelperOptions {
   readonly ports: readonly number[];
   /** Mounted here too, so that a volume in memory survives the node's container. */
   readonly volume?: string;
+  /** An empty volume, which the engine fills with the helper image's toolbox. */
+  readonly toolboxVolume?: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly logFile: string;
   readonly onLost: (reason: string) => void;
@@ -51,8 +54,12 @@ export function helperSettings(image: string, labels: Readonly<Record<string, st
   };
 }
 
+function volumeMount(Source: string | undefined, Target: string) {
+  return Source === undefined ? [] : [{ Type: 'volume' as const, Source, Target }];
+}
+
 export async function startHelper(engine: Engine, options: HelperOptions): Promise<Helper> {
-  const { container, network, volume } = options;
+  const { container, network, volume, toolboxVolume } = options;
   const ports = [...options.ports, probePort];
   const settings = helperSettings(options.image, options.labels);
   await createAttachable(engine, {
@@ -65,7 +72,7 @@ export async function startHelper(engine: Engine, options: HelperOptions): Promi
       NetworkMode: network,
       ...engine.publishing(ports),
       Init: true,
-      Mounts: volume === undefined ? [] : [{ Type: 'volume', Source: volume, Target: dataMount }],
+      Mounts: [...volumeMount(volume, dataMount), ...volumeMount(toolboxVolume, toolboxMount)],
     },
   });
   const attached = await startAttached(engine, container);

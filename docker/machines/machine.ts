@@ -1,12 +1,16 @@
 // A node's container, which stands in for a machine. It is unprivileged, uses its helper's network namespace, stores data
 // on a volume, and runs the shell from machine-script.ts.
 
+import type Dockerode from 'dockerode';
 import type { Json } from '../../checkers/json.ts';
-import type { Shell } from '../../harness/core/process/shell.ts';
+import type { Command } from '../../harness/core/environment.ts';
+import { EnvironmentError } from '../../harness/core/errors.ts';
+import { quoted, type Shell } from '../../harness/core/process/shell.ts';
 import { type Attached, createAttachable, endContainer, startAttached } from '../engine/attach-stream.ts';
 import type { Engine } from '../engine/engine.ts';
 import { freezeContainer } from '../engine/freeze-container.ts';
 import { copyClockBinary } from './clock/clock-in-container.ts';
+import { defaultClockSocket } from './clock/node-clock.ts';
 import { machineScript } from './machine-script.ts';
 
 export interface MachineParts {
@@ -25,15 +29,27 @@ export interface MachineParts {
   readonly hasClockBinary?: boolean;
 }
 
-/** The mount point of the volume in every machine. */
-export const dataMount = '/data';
-/** The program's directory on the volume. Faults use other files beside it. */
-export const dataDirectory = `${dataMount}/node`;
+export interface MachineLayout {
+  /** The mount point of the data volume. */
+  readonly volumeMount: string;
+  readonly dataDirectory: string;
+  /** The data directory's parent, which is the default working directory. */
+  readonly workDirectory: string;
+  readonly clockSocket: string;
+}
 
-const user = '1000:1000';
+/** The mount point of the data volume in the images that Faultline builds. */
+export const dataMount = '/data';
+
 const cpuPeriodUs = 100_000;
 
 export class Machine {
+  readonly layout: MachineLayout = {
+    volumeMount: dataMount,
+    dataDirectory: `${dataMount}/node`,
+    workDirectory: dataMount,
+    clockSocket: defaultClockSocket,
+  };
   readonly #parts: MachineParts;
   #isReadOnly = false;
 
@@ -43,32 +59,69 @@ export class Machine {
 
   /** Creates the container without starting it. */
   async create(): Promise<void> {
-    const { engine, container, image, helper, volume, mount, labels, memoryBytes } = this.#parts;
+    const { engine, container, helper, labels, memoryBytes } = this.#parts;
+    const { HostConfig, ...settings } = this.settings(this.#isReadOnly);
     await createAttachable(engine, {
+      ...settings,
       name: container,
-      Image: image,
       Labels: { ...labels },
-      User: user,
+      HostConfig: {
+        ...HostConfig,
+        NetworkMode: `container:${helper}`,
+        // The engine's init process reaps the orphans of the node's process.
+        Init: true,
+        ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
+      },
+    });
+    if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container);
+  }
+
+  protected settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
+    const { image, volume, mount } = this.#parts;
+    return {
+      Image: image,
+      User: '1000:1000',
       Entrypoint: ['/bin/sh', '-c', machineScript],
       WorkingDir: '/',
       HostConfig: {
-        NetworkMode: `container:${helper}`,
-        // An init process of the engine reaps orphans of the node's program.
-        Init: true,
         CapDrop: ['ALL'],
         // With SELinux a container may not read the user's directory. Relabelling would change the user's files, so the container runs
         // without a label instead. Hosts without SELinux ignore the option.
         SecurityOpt: ['no-new-privileges', ...(mount === undefined ? [] : ['label=disable'])],
         Mounts: [
-          { Type: 'volume', Source: volume, Target: dataMount, ReadOnly: this.#isReadOnly },
+          { Type: 'volume', Source: volume, Target: dataMount, ReadOnly: isReadOnly },
           ...(mount === undefined
             ? []
             : [{ Type: 'bind' as const, Source: mount.source, Target: mount.target, ReadOnly: true }]),
         ],
-        ...(memoryBytes === undefined ? {} : { Memory: memoryBytes, MemorySwap: memoryBytes }),
       },
-    });
-    if (this.#parts.hasClockBinary === true) await copyClockBinary(engine, container);
+    };
+  }
+
+  /** Makes the data directory usable. Called after each start of the container. */
+  async prepare(shell: Shell): Promise<void> {
+    const { dataDirectory } = this.layout;
+    const { stdout, status } = await shell.run(`mkdir -p ${dataDirectory} || [ -d ${dataDirectory} ]`);
+    if (status !== 0)
+      throw new EnvironmentError(
+        `${this.#parts.container}: cannot create the data directory: ${stdout.trim()}`,
+      );
+  }
+
+  /** A script that deletes the node's data. */
+  get wipeScript(): string {
+    return `find ${dataMount} -mindepth 1 -delete && mkdir ${this.layout.dataDirectory}`;
+  }
+
+  /** A script that fails unless the command's executable exists. */
+  findScript({ argv: [file = ''] }: Command): string {
+    return `command -v -- ${quoted(file)}`;
+  }
+
+  /** A script that replaces its shell with the command. */
+  execScript({ argv, env = {} }: Command): string {
+    const exports = Object.entries(env).map(([name, value]) => `export ${name}=${quoted(value)}`);
+    return [...exports, `cd ${dataMount}`, `exec ${argv.map(quoted).join(' ')}`].join('\n');
   }
 
   /** Starts the container. */
@@ -101,8 +154,8 @@ export class Machine {
     );
   }
 
-  /** Recreates the container, which has to be started afterwards. */
-  async setReadOnly(readOnly: boolean): Promise<void> {
+  /** Replaces the container with a new one, which has to be started afterwards. Its volumes survive. */
+  async recreate(readOnly = this.#isReadOnly): Promise<void> {
     await this.off();
     await this.#act('remove', (container) => container.remove({ force: true }));
     this.#isReadOnly = readOnly;
@@ -123,12 +176,7 @@ export class Machine {
     return State;
   }
 
-  async #act(
-    what: string,
-    act: (
-      container: ReturnType<Parameters<Parameters<Engine['attempt']>[1]>[0]['getContainer']>,
-    ) => Promise<unknown>,
-  ): Promise<void> {
+  async #act(what: string, act: (container: Dockerode.Container) => Promise<unknown>): Promise<void> {
     const { engine, container } = this.#parts;
     await engine.attempt(`${what} the container ${container}`, (docker) =>
       act(docker.getContainer(container)),

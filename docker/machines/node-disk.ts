@@ -1,28 +1,30 @@
-// A node's disk faults. The disk is filled with a file next to the data directory.
+// A node's disk faults. The disk is filled with a file at the root of the data volume.
 
 import type { Json } from '../../checkers/json.ts';
 import type { Node } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { Shell } from '../../harness/core/process/shell.ts';
-import { dataMount } from './machine.ts';
 
-const filling = `${dataMount}/.filling`;
 const fillTimeoutMs = 60_000;
 
 /** Prints the free bytes, and whether a block can be written. */
-const look = `df -P -B1 ${dataMount} | { read -r head; read -r device total used free rest; echo "$free"; }
-if head -c 4096 /dev/zero 2>/dev/null > ${dataMount}/.look; then echo writable; else echo refused; fi
-rm -f ${dataMount}/.look`;
+const inspect = (
+  mount: string,
+) => `df -P -k ${mount} | { read -r head; read -r device total used free rest; echo "$((free * 1024))"; }
+if head -c 4096 /dev/zero 2>/dev/null > ${mount}/.look; then echo writable; else echo refused; fi
+rm -f ${mount}/.look`;
 
 interface DiskParts {
+  readonly mount: string;
   readonly shell: () => Shell;
   readonly isLimited: () => boolean;
   readonly setReadOnly: (readOnly: boolean) => Promise<void>;
 }
 
-export function nodeDisk({ shell, isLimited, setReadOnly }: DiskParts): NonNullable<Node['disk']> {
+export function nodeDisk({ mount, shell, isLimited, setReadOnly }: DiskParts): NonNullable<Node['disk']> {
+  const filling = `${mount}/.filling`;
   const seen = async (): Promise<{ freeBytes: number; writable: boolean }> => {
-    const { stdout } = await shell().run(look);
+    const { stdout } = await shell().run(inspect(mount));
     const [free = '', verdict = ''] = stdout.trim().split('\n');
     return { freeBytes: Number(free), writable: verdict === 'writable' };
   };

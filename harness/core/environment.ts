@@ -36,8 +36,12 @@ export type Capability =
 export interface NodeSoftware {
   /** Debian packages. */
   readonly packages?: readonly string[];
-  /** The path of a Dockerfile, which needs no other files. */
+  /** The store's own container images, as references or paths of archives, oldest first. Nodes run them unmodified. */
+  readonly images?: readonly string[];
+  /** The path of a Dockerfile. It builds the last of `images`, or else the base for `packages`. */
   readonly dockerfile?: string;
+  /** The Dockerfile's build context. Default: its directory. */
+  readonly context?: string;
 }
 
 export interface ProcessesHit {
@@ -161,6 +165,16 @@ export type ProcessState = 'running' | 'paused' | 'dead';
 export interface Command {
   readonly argv: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
+  /** Only on a node with an image. Default: the parent of the data directory. */
+  readonly workingDirectory?: string;
+}
+
+/** The container image that provides a node's file system. A node starts out with the newest one. */
+export interface NodeImage {
+  /** Switches to another of the software's `images`, keeping the data. Only allowed while the process is not running. */
+  use(name: string): Promise<void>;
+  /** The command that passes these arguments to the image's entrypoint. */
+  command(args: readonly string[]): Command;
 }
 
 /** A machine of the cluster. */
@@ -170,6 +184,8 @@ export interface Node {
   readonly host?: string;
   /** The data directory as the node's process sees it. Survives a kill. */
   readonly dataDirectory: string;
+  /** Set if the node runs the store's own image. */
+  readonly image?: NodeImage | undefined;
   /** The address on which its process must listen. */
   listen(port: PortName): Address;
   /** The address for the controller and its clients; the nemesis cuts it only with 'cut-clients'. */

@@ -10,6 +10,7 @@ import { toCommand } from './flags/config-command.ts';
 import { planTest } from './plan-test.ts';
 import { isOfRunningNodes, withRunningNodes } from './running-cluster.ts';
 import { ignoredSettingWarnings, refuseEndlessWarmUp } from './settings/ignored-settings.ts';
+import { unusedImageWarnings, withImageEnvironment } from './system-image.ts';
 import {
   isStoreFile,
   isSystemFile,
@@ -27,15 +28,19 @@ export interface PlannedTest {
 }
 
 /** Throws UsageError. */
-export async function planConfig(given: TestConfig): Promise<PlannedTest> {
+export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
+  const system = await loadSystem(asked);
+  const given = withImageEnvironment(asked, system.system ?? asked.system);
   const recorded = given.faults === undefined ? undefined : await recordedFaults(given.faults);
   const recording = recorded?.recording;
   const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
   refuseEndlessWarmUp(config);
-  const loaded = { ...config, ...(await loadSystem(given)), ...(await loadWorkload(given)) };
+  const loaded = { ...config, ...system, ...(await loadWorkload(given)) };
   const plan = withSavedConfig(planTest(loaded), given);
   const warnings = [
     ...ignoredSettingWarnings(config),
+    ...(plan.system.definitionWarnings ?? []),
+    ...unusedImageWarnings(plan, config),
     ...(recorded?.plan === undefined ? [] : otherSystemWarnings(recorded.plan, plan.summary)),
   ];
   if (recording === undefined) return { plan, warnings };
@@ -58,7 +63,7 @@ function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {
 
 /** Throws UsageError. */
 async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'>> {
-  const { system, environment, followLeader } = withDefaults(config);
+  const { system, environment, followLeader, image } = withDefaults(config);
   const path = typeof system === 'string' ? system : undefined;
   if (path !== undefined) rejectMissingExtension(path);
   if (followLeader && !(await isStoreFile(path)))
@@ -66,7 +71,7 @@ async function loadSystem(config: TestConfig): Promise<Pick<TestConfig, 'system'
   if (!isSystemFile(path)) return {};
   const environmentName = typeof environment === 'string' ? environment : environment.name;
   const changes = followLeader ? { clientsFollowLeader: true } : {};
-  return { system: await systemFromFile(path, environmentName, changes) };
+  return { system: await systemFromFile(path, environmentName, changes, image) };
 }
 
 /** Throws UsageError. */

@@ -1,25 +1,26 @@
 // Prepares and starts an adapter's nodes, and waits until they are ready.
 
 import { bypassProxies } from '../../../harness/core/bypass-proxies.ts';
-import type { Node } from '../../../harness/core/environment.ts';
+import type { Command, Node } from '../../../harness/core/environment.ts';
 import { errorText } from '../../../harness/core/error-text.ts';
-import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
+import { EnvironmentError } from '../../../harness/core/errors.ts';
 import { acceptsConnections } from '../../../harness/core/process/accepts-connections.ts';
 import type { NodeStatus, SettingValues } from '../../../harness/core/system.ts';
 import { type RunTime, realTime, timeoutSignal } from '../../../harness/core/time/run-time.ts';
 import { assertionFile, assertionVariable } from '../../../harness/run/assertions/assertion-files.ts';
 import type { Store, StoreNode } from '../adapter.ts';
-import { describeResult } from '../clients/call-results.ts';
+import type { AdapterSoftware } from '../adapter-images.ts';
 import { untilAborted } from '../clients/fresh-signal.ts';
 import { type StartFacts, storeNode } from '../nodes/store-node.ts';
-import { commandOfAll, type StoreProcesses } from '../nodes/store-processes.ts';
 import { prepareNode } from './first-start.ts';
 import { smokeCheck } from './smoke-check.ts';
+import { commandsOf, isCommand, isVariable, startCommand } from './start-command.ts';
 import { CallError, untilDone } from './until-done.ts';
 
 const readyPollMs = 50;
 const preparationMs = 60_000;
 
+type Releases = Pick<AdapterSoftware, 'versions' | 'imageOf'>;
 type Epoch = Pick<NodeStatus, 'generation' | 'incarnation'>;
 
 export class StoreCluster<Connection> {
@@ -35,6 +36,7 @@ export class StoreCluster<Connection> {
   readonly commandWords = new Set<string>();
   readonly #epochs = new WeakMap<Node, Epoch>();
   readonly #store: Store<Connection>;
+  readonly #releases: Releases;
   readonly #ports: readonly string[];
   /** Nodes that have been ready before. After a restart, they only need to be listening. */
   readonly #haveServed = new WeakSet<Node>();
@@ -45,7 +47,8 @@ export class StoreCluster<Connection> {
   #leaderIsPrepared: Promise<void> | undefined;
   #hasServed = false;
 
-  constructor(store: Store<Connection>, ports: readonly string[]) {
+  constructor(store: Store<Connection>, ports: readonly string[], releases: Releases) {
+    this.#releases = releases;
     this.#store = store;
     this.#ports = ports;
     this.settings = Object.fromEntries(
@@ -54,7 +57,7 @@ export class StoreCluster<Connection> {
   }
 
   versionOf(node: Node): string {
-    return this.versions.get(node) ?? this.#store.versions?.at(-1) ?? '';
+    return this.versions.get(node) ?? this.#releases.versions.at(-1) ?? '';
   }
 
   epochOf(node: Node): Epoch {
@@ -100,6 +103,7 @@ export class StoreCluster<Connection> {
     // A node whose rejoin was interrupted is empty, and must not start a cluster of its own.
     const rejoins = this.absences.get(node) === 'rejoining';
     const view = this.viewOf(node, { isNew: !this.#haveStarted.has(node), rejoins });
+    await this.#useImage(node);
     if (view.isNew) {
       const joins = this.#store.join !== undefined && view.number > 1;
       if (joins) await (this.#isPrepared ??= this.#prepare(node, signal));
@@ -117,6 +121,7 @@ export class StoreCluster<Connection> {
     // The others may refuse it for a while.
     const prepareAgain = async (fresh: AbortSignal) => {
       await node.wipe();
+      await this.#useImage(node);
       await prepareNode(this.#store, view, step, fresh);
     };
     const time = node.time ?? realTime;
@@ -156,9 +161,16 @@ export class StoreCluster<Connection> {
     this.#haveServed.add(node);
   }
 
+  async #useImage(node: Node): Promise<void> {
+    const image = this.#releases.imageOf(this.versionOf(node));
+    if (image !== undefined) await node.image?.use(image);
+  }
+
   async #startProcesses(node: Node, view: StoreNode): Promise<void> {
-    const started = commandsOf(this.#store, view);
-    for (const argv of isCommand(started) ? [started] : Object.values(started)) {
+    const started = commandsOf(this.#store, view, node.image !== undefined);
+    const commands = isCommand(started) ? [started] : Object.values(started);
+    // Paths in an image are not files on this machine.
+    for (const argv of node.image === undefined ? commands : []) {
       const program = argv.find((word) => !isVariable(word));
       const isInput = (word: string) =>
         word === program || (word.startsWith('/') && !word.startsWith(view.data));
@@ -166,11 +178,9 @@ export class StoreCluster<Connection> {
     }
     if (!isCommand(started)) this.programs = Object.keys(started);
     this.countStart(node, view.isNew || view.rejoins);
-    const output = `${assertionVariable}=${assertionFile(node, this.epochOf(node).incarnation)}`;
-    await startProcess(this.#store, node, [
-      output,
-      ...(isCommand(started) ? started : commandOfAll(started)),
-    ]);
+    const { env, ...command } = startCommand(started, node.image);
+    const output = { [assertionVariable]: assertionFile(node, this.epochOf(node).incarnation) };
+    await startProcess(this.#store, node, { ...command, env: { ...output, ...env } });
   }
 
   /** Resolves when the first node listens and `prepare` has returned. */
@@ -230,53 +240,18 @@ function isComplete<Connection>(store: Store<Connection>, view: StoreNode) {
 async function startProcess(
   { packages }: Pick<Store, 'packages'>,
   node: Node,
-  words: readonly string[],
+  command: Command,
 ): Promise<void> {
-  const variables = words.slice(
-    0,
-    Math.max(
-      0,
-      words.findIndex((word) => !isVariable(word)),
-    ),
-  );
-  const env = Object.fromEntries(variables.map((word) => word.split(/=(.*)/s, 2)));
   try {
-    await node.start({ argv: words.slice(variables.length), env });
+    await node.start(command);
   } catch (error) {
-    if (packages === undefined || !errorText(error).includes('ENOENT')) throw error;
+    if (packages === undefined || node.image !== undefined || !errorText(error).includes('ENOENT'))
+      throw error;
     throw new EnvironmentError(
       `${errorText(error)}. Install ${packages.join(' ')} on this machine, or use --env docker, which installs it for you`,
       { node: node.name, cause: error },
     );
   }
-}
-
-/** Throws UsageError if `start` returned anything other than commands. */
-function commandsOf<Connection>(
-  store: Store<Connection>,
-  view: StoreNode,
-): readonly string[] | StoreProcesses {
-  const started: unknown = store.start(view);
-  if (isCommand(started)) return started;
-  const programs = Array.isArray(started) ? {} : (Object(started) as Readonly<Record<string, unknown>>);
-  const names = Object.keys(programs);
-  const wrong = names.find((name) => !/^[\w-]+$/.test(name));
-  if (wrong !== undefined)
-    throw new UsageError(
-      `${store.name}: start returned a process with the invalid name '${wrong}'; use a name such as 'agent'`,
-    );
-  if (names.length > 0 && Object.values(programs).every(isCommand)) return started as StoreProcesses;
-  throw new UsageError(
-    `${store.name}: start must return a command as an array of strings, or several named commands such as { db: ['my-db'], agent: ['my-agent'] }; it returned ${describeResult(started)}`,
-  );
-}
-
-function isVariable(word: string): boolean {
-  return /^\w+=/.test(word);
-}
-
-function isCommand(argv: unknown): argv is readonly string[] {
-  return Array.isArray(argv) && argv.length > 0 && argv.every((word) => typeof word === 'string');
 }
 
 async function awaitListening(node: Node, time: RunTime, signal: AbortSignal): Promise<void> {

@@ -2,9 +2,9 @@ import type { System } from '../../../harness/core/system.ts';
 import { storeSystem } from '../../adapter/adapter-system.ts';
 import { type EtcdOptions, etcd } from './etcd.ts';
 
-export function etcdSystem(options: EtcdOptions = {}): System {
+export function etcdSystem(options: EtcdOptions = {}, image?: string): System {
   return {
-    ...storeSystem(etcd(options)),
+    ...storeSystem(etcd(options), undefined, image),
     async stop(node) {
       // After SIGTERM a leader waits 7 s for a successor, and all nodes are stopping.
       await node.signal('SIGKILL');

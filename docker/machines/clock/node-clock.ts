@@ -23,16 +23,17 @@ export interface ClockRequest {
   readonly whyFaketime: string | undefined;
 }
 
-const socket = '/run/faultline/tracer';
+export const defaultClockSocket = '/run/faultline/tracer';
 
 /** `shell` must reach the container also after it has restarted. Throws ImpossibleFaultError if there is no way to change the clock. */
 export async function chooseClock(
   node: NodeName,
   shell: Shell,
   { monotonic, whyFaketime }: ClockRequest,
+  socket = defaultClockSocket,
 ): Promise<ContainerClock> {
   const why = whyFaketime ?? (await whyCheckFails(shell));
-  if (why === undefined) return patchedClock(shell);
+  if (why === undefined) return patchedClock(shell, socket);
   const refuse = (reason: string) =>
     new ImpossibleFaultError(`${node}: ${faketimeRefusal(reason, why)}`, { node });
   const library = await faketimeLibrary(shell);
@@ -41,12 +42,13 @@ export async function chooseClock(
   return {
     clock: new FaketimeClock(shell, options),
     prepare: () => prepareClock(shell, options),
-    async wrap({ argv, env }) {
+    async wrap(command) {
+      const { argv, env } = command;
       for (const program of [argv[0] ?? '', ...commandsIn(argv)]) {
         const reason = await reasonOutOfReach(shell, program);
         if (reason !== undefined) throw refuse(reason);
       }
-      return { argv, env: { ...env, ...faketimeEnvironment(options) } };
+      return { ...command, env: { ...env, ...faketimeEnvironment(options) } };
     },
   };
 }
@@ -56,7 +58,7 @@ async function whyCheckFails(shell: Shell): Promise<string | undefined> {
   return status === 0 ? undefined : `faultline-clock does not work in the container (${stdout.trim()})`;
 }
 
-function patchedClock(shell: Shell): ContainerClock {
+function patchedClock(shell: Shell, socket: string): ContainerClock {
   const run = async (...args: readonly string[]): Promise<string> => {
     const { stdout, status } = await shell.run([clockBinaryInContainer, ...args].map(quoted).join(' '));
     if (status !== 0) throw new EnvironmentError(stdout.trim());

@@ -90,6 +90,14 @@ const cluster = {
     help: 'spread the nodes over these Docker engines in one Swarm, such as ssh://a,ssh://b (docker)',
     usedBy: [scope.environments('docker')],
   },
+  image: {
+    flag: 'image',
+    type: type.external('IMAGE'),
+    defaultText: "the adapter's",
+    help: "the store's container image, or an archive of it; replaces the newest version",
+    link: 'docker.md#your-own-image',
+    usedBy: [scope.environments('docker', 'sim')],
+  },
   baseImage: {
     flag: 'base-image',
     type: type.external('IMAGE'),

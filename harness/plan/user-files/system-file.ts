@@ -34,12 +34,13 @@ export async function isStoreFile(name: string | undefined): Promise<boolean> {
 }
 
 /**
- * `changes` override the adapter's members. Throws UsageError if the file exports no system, or if the system cannot run.
+ * `changes` override the adapter's members, and `image` its newest image. Throws UsageError if the file exports no system, or if the system cannot run.
  */
 export async function systemFromFile(
   path: string,
   environment: string,
   changes: Pick<Store, 'clientsFollowLeader'> = {},
+  image?: string,
 ): Promise<System> {
   const exported = await defaultExportOf(path, '--system');
   if (isWholeSystem(exported)) return exported;
@@ -48,7 +49,7 @@ export async function systemFromFile(
   if (problem !== undefined) throw new UsageError(`--system ${path}: ${problem}`);
   // Resolved like `import.meta.dirname`, which the adapter uses to locate its binary.
   const file = await realpath(path);
-  return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file));
+  return storeSystem(Object.assign(labelCalls(store as Store, file), changes), dirname(file), image);
 }
 
 /** Nodes that are already running need only the adapter's client functions. */

@@ -10,20 +10,19 @@ export const assertionVariable = 'ANTITHESIS_SDK_LOCAL_OUTPUT';
 
 /** The simulator exempts files with this prefix from power loss. */
 const prefix = 'faultline-assertions-';
-const containerDirectory = '/tmp';
 
-type Place = Pick<Node, 'dataDirectory' | 'logFiles' | 'run'>;
+type Place = Pick<Node, 'dataDirectory' | 'logFiles' | 'run' | 'image'>;
 
 /** Outside the data directory, which faults wipe and fill. */
 export function assertionFile(node: Place, start: number): string {
-  return join(localDirectory(node) ?? containerDirectory, `${prefix}${start}.jsonl`);
+  return join(localDirectory(node) ?? containerDirectory(node), `${prefix}${start}.jsonl`);
 }
 
 /** Concatenates the output from all of the node's starts. */
 export async function readAssertionOutput(node: Place): Promise<string> {
   const directory = localDirectory(node);
   if (directory === undefined) {
-    const script = `for file in ${containerDirectory}/${prefix}*; do [ ! -e "$file" ] || { cat "$file"; echo; }; done`;
+    const script = `for file in ${containerDirectory(node)}/${prefix}*; do [ ! -e "$file" ] || { cat "$file"; echo; }; done`;
     return (await node.run?.({ argv: ['sh', '-c', script] })) ?? '';
   }
   const names = (await readdir(directory)).filter((name) => name.startsWith(prefix));
@@ -35,7 +34,7 @@ export async function readAssertionOutput(node: Place): Promise<string> {
 export async function setAssertionFilesAside(node: Place, suffix: number): Promise<boolean> {
   const directory = localDirectory(node);
   if (directory === undefined) {
-    const files = `${containerDirectory}/${prefix}*`;
+    const files = `${containerDirectory(node)}/${prefix}*`;
     const script = `for file in ${files}.jsonl; do [ ! -e "$file" ] || mv "$file" "$file.${suffix}"; done; echo ${files}`;
     return (await node.run?.({ argv: ['sh', '-c', script] }))?.includes('*') === false;
   }
@@ -48,6 +47,11 @@ export async function setAssertionFilesAside(node: Place, suffix: number): Promi
 
 export function runsInContainer(node: Place): boolean {
   return localDirectory(node) === undefined;
+}
+
+/** A store's own image may have no /tmp, and an upgrade replaces its container. */
+function containerDirectory({ image, dataDirectory }: Place): string {
+  return image === undefined ? '/tmp' : dirname(dataDirectory);
 }
 
 /** The node's subdirectory of the run directory; undefined if the node runs in a container. */

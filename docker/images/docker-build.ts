@@ -1,0 +1,80 @@
+// Builds a user's Dockerfile with the user's own Docker client, which knows about .dockerignore, BuildKit and registry logins.
+
+import { existsSync, realpathSync } from 'node:fs';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { execa } from 'execa';
+import { EnvironmentError } from '../../harness/core/errors.ts';
+import type { Engine } from '../engine/engine.ts';
+
+export interface ClientBuild {
+  readonly dockerfile: string;
+  readonly context: string;
+  readonly buildArguments: Readonly<Record<string, string>>;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly signal: AbortSignal;
+}
+
+const missingBuildx = /buildx component is missing/;
+const errorLines = 8;
+
+/** Whether the Dockerfile reads its build context or needs BuildKit. Other files can be built through the engine's API. */
+export function needsClient(dockerfile: string): boolean {
+  return /^\s*(?:COPY\s|ADD\s|RUN\s+(?:--|.*<<)|#\s*syntax\s*=)/im.test(dockerfile);
+}
+
+/** Returns the image ID. Throws EnvironmentError with the end of the build's output. */
+export async function buildWithClient(engine: Engine, build: ClientBuild): Promise<string> {
+  const { dockerfile, context, buildArguments, labels, signal } = build;
+  const directory = await mkdtemp(join(tmpdir(), 'faultline-build-'));
+  const idFile = join(directory, 'id');
+  const pairs = (flag: string, values: Readonly<Record<string, string>>) =>
+    Object.entries(values).flatMap(([name, value]) => [flag, `${name}=${value}`]);
+  const args = [
+    ...['build', '--file', dockerfile, '--iidfile', idFile, '--network', 'host'],
+    ...pairs('--build-arg', buildArguments),
+    ...pairs('--label', labels),
+    context,
+  ];
+  const { DOCKER_HOST, DOCKER_CONTEXT } = engine.endpoint.selection;
+  const selection = DOCKER_HOST === '' ? { DOCKER_CONTEXT } : { DOCKER_HOST, DOCKER_CONTEXT: undefined };
+  let output = 'neither docker nor podman is in PATH';
+  try {
+    for (const { client, buildKit } of builders()) {
+      const env = { ...selection, DOCKER_BUILDKIT: buildKit, BUILDKIT_PROGRESS: 'plain' };
+      const { failed, all } = await execa(client, args, {
+        env,
+        all: true,
+        reject: false,
+        cancelSignal: signal,
+      });
+      if (!failed) return (await readFile(idFile, 'utf8')).trim();
+      signal.throwIfAborted();
+      output = all;
+      if (!missingBuildx.test(all)) break;
+    }
+  } finally {
+    await rm(directory, { recursive: true, force: true });
+  }
+  const lines = stripVTControlCharacters(output).trim().split('\n').slice(-errorLines);
+  throw new EnvironmentError(`could not build ${dockerfile} in the context ${context}:\n${lines.join('\n')}`);
+}
+
+/** Since version 23, a client has BuildKit only if the buildx plugin is installed. The legacy builder is the last resort. */
+function builders(): readonly { readonly client: string; readonly buildKit: string }[] {
+  const clients =
+    ['docker', 'docker.exe', 'podman'].map(executablesNamed).find(({ length }) => length > 0) ?? [];
+  const chosen = process.env['DOCKER_BUILDKIT'] ?? '';
+  const withBuildKit = chosen === '' ? clients.map((client) => ({ client, buildKit: '1' })) : [];
+  return [...withBuildKit, ...clients.slice(0, 1).map((client) => ({ client, buildKit: chosen || '0' }))];
+}
+
+function executablesNamed(name: string): readonly string[] {
+  const paths = (process.env['PATH'] ?? '').split(delimiter).map((directory) => join(directory, name));
+  const found = paths.filter((path) => existsSync(path));
+  return found.filter(
+    (path, index) => found.findIndex((other) => realpathSync(other) === realpathSync(path)) === index,
+  );
+}

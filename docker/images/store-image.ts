@@ -1,0 +1,78 @@
+// Finds the images that a store ships, which nodes run unmodified: on the engine, in a registry, in an archive, or by building one.
+
+import { createReadStream } from 'node:fs';
+import type { NodeSoftware } from '../../harness/core/environment.ts';
+import { EnvironmentError } from '../../harness/core/errors.ts';
+import { type ImageConfig, parseImageConfig } from '../../harness/core/images/image-config.ts';
+import { isImageArchive } from '../../harness/core/images/image-name.ts';
+import type { Engine } from '../engine/engine.ts';
+import { archiveDigest } from '../unpack/image-archive.ts';
+import { imageOnEngine, pullImage } from './base-image.ts';
+import { loadImage } from './copy-image.ts';
+import { buildDockerfile, type ImageOptions } from './image.ts';
+
+export interface StoreImage {
+  /** As the adapter or `--image` names it. */
+  readonly name: string;
+  /** The image ID, `sha256:…`. */
+  readonly id: string;
+  readonly config: ImageConfig;
+}
+
+type Options = Omit<ImageOptions, 'software'>;
+
+/** The images in the order of `software.images`. Throws EnvironmentError. */
+export async function ensureStoreImages(
+  engine: Engine,
+  software: NodeSoftware,
+  options: Options,
+): Promise<readonly StoreImage[]> {
+  const found: StoreImage[] = [];
+  for (const name of software.images ?? [])
+    found.push(await ensureStoreImage(engine, name, software, options));
+  return found;
+}
+
+/** `name` is one of `software.images`. Throws EnvironmentError. */
+export async function ensureStoreImage(
+  engine: Engine,
+  name: string,
+  { images = [], dockerfile, context }: NodeSoftware,
+  options: Options,
+): Promise<StoreImage> {
+  const isBuilt = dockerfile !== undefined && name === images.at(-1);
+  const id = isBuilt
+    ? (await buildDockerfile(engine, { dockerfile, context }, options)).id
+    : await (isImageArchive(name) ? loadArchive : findOrPull)(engine, name, options);
+  const { Config } = await engine.attempt(`inspect the image ${name}`, (docker) =>
+    docker.getImage(id).inspect(),
+  );
+  return { name, id, config: parseImageConfig(Config ?? {}) };
+}
+
+async function findOrPull(engine: Engine, name: string, { note, signal }: Options): Promise<string> {
+  const present = await imageOnEngine(engine, name);
+  if (present !== undefined) return present.id;
+  note(`pulling the image ${name}`);
+  const reason = await pullImage(engine, name, signal);
+  const pulled = await imageOnEngine(engine, name);
+  if (pulled !== undefined) return pulled.id;
+  signal.throwIfAborted();
+  throw new EnvironmentError(
+    `the image ${name} is not on the Docker engine and cannot be pulled (${reason}); build it first: docker build -t ${name} .`,
+  );
+}
+
+async function loadArchive(engine: Engine, path: string, { note, signal }: Options): Promise<string> {
+  const digest = await archiveDigest(path, signal);
+  if ((await imageOnEngine(engine, digest)) !== undefined) return digest;
+  note(`loading the image ${path}`);
+  const output = await loadImage(engine, createReadStream(path), `load the image ${path}`);
+  // With the containerd image store, the ID is not the configuration's digest.
+  const loadedName = /Loaded image(?: ID)?: ([^\s"\\]+)/.exec(output)?.[1] ?? digest;
+  const loaded = (await imageOnEngine(engine, digest)) ?? (await imageOnEngine(engine, loadedName));
+  if (loaded !== undefined) return loaded.id;
+  throw new EnvironmentError(
+    `the Docker engine could not load ${path}; Docker before version 25 reads only archives from "docker save"`,
+  );
+}

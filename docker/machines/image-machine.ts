@@ -1,0 +1,143 @@
+// What differs in the container of a node that runs a store's own image. The image is not changed: the shell comes from a
+// volume with a static BusyBox (see toolbox.Dockerfile), and runs with the image's user and environment.
+
+import { createHash } from 'node:crypto';
+import type Dockerode from 'dockerode';
+import type { Command } from '../../harness/core/environment.ts';
+import { EnvironmentError } from '../../harness/core/errors.ts';
+import { dataVolumeOf, type ImageConfig, locateExecutable } from '../../harness/core/images/image-config.ts';
+import { quoted, type Shell } from '../../harness/core/process/shell.ts';
+import { execShell } from '../engine/exec-shell.ts';
+import { makeVolume } from '../engine/make-volume.ts';
+import type { StoreImage } from '../images/store-image.ts';
+import { Machine, type MachineLayout, type MachineParts } from './machine.ts';
+import { machineScript } from './machine-script.ts';
+
+/** The helper mounts the volume first, which fills it from the helper image. */
+export const toolboxMount = '/.faultline';
+const tools = `${toolboxMount}/bin`;
+const data = `${toolboxMount}/data`;
+
+export interface ImageMachineParts extends Omit<MachineParts, 'image' | 'mount'> {
+  /** The machine starts with the last one. */
+  readonly images: readonly StoreImage[];
+  readonly toolboxVolume: string;
+}
+
+export class ImageMachine extends Machine {
+  override readonly layout: MachineLayout = {
+    volumeMount: data,
+    dataDirectory: data,
+    workDirectory: toolboxMount,
+    clockSocket: `${toolboxMount}/tracer`,
+  };
+  readonly #parts: ImageMachineParts;
+  #image: StoreImage;
+
+  constructor(parts: ImageMachineParts) {
+    const image = parts.images.at(-1) as StoreImage;
+    super({ ...parts, image: image.id });
+    this.#parts = parts;
+    this.#image = image;
+  }
+
+  get image(): StoreImage {
+    return this.#image;
+  }
+
+  /** Applies when the container is next created. */
+  choose(name: string): void {
+    const image = this.#parts.images.find((each) => each.name === name);
+    if (image === undefined) throw new Error(`the image ${name} was not prepared`);
+    this.#image = image;
+  }
+
+  override async create(): Promise<void> {
+    const { engine, labels } = this.#parts;
+    for (const { Source: name } of this.#otherVolumes())
+      await makeVolume(engine, { name, labels, isLimited: false });
+    await super.create();
+  }
+
+  /** Hands the data directory to the image's user. An entrypoint that runs as root may switch to any user. */
+  override async prepare(shell: Shell): Promise<void> {
+    const { engine, container } = this.#parts;
+    const { stdout } = await shell.run(
+      `if [ "$(id -u)" = 0 ]; then [ -n "$(ls -A ${data})" ] || chmod 777 ${data} 2>/dev/null
+elif [ ! -O ${data} ]; then echo "$(id -u):$(id -g)"; fi`,
+    );
+    const owner = stdout.trim();
+    if (owner === '') return;
+    const asRoot = execShell(engine, { id: container, container }, '0', `${tools}/sh`);
+    const changed = await asRoot.run(`chown ${quoted(owner)} ${data}`);
+    if (changed.status !== 0)
+      throw new EnvironmentError(
+        `${container}: cannot give ${data} to the user ${owner}: ${changed.stdout.trim()}`,
+      );
+  }
+
+  override get wipeScript(): string {
+    const directories = [data, ...this.#otherVolumes().map(({ Target }) => Target)];
+    return `find ${directories.map(quoted).join(' ')} -mindepth 1 -delete`;
+  }
+
+  /** BusyBox's shell prefers its own applets to the image's executables, so the path is resolved first. */
+  override findScript({ argv: [name = ''], env = {}, workingDirectory = toolboxMount }: Command): string {
+    const path = env['PATH'] === undefined ? '' : `PATH=${quoted(env['PATH'])} `;
+    const fallback = quoted(locateExecutable(this.#image.config, name));
+    return `cd ${quoted(workingDirectory)} && { ${path}${tools}/which ${quoted(name)} || ${tools}/which ${fallback}; }`;
+  }
+
+  /** Uses `env`, because a shell drops variables with names such as `discovery.type`. */
+  override execScript(command: Command): string {
+    const { argv, env = {}, workingDirectory = toolboxMount } = command;
+    const { PATH: _, ...imageVariables } = this.#image.config.env;
+    const variables = Object.entries({ ...imageVariables, ...env }).map(
+      ([name, value]) => `${name}=${value}`,
+    );
+    const missing = quoted(`${argv[0]}: not found in the image ${this.#image.name}`);
+    return `file=$(${this.findScript(command)}) || { echo ${missing}; exit 127; }
+cd ${quoted(workingDirectory)}
+exec ${tools}/env ${variables.map(quoted).join(' ')} "$file" ${argv.slice(1).map(quoted).join(' ')}`;
+  }
+
+  /** Keeps the engine's default capabilities, which entrypoints need to change owners and users. */
+  protected override settings(isReadOnly: boolean): Dockerode.ContainerCreateOptions {
+    const { volume, toolboxVolume, hasClockBinary } = this.#parts;
+    const { id, config } = this.#image;
+    const dataMounts = [data, dataVolumeOf(config) ?? []].flat();
+    return {
+      Image: id,
+      Entrypoint: [`${tools}/sh`, '-c', machineScript],
+      Env: [`PATH=${config.env.PATH}:${tools}`],
+      Healthcheck: { Test: ['NONE'] },
+      HostConfig: {
+        // The clock tracer has to follow a process that switches to another user.
+        CapAdd: hasClockBinary === true ? ['SYS_PTRACE'] : [],
+        Mounts: [
+          { Type: 'volume', Source: toolboxVolume, Target: toolboxMount },
+          ...dataMounts.map((Target) => ({
+            Type: 'volume' as const,
+            Source: volume,
+            Target,
+            ReadOnly: isReadOnly,
+          })),
+          ...this.#otherVolumes(),
+        ],
+      },
+    };
+  }
+
+  /** Named volumes survive an upgrade, which replaces the container. */
+  #otherVolumes(): readonly Dockerode.MountSettings[] {
+    const { config } = this.#image;
+    return withoutDataVolume(config).map((Target) => {
+      const suffix = createHash('sha256').update(Target).digest('hex').slice(0, 8);
+      return { Type: 'volume', Source: `${this.#parts.volume}-${suffix}`, Target };
+    });
+  }
+}
+
+function withoutDataVolume(config: ImageConfig): readonly string[] {
+  return config.volumes.filter((path) => path !== dataVolumeOf(config));
+}

@@ -1,0 +1,60 @@
+// Builds image archives in memory, for tests.
+
+import { createHash } from 'node:crypto';
+import { gzipSync } from 'node:zlib';
+import { Header, type HeaderData } from 'tar/header';
+import type { OciConfig } from '../../harness/core/images/image-config.ts';
+
+export type Member = HeaderData & { readonly content?: string | Buffer };
+
+export function tarOf(members: readonly Member[]): Buffer {
+  const blocks = members.flatMap(({ content = '', ...fields }) => {
+    const body = Buffer.from(content);
+    const block = Buffer.alloc(512);
+    new Header({ type: 'File', mode: 0o755, mtime: new Date(0), size: body.length, ...fields }).encode(block);
+    return [block, body, Buffer.alloc(-body.length & 511)];
+  });
+  return Buffer.concat([...blocks, Buffer.alloc(1024)]);
+}
+
+export function digestOf(content: string | Buffer): string {
+  return `sha256:${createHash('sha256').update(content).digest('hex')}`;
+}
+
+export function configOf(layers: readonly Buffer[], config: OciConfig = {}, architecture = 'amd64'): string {
+  return JSON.stringify({
+    os: 'linux',
+    architecture,
+    config,
+    rootfs: { type: 'layers', diff_ids: layers.map(digestOf) },
+  });
+}
+
+/** The format of `docker save`. */
+export function savedArchive(layers: readonly Buffer[], config = configOf(layers)): Buffer {
+  const files = layers.map((content, index) => ({ path: `${index}/layer.tar`, content }));
+  const manifest = [{ Config: 'config.json', Layers: files.map(({ path }) => path) }];
+  return tarOf([
+    ...files,
+    { path: 'config.json', content: config },
+    { path: 'manifest.json', content: JSON.stringify(manifest) },
+  ]);
+}
+
+/** An OCI layout with compressed layers and a nested index that also lists an attestation, as `docker buildx` writes it. */
+export function ociArchive(layers: readonly Buffer[], config = configOf(layers)): Buffer {
+  const blobs: Member[] = [];
+  const add = (content: string | Buffer) => {
+    blobs.push({ path: `blobs/${digestOf(content).replace(':', '/')}`, content });
+    return { digest: digestOf(content) };
+  };
+  const image = add(
+    JSON.stringify({ config: add(config), layers: layers.map((layer) => add(gzipSync(layer))) }),
+  );
+  const manifests = [
+    { ...add('{}'), platform: { os: 'unknown', architecture: 'unknown' } },
+    { ...image, platform: { os: 'linux', architecture: 'amd64' } },
+  ];
+  const index = JSON.stringify({ manifests: [add(JSON.stringify({ manifests }))] });
+  return tarOf([{ path: 'index.json', content: index }, ...blobs]);
+}

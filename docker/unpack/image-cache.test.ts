@@ -1,0 +1,149 @@
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { configOf, digestOf, type Member, ociArchive, savedArchive, tarOf } from './archive.fixture.ts';
+import { imageCacheDirectory, unpackImage } from './image-cache.ts';
+
+let directory: string;
+let outside: string;
+let notes: string[];
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'fl-'));
+  outside = join(directory, 'outside');
+  mkdirSync(outside);
+  writeFileSync(join(outside, 'kept'), 'original');
+  notes = [];
+  vi.stubEnv('XDG_CACHE_HOME', join(directory, 'cache'));
+});
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(directory, { recursive: true });
+});
+
+function unpack(archive: Buffer | undefined, pinned?: string) {
+  const path = join(directory, 'image.tar');
+  if (archive !== undefined) writeFileSync(path, archive);
+  return unpackImage(
+    path,
+    {},
+    { pinned, note: (text) => notes.push(text), signal: new AbortController().signal },
+  );
+}
+
+const unpackLayers = (...layers: readonly (readonly Member[])[]) => unpack(savedArchive(layers.map(tarOf)));
+const filesIn = (root: string) => readdirSync(root, { recursive: true, encoding: 'utf8' }).toSorted();
+const link = (path: string, linkpath: string): Member => ({ path, type: 'SymbolicLink', linkpath });
+
+describe('unpacking an image', () => {
+  const layers = [
+    tarOf([{ path: 'bin/store', content: 'old', mode: 0o4755 }]),
+    tarOf([]),
+    tarOf([{ path: './bin/store', content: 'new', mode: 0o4755 }]),
+  ];
+  const config = configOf(layers, { Entrypoint: ['/bin/store'], Env: ['A=b=c'], User: '7' });
+
+  it.each([
+    ['docker save', savedArchive(layers, config)],
+    ['compressed docker save', gzipSync(savedArchive(layers, config))],
+    ['OCI', ociArchive(layers, config)],
+  ])('reads a %s archive, with the image ID as its digest', async (_, archive) => {
+    const image = await unpack(archive);
+    expect(image).toMatchObject({
+      id: digestOf(config),
+      config: { entrypoint: ['/bin/store'], env: { A: 'b=c' }, user: '7' },
+    });
+    expect(readFileSync(join(image.root, 'bin/store'), 'utf8')).toBe('new');
+    expect(statSync(join(image.root, 'bin/store')).mode & 0o7777).toBe(0o755);
+  });
+
+  it('unpacks once, and finds a pinned image after its archive has changed', async () => {
+    const first = await unpack(savedArchive(layers));
+    expect(await unpack(undefined)).toEqual(first);
+    expect(notes).toHaveLength(1);
+    expect((await unpackLayers([{ path: 'other' }])).id).not.toBe(first.id);
+    expect(await unpack(undefined, first.id)).toEqual(first);
+  });
+
+  it('applies whiteouts to lower layers only, in whichever order they come', async () => {
+    const { root } = await unpackLayers(
+      ['a/gone', 'a/stays', 'b/old', 'b/c/old', 'd/file', 'e'].map((path) => ({ path })),
+      ['a/.wh.gone', 'b/c/new', 'b/.wh..wh..opq', 'b/new', '.wh.d', 'e', '.wh.e'].map((path) => ({ path })),
+    );
+    expect(filesIn(root)).toEqual(['a', 'a/stays', 'b', 'b/c', 'b/c/new', 'b/new', 'e']);
+  });
+
+  it('follows links within the image, and lets a layer change the type of a path', async () => {
+    const { root } = await unpackLayers(
+      [{ path: 'usr/lib', type: 'Directory', mode: 0o555 }, link('lib', '/usr/lib'), { path: 'x/y' }],
+      [
+        { path: 'lib/libc', content: 'c' },
+        { path: 'hard', type: 'Link', linkpath: 'lib/libc' },
+        { path: 'x', content: 'file' },
+      ],
+    );
+    expect(['usr/lib/libc', 'hard', 'x'].map((path) => readFileSync(join(root, path), 'utf8'))).toEqual([
+      'c',
+      'c',
+      'file',
+    ]);
+  });
+
+  it('never changes anything outside its directory', async () => {
+    const up = '../'.repeat(9);
+    const { root } = await unpackLayers(
+      [
+        link('absolute', outside),
+        link('relative', up + outside),
+        link('file', join(outside, 'kept')),
+        link('mode', outside),
+      ],
+      [{ path: 'absolute/.wh.kept' }, { path: 'relative/.wh..wh..opq' }],
+      [
+        ...['absolute/a', 'relative/b', `${up}${outside}/c`, `${outside}/d`, 'file'].map((path) => ({
+          path,
+          content: 'x',
+        })),
+        { path: 'mode', type: 'Directory', mode: 0o701 },
+      ],
+    );
+    expect(filesIn(outside)).toEqual(['kept']);
+    expect(readFileSync(join(outside, 'kept'), 'utf8')).toBe('original');
+    expect(statSync(outside).mode & 0o777).not.toBe(0o701);
+    expect(filesIn(join(root, outside))).toEqual(['a', 'b', 'c', 'd']);
+  });
+
+  it('rejects a bad image with the reason, and keeps nothing of it', async () => {
+    vi.stubEnv('FAULTLINE_MAX_IMAGE_MIB', '1');
+    const saved = (...members: Member[]) => savedArchive([tarOf(members)]);
+    const cases: readonly (readonly [Buffer, string])[] = [
+      [saved({ path: 'x', type: 'Link', linkpath: join(outside, 'kept') }), 'which is not in the image'],
+      [saved({ path: 'a/.wh...' }), 'invalid whiteout'],
+      [saved(link('loop', 'loop'), { path: 'loop/x' }), 'too many levels'],
+      [ociArchive([tarOf([{ path: 'zeros', content: Buffer.alloc(2 ** 21) }])]), 'more than 1 MiB'],
+      [
+        savedArchive([tarOf([{ path: 'a' }])], configOf([tarOf([{ path: 'b' }])])),
+        'does not match its digest',
+      ],
+      [savedArchive(layers, configOf(layers, {}, 'arm64')), 'built for linux/arm64'],
+      [tarOf([{ path: 'bin/sh' }]), 'not "docker export"'],
+      [savedArchive(layers).subarray(0, 1000), 'truncated'],
+      [Buffer.from('FROM scratch\n'.repeat(100)), 'not a tar archive'],
+    ];
+    for (const [archive, reason] of cases) await expect(unpack(archive)).rejects.toThrow(reason);
+    expect(filesIn(imageCacheDirectory())).toEqual([]);
+    expect(existsSync(join(outside, 'kept'))).toBe(true);
+  });
+});

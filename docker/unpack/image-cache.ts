@@ -1,0 +1,148 @@
+// Unpacks images into root file systems for the simulator. Each is unpacked once, and cached by its digest.
+
+import { createHash } from 'node:crypto';
+import { createReadStream, existsSync } from 'node:fs';
+import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import type { NodeSoftware } from '../../harness/core/environment.ts';
+import { errorText } from '../../harness/core/error-text.ts';
+import { EnvironmentError } from '../../harness/core/errors.ts';
+import type { ImageConfig, UnpackedImage } from '../../harness/core/images/image-config.ts';
+import { isImageArchive } from '../../harness/core/images/image-name.ts';
+import { identityOf } from '../../harness/core/process/os-process.ts';
+import { Engine } from '../engine/engine.ts';
+import { imageOnEngine } from '../images/base-image.ts';
+import { ensureStoreImage } from '../images/store-image.ts';
+import { applyLayer } from './apply-layer.ts';
+import { readImageArchive, unreadableImage } from './image-archive.ts';
+import { SizeLimit } from './size-limit.ts';
+
+export interface UnpackOptions {
+  /** The digest that an earlier run recorded. It is preferred to whatever the name refers to now, if it is available. */
+  readonly pinned?: string | undefined;
+  readonly note: (text: string) => void;
+  readonly signal: AbortSignal;
+}
+
+interface Source {
+  /** Changes whenever the content does, and is known without reading it. */
+  readonly key: string;
+  open(): Promise<AsyncIterable<Buffer | string>>;
+}
+
+const digestPattern = /^sha256:[0-9a-f]{64}$/;
+const platform = 'linux/amd64';
+
+export function imageCacheDirectory(): string {
+  return join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'faultline', 'images');
+}
+
+/** `name` is one of `software.images`. Throws UsageError for a bad image, and EnvironmentError if it is not available. */
+export async function unpackImage(
+  name: string,
+  software: NodeSoftware,
+  options: UnpackOptions,
+): Promise<UnpackedImage> {
+  const pinned = await cached(name, options.pinned);
+  if (pinned !== undefined) return pinned;
+  const source = await (isImageArchive(name) ? archiveSource(name) : engineSource(name, software, options));
+  const alias = join(
+    imageCacheDirectory(),
+    `source-${createHash('sha256').update(source.key).digest('hex')}`,
+  );
+  const known = await cached(name, await readFile(alias, 'utf8').catch(() => undefined));
+  if (known !== undefined) return known;
+  options.note(`unpacking the image ${name}`);
+  const image = await unpack(name, source, options.signal);
+  await writeFile(alias, image.id);
+  return image;
+}
+
+/** Returns how many images the cache held. */
+export async function clearImageCache(): Promise<number> {
+  const names = await readdir(imageCacheDirectory()).catch(() => []);
+  await rm(imageCacheDirectory(), { recursive: true, force: true });
+  return names.filter((name) => digestPattern.test(`sha256:${name}`)).length;
+}
+
+async function cached(name: string, id: string | undefined): Promise<UnpackedImage | undefined> {
+  if (id === undefined || !digestPattern.test(id)) return undefined;
+  const text = await readFile(join(directoryOf(id), 'config.json'), 'utf8').catch(() => undefined);
+  if (text === undefined) return undefined;
+  return { name, id, config: JSON.parse(text) as ImageConfig, root: join(directoryOf(id), 'root') };
+}
+
+function directoryOf(id: string): string {
+  return join(imageCacheDirectory(), id.replace('sha256:', ''));
+}
+
+async function archiveSource(path: string): Promise<Source> {
+  const { size, mtimeMs, ctimeMs } = await stat(path).catch((error: unknown) => {
+    throw unreadableImage(path, error);
+  });
+  return { key: `${path} ${size} ${mtimeMs} ${ctimeMs}`, open: async () => createReadStream(path) };
+}
+
+async function engineSource(name: string, software: NodeSoftware, options: UnpackOptions): Promise<Source> {
+  const engine = await Engine.open().catch((error: unknown) => {
+    throw new EnvironmentError(
+      `cannot read the image ${name}: ${errorText(error)}. Without an engine, pass an archive from "docker save": --image ./FILE.tar`,
+      { cause: error },
+    );
+  });
+  const { pinned = '' } = options;
+  const kept = digestPattern.test(pinned) ? await imageOnEngine(engine, pinned) : undefined;
+  const { id } = kept ?? (await ensureStoreImage(engine, name, software, options));
+  const exportTimeoutMs = 15 * 60_000;
+  return {
+    key: id,
+    open: () =>
+      engine.attempt(`read the image ${name}`, (docker) => docker.getImage(id).get(), exportTimeoutMs),
+  };
+}
+
+async function unpack(name: string, source: Source, signal: AbortSignal): Promise<UnpackedImage> {
+  // Other users must not reach the files, which may be writable by everyone.
+  await mkdir(imageCacheDirectory(), { recursive: true, mode: 0o700 });
+  await removeAbandoned();
+  const work = await mkdtemp(join(imageCacheDirectory(), `unpacking-${process.pid}-`));
+  try {
+    const archive = await readImageArchive(await source.open(), work, signal);
+    const { digest: id, config } = archive;
+    if (archive.platform !== platform)
+      throw new Error(`it is built for ${archive.platform}, but the simulator runs only ${platform}`);
+    const image = { name, id, config, root: join(directoryOf(id), 'root') };
+    if (existsSync(directoryOf(id))) return image;
+    const root = join(work, 'image', 'root');
+    await mkdir(root, { recursive: true, mode: 0o755 });
+    const limit = new SizeLimit();
+    for (const [index, { file, digest }] of archive.layers.entries()) {
+      if ((await applyLayer(file, root, limit, signal)) !== digest)
+        throw new Error(`layer ${index + 1} does not match its digest, so the archive is damaged`);
+    }
+    await writeFile(join(work, 'image', 'config.json'), JSON.stringify(config));
+    await rename(join(work, 'image'), directoryOf(id)).catch((error: unknown) => {
+      // Another process may have unpacked the same image meanwhile.
+      if (!existsSync(directoryOf(id))) throw error;
+    });
+    return image;
+  } catch (error) {
+    signal.throwIfAborted();
+    throw error instanceof EnvironmentError ? error : unreadableImage(name, error);
+  } finally {
+    await rm(work, { recursive: true, force: true });
+  }
+}
+
+/** Removes what killed processes were unpacking. The age spares processes in other containers that share the cache. */
+async function removeAbandoned(): Promise<void> {
+  const minAgeMs = 15 * 60_000;
+  for (const name of await readdir(imageCacheDirectory())) {
+    const pid = /^unpacking-(\d+)-/.exec(name)?.[1];
+    if (pid === undefined || identityOf(Number(pid)) !== undefined) continue;
+    const path = join(imageCacheDirectory(), name);
+    const modifiedMs = (await stat(path).catch(() => undefined))?.mtimeMs ?? 0;
+    if (Date.now() - modifiedMs > minAgeMs) await rm(path, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { imageCommand, parseImageConfig } from './image-config.ts';
+
+const words = (text: string) => text.split(' ').filter(Boolean);
+
+it.each([
+  ['/store', 'serve', '', '/store serve'],
+  ['/store', 'serve', '-p 1', '/store -p 1'],
+  ['/store', '', '/store -p 1', '/store -p 1'],
+  ['/bin/store serve', '', 'store repair', '/bin/store repair'],
+  ['/bin/store', '', '/data/store', '/bin/store /data/store'],
+  ['entrypoint.sh', 'redis-server', 'redis-server -p 1', 'entrypoint.sh redis-server -p 1'],
+  ['tini -- /store', '', 'store -p 1', 'tini -- /store -p 1'],
+  ['tini --', '/store', '-p 1', 'tini -- /store -p 1'],
+  ['', '/opt/etcd', 'etcd -p 1', '/opt/etcd -p 1'],
+  ['', '/opt/etcd', '-p 1', '/opt/etcd -p 1'],
+  ['', '/opt/etcd', 'other -p 1', 'other -p 1'],
+])('ENTRYPOINT [%s], CMD [%s] and the arguments [%s] run %s', (entrypoint, cmd, args, expected) => {
+  const config = parseImageConfig({ Entrypoint: words(entrypoint), Cmd: words(cmd) });
+  expect(imageCommand(config, words(args)).argv).toEqual(words(expected));
+});

@@ -1,0 +1,98 @@
+// How a container image starts its process. Pure.
+
+import { posix } from 'node:path';
+import type { Command } from '../environment.ts';
+
+/** The parts of an image's configuration that affect its process. */
+export interface ImageConfig {
+  readonly entrypoint: readonly string[];
+  readonly cmd: readonly string[];
+  /** Always includes PATH. */
+  readonly env: Readonly<Record<string, string>> & { readonly PATH: string };
+  /** `USER[:GROUP]`, as names or IDs; empty for root. */
+  readonly user: string;
+  readonly workingDirectory: string;
+  readonly volumes: readonly string[];
+}
+
+/** An image whose layers have been unpacked into a directory on this machine. */
+export interface UnpackedImage {
+  /** As the adapter or `--image` names it. */
+  readonly name: string;
+  /** The digest of its configuration, which Docker calls the image ID. */
+  readonly id: string;
+  readonly config: ImageConfig;
+  readonly root: string;
+}
+
+/** The `config` member of an OCI image configuration, which the Docker API returns as `Config`. */
+export interface OciConfig {
+  readonly Entrypoint?: readonly string[] | string | null | undefined;
+  readonly Cmd?: readonly string[] | null | undefined;
+  readonly Env?: readonly string[] | null | undefined;
+  readonly User?: string | undefined;
+  readonly WorkingDir?: string | undefined;
+  readonly Volumes?: object | null | undefined;
+}
+
+const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+export function parseImageConfig({
+  Entrypoint,
+  Cmd,
+  Env,
+  User,
+  WorkingDir,
+  Volumes,
+}: OciConfig): ImageConfig {
+  const variables = (Env ?? []).map((line) => line.split(/=(.*)/s, 2) as [string, string?]);
+  return {
+    entrypoint: [Entrypoint ?? []].flat(),
+    cmd: Cmd ?? [],
+    env: { PATH: defaultPath, ...Object.fromEntries(variables.map(([name, value = '']) => [name, value])) },
+    user: User ?? '',
+    workingDirectory: posix.resolve('/', WorkingDir ?? ''),
+    volumes: Object.keys(Volumes ?? {})
+      .map((path) => posix.resolve('/', path))
+      .toSorted(),
+  };
+}
+
+/**
+ * The command that `docker run IMAGE ARGS…` would run. In addition, `args` may begin with the image's own executable, or with a flag
+ * for the executable in CMD, so that one adapter works with and without an image.
+ */
+export function imageCommand(config: ImageConfig, args: readonly string[]): Command {
+  const { env, workingDirectory } = config;
+  return { argv: argvOf(config, args), env: { PATH: env.PATH }, workingDirectory };
+}
+
+function argvOf({ entrypoint, cmd }: ImageConfig, args: readonly string[]): readonly string[] {
+  const [first, ...rest] = args;
+  if (first === undefined) return [...entrypoint, ...cmd];
+  // An init process, as in `tini -- server`, precedes the executable.
+  const init = entrypoint.slice(0, entrypoint.indexOf('--') + 1);
+  const hasEntrypoint = entrypoint.length > init.length;
+  const executable = hasEntrypoint ? entrypoint[init.length] : cmd[0];
+  if (executable === undefined) return [...entrypoint, ...args];
+  if (isSameExecutable(first, executable)) return [...init, executable, ...rest];
+  return !hasEntrypoint && first.startsWith('-') ? [...init, executable, ...args] : [...entrypoint, ...args];
+}
+
+/** The path of the executable in ENTRYPOINT or CMD that has this name, which scratch images rarely put in PATH; else the name. */
+export function locateExecutable({ entrypoint, cmd }: ImageConfig, name: string): string {
+  const known = [entrypoint[0], cmd[0]].find(
+    (path) => path?.startsWith('/') && posix.basename(path) === name,
+  );
+  return known ?? name;
+}
+
+/** The path at which the image expects its data: its VOLUME, if it declares exactly one. */
+export function dataVolumeOf({ volumes }: ImageConfig): string | undefined {
+  return volumes.length === 1 ? volumes[0] : undefined;
+}
+
+function isSameExecutable(word: string, executable: string): boolean {
+  if (word === executable) return true;
+  return !word.startsWith('/') && word.replace(/^\.\//, '') === posix.basename(executable);
+}

@@ -1,0 +1,34 @@
+// How a store's own container image affects the plan.
+
+import { UsageError } from '../core/errors.ts';
+import type { System } from '../core/system.ts';
+import type { TestPlan } from '../run/test-plan.ts';
+import type { TestConfig } from './config/test-config.ts';
+
+/** The system's own images, oldest first; empty if it has none. */
+export function imagesOf({ software }: Pick<System, 'software'>): readonly string[] {
+  return typeof software === 'object' ? (software.images ?? []) : [];
+}
+
+/** An image runs in Docker by default. */
+export function withImageEnvironment(config: TestConfig, system: TestConfig['system']): TestConfig {
+  const hasImage = config.image !== undefined || (typeof system === 'object' && imagesOf(system).length > 0);
+  return hasImage && config.environment === undefined ? { ...config, environment: 'docker' } : config;
+}
+
+/** Throws UsageError if `--image` was given for a system that cannot run one. */
+export function refuseUnusableImage({ image }: TestConfig, system: System): void {
+  if (image !== undefined && imagesOf(system).length === 0)
+    throw new UsageError(
+      `--image needs an adapter, such as --system etcd or --system ./my-store.mjs; to write one, run: faultline init --image ${image}`,
+    );
+}
+
+export function unusedImageWarnings({ system, summary }: TestPlan, config: TestConfig): readonly string[] {
+  const image = imagesOf(system).at(-1);
+  // `--image` has its own warning.
+  if (image === undefined || summary.environment !== 'local' || config.image !== undefined) return [];
+  return [
+    `the image ${image} is not used: --env local runs commands on this machine; use --env docker or --env sim`,
+  ];
+}
