@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../harness/core/process/script-flags.ts';
 import { type Load, type LoadResult, mixes, runLoad } from './load.ts';
-import { etcd, ours, startCluster } from './measured-cluster.ts';
+import { etcd, register, startCluster } from './measured-cluster.ts';
 
 const flags = {
   connections: { type: 'string', default: '64' },
@@ -16,7 +16,10 @@ const flags = {
   seconds: { type: 'string', default: '2' },
 } as const;
 
-/** Node.js compiles the program while it runs, so each cluster gets some seconds of load before it is measured. */
+/**
+ * Node.js optimizes code while it runs, so each cluster gets a few seconds of load before it is
+ * measured.
+ */
 const warmUp: Load = { mix: 'mixed', connections: 64, warmUpMs: 0, measureMs: 10_000 };
 
 // Signals do not reach the nodes, which have their own process groups. The benchmark stops them after the current measurement.
@@ -37,9 +40,9 @@ await reportUsageErrors(async () => {
   if (!hasEtcd) print('etcd is not installed (apt-get install etcd-server): only the register is measured.');
   const directory = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
   try {
-    await using mine = await startCluster(ours, directory);
-    await using theirs = hasEtcd ? await startCluster(etcd, directory) : undefined;
-    const clusters = [mine, ...(theirs === undefined ? [] : [theirs])];
+    await using registerCluster = await startCluster(register, directory);
+    await using etcdCluster = hasEtcd ? await startCluster(etcd, directory) : undefined;
+    const clusters = [registerCluster, ...(etcdCluster === undefined ? [] : [etcdCluster])];
     for (const cluster of clusters) await runLoad(cluster.dialect, cluster.nodes, warmUp);
     printRow(['', '', 'per second', 'p50 ms', 'p99 ms', 'failed']);
     for (const mix of mixes) {
@@ -54,9 +57,11 @@ await reportUsageErrors(async () => {
         }
         for (const [i, { dialect }] of clusters.entries())
           printRow([`${mix} ${each}`, dialect.name, ...figures(results[i] ?? [])]);
-        const [own = [], others] = results;
-        if (others === undefined) continue;
-        const ratios = own.map(({ perSecond }, i) => perSecond / (others[i]?.perSecond ?? Number.NaN));
+        const [registerResults = [], etcdResults] = results;
+        if (etcdResults === undefined) continue;
+        const ratios = registerResults.map(
+          ({ perSecond }, i) => perSecond / (etcdResults[i]?.perSecond ?? Number.NaN),
+        );
         printRow(['', 'ratio', median(ratios).toFixed(2)]);
       }
     }

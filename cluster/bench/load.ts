@@ -7,7 +7,7 @@ import type { LoopbackNode } from './loopback-node.ts';
 import type { Dialect } from './measured-cluster.ts';
 
 export const mixes = ['writes', 'reads', 'mixed'] as const;
-const readShares = { writes: 0, reads: 1, mixed: 0.5 } as const;
+const readFractions = { writes: 0, reads: 1, mixed: 0.5 } as const;
 
 export interface Load {
   readonly mix: (typeof mixes)[number];
@@ -24,8 +24,8 @@ export interface LoadResult {
   readonly failures: number;
 }
 
-/** Few enough for calls to meet on a key now and then, as in real use. */
-const keys = 100;
+/** Few enough keys that calls sometimes contend, as in real use. */
+const keyCount = 100;
 const value = 'x'.repeat(64);
 
 /** The connections are spread over the nodes. */
@@ -34,14 +34,14 @@ export async function runLoad(
   nodes: readonly LoopbackNode[],
   { mix, connections, warmUpMs, measureMs }: Load,
 ): Promise<LoadResult> {
-  const never = new AbortController().signal;
+  const neverAborted = new AbortController().signal;
   // Each pending call listens to the signal.
-  setMaxListeners(0, never);
+  setMaxListeners(0, neverAborted);
   const clients = await Promise.all(
     Array.from({ length: connections }, (_, i) => {
       const node = nodes[i % nodes.length];
       if (node === undefined) throw new Error('no nodes to ask');
-      return HttpConnection.open(node.endpoint('client'), never);
+      return HttpConnection.open(node.endpoint('client'), neverAborted);
     }),
   );
   const latencies: number[] = [];
@@ -49,23 +49,23 @@ export async function runLoad(
   const startedAt = performance.now();
   const measuredFrom = startedAt + warmUpMs;
   const until = measuredFrom + measureMs;
-  const share = readShares[mix];
+  const fraction = readFractions[mix];
   await Promise.all(
     clients.map(async (client, number) => {
       for (let count = number; ; count += 1) {
-        const key = `key-${(count * 7919) % keys}`;
+        const key = `key-${(count * 7919) % keyCount}`;
         const call: Call =
-          (count * 0.618_033_988_75) % 1 < share
+          (count * 0.618_033_988_75) % 1 < fraction
             ? { f: 'read', key }
             : { f: 'write', key, value: `${value}${count}` };
-        const asked = performance.now();
-        if (asked >= until) return;
-        const attempt = await client.attempt(dialect.request(call), never);
-        const answered = performance.now();
+        const sentAt = performance.now();
+        if (sentAt >= until) return;
+        const attempt = await client.attempt(dialect.request(call), neverAborted);
+        const repliedAt = performance.now();
         const isOk =
           attempt.kind === 'replied' && dialect.outcome(call, attempt.status, attempt.body).type === 'ok';
-        if (asked < measuredFrom || answered > until) continue;
-        if (isOk) latencies.push(answered - asked);
+        if (sentAt < measuredFrom || repliedAt > until) continue;
+        if (isOk) latencies.push(repliedAt - sentAt);
         else failures += 1;
       }
     }),
@@ -80,6 +80,6 @@ export async function runLoad(
   };
 }
 
-function quantile(sorted: readonly number[], share: number): number {
-  return sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? Number.NaN;
+function quantile(sorted: readonly number[], fraction: number): number {
+  return sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? Number.NaN;
 }

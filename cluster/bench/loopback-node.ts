@@ -1,5 +1,5 @@
-// A node that runs as a program of this machine on the loopback interface, without link proxies: for tests with the real
-// program, and for measuring.
+// A node that runs as a local process on the loopback interface, without link proxies, for
+// benchmarks and for tests of the real server.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdir, open, readFile, rm } from 'node:fs/promises';
@@ -80,7 +80,7 @@ export class LoopbackNode implements Node {
     if (leader !== undefined && (await this.state()) === 'running') process.kill(-leader.pid, signal);
     if (signal !== 'SIGKILL' && signal !== 'SIGTERM') return;
     await this.exit();
-    if (leader !== undefined) await groupEnd(leader);
+    if (leader !== undefined) await waitForGroupExit(leader);
   }
 
   /** Exit code, or the signal that ended the process. */
@@ -108,7 +108,7 @@ export class LoopbackNode implements Node {
   }
 }
 
-async function groupEnd(leader: ProcessIdentity): Promise<void> {
+async function waitForGroupExit(leader: ProcessIdentity): Promise<void> {
   while (liveProcessesInGroup(leader).length > 0) await sleep(5);
 }
 

@@ -11,7 +11,7 @@ import { etcdSystem } from '../systems/etcd/etcd-system.ts';
 import { registerSystem } from '../systems/register/register-system.ts';
 import { type LoopbackNode, loopbackNodes } from './loopback-node.ts';
 
-/** One store and its calls. */
+/** How to start one store and encode its calls. */
 export interface Dialect {
   readonly name: string;
   request(call: Call): HttpRequest;
@@ -22,7 +22,7 @@ export interface Dialect {
 // etcd's default timers and snapshot count, for both stores.
 const timers = { heartbeatMs: 100, electionMs: 1_000 };
 
-export const ours: Dialect = {
+export const register: Dialect = {
   name: 'register',
   request: (call) => requestOf(call),
   outcome: outcomeOf,

@@ -20,19 +20,19 @@ export async function askNode(
 ): Promise<Answer | undefined> {
   const { time = realTime, http = socketTransport } = node;
   // One controller instead of `AbortSignal.any` and `AbortSignal.timeout`, which cost more than the request itself.
-  const late = new AbortController();
-  const giveUp = (): void => late.abort(signal.reason);
+  const timeout = new AbortController();
+  const giveUp = (): void => timeout.abort(signal.reason);
   if (signal.aborted) giveUp();
   // One listener for each pending request: not a leak.
   setMaxListeners(0, signal);
   signal.addEventListener('abort', giveUp);
   const cancel = time.timers.after(timeoutMs, () => {
-    late.abort(new DOMException(`no answer within ${timeoutMs} ms`, 'TimeoutError'));
+    timeout.abort(new DOMException(`no answer within ${timeoutMs} ms`, 'TimeoutError'));
   });
-  const inTime = late.signal;
+  const requestSignal = timeout.signal;
   try {
-    const channel = await http.open(node.endpoint('client'), inTime);
-    const attempt = await channel.attempt(request, inTime);
+    const channel = await http.open(node.endpoint('client'), requestSignal);
+    const attempt = await channel.attempt(request, requestSignal);
     await channel.close();
     if (attempt.kind !== 'replied') return undefined;
     return { status: attempt.status, body: JSON.parse(attempt.body) as unknown };

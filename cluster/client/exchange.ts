@@ -54,7 +54,7 @@ export function requestOf(call: Call, reads?: Consistency): ApiRequest {
 export function outcomeOf(call: Call, status: number, body: string): Outcome {
   const reply = parseObject(body);
   if (reply === undefined) return failure(call, 'unintelligible', `status ${status}: ${excerpt(body)}`);
-  const outcome = status === 200 ? success(call, reply) : refusal(call, reply);
+  const outcome = status === 200 ? successOutcome(call, reply) : errorOutcome(call, reply);
   return outcome ?? failure(call, 'unintelligible', `status ${status}: ${excerpt(body)}`);
 }
 
@@ -79,7 +79,7 @@ function casMismatch(found: { readonly value?: Json }): Outcome {
   return { type: 'fail', error, found };
 }
 
-function success(call: Call, reply: JsonObject): Outcome | undefined {
+function successOutcome(call: Call, reply: JsonObject): Outcome | undefined {
   switch (call.f) {
     case 'read': {
       const found = foundOf(reply);
@@ -116,7 +116,7 @@ function foundOf(object: JsonObject): { readonly value?: Json } | undefined {
 }
 
 /** Definite only if both the server and the table of errors say so. */
-function refusal(call: Call, reply: JsonObject): Outcome | undefined {
+function errorOutcome(call: Call, reply: JsonObject): Outcome | undefined {
   const error = reply['error'];
   if (!isJsonObject(error)) return undefined;
   const { code, message, definite } = error;

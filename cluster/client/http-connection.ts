@@ -15,7 +15,7 @@ type Undici = Pick<typeof import('undici'), 'Client' | 'buildConnector'>;
 
 let loaded: Promise<Undici> | undefined;
 
-/** At the first connection: tests of other stores than the register need none of it. */
+/** Loads undici on the first connection, because only tests of the register need it. */
 function loadUndici(): Promise<Undici> {
   loaded ??= import('undici');
   return loaded;
@@ -84,7 +84,9 @@ class SingleAttempt implements Dispatcher.DispatchHandler {
     signal.addEventListener('abort', this.#abort);
   }
 
-  /** Without a controller nothing was sent, and `onRequestStart` prevents that it is sent later. */
+  /**
+   * Without a controller nothing was sent, and `onRequestStart` prevents it from being sent later.
+   */
   readonly #abort = (): void => {
     const error = abortError(this.#signal);
     if (this.#controller === undefined) this.#end({ kind: 'broken', wasSent: false, error });

@@ -12,8 +12,9 @@ import { socketTransport } from './http-connection.ts';
 const ping = { method: 'GET', path: '/ping' } as const;
 
 /**
- * Rejects if no connection is possible or a ping gets no answer: forwarded ports accept connections even without a
- * program behind them. No call has been sent then, so it certainly did not happen.
+ * Rejects if it cannot connect or a ping gets no reply: forwarded ports accept connections even
+ * without a process behind them. No call has been sent at that point, so the call definitely did
+ * not happen.
  */
 export async function openRegisterClient(
   endpoint: Address,
@@ -31,13 +32,13 @@ export async function openRegisterClient(
     });
   }
   return {
-    async invoke(call, late) {
+    async invoke(call, callSignal) {
       const request = validRequest(call, reads);
       if (request === undefined) return failure(call, 'bad-request', JSON.stringify(call));
-      const attempt = await connection.attempt(request, late);
+      const attempt = await connection.attempt(request, callSignal);
       if (attempt.kind === 'replied') return outcomeOf(call, attempt.status, attempt.body);
       if (!attempt.wasSent) return failure(call, 'connection-refused', attempt.error.message);
-      return failure(call, late.aborted ? 'gave-up' : 'connection-lost', attempt.error.message);
+      return failure(call, callSignal.aborted ? 'gave-up' : 'connection-lost', attempt.error.message);
     },
     close: () => connection.close(),
   };

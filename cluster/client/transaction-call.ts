@@ -14,7 +14,7 @@ const operations: Readonly<Record<string, (key: string, value: Json | undefined)
   add: (key, amount) => ({ op: 'add', key, amount }),
 };
 
-/** The body of the request. Throws TypeError if the value is no transaction. */
+/** The request body. Throws TypeError if the value is not a transaction. */
 export function transactionBody(value: Json | undefined): Json {
   if (isJsonObject(value)) return value;
   if (!Array.isArray(value)) throw new TypeError('a txn needs a list of micro-operations, or a transaction');

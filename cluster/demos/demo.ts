@@ -52,6 +52,10 @@ const lastLines = 4;
 /** Keeps the first and the last lines of a long trace. */
 function shortened(lines: readonly string[]): readonly string[] {
   if (lines.length <= maxLines) return lines;
-  const left = lines.length - firstLines - lastLines;
-  return [...lines.slice(0, firstLines), `            … ${left} similar lines`, ...lines.slice(-lastLines)];
+  const omitted = lines.length - firstLines - lastLines;
+  return [
+    ...lines.slice(0, firstLines),
+    `            … ${omitted} similar lines`,
+    ...lines.slice(-lastLines),
+  ];
 }

@@ -36,7 +36,7 @@ export const figure8: Demo = {
           undefined,
           `(b) ${s3} and ${s4} elect ${s5}, which writes x = 2; no other node receives it`,
         );
-        stage.keepEntries(s5);
+        stage.withholdEntries(s5);
         await stage.elect(s5, [s3, s4]);
         void stage.put(s5, 'x', 2);
         await stage.until(`the entry at ${s5}`, () => lastIndex(s5) > settled);
@@ -53,7 +53,7 @@ export const figure8: Demo = {
         await stage.elect(s1, [s2, s3]);
         await stage.pass(100);
         // As in the figure, this leader also has a later write that reaches no other node.
-        stage.keepEntries(s1);
+        stage.withholdEntries(s1);
         void stage.put(s1, 'x', 3);
         await stage.pass(100);
         const committed = holdersOf(1);
@@ -61,7 +61,7 @@ export const figure8: Demo = {
         stage.crash(s1);
 
         stage.trace.add(undefined, `(d) ${s5} restarts, and asks ${s2}, ${s3} and ${s4} for their votes`);
-        stage.keepEntries(undefined);
+        stage.withholdEntries(undefined);
         stage.start(s5);
         const isElected = await stage.elect(s5, [s2, s3, s4], 5_000).then(
           () => true,

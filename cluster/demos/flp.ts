@@ -9,12 +9,12 @@ import type { Stage } from './stage.ts';
 
 const defaultElectionMs = 300;
 /** Maximum message delay in the scenes with bounded delays. */
-const boundMs = 100;
+const maxDelayMs = 100;
 /** Time from which delays are bounded in the last scene. */
-const stabilizesMs = 4_000;
+const stabilizationMs = 4_000;
 
 /** Delay in microseconds that outlasts any candidacy: an election timeout is at most twice `electionMs`. */
-const lateBy = (electionMs: number): number => 2_500 * electionMs;
+const adversaryDelayUs = (electionMs: number): number => 2_500 * electionMs;
 
 export const flp: Demo = {
   name: 'flp',
@@ -37,10 +37,10 @@ export const flp: Demo = {
         'timeouts four times as long, and the adversary waits longer too',
         4 * defaultElectionMs,
       ),
-      await bounded(`the same adversary, with delays of at most ${boundMs} ms`, 0),
+      await bounded(`the same adversary, with delays of at most ${maxDelayMs} ms`, 0),
       await bounded(
-        `unbounded delays for ${stabilizesMs / 1_000} s, then at most ${boundMs} ms`,
-        stabilizesMs,
+        `unbounded delays for ${stabilizationMs / 1_000} s, then at most ${maxDelayMs} ms`,
+        stabilizationMs,
       ),
     ];
   },
@@ -61,7 +61,7 @@ function unbounded(title: string, electionMs: number): Promise<Scene> {
   return scene(title, { nodes: 3, flags: [`--election-ms=${electionMs}`] }, async (stage) => {
     const watch = watchLeaders(stage);
     let held = 0;
-    const delayUs = lateBy(electionMs);
+    const delayUs = adversaryDelayUs(electionMs);
     stage.world.network.adversary = (_link, frame) => {
       if (raftMessageOf(frame)?.kind !== 'request-vote') return 'pass';
       held += 1;
@@ -80,19 +80,19 @@ function unbounded(title: string, electionMs: number): Promise<Scene> {
   });
 }
 
-/** The same adversary, but from `fromMs` on it can delay messages by at most `boundMs`. */
+/** The same adversary, but from `fromMs` on it can delay messages by at most `maxDelayMs`. */
 function bounded(title: string, fromMs: number): Promise<Scene> {
   return scene(title, { nodes: 3, flags: [`--election-ms=${defaultElectionMs}`] }, async (stage) => {
     const watch = watchLeaders(stage);
     stage.world.network.adversary = (_link, frame) => {
       if (raftMessageOf(frame)?.kind !== 'request-vote') return 'pass';
-      const isFree = stage.world.time.nowUs < fromMs * 1_000;
-      return { delayUs: isFree ? lateBy(defaultElectionMs) : boundMs * 1_000 };
+      const isUnbounded = stage.world.time.nowUs < fromMs * 1_000;
+      return { delayUs: isUnbounded ? adversaryDelayUs(defaultElectionMs) : maxDelayMs * 1_000 };
     };
     stage.start(...stage.names);
     if (fromMs > 0) {
       await stage.pass(fromMs);
-      stage.trace.add(undefined, `message delays are at most ${boundMs} ms from now on`);
+      stage.trace.add(undefined, `message delays are at most ${maxDelayMs} ms from now on`);
     }
     const early = watch.leaders();
     const leader = await stage.elected();

@@ -20,23 +20,23 @@ export const splitBrain: Demo = {
         const leader = await stage.elected();
         await stage.pass(300);
         await stage.write(leader, 1);
-        const few = [leader, stage.names.find((name) => name !== leader) ?? ''];
-        const many = stage.names.filter((name) => !few.includes(name));
-        for (const a of few) for (const b of many) stage.cut(a, b);
-        stage.trace.add(undefined, `partition between ${few.join(', ')} and ${many.join(', ')}`);
-        const other = await stage.elected(many);
+        const minority = [leader, stage.names.find((name) => name !== leader) ?? ''];
+        const majority = stage.names.filter((name) => !minority.includes(name));
+        for (const a of minority) for (const b of majority) stage.cut(a, b);
+        stage.trace.add(undefined, `partition between ${minority.join(', ')} and ${majority.join(', ')}`);
+        const other = await stage.elected(majority);
         await stage.pass(200);
-        const byMany = await stage.write(other, 2);
-        const byFew = await stage.write(leader, 3);
+        const majorityAcked = await stage.write(other, 2);
+        const minorityAcked = await stage.write(leader, 3);
         stage.world.network.heal();
         stage.trace.add(undefined, 'partition healed');
         await stage.pass(2_000);
         await stage.read(await stage.elected());
         return {
-          outcome: byFew
+          outcome: minorityAcked
             ? 'Both sides acknowledged a write, and one of the two is lost.'
             : 'Only the side with a majority acknowledged its write.',
-          isAsExpected: byMany && byFew === isMutant,
+          isAsExpected: majorityAcked && minorityAcked === isMutant,
         };
       },
     ),

@@ -77,7 +77,7 @@ export class Stage extends VirtualCluster {
   }
 
   /** Drops all entries that this node sends, but no other messages. With `undefined`, all messages pass. */
-  keepEntries(name: string | undefined): void {
+  withholdEntries(name: string | undefined): void {
     this.world.network.adversary = (link, frame) => {
       const message = raftMessageOf(frame);
       return link.from === name && message?.kind === 'append' && message.entries.length > 0 ? 'drop' : 'pass';

@@ -30,6 +30,6 @@ export const mutants: readonly Mutant[] = Object.entries<MutantDefinition>({
 
 /** Also accepts names of earlier versions. */
 export function mutantNamed(name: string): Mutant | undefined {
-  const [today = name] = Object.entries(formerNames).find(([, names]) => names.includes(name)) ?? [];
-  return mutants.find((mutant) => mutant.name === today);
+  const [current = name] = Object.entries(formerNames).find(([, names]) => names.includes(name)) ?? [];
+  return mutants.find((mutant) => mutant.name === current);
 }

@@ -1,6 +1,11 @@
 // Bugs in client replies and command execution (§8, thesis §6.3).
 
-import { decideAtOnce, decidedResult, executeAgain, foreseenResult } from './faulty-parts/faulty-results.ts';
+import {
+  decidedResult,
+  decideOnArrival,
+  executeAgain,
+  speculativeResult,
+} from './faulty-parts/faulty-results.ts';
 import type { MutantDefinitions } from './mutant.ts';
 
 const inSessions = { conditions: ['sessions'] } as const;
@@ -16,13 +21,13 @@ export const clientMutants = {
     about: 'a leader acknowledges a command when only its own disk has it',
     nemesis: ['partition', 'kill'],
     rules: { mayAcknowledge: () => true },
-    unmasking: { serverRules: { resultOf: foreseenResult } },
+    unmasking: { serverRules: { resultOf: speculativeResult } },
   },
   'false-failure': {
     about: 'a deposed leader reports pending commands as failed, although they may still be committed',
     nemesis: ['partition', 'pause', 'kill'],
     rules: { mayStillCommit: () => false },
-    serverRules: { lostForward: () => 'not-leader' },
+    serverRules: { lostForwardError: () => 'not-leader' },
     unmasking: { conditions: ['slow syncs'] },
   },
   'forwarded-again': {
@@ -33,7 +38,7 @@ export const clientMutants = {
   'cas-decided-early': {
     about: 'a leader decides a cas when the request arrives, not when its entry is applied',
     nemesis: [],
-    serverRules: { commandFor: decideAtOnce, resultOf: decidedResult },
+    serverRules: { commandFor: decideOnArrival, resultOf: decidedResult },
   },
   'expiry-by-wall-clock': {
     about: 'each node expires sessions by its own wall clock',

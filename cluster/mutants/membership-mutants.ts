@@ -9,8 +9,8 @@ const changes = ['membership changes'] as const;
 /** A change of a single voter needs no joint membership (thesis §4.1) if the rule of the erratum is followed. */
 const oneAtATime = {
   needsJoint: (from, to) => {
-    const differ = [...from, ...to].filter((id) => !from.includes(id) || !to.includes(id));
-    return differ.length > 1 && paperRules.needsJoint(from, to);
+    const changed = [...from, ...to].filter((id) => !from.includes(id) || !to.includes(id));
+    return changed.length > 1 && paperRules.needsJoint(from, to);
   },
 } satisfies Partial<typeof paperRules>;
 

@@ -50,7 +50,7 @@ export interface MutantDefinition {
   readonly about: string;
   /** Faults under which clients can see the bug. Empty if it shows without faults. */
   readonly nemesis: readonly string[];
-  /** The workload that shows it, if operations on registers do not. */
+  /** The workload that exposes the bug, if register operations do not. */
   readonly workload?: string;
   readonly rules?: Partial<Rules>;
   readonly serverRules?: Partial<ServerRules>;
@@ -59,7 +59,7 @@ export interface MutantDefinition {
 
 export type MutantDefinitions = Readonly<Record<string, MutantDefinition>>;
 
-/** All rules that a node runs by. */
+/** All rules that a node follows. */
 interface NodeRules {
   readonly rules: Rules;
   readonly serverRules: ServerRules;

@@ -2,7 +2,7 @@
 
 import { paperRules } from '../raft/rules.ts';
 import { readsByLease } from './faulty-parts/removed-safeguards.ts';
-import { noteWrite, showNoted } from './faulty-parts/transaction-reads.ts';
+import { readUncommitted, recordWrite } from './faulty-parts/transaction-reads.ts';
 import type { MutantDefinitions } from './mutant.ts';
 
 const pinned = ['pinned readers'] as const;
@@ -59,7 +59,7 @@ export const readMutants = {
   'dirty-read': {
     about: 'a leader returns writes before they are committed',
     nemesis: ['partition', 'pause'],
-    serverRules: { commandFor: noteWrite, found: showNoted },
+    serverRules: { commandFor: recordWrite, found: readUncommitted },
     unmasking: { conditions: pinned },
   },
 } satisfies MutantDefinitions;

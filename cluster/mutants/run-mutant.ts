@@ -1,4 +1,4 @@
-// The node program with the flag `--mutant NAME`, which replaces rules of the node.
+// The node server with the flag `--mutant NAME`, which replaces some of the node's rules.
 
 import { UsageError } from '../../harness/core/errors.ts';
 import { type ProcessWorld, runNode } from '../server/host-process.ts';
@@ -6,7 +6,7 @@ import type { NodeOptions } from '../server/options.ts';
 import { mutantNamed, mutants } from './catalogue.ts';
 import type { Mutant } from './mutant.ts';
 
-/** Must be 1 in the environment of a mutant, so that none starts by accident. */
+/** This environment variable must be 1 for a mutant to run, so that none starts by accident. */
 export const mutantPermission = 'FAULTLINE_ALLOW_MUTANT';
 
 /** Like `runNode`, which it calls for arguments without `--mutant`. */
@@ -37,7 +37,7 @@ export function runMutant(
   });
 }
 
-/** Flags that the bug needs in order to show. Flags of the command line come later and take precedence. */
+/** Flags that the bug needs in order to show. Command-line flags come later and take precedence. */
 function defaultsOf({
   unmasking: { snapshotEvery, keepEntries, segmentBytes, powerLoss },
 }: Mutant): readonly string[] {

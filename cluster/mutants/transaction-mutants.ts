@@ -4,15 +4,15 @@ import type { Command } from '../register/command.ts';
 import { executeAll } from '../register/operation.ts';
 import type { RegisterMap } from '../register/register.ts';
 import {
-  noteRolledBack,
-  readInAnotherOrder,
+  applyOutOfOrder,
   readOldCopy,
   readOnArrival,
   readOnArrivalUnlessOverwritten,
-  resultsOfSnapshot,
+  readOutOfOrder,
+  readUncommitted,
+  recordRolledBack,
   rollBackSome,
-  showInAnotherOrder,
-  showNoted,
+  snapshotResults,
 } from './faulty-parts/transaction-reads.ts';
 import type { MutantDefinitions } from './mutant.ts';
 
@@ -33,8 +33,8 @@ export const transactionMutants = {
     about: 'every tenth transaction is executed although its conditions do not hold',
     nemesis: [],
     serverRules: {
-      commandFor: (asked, register) =>
-        asked.op === 'txn' && register.version % 10 === 0 ? { ...asked, if: [] } : asked,
+      commandFor: (requested, register) =>
+        requested.op === 'txn' && register.version % 10 === 0 ? { ...requested, if: [] } : requested,
     },
   },
   'early-conditions': {
@@ -48,20 +48,20 @@ export const transactionMutants = {
       'a transaction returns what it read when its request arrived, although others may have written since',
     nemesis: [],
     workload: 'append',
-    serverRules: { commandFor: readOnArrival, resultOf: resultsOfSnapshot },
+    serverRules: { commandFor: readOnArrival, resultOf: snapshotResults },
   },
   'write-skew': {
     about:
       'a transaction returns what it read when its request arrived, and aborts only on write-write conflicts',
     nemesis: [],
     workload: 'append',
-    serverRules: { commandFor: readOnArrivalUnlessOverwritten, resultOf: resultsOfSnapshot },
+    serverRules: { commandFor: readOnArrivalUnlessOverwritten, resultOf: snapshotResults },
   },
   'long-fork': {
     about: 'each node shows transactions that have no key in common in a different order',
     nemesis: [],
     workload: 'append',
-    serverRules: { apply: showInAnotherOrder, found: readInAnotherOrder },
+    serverRules: { apply: applyOutOfOrder, found: readOutOfOrder },
   },
   'stale-snapshot': {
     about: 'reads use a snapshot that is refreshed only every 20 changes',
@@ -73,14 +73,14 @@ export const transactionMutants = {
     about: 'a leader returns what a transaction wrote before it was rolled back (dirty read)',
     nemesis: [],
     workload: 'append',
-    serverRules: { commandFor: noteRolledBack, found: showNoted },
+    serverRules: { commandFor: recordRolledBack, found: readUncommitted },
     unmasking: { serverRules: { commandFor: rollBackSome } },
   },
 } satisfies MutantDefinitions;
 
-function decideEarly(asked: Command, register: RegisterMap): Command {
-  if (asked.op !== 'txn') return asked;
-  const [{ branch }] = executeAll(asked, (key) => register.content(key), 0);
+function decideEarly(requested: Command, register: RegisterMap): Command {
+  if (requested.op !== 'txn') return requested;
+  const [{ branch }] = executeAll(requested, (key) => register.content(key), 0);
   // No client can write the empty key.
-  return { ...asked, if: branch === 'then' ? [] : [{ key: '', value: null }] };
+  return { ...requested, if: branch === 'then' ? [] : [{ key: '', value: null }] };
 }

@@ -14,7 +14,7 @@ import { PrimaryBackup } from './primary-backup.ts';
 
 /** Every node answers reads from its own copy. */
 const serverRules = { ...correctServerRules, mayReadOwnState: () => true };
-/** A node that lost its data needs no new identity: it gets them from the primary. */
+/** A node that lost its data needs no new identity: it gets the state from the primary. */
 const identity = { incarnation: '0'.repeat(16), join: 0 };
 const owner = 0;
 
@@ -99,7 +99,7 @@ export class PrimaryBackupServer {
     this.#transport.dial();
   }
 
-  /** The latest state is written when the one before is on disk. */
+  /** Writes the latest state once the previous write is on disk. */
   #save(state: Snapshot): void {
     this.#unsaved = state;
     this.#saving ??= this.#write().catch((error: unknown) => this.#options.onFatal(error));

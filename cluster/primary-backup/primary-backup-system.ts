@@ -1,4 +1,5 @@
-// The `System` for the register that is replicated by state transfer: the same clients, and the same program with a flag.
+// The `System` for the register that is replicated by state transfer: the same clients, and the
+// same server with a flag.
 
 import type { System } from '../../harness/core/system.ts';
 import { registerSystem } from '../systems/register/register-system.ts';

@@ -18,7 +18,10 @@ interface PrimaryBackupOptions {
   readonly nodes: readonly NodeId[];
   /** The time between two state transfers. */
   readonly transferMs: number;
-  /** A backup takes over after this long without the primary; the one after it waits twice as long. */
+  /**
+   * The next backup in line takes over after this long without the primary; the following one waits
+   * twice as long.
+   */
   readonly takeoverMs: number;
   readonly saved?: Snapshot | undefined;
 }
@@ -37,7 +40,7 @@ export class PrimaryBackup {
   role: Role = 'follower';
   leader: NodeId | null = null;
   term: number;
-  /** Counts the changes. */
+  /** The number of commands applied. */
   applied: number;
   readonly #options: PrimaryBackupOptions;
   readonly #events: PrimaryBackupEvents;
@@ -70,7 +73,7 @@ export class PrimaryBackup {
     return this.#clock.now();
   }
 
-  /** Commands are carried out and answered at once. */
+  /** Executes and answers commands immediately. */
   submit(input: Input): void {
     if (input.kind !== 'propose') return;
     const { ticket, data } = input;
@@ -123,7 +126,7 @@ export class PrimaryBackup {
     this.#timer = host.clock.timer(transferMs, () => this.#tick());
   }
 
-  /** A backup that has the latest state gets a message without it, which shows that the primary lives. */
+  /** A backup that already has the latest state gets an empty message as a heartbeat. */
   #transfer(): void {
     const { nodes, id } = this.#options;
     const { term, applied: index, membership } = this;

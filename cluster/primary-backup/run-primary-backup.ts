@@ -1,4 +1,4 @@
-// The node program with the flag `--primary-backup`.
+// The node server with the flag `--primary-backup`.
 
 import { type ProcessWorld, runServer } from '../server/host-process.ts';
 import { PrimaryBackupServer } from './primary-backup-server.ts';

@@ -1,7 +1,7 @@
 // Nodes that hear a leader, or may have heard one before a crash, do not vote for others (§6, thesis §9.6).
 
 import { beforeEach, describe, expect, it } from 'vitest';
-import { beat, receive, three } from './paper/paper.fixture.ts';
+import { heartbeat, receive, three } from './paper/paper.fixture.ts';
 import { PureCluster } from './testing/pure-cluster.fixture.ts';
 
 let cluster: PureCluster;
@@ -10,13 +10,13 @@ let cluster: PureCluster;
 beforeEach(() => {
   cluster = new PureCluster({ ids: three });
   cluster.elect('a');
-  beat(cluster, 'a');
+  heartbeat(cluster, 'a');
   cluster.cutOneWay('a', 'c');
 });
 
 describe('a pre-vote', () => {
   it('is refused by a node that hears the leader', () => {
-    while (cluster.deadline('a') < cluster.deadline('c')) beat(cluster, 'a');
+    while (cluster.deadline('a') < cluster.deadline('c')) heartbeat(cluster, 'a');
     cluster.timeOut('c');
     cluster.stabilize();
     expect([cluster.leaders, cluster.status('c').role]).toEqual([['a'], 'pre-candidate']);

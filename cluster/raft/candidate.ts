@@ -32,7 +32,7 @@ export class Candidate {
   /** §5.2: moves to the next term, votes for itself and requests votes. */
   startElection(isTransfer: boolean): void {
     const node = this.#node;
-    node.term = node.rules.termToStandIn(node.term, !this.#hasStartedElection && node.votedFor === node.id);
+    node.term = node.rules.electionTerm(node.term, !this.#hasStartedElection && node.votedFor === node.id);
     node.votedFor = node.rules.voteOfCandidate(node.id);
     this.#hasStartedElection = true;
     node.role = 'candidate';
@@ -75,7 +75,7 @@ export class Candidate {
       rules.mayGrantVote(votedFor, candidate, this.#isUpToDate(request));
     if (granted) {
       node.votedFor = candidate;
-      if (rules.mustWaitAfterVote()) node.waitForElection();
+      if (rules.mustWaitAfterVote()) node.resetElectionTimer();
     }
     node.send(candidate, { kind: 'vote', term, granted });
   }
@@ -97,7 +97,7 @@ export class Candidate {
 
   #begin(): void {
     this.#node.leader = null;
-    this.#node.waitForElection();
+    this.#node.resetElectionTimer();
     this.#votes = new Set([this.#node.id]);
   }
 }

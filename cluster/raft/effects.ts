@@ -20,7 +20,7 @@ import type {
 type Append = Extract<Message, { kind: 'append' }>;
 
 /** Shared, because most steps have few effects. */
-const nothing: readonly never[] = [];
+const empty: readonly never[] = [];
 
 /** The list with one more item. Reuses the array unless it is the shared empty one. */
 export function added<T>(list: readonly T[], item: T): readonly T[] {
@@ -37,19 +37,18 @@ export class EffectsBuilder {
   compactTo: Index | undefined;
   whenPersisted: Effects['whenPersisted'];
   restore: Snapshot | undefined;
-  append: readonly Entry[] = nothing;
-  send: readonly Envelope[] = nothing;
-  apply: readonly Entry[] = nothing;
-  answers: readonly Answer[] = nothing;
-  forgotten: readonly Forgotten[] = nothing;
+  append: readonly Entry[] = empty;
+  send: readonly Envelope[] = empty;
+  apply: readonly Entry[] = empty;
+  answers: readonly Answer[] = empty;
+  forgotten: readonly Forgotten[] = empty;
 
   /** Always creates objects of the same shape, which keeps property access fast. */
   finish(): Effects {
     const { hardState, snapshot, truncateFrom, compactTo, append, send, forgotten } = this;
-    const isNothing =
-      append.length === 0 && (hardState ?? snapshot ?? truncateFrom ?? compactTo) === undefined;
+    const isEmpty = append.length === 0 && (hardState ?? snapshot ?? truncateFrom ?? compactTo) === undefined;
     return {
-      persist: isNothing ? undefined : { hardState, snapshot, truncateFrom, append, compactTo },
+      persist: isEmpty ? undefined : { hardState, snapshot, truncateFrom, append, compactTo },
       whenPersisted: this.whenPersisted,
       // No message may carry a term that this node could forget in a crash, or it could become the leader of that term
       // twice.
@@ -72,12 +71,12 @@ export function mergeEffects(list: readonly Effects[]): Effects {
   const only = list.length === 1 ? list[0] : undefined;
   if (only !== undefined) return only;
   const all = new EffectsBuilder();
-  for (const { persist, whenPersisted, send, forgotten = nothing, restore, apply, answers } of list) {
+  for (const { persist, whenPersisted, send, forgotten = empty, restore, apply, answers } of list) {
     if (persist !== undefined) addPersist(all, persist);
     all.whenPersisted = whenPersisted ?? all.whenPersisted;
     all.restore = restore ?? all.restore;
     for (const envelope of send) all.send = added(all.send, envelope);
-    for (const one of forgotten) all.forgotten = added(all.forgotten, one);
+    for (const item of forgotten) all.forgotten = added(all.forgotten, item);
     for (const entry of apply) all.apply = added(all.apply, entry);
     for (const answer of answers) all.answers = added(all.answers, answer);
   }
@@ -91,7 +90,7 @@ function addPersist(all: EffectsBuilder, next: NonNullable<Effects['persist']>):
   all.hardState = next.hardState ?? all.hardState;
   if (next.snapshot !== undefined) {
     all.snapshot = next.snapshot;
-    [all.truncateFrom, all.compactTo, all.append] = [undefined, undefined, nothing];
+    [all.truncateFrom, all.compactTo, all.append] = [undefined, undefined, empty];
   }
   if (next.truncateFrom !== undefined) {
     // Cuts entries that are not written yet without a truncation on disk. After a snapshot there are no others.
@@ -130,8 +129,9 @@ function joinAppends(envelopes: readonly Envelope[]): readonly Envelope[] {
 }
 
 /**
- * `undefined` if the second does not continue the first, or if the result would exceed the limits of one append. It has the
- * round of the second: nothing of this message was sent before that round started.
+ * Returns `undefined` if `next` does not continue `first`, or if the result would exceed the limits
+ * of one append. The result has the round of `next`, since no part of it was sent before that round
+ * started.
  */
 function joinedAppend(first: Message | undefined, next: Append): Append | undefined {
   if (first?.kind !== 'append' || next.term !== first.term) return undefined;
@@ -140,6 +140,6 @@ function joinedAppend(first: Message | undefined, next: Append): Append | undefi
   if (next.entries.length === 0) return { ...next, prevIndex, prevTerm, entries: first.entries };
   const entries = [...first.entries, ...next.entries];
   const dataLength = entries.reduce((total, { data }) => total + data.length, 0);
-  const isLarger = entries.length > appendLimits.entries || dataLength > appendLimits.dataLength;
-  return isLarger ? undefined : { ...next, prevIndex, prevTerm, entries };
+  const exceedsLimits = entries.length > appendLimits.entries || dataLength > appendLimits.dataLength;
+  return exceedsLimits ? undefined : { ...next, prevIndex, prevTerm, entries };
 }

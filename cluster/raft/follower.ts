@@ -10,7 +10,7 @@ import { noRound } from './replication/replication.ts';
 type Received<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>;
 
 /** §5.1: replies to a stale leader with the current term. The reply does not confirm any round. */
-export function refuseStale(node: NodeState, from: NodeId, message: Received<'append' | 'install'>): void {
+export function rejectStale(node: NodeState, from: NodeId, message: Received<'append' | 'install'>): void {
   if (message.kind === 'append') {
     const { prevIndex } = message;
     const firstIndex = node.log.lastIndex + 1;
@@ -30,7 +30,7 @@ export class Follower {
     this.#incoming = new IncomingSnapshot(node.rules);
   }
 
-  takeAppend(from: NodeId, append: Received<'append'>): void {
+  onAppend(from: NodeId, append: Received<'append'>): void {
     const node = this.#node;
     const { log, rules, term } = node;
     const { round, prevIndex, prevTerm, entries } = append;
@@ -46,11 +46,13 @@ export class Follower {
       node.send(from, { kind: 'refused', term, round, prevIndex, ...hint });
       return;
     }
-    const isNews = this.#append(isCovered ? entries.filter(({ index }) => index > log.base.index) : entries);
+    const hasChanged = this.#append(
+      isCovered ? entries.filter(({ index }) => index > log.base.index) : entries,
+    );
     const covered = prevIndex + entries.length;
     node.commit = Math.max(node.commit, rules.followerCommit(append.commit, covered, log.lastIndex));
     const match = rules.knownMatch(covered, log.lastIndex);
-    const barrier = rules.mustPersistFirst(isNews) ? 'persisted' : 'none';
+    const barrier = rules.mustPersistFirst(hasChanged) ? 'persisted' : 'none';
     node.send(from, { kind: 'appended', term, round, match }, barrier);
   }
 
@@ -78,12 +80,12 @@ export class Follower {
   }
 
   /** A duplicate or delayed chunk changes nothing, and is answered with the offset that is needed. */
-  takeInstall(from: NodeId, install: Received<'install'>): void {
+  onInstall(from: NodeId, install: Received<'install'>): void {
     const node = this.#node;
     const { round, mark } = install;
     const answer = (offset: number, done: boolean) =>
       node.send(from, { kind: 'installed', term: node.term, round, index: mark.index, offset, done });
-    if (!node.rules.isSnapshotNews(mark.index, node.commit)) return answer(0, true);
+    if (!node.rules.isSnapshotNewer(mark.index, node.commit)) return answer(0, true);
     if (!node.rules.mayInstall(node.id, mark.membership)) return answer(0, false);
     const { offset, whole } = this.#incoming.take(install);
     if (whole !== undefined) this.#install(whole);

@@ -11,7 +11,7 @@ import type { LeaderView } from './replication/follower-progress.ts';
 import { Replication } from './replication/replication.ts';
 import type { FollowerStatus } from './status.ts';
 
-type Answered = Extract<Message, { kind: 'appended' | 'refused' | 'installed' }>;
+type FollowerResponse = Extract<Message, { kind: 'appended' | 'refused' | 'installed' }>;
 type InputOf<Kind extends Input['kind']> = Extract<Input, { kind: Kind }>;
 
 /**
@@ -75,7 +75,7 @@ export class Leader {
     const lateMs = now - this.#node.deadline;
     if (!rules.mayTrustClock(0, lateMs, settings.heartbeatMs)) this.forgetLease();
     this.#node.deadline = now + settings.heartbeatMs;
-    this.#replication.beat();
+    this.#replication.onHeartbeat();
     const silentMs = now - this.#replication.majorityHeardAt(now);
     if (!rules.mayKeepLeading(silentMs, settings.electionMs)) return false;
     const transfer = this.#transfer;
@@ -90,7 +90,7 @@ export class Leader {
     return true;
   }
 
-  accept(from: NodeId, answer: Answered): void {
+  accept(from: NodeId, answer: FollowerResponse): void {
     const forgotten = this.#replication.accept(from, answer, this.#node, this.#node.now);
     if (forgotten !== undefined) this.#node.out.forgotten = added(this.#node.out.forgotten, forgotten);
   }
@@ -134,7 +134,7 @@ export class Leader {
     this.#reads.forgetLease();
   }
 
-  /** §5.4.2. */
+  /** Advances the commit index by counting replicas (§5.4.2). */
   commitByCounting(): void {
     const node = this.#node;
     if (node.log.lastIndex <= node.commit) return;
@@ -154,7 +154,7 @@ export class Leader {
     }
     const view = this.#view();
     for (const follower of this.#replication.followers) {
-      while (this.#replication.progress(follower).hasNews(view)) this.#sendNext(follower, view);
+      while (this.#replication.progress(follower).hasMessageToSend(view)) this.#sendNext(follower, view);
     }
     this.#continueTransfer();
   }
@@ -189,7 +189,7 @@ export class Leader {
     return this.#transfer;
   }
 
-  /** In log order. */
+  /** Answers the committed proposals in log order. */
   #answerCommitted(): void {
     const { proposals, commit, rules } = this.#node;
     if (proposals.length === 0) return;
@@ -216,7 +216,7 @@ export class Leader {
     const transfer = this.#transfer;
     if (transfer === undefined || transfer.isSent) return;
     const { match } = this.#replication.progress(transfer.to);
-    if (!rules.mayHandOver(match, log.lastIndex)) return;
+    if (!rules.mayTransferTo(match, log.lastIndex)) return;
     transfer.isSent = true;
     this.#reads.endLeases();
     this.#node.send(transfer.to, { kind: 'timeout-now', term });

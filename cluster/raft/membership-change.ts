@@ -25,17 +25,17 @@ export class MembershipChange {
     if (refusal !== undefined) return refusal;
     const { ticket, voters, learners, addresses, joins } = request;
     const { membership, rules } = this.#node;
-    const wanted = { voters, learners, addresses, ...(joins && { joins }) };
+    const target = { voters, learners, addresses, ...(joins && { joins }) };
     if (rules.needsJoint(membership.voters, voters)) {
       this.#append({
-        ...wanted,
+        ...target,
         outgoing: membership.voters,
         addresses: { ...membership.addresses, ...addresses },
         ...(membership.joins && { joins: { ...membership.joins, ...joins } }),
       });
       this.ticket = ticket;
     } else {
-      this.#node.proposals.push({ ticket, index: this.#append(wanted) });
+      this.#node.proposals.push({ ticket, index: this.#append(target) });
     }
     return undefined;
   }
@@ -44,8 +44,8 @@ export class MembershipChange {
   leaveJoint(): void {
     const { membership, memberships, commit, rules } = this.#node;
     if (membership.outgoing === undefined || !rules.mayLeaveJoint(memberships.changedAt, commit)) return;
-    const { outgoing: _, ...wanted } = membership;
-    const index = this.#append(wanted);
+    const { outgoing: _, ...target } = membership;
+    const index = this.#append(target);
     if (this.ticket !== undefined) this.#node.proposals.push({ ticket: this.ticket, index });
     this.ticket = undefined;
   }

@@ -100,7 +100,7 @@ export class NodeState {
     this.now = now;
     this.leaderHeardAt = settings.rules.boundSince(now);
     this.deadline = 0;
-    this.waitForElection();
+    this.resetElectionTimer();
   }
 
   get membership(): Membership {
@@ -111,8 +111,8 @@ export class NodeState {
     return membersOf(this.membership).filter((id) => id !== this.id);
   }
 
-  get mayStand(): boolean {
-    return this.rules.mayStand(this.id, this.membership, this.memberships.committedBy(this.commit));
+  get mayCampaign(): boolean {
+    return this.rules.mayCampaign(this.id, this.membership, this.memberships.committedBy(this.commit));
   }
 
   /** Time since this node last heard from a leader. */
@@ -121,7 +121,7 @@ export class NodeState {
   }
 
   /** Draws a new election timeout. */
-  waitForElection(): void {
+  resetElectionTimer(): void {
     const { electionMs, random } = this.settings;
     this.deadline = this.now + this.rules.electionTimeoutMs(electionMs, random());
   }
@@ -160,7 +160,7 @@ export class NodeState {
   /** §7: replaces the state by a snapshot from the leader. */
   install(snapshot: Snapshot): void {
     this.log.restart(snapshot);
-    if (this.rules.takesMembershipOfSnapshot()) this.memberships.restart(snapshot);
+    if (this.rules.adoptsSnapshotMembership()) this.memberships.restart(snapshot);
     this.snapshot = snapshot;
     this.commit = snapshot.index;
     this.applied = snapshot.index;

@@ -8,7 +8,7 @@
 import { assert } from './assert.ts';
 import { Candidate } from './candidate.ts';
 import { EffectsBuilder } from './effects.ts';
-import { Follower, refuseStale } from './follower.ts';
+import { Follower, rejectStale } from './follower.ts';
 import { Leader, type Transfer, transferResult } from './leader.ts';
 import { defaultLimits, type Limits } from './limits.ts';
 import type {
@@ -118,7 +118,7 @@ export class Raft {
       this.#leader?.forgetLease();
     }
     node.leaseNow = leaseNow;
-    this.#take(input);
+    this.#dispatch(input);
     this.#finishStep();
     if (node.term !== term || node.votedFor !== votedFor) {
       node.out.hardState = { term: node.term, votedFor: node.votedFor };
@@ -134,7 +134,7 @@ export class Raft {
     return statusOf(this.#node, this.#leader?.followers, this.#heardAt, now);
   }
 
-  #take(input: Input): void {
+  #dispatch(input: Input): void {
     switch (input.kind) {
       case 'tick':
         if (this.#node.now >= this.#node.deadline) this.#timeOut();
@@ -167,7 +167,7 @@ export class Raft {
     // §6: answer other nodes even if they are not members by this node's log, which may be behind.
     if (from === node.id) return;
     this.#heardAt.set(from, node.now);
-    if (message.kind === 'request-vote' && !this.#mayHear(message)) return;
+    if (message.kind === 'request-vote' && !this.#mayConsider(message)) return;
     // Thesis §9.6: no node is in the term of a pre-vote yet.
     if (message.kind !== 'pre-vote' && node.rules.isNewerTerm(message.term, node.term, node.role)) {
       this.#becomeFollower(message.term, isFromLeader(message) ? from : null);
@@ -201,7 +201,7 @@ export class Raft {
     }
   }
 
-  #mayHear({ transfer }: Received<'request-vote'>): boolean {
+  #mayConsider({ transfer }: Received<'request-vote'>): boolean {
     const { rules, sinceLeaderMs, settings } = this.#node;
     return rules.mayConsiderCandidate(sinceLeaderMs, settings.electionMs, transfer === true);
   }
@@ -215,7 +215,7 @@ export class Raft {
     node.leader = null;
     this.#reads.rejectAll();
     this.#endTransfer();
-    if (!node.mayStand) return node.waitForElection();
+    if (!node.mayCampaign) return node.resetElectionTimer();
     if (node.rules.needsPreVote()) {
       this.#candidate.startPreVote();
       if (this.#candidate.isWon) this.#candidate.startElection(false);
@@ -227,9 +227,9 @@ export class Raft {
 
   /** Thesis §3.10: the leader asks for this election, so there is no pre-vote. */
   #startElectionNow(from: NodeId, term: Term): void {
-    const { role, leader, rules, mayStand } = this.#node;
+    const { role, leader, rules, mayCampaign } = this.#node;
     if (role !== 'follower' || !rules.mayCountAnswer(term, this.#node.term)) return;
-    if (!mayStand || !rules.mayObeyTimeoutNow(from, leader)) return;
+    if (!mayCampaign || !rules.mayObeyTimeoutNow(from, leader)) return;
     this.#candidate.startElection(true);
     this.#reads.rejectAll();
     this.#becomeLeaderIfElected();
@@ -252,7 +252,7 @@ export class Raft {
     if (isChange && leader !== null) node.count('leaderChanges');
     if (isChange) this.#reads.rejectAll();
     if (this.#leader === undefined) return;
-    node.waitForElection();
+    node.resetElectionTimer();
     this.#lastRound = this.#leader.round;
     this.#transfer = this.#leader.end(leader);
     this.#leader = undefined;
@@ -261,7 +261,7 @@ export class Raft {
   #follow(from: NodeId, message: Received<'append' | 'install'>): void {
     const node = this.#node;
     if (node.rules.isStaleRequest(message.term, node.term)) {
-      if (node.rules.mustAnswerStale()) refuseStale(node, from, message);
+      if (node.rules.mustAnswerStale()) rejectStale(node, from, message);
       return;
     }
     assert(node.rules.mayFollow(node.leader, from), 'a term has one leader', {
@@ -271,10 +271,10 @@ export class Raft {
     });
     this.#becomeFollower(message.term, from);
     node.leaderHeardAt = node.now;
-    node.waitForElection();
+    node.resetElectionTimer();
     this.#reads.onLeaderMessage();
-    if (message.kind === 'append') this.#follower.takeAppend(from, message);
-    else this.#follower.takeInstall(from, message);
+    if (message.kind === 'append') this.#follower.onAppend(from, message);
+    else this.#follower.onInstall(from, message);
   }
 
   #read(input: Extract<Input, { kind: 'read' }>): void {

@@ -20,7 +20,7 @@ export interface OnDisk {
 /** Throws AssertionError if the parts cannot belong together. */
 export function recoverState(
   { hardState: saved, snapshot, entries, membership }: OnDisk,
-  rules: Pick<Rules, 'keepsLog' | 'stateAfterRestart' | 'recallsMembership'>,
+  rules: Pick<Rules, 'keepsLog' | 'stateAfterRestart' | 'recoversMembership'>,
 ): Recovered {
   const [base, kept] = snapshot === undefined ? [emptyLogBase, entries] : joinWith(snapshot, entries, rules);
   const log = new Log(kept, base);
@@ -30,7 +30,7 @@ export function recoverState(
     term: hardState.term,
   });
   const since = snapshot === undefined ? { index: 0, membership } : snapshot;
-  const later = rules.recallsMembership() ? kept.filter(({ index }) => index > since.index) : [];
+  const later = rules.recoversMembership() ? kept.filter(({ index }) => index > since.index) : [];
   return { hardState, snapshot: snapshot ?? null, log, memberships: new Memberships(since, later) };
 }
 

@@ -90,10 +90,10 @@ export const paperRules = {
   /** §5.2: a node that grants its vote restarts its election timeout. */
   mustWaitAfterVote: (): boolean => true,
   /**
-   * §5.2: an election starts a new term. `stoodBefore`: this node was a candidate in its term before a crash and may have
+   * §5.2: an election starts a new term. `wasCandidate`: this node was a candidate in its term before a crash and may have
    * led it. Its entries of that term may be lost here and still exist on other nodes.
    */
-  termToStandIn: (term: Term, _stoodBefore: boolean): Term => term + 1,
+  electionTerm: (term: Term, _wasCandidate: boolean): Term => term + 1,
   /** §5.2: a candidate votes for itself, and thus for no other node. */
   voteOfCandidate: (id: NodeId): NodeId | null => id,
   /** §5.2: a vote is cleared only when the term changes. */
@@ -144,11 +144,11 @@ export const paperRules = {
   /** Thesis §3.10: a node obeys `timeout-now` from its current leader only. */
   mayObeyTimeoutNow: (sender: NodeId, knownLeader: NodeId | null): boolean => sender === knownLeader,
   /** Thesis §3.10: the target of a transfer must have the leader's whole log. */
-  mayHandOver: (match: Index, lastIndex: Index): boolean => match === lastIndex,
+  mayTransferTo: (match: Index, lastIndex: Index): boolean => match === lastIndex,
   /** Thesis §3.10: no proposals are accepted during a transfer. */
-  mayTakeProposal: (isHandingOver: boolean): boolean => !isHandingOver,
+  mayTakeProposal: (isTransferring: boolean): boolean => !isTransferring,
   /** Thesis §3.10: the leader continues if the target does not take over within an election timeout. */
-  mustEndTransfer: (sinceBegunMs: number, electionMs: number): boolean => sinceBegunMs >= electionMs,
+  mustEndTransfer: (elapsedMs: number, electionMs: number): boolean => elapsedMs >= electionMs,
 
   /** §5.3: an append fits only if the logs agree at prevIndex. `undefined`: the log ends before prevIndex. */
   fitsLog: (termAtPrevIndex: Term | undefined, prevTerm: Term): boolean => termAtPrevIndex === prevTerm,
@@ -160,10 +160,10 @@ export const paperRules = {
   /** §5.3: a refused append does not change the commit index, because the log may differ from the leader's. */
   commitWhenRefused: (commit: Index, _leaderCommit: Index, _lastIndex: Index): Index => commit,
   /**
-   * Figure 2, persistent state: a follower acknowledges entries only when they are on disk. `isNews`: the append has
+   * Figure 2, persistent state: a follower acknowledges entries only when they are on disk. `hasChanged`: the append has
    * changed the log. If it has not, the entries may still be on their way to the disk.
    */
-  mustPersistFirst: (_isNews: boolean): boolean => true,
+  mustPersistFirst: (_hasChanged: boolean): boolean => true,
   /** §5.3: a follower's log is known to equal the leader's only up to the end of the message. */
   knownMatch: (covered: Index, _lastIndex: Index): Index => covered,
   /** §5.3: match is what the follower has acknowledged, not what was sent. */
@@ -225,7 +225,7 @@ export const paperRules = {
    * §6: only voters start elections. Thesis §4.2.2: a node that is being removed may still do so until its removal is
    * committed, since it may be the only node with that entry, and then no other could be elected.
    */
-  mayStand: (id: NodeId, current: Membership, committed: Membership): boolean =>
+  mayCampaign: (id: NodeId, current: Membership, committed: Membership): boolean =>
     votes(id, current) || votes(id, committed),
   /** §6: a change of voters needs a joint membership in between. */
   needsJoint: (from: readonly NodeId[], to: readonly NodeId[]): boolean =>
@@ -235,9 +235,9 @@ export const paperRules = {
   /** §6: the latest membership in the log is in effect, so it ends if its entry is truncated. */
   truncatesMembership: (): boolean => true,
   /** §6: the latest membership in the log is in effect after a restart, too. */
-  recallsMembership: (): boolean => true,
+  recoversMembership: (): boolean => true,
   /** §6, §7: a snapshot's membership replaces all memberships of the replaced log. */
-  takesMembershipOfSnapshot: (): boolean => true,
+  adoptsSnapshotMembership: (): boolean => true,
   /** §6: one change at a time. Whether the last one is complete. */
   isChangeDone: ({ outgoing }: Membership, changedAt: Index, commit: Index): boolean =>
     outgoing === undefined && changedAt <= commit,
@@ -254,14 +254,14 @@ export const paperRules = {
   snapshotMembership: (asOfIndex: Membership, _first: Membership, _current: Membership): Membership =>
     asOfIndex,
   /** §7: a snapshot up to the commit index or before it is obsolete. */
-  isSnapshotNews: (index: Index, commit: Index): boolean => index > commit,
+  isSnapshotNewer: (index: Index, commit: Index): boolean => index > commit,
   /** §7: a node can use any snapshot, even one from before it was added. */
   mayInstall: (_id: NodeId, _asOfSnapshot: Membership): boolean => true,
   /** §7: whether a chunk belongs to the snapshot that is being received. */
-  isSameSnapshot: (begun: SnapshotName, piece: SnapshotName): boolean =>
-    begun.term === piece.term && begun.index === piece.index,
+  isSameSnapshot: (current: SnapshotName, chunk: SnapshotName): boolean =>
+    current.term === chunk.term && current.index === chunk.index,
   /** §7: chunks are accepted in order, without gaps. */
-  isNextPiece: (offset: number, received: number): boolean => offset === received,
+  isNextChunk: (offset: number, received: number): boolean => offset === received,
   /** §7: a log that contains the snapshot's last entry is kept, with all entries after it. Any other log is discarded. */
   keepsLog: (termFound: Term | undefined, snapshotTerm: Term): boolean => termFound === snapshotTerm,
   /**
@@ -296,7 +296,7 @@ export const paperRules = {
   isReadIndexFor: (answer: ReadIndexRequest, asked: ReadIndexRequest): boolean =>
     answer.term === asked.term && answer.id === asked.id,
   /** Thesis §6.4: a follower reads at the leader's commit index, which can be ahead of its own. */
-  indexToRead: (commitOfLeader: Index, _ownCommit: Index): Index => commitOfLeader,
+  indexToRead: (leaderCommit: Index, _ownCommit: Index): Index => leaderCommit,
   /** Thesis §6.4: a follower repeats its request if the leader is alive and has not answered. */
   mustAskAgain: (): boolean => true,
   /** Thesis §6.4: a request only serves reads that arrived before it was sent. Later ones wait for the next. */

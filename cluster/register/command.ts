@@ -10,9 +10,10 @@ const count = v.pipe(integer, v.minValue(0));
 
 const write = v.strictObject({ op: v.literal('write'), key, value });
 /**
- * Appends the value to the list in the key; an absent key counts as the empty list. `limit`: the largest size of the list,
- * as the length of its JSON text in UTF-16 units. The limit is part of the log entry, so that every version of the program
- * replays it with the same result. Entries of early versions have no limit.
+ * Appends the value to the list in the key; an absent key counts as the empty list. `limit` is the
+ * list's maximum size, as the length of its JSON text in UTF-16 units. The limit is part of the log
+ * entry, so that every server version replays it with the same result. Entries from early versions
+ * have no limit.
  */
 const append = v.strictObject({ op: v.literal('append'), key, value, limit: v.exactOptional(count) });
 /** Adds to the integer in the key; an absent key counts as 0. */

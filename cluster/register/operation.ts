@@ -10,8 +10,8 @@ export interface Found {
 
 export interface Content extends Found {
   /**
-   * Grows with each change of any key, and is never used again, not even after a deletion. 0: not changed since the first
-   * transaction of the cluster, from which on versions are counted.
+   * Increases with each change to any key, and is never reused, even after a deletion. 0 if the key
+   * has not changed since the cluster's first transaction, when versioning began.
    */
   readonly version?: number;
   /** The size of a list that was appended to, so that an append does not measure the whole list. */

@@ -18,7 +18,7 @@ export type { Found } from './operation.ts';
 
 export type RegisterResult = Exclude<OperationResult, { kind: 'found' | 'deleted' }> | TransactionResult;
 
-/** A register in a snapshot. Without the version if it is 0. */
+/** A register in a snapshot. The version is omitted if it is 0. */
 export type RegisterRecord = readonly [key: string, value: Json, version?: number];
 
 export class RegisterMap {

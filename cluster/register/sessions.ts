@@ -11,7 +11,7 @@ import { SetDigest } from './set-digest.ts';
 
 /** A session may have this many commands in flight. Older results are forgotten. */
 export const sessionWindow = 32;
-/** Opening one more ends the session that was not used for the longest time. */
+/** Opening one more session evicts the least recently used one. */
 export const maxSessions = 4096;
 
 /** The command was not executed. */
@@ -170,7 +170,10 @@ function recordOf(id: number, { idleMs, usedAtMs, highest, executed }: Session):
   return [id, idleMs, usedAtMs, highest, results];
 }
 
-/** Without the limits of appends, which are set by the leader and may differ when the client repeats the command. */
+/**
+ * Ignores append limits, which the leader sets and which may differ when the client retries the
+ * command.
+ */
 function digestOf(command: RegisterCommand): string {
   return new Digest().add(encodeCommand(withLimit(command))).hex;
 }

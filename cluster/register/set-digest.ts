@@ -15,7 +15,7 @@ export class SetDigest<Key> {
   /** The last digest. */
   #hex = '';
 
-  /** `textOf` returns everything that matters of an element, or `undefined` if it is not in the set. */
+  /** `textOf` returns an element's canonical text, or `undefined` if it is not in the set. */
   constructor(textOf: (key: Key) => string | undefined, keys: Iterable<Key>) {
     this.#textOf = textOf;
     this.#touched = new Set(keys);
@@ -56,7 +56,7 @@ export class SetDigest<Key> {
 
 const nothing: Lanes = [0, 0];
 
-/** Lets every bit depend on every other, as sums need it (the last step of MurmurHash3). */
+/** Makes every bit depend on every other, which summing requires (the finalizer of MurmurHash3). */
 function mixed(lane: number): number {
   let x = lane ^ (lane >>> 16);
   x = Math.imul(x, 0x85ebca6b);

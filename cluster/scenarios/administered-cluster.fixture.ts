@@ -31,7 +31,7 @@ export class AdministeredCluster extends VirtualCluster {
   }
 
   /** Repeats the request until it succeeds. */
-  async insist(...request: Parameters<AdministeredCluster['ask']>): Promise<Answer['body']> {
+  async askUntilOk(...request: Parameters<AdministeredCluster['ask']>): Promise<Answer['body']> {
     for (let retry = 0; ; retry += 1) {
       const { status, body } = await this.ask(...request);
       if (status === 200) return body;
@@ -44,6 +44,9 @@ export class AdministeredCluster extends VirtualCluster {
   async change(node: string, change: Readonly<Record<string, unknown>>): Promise<Answer['body']> {
     const { add } = change;
     const address = typeof add === 'string' ? addressText(this.world.address(add, 'peer')) : undefined;
-    return this.insist(node, 'POST', '/membership', { ...change, ...(address !== undefined && { address }) });
+    return this.askUntilOk(node, 'POST', '/membership', {
+      ...change,
+      ...(address !== undefined && { address }),
+    });
   }
 }

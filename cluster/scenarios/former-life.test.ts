@@ -3,7 +3,7 @@
 // has stored), and one that was refused for good.
 
 import { expect, test } from 'vitest';
-import { placeOf } from '../server/peers/known-peers.ts';
+import { membershipEntryOf } from '../server/peers/known-peers.ts';
 import { AdministeredCluster } from './administered-cluster.fixture.ts';
 
 /** Delays the acknowledgements of the removed node until the new one is being added. */
@@ -23,7 +23,8 @@ test('an acknowledgement of the removed node does not count for the new one', as
   if (replica === undefined) throw new Error('a leader has its data');
   const isBeingAdded = (): boolean =>
     replica.raft.membership.learners.includes(removed) &&
-    placeOf(removed, replica.membership).join !== placeOf(removed, replica.raft.membership).join;
+    membershipEntryOf(removed, replica.membership).join !==
+      membershipEntryOf(removed, replica.raft.membership).join;
   let late = 0;
   let isSlow = false;
   world.network.adversary = ({ from, to }, frame) => {
@@ -36,7 +37,7 @@ test('an acknowledgement of the removed node does not count for the new one', as
     if (isAcknowledgement(frame.payload()) && isBeingAdded()) late += 1;
   });
 
-  for (let i = 0; i < 5; i += 1) await cluster.insist(leader, 'PUT', '/registers/k', i);
+  for (let i = 0; i < 5; i += 1) await cluster.askUntilOk(leader, 'PUT', '/registers/k', i);
   await cluster.change(leader, { remove: removed });
   world.machine(removed).powerOff();
   world.machine(removed).wipe();

@@ -25,7 +25,7 @@ function copyOf(disk: VirtualDisk): () => void {
 test('a node without its data is refused, also after a restart of its peers, until it is added again', async () => {
   const cluster = await AdministeredCluster.started({ flags: ['--snapshot-every=20'] });
   const { world } = cluster;
-  for (let i = 0; i < 50; i += 1) await cluster.insist('n3', 'PUT', `/registers/k${i % 7}`, i);
+  for (let i = 0; i < 50; i += 1) await cluster.askUntilOk('n3', 'PUT', `/registers/k${i % 7}`, i);
   const machine = world.machine('n3');
   for (const { name } of world.machines) world.machine(name).kill();
   machine.wipe();
@@ -43,7 +43,7 @@ test('a node without its data is refused, also after a restart of its peers, unt
   cluster.start('n3');
   await cluster.change('n1', { promote: 'n3' });
   world.machine('n1').kill();
-  expect(await cluster.insist('n3', 'GET', '/registers/k0')).toEqual({ value: 49 });
+  expect(await cluster.askUntilOk('n3', 'GET', '/registers/k0')).toEqual({ value: 49 });
 });
 
 test.each(['first', 'added'] as const)('an older copy of the data of a node (%s) is refused', async (how) => {
@@ -60,11 +60,11 @@ test.each(['first', 'added'] as const)('an older copy of the data of a node (%s)
     cluster.start(node);
     await cluster.change(leader, { promote: node });
   }
-  await cluster.insist(node, 'PUT', '/registers/k', 0);
+  await cluster.askUntilOk(node, 'PUT', '/registers/k', 0);
   machine.kill();
   const putBack = copyOf(machine.disk);
   cluster.start(node);
-  for (let i = 0; i < 20; i += 1) await cluster.insist(node, 'PUT', '/registers/k', i);
+  for (let i = 0; i < 20; i += 1) await cluster.askUntilOk(node, 'PUT', '/registers/k', i);
   machine.kill();
   putBack();
   cluster.start(node);
@@ -79,7 +79,7 @@ test.each(['first', 'added'] as const)('an older copy of the data of a node (%s)
   cluster.start(leader, other, node);
   await cluster.pass(3_000);
   expect(cluster.exits).toHaveLength(2);
-  await cluster.insist(other, 'PUT', '/registers/k', 'after');
+  await cluster.askUntilOk(other, 'PUT', '/registers/k', 'after');
 });
 
 test('a node that has served before is refused at its start if it has no data, even without peers', async () => {

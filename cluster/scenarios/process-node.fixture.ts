@@ -11,7 +11,7 @@ export type ProcessNode = LoopbackNode;
 
 export interface ProcessNodes {
   readonly nodes: readonly ProcessNode[];
-  /** Ends all programs and removes all files. */
+  /** Kills all processes and removes all files. */
   readonly cleanUp: () => Promise<void>;
 }
 
@@ -32,10 +32,11 @@ export async function processNodes(
 }
 
 /**
- * Whether these programs are installed. If not, adds a skipped test that names Debian's packages, or a failing one in CI.
+ * Whether these binaries are installed. If not, adds a skipped test that names their Debian
+ * packages, or a failing one in CI.
  */
-export function testsNeed(programs: readonly string[], packages: string): boolean {
-  const missing = programs.filter((program) => spawnSync(program, ['--version']).error !== undefined);
+export function testsNeed(binaries: readonly string[], packages: string): boolean {
+  const missing = binaries.filter((binary) => spawnSync(binary, ['--version']).error !== undefined);
   if (missing.length === 0) return true;
   const line = `${missing.join(', ')} not found: apt-get install ${packages}`;
   if (process.env['CI'] === undefined) {

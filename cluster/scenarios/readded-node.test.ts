@@ -12,7 +12,7 @@ test('a node that was added again takes part, even if a peer still refuses it', 
   const { world } = cluster;
   const leader = cluster.leader ?? '';
   const [node = '', apart = '', ...others] = cluster.names.filter((each) => each !== leader);
-  await cluster.insist(leader, 'PUT', '/registers/k', 1);
+  await cluster.askUntilOk(leader, 'PUT', '/registers/k', 1);
   world.machine(node).powerOff();
   world.machine(node).wipe();
   cluster.start(node);
@@ -41,7 +41,7 @@ test('a node that was added again takes part, even if a peer still refuses it', 
 test('a refused node neither votes nor leads, and ends unless it was added again', async () => {
   const cluster = await AdministeredCluster.started();
   const { world } = cluster;
-  await cluster.insist('n1', 'PUT', '/registers/k', 1);
+  await cluster.askUntilOk('n1', 'PUT', '/registers/k', 1);
   const lost = ['n2', 'n3'];
   for (const node of lost) {
     world.machine(node).powerOff();

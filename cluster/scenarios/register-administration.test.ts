@@ -11,9 +11,9 @@ function states(cluster: AdministeredCluster, names = cluster.names): ReadonlySe
 test('a repeated command of a session is executed once, with any leader and after a restart of all nodes', async () => {
   const cluster = await AdministeredCluster.started({ flags: ['--snapshot-every=20'] });
   const { machines } = cluster.world;
-  const { session } = await cluster.insist('n1', 'POST', '/sessions', { idleMs: 3_600_000 });
+  const { session } = await cluster.askUntilOk('n1', 'POST', '/sessions', { idleMs: 3_600_000 });
   const add = (node: string, sequence: number) =>
-    cluster.insist(node, 'POST', `/registers/sum/add?session=${String(session)}&sequence=${sequence}`, 1);
+    cluster.askUntilOk(node, 'POST', `/registers/sum/add?session=${String(session)}&sequence=${sequence}`, 1);
   for (let sequence = 1; sequence <= 50; sequence += 1) {
     expect(await add(cluster.names[sequence % 3] ?? '', sequence)).toEqual({ added: true, value: sequence });
     expect(await add('n1', sequence)).toEqual({ added: true, value: sequence });
@@ -25,7 +25,7 @@ test('a repeated command of a session is executed once, with any leader and afte
   for (const machine of machines) machine.kill();
   cluster.start(...cluster.names);
   expect(await add('n1', 50)).toEqual({ added: true, value: 50 });
-  expect(await cluster.insist('n1', 'GET', '/registers/sum')).toEqual({ value: 50 });
+  expect(await cluster.askUntilOk('n1', 'GET', '/registers/sum')).toEqual({ value: 50 });
   await cluster.pass(1_000);
   expect(states(cluster).size).toBe(1);
   for (const { watched } of machines) expect(watched?.replica?.snapshotIndex).toBeGreaterThan(20);
@@ -36,14 +36,14 @@ test('the membership grows by a node that catches up from a snapshot, and shrink
     nodes: ['n1', 'n2', 'n3', 'n4'],
     flags: ['--voters=n1,n2,n3', '--snapshot-every=20'],
   });
-  for (let i = 0; i < 50; i += 1) await cluster.insist('n1', 'PUT', `/registers/k${i % 7}`, i);
+  for (let i = 0; i < 50; i += 1) await cluster.askUntilOk('n1', 'PUT', `/registers/k${i % 7}`, i);
   expect(await cluster.change('n1', { add: 'n4' })).toMatchObject({
     membership: { voters: ['n1', 'n2', 'n3'], learners: ['n4'] },
   });
   expect(await cluster.change('n1', { promote: 'n4' })).toMatchObject({
     membership: { voters: ['n1', 'n2', 'n3', 'n4'] },
   });
-  expect(await cluster.insist('n4', 'GET', '/registers/k1')).toEqual({ value: 43 });
+  expect(await cluster.askUntilOk('n4', 'GET', '/registers/k1')).toEqual({ value: 43 });
   await cluster.pass(1_000);
   expect(states(cluster).size).toBe(1);
   const former = cluster.leader ?? '';
@@ -51,10 +51,10 @@ test('the membership grows by a node that catches up from a snapshot, and shrink
   const [asked = ''] = others;
   await cluster.change(asked, { remove: former });
   cluster.world.machine(former).kill();
-  await cluster.insist(asked, 'PUT', '/registers/k1', 'after');
+  await cluster.askUntilOk(asked, 'PUT', '/registers/k1', 'after');
   await cluster.pass(1_000);
   expect(states(cluster, others).size).toBe(1);
-  const { membership } = await cluster.insist(asked, 'GET', '/status');
+  const { membership } = await cluster.askUntilOk(asked, 'GET', '/status');
   expect((membership as { readonly voters: unknown }).voters).not.toContain(former);
 });
 
@@ -75,7 +75,7 @@ test('the membership does not change for invalid requests', async () => {
 test('the leadership is transferred on request', async () => {
   const cluster = await AdministeredCluster.started();
   for (const to of cluster.names) {
-    await cluster.insist('n1', 'POST', '/transfer', { to });
+    await cluster.askUntilOk('n1', 'POST', '/transfer', { to });
     await cluster.until(`${to} as the leader`, () => cluster.leader === to);
   }
   const { body } = await cluster.ask('n3', 'POST', '/transfer', { to: 'n9' });
@@ -85,12 +85,12 @@ test('the leadership is transferred on request', async () => {
 test('a node takes a snapshot on request, answers stale reads without a majority, and has metrics', async () => {
   const cluster = await AdministeredCluster.started();
   const { world } = cluster;
-  await cluster.insist('n1', 'PUT', '/registers/a', 1);
-  expect(await cluster.insist('n1', 'GET', '/registers/a')).toEqual({ value: 1 });
+  await cluster.askUntilOk('n1', 'PUT', '/registers/a', 1);
+  expect(await cluster.askUntilOk('n1', 'GET', '/registers/a')).toEqual({ value: 1 });
   const { applied } = world.machine('n1').watched?.replica ?? {};
-  expect(await cluster.insist('n1', 'POST', '/snapshot')).toEqual({ snapshot: applied });
+  expect(await cluster.askUntilOk('n1', 'POST', '/snapshot')).toEqual({ snapshot: applied });
   for (const name of ['n2', 'n3']) world.machine(name).kill();
-  expect(await cluster.insist('n1', 'GET', '/registers/a?consistency=stale')).toEqual({ value: 1 });
+  expect(await cluster.askUntilOk('n1', 'GET', '/registers/a?consistency=stale')).toEqual({ value: 1 });
   expect((await cluster.ask('n1', 'GET', '/registers/a')).status).not.toBe(200);
   const attempt = await world.time.runFor(cluster.call('n1', { method: 'GET', path: '/metrics' }));
   const metrics = attempt.kind === 'replied' ? attempt.body : '';

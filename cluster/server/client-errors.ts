@@ -1,52 +1,55 @@
 // Every error that a client can see, with its message and whether it is definite: the request had no effect and never
 // will. Codes that are not listed are not definite.
 
-const refused = (status: number, sentence: string) => ({ sentence, definite: true, status });
-const unsure = (status: number, sentence: string) => ({ sentence, definite: false, status });
+const definiteError = (status: number, sentence: string) => ({ sentence, definite: true, status });
+const indefiniteError = (status: number, sentence: string) => ({ sentence, definite: false, status });
 
-/** Only those with a status are sent by servers. */
+/** Servers send only the errors that have an HTTP status. */
 export const errorKinds = {
-  'bad-request': refused(400, 'the request is invalid'),
-  'not-found': refused(404, 'no such path'),
-  'method-not-allowed': refused(405, 'the method is not allowed for this path'),
-  'too-large': refused(413, 'the key or the value is too large'),
-  overloaded: refused(503, 'too many requests are pending on this node'),
-  'unknown-session': refused(
+  'bad-request': definiteError(400, 'the request is invalid'),
+  'not-found': definiteError(404, 'no such path'),
+  'method-not-allowed': definiteError(405, 'the method is not allowed for this path'),
+  'too-large': definiteError(413, 'the key or the value is too large'),
+  overloaded: definiteError(503, 'too many requests are pending on this node'),
+  'unknown-session': definiteError(
     410,
     'the session does not exist, was closed or has expired; nothing was executed',
   ),
-  'forgotten-sequence': refused(
+  'forgotten-sequence': definiteError(
     409,
     'the sequence number is older than the session remembers; nothing was executed now',
   ),
-  'reused-sequence': refused(
+  'reused-sequence': definiteError(
     409,
     'the session has used this sequence number for another command; nothing was executed now',
   ),
-  'result-not-kept': refused(
+  'result-not-kept': definiteError(
     409,
     'the command was executed before, and its result was too large to be kept; nothing was executed now',
   ),
-  'list-full': refused(413, 'the list would be too long; nothing was appended'),
-  impossible: refused(409, 'an operation of the transaction is impossible; nothing was changed'),
-  transferring: refused(503, 'the leader is transferring its leadership'),
-  'change-pending': refused(409, 'an earlier membership change is not committed yet'),
-  'too-early': refused(503, 'the leader has only just been elected'),
-  'unknown-node': refused(404, 'there is no such node, or it does not vote'),
-  'joined-anew': refused(409, 'the node has since been removed and added again; nothing was changed'),
-  'not-caught-up': refused(409, 'a new voter must be a learner that has caught up'),
-  'bad-membership': refused(400, 'the membership would have no voters, or a duplicate node'),
-  'transfer-failed': unsure(503, 'the other node did not become leader in time'),
-  starting: refused(503, 'this node is reading its log'),
-  'shutting-down': refused(503, 'this node is shutting down and did not start the request'),
-  'no-leader': refused(503, 'this node does not know the leader'),
-  'not-leader': refused(503, 'the presumed leader is not the leader; nothing was logged'),
-  'not-forwarded': refused(503, 'the leader cannot be reached; nothing was sent'),
-  'shard-moving': refused(503, 'the key is moving to another group'),
-  abandoned: unsure(503, 'the leader was replaced; the next one may still commit the entry'),
-  'forward-lost': unsure(503, 'the leader changed after the request had been forwarded to the old one'),
-  stopped: unsure(503, 'this node was shut down before the request was finished'),
-  timeout: unsure(504, 'no result in time; the request may still be executed'),
+  'list-full': definiteError(413, 'the list would be too long; nothing was appended'),
+  impossible: definiteError(409, 'an operation of the transaction is impossible; nothing was changed'),
+  transferring: definiteError(503, 'the leader is transferring its leadership'),
+  'change-pending': definiteError(409, 'an earlier membership change is not committed yet'),
+  'too-early': definiteError(503, 'the leader has only just been elected'),
+  'unknown-node': definiteError(404, 'there is no such node, or it does not vote'),
+  'joined-anew': definiteError(409, 'the node has since been removed and added again; nothing was changed'),
+  'not-caught-up': definiteError(409, 'a new voter must be a learner that has caught up'),
+  'bad-membership': definiteError(400, 'the membership would have no voters, or a duplicate node'),
+  'transfer-failed': indefiniteError(503, 'the other node did not become leader in time'),
+  starting: definiteError(503, 'this node is reading its log'),
+  'shutting-down': definiteError(503, 'this node is shutting down and did not start the request'),
+  'no-leader': definiteError(503, 'this node does not know the leader'),
+  'not-leader': definiteError(503, 'the presumed leader is not the leader; nothing was logged'),
+  'not-forwarded': definiteError(503, 'the leader cannot be reached; nothing was sent'),
+  'shard-moving': definiteError(503, 'the key is moving to another group'),
+  abandoned: indefiniteError(503, 'the leader was replaced; the next one may still commit the entry'),
+  'forward-lost': indefiniteError(
+    503,
+    'the leader changed after the request had been forwarded to the old one',
+  ),
+  stopped: indefiniteError(503, 'this node was shut down before the request was finished'),
+  timeout: indefiniteError(504, 'no result in time; the request may still be executed'),
   'cas-mismatch': { sentence: 'the register did not hold the expected value', definite: true },
   'no-list': { sentence: 'the register does not hold a list', definite: true },
   'no-integer': {

@@ -15,8 +15,8 @@ import { StorageError } from './storage/storage-error.ts';
 /** What the operating system provides besides the host. */
 export interface ProcessWorld {
   readonly host: Host;
-  /** Ends the program at once. */
-  exit(code: number, lastWords?: string): void;
+  /** Exits the process immediately. */
+  exit(code: number, message?: string): void;
   /** Sets the handler of SIGTERM and SIGINT. */
   onTerminate(action: () => void): void;
 }
@@ -41,7 +41,10 @@ export function runNode(
 
 export type StartOptions = NodeOptions & { readonly onFatal: (error: unknown) => void };
 
-/** Resolves with what `start` gives when the node is ready, or with `undefined` if the node has ended. */
+/**
+ * Resolves with the result of `start` when the node is ready, or with `undefined` if the node has
+ * exited.
+ */
 export async function runServer<S extends { stop(): Promise<void> }>(
   args: readonly string[],
   world: ProcessWorld,
@@ -67,9 +70,9 @@ export async function runServer<S extends { stop(): Promise<void> }>(
   return server;
 }
 
-/** The error message of a program that ends. */
+/** The message that the process prints before it exits with an error. */
 export function fatalLine(error: unknown): string {
   if (!(error instanceof Error)) return `fatal: ${String(error)}`;
-  const isWorldly = error instanceof StorageError || error instanceof AssertionError || 'syscall' in error;
-  return `fatal: ${isWorldly ? error.message : (error.stack ?? error.message)}`;
+  const isExpected = error instanceof StorageError || error instanceof AssertionError || 'syscall' in error;
+  return `fatal: ${isExpected ? error.message : (error.stack ?? error.message)}`;
 }

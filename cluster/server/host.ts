@@ -1,5 +1,6 @@
-// The interface between the node program and the outside world: time, randomness, disk and network. The same program runs
-// on the real host and on a simulated one, so the code in this directory must not bypass it.
+// The interface between the node server and the outside world: time, randomness, disk and network.
+// The same server runs on the real host and on a simulated one, so the code in this directory must
+// not bypass it.
 
 import type { Address } from '../../harness/core/environment.ts';
 
@@ -30,12 +31,12 @@ export interface Timer {
 
 /** Promises reject with the disk's error. What was written before is then in doubt. */
 export interface Disk {
-  /** With its parents. It may already exist. */
+  /** Creates the directory and its parents, unless they exist. */
   makeDirectory(path: string): Promise<void>;
   exists(path: string): Promise<boolean>;
   /** The names in an existing directory, in any order. */
   list(directory: string): Promise<readonly string[]>;
-  /** For reading and writing. Creates the file if necessary. */
+  /** Opens the file for reading and writing, and creates it if necessary. */
   open(path: string): Promise<DiskFile>;
   /** Replaces `to`. Durable only after the directory is synced. */
   rename(from: string, to: string): Promise<void>;
@@ -59,7 +60,7 @@ export interface DiskFile {
   /** Fills a gap between the end of the file and `position` with zeros. Durable only after `sync`. */
   write(bytes: Uint8Array, position: number): Promise<void>;
   sync(): Promise<void>;
-  /** Cuts the file to `size` bytes. */
+  /** Truncates the file to `size` bytes. */
   truncate(size: number): Promise<void>;
   close(): Promise<void>;
 }
@@ -69,7 +70,10 @@ export interface HostNetwork {
   listen(address: Address, accept: (connection: Connection) => ConnectionEvents): Promise<Listener>;
   /** Opens a byte stream. Events come only after it has returned; a failed connection is an `onClose`. */
   connect(address: Address, events: ConnectionEvents & { onOpen(): void }): Connection;
-  /** Serves HTTP clients with whole requests and replies. Bodies above `maxBodyBytes` are cut and marked. */
+  /**
+   * Serves HTTP clients with whole requests and replies. Bodies larger than `maxBodyBytes` are
+   * dropped and marked `tooLarge`.
+   */
   serve(
     address: Address,
     options: { readonly maxBodyBytes: number },

@@ -14,7 +14,7 @@ export class LogClock {
     this.#stampedAt = clock.now();
   }
 
-  /** Whole milliseconds. */
+  /** The current log time, in whole milliseconds. */
   now(): number {
     return Math.floor(this.#stampMs + this.#clock.now() - this.#stampedAt);
   }
@@ -23,8 +23,8 @@ export class LogClock {
    * Reports the state machine's log time after entries were applied. A leader's own clock is already ahead of its
    * timestamps; a follower adopts them.
    */
-  applied(logTimeMs: number, leads: boolean): void {
-    if (leads && logTimeMs <= this.now()) return;
+  applied(logTimeMs: number, isLeader: boolean): void {
+    if (isLeader && logTimeMs <= this.now()) return;
     if (logTimeMs === this.#stampMs) return;
     this.#stampMs = logTimeMs;
     this.#stampedAt = this.#clock.now();

@@ -3,8 +3,8 @@
 import { fatalLine, type ProcessWorld, runNode } from './host-process.ts';
 import { realHost } from './real-host/real-host.ts';
 
-function exit(code: number, lastWords?: string): never {
-  if (lastWords !== undefined) process.stderr.write(`${lastWords}\n`);
+function exit(code: number, message?: string): never {
+  if (message !== undefined) process.stderr.write(`${message}\n`);
   process.exit(code);
 }
 

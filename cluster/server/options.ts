@@ -1,4 +1,4 @@
-// The command line of the node program. Errors are one line with the flag, the value and what is allowed.
+// The node server's command line. Errors are one line with the flag, the value and what is allowed.
 
 import type { Address } from '../../harness/core/environment.ts';
 import { UsageError } from '../../harness/core/errors.ts';
@@ -12,9 +12,9 @@ import type { ServerRules } from './server-rules.ts';
 import { defaultSegmentBytes } from './storage/storage.ts';
 
 export interface NodeOptions extends Omit<ServerOptions, 'rules' | 'serverRules' | 'onFatal'> {
-  /** A killed program loses everything that was not synced, as in a power loss. */
+  /** A killed process loses everything that was not synced, as in a power loss. */
   readonly powerLoss: boolean;
-  /** With more than one, the keys are divided among so many Raft groups. */
+  /** The number of Raft groups among which the keys are divided. */
   readonly groups: number;
   /** Set by mutants, not by flags. */
   readonly rules?: Rules;
@@ -62,7 +62,7 @@ export function parseNodeOptions(args: readonly string[]): NodeOptions {
   const id = required('id');
   const heartbeatMs = integer('heartbeat-ms', values['heartbeat-ms'], defaultHeartbeatMs, milliseconds);
   const electionMs = integer('election-ms', values['election-ms'], defaultElectionMs, milliseconds);
-  const peers = peersBy(id, values.peer ?? []);
+  const peers = parsePeers(id, values.peer ?? []);
   if (electionMs <= heartbeatMs) {
     throw new UsageError(`--election-ms ${electionMs}: must be more than --heartbeat-ms ${heartbeatMs}`);
   }
@@ -72,7 +72,7 @@ export function parseNodeOptions(args: readonly string[]): NodeOptions {
     listenClient: address('listen-client', required('listen-client')),
     listenPeer: address('listen-peer', required('listen-peer')),
     peers,
-    voters: votersBy(id, peers, values.voters),
+    voters: parseVoters(id, peers, values.voters),
     dataDirectory: required('data'),
     requiresData: values['require-data'] ?? false,
     snapshotEvery: integer('snapshot-every', values['snapshot-every'], defaultSnapshotEvery),
@@ -110,7 +110,7 @@ function address(flag: Flag, text: string): Address {
   return parsed;
 }
 
-function peersBy(id: string, texts: readonly string[]): ReadonlyMap<string, Address> {
+function parsePeers(id: string, texts: readonly string[]): ReadonlyMap<string, Address> {
   const peers = new Map<string, Address>();
   for (const text of texts) {
     const [, peer, where] = /^([^=]+)=(.+)$/.exec(text) ?? [];
@@ -124,7 +124,7 @@ function peersBy(id: string, texts: readonly string[]): ReadonlyMap<string, Addr
   return peers;
 }
 
-function votersBy(
+function parseVoters(
   id: string,
   peers: ReadonlyMap<string, Address>,
   text: string | undefined,

@@ -64,7 +64,7 @@ interface ReplicaCounters {
   snapshotsRestored: number;
 }
 
-const soon = Promise.resolve();
+const resolved = Promise.resolve();
 
 export class Replica {
   readonly #options: ReplicaOptions;
@@ -85,7 +85,7 @@ export class Replica {
   #queue: Input[] = [];
   /** Proposals that wait while the disk is busy: a batch costs little more than a single one. */
   #proposals: Input[] = [];
-  #turn: Promise<void> | undefined;
+  #scheduledRun: Promise<void> | undefined;
   readonly #disk: DiskQueue;
   #timer: Timer | undefined;
   #timerAt = Number.POSITIVE_INFINITY;
@@ -110,7 +110,7 @@ export class Replica {
         const { term, index } = persisted?.append.at(-1) ?? persisted?.snapshot ?? this.logOnDisk;
         this.logOnDisk = { term, index };
         if (input !== undefined) this.submit(input);
-        this.#takeProposals();
+        this.#flushProposals();
       },
       failed: (error) => this.fail(error),
     });
@@ -174,7 +174,7 @@ export class Replica {
       return;
     }
     this.#queue.push(input);
-    this.#takeTurn();
+    this.#scheduleRun();
   }
 
   /** See SnapshotTaker.take. */
@@ -190,7 +190,7 @@ export class Replica {
   async stop(): Promise<void> {
     this.isStopped = true;
     this.#timer?.cancel();
-    await this.#turn;
+    await this.#scheduledRun;
     this.#disk.stop();
     await this.#disk.idle;
     await this.#snapshots.idle;
@@ -198,21 +198,21 @@ export class Replica {
   }
 
   /** Deferred by a microtask, so that all inputs of one network read form one batch. */
-  #takeTurn(): void {
-    this.#turn ??= soon.then(this.#run);
+  #scheduleRun(): void {
+    this.#scheduledRun ??= resolved.then(this.#run);
   }
 
   readonly #run = (): void => {
     try {
-      while (this.#queue.length > 0 && !this.isStopped) this.#takeBatch();
+      while (this.#queue.length > 0 && !this.isStopped) this.#processBatch();
     } catch (error) {
       this.fail(error);
     }
-    this.#turn = undefined;
+    this.#scheduledRun = undefined;
     if (!this.isStopped) this.#armTimer();
   };
 
-  #takeBatch(): void {
+  #processBatch(): void {
     const { host, raft, serverRules } = this.#options;
     const inputs = this.#queue;
     this.#queue = [];
@@ -230,11 +230,11 @@ export class Replica {
     if (isDue && this.#knowsMembers) this.#snapshots.begin();
   }
 
-  #takeProposals(): void {
+  #flushProposals(): void {
     if (this.#proposals.length === 0 || this.isStopped) return;
     this.#queue.push(...this.#proposals);
     this.#proposals = [];
-    this.#takeTurn();
+    this.#scheduleRun();
   }
 
   #applyEffects(effects: Effects): void {

@@ -1,10 +1,10 @@
 // Computes the membership that a requested change would produce. Raft decides whether it is allowed (§6).
 
 import type { Index, Membership, NodeId } from '../raft/messages.ts';
-import { placeOf } from './peers/known-peers.ts';
+import { membershipEntryOf } from './peers/known-peers.ts';
 import type { MembershipChange } from './request.ts';
 
-type Wanted = Omit<Membership, 'outgoing'>;
+type TargetMembership = Omit<Membership, 'outgoing'>;
 type Refused = 'unknown-node' | 'joined-anew';
 
 /**
@@ -17,13 +17,13 @@ export function requestedMembership(
   membership: Membership,
   change: MembershipChange,
   applied: Index,
-): Wanted | Refused {
+): TargetMembership | Refused {
   const { voters, learners, addresses, joins } = membership;
   switch (change.op) {
     case 'add-node': {
       const { node, address } = change;
       if (voters.includes(node) || learners.includes(node)) {
-        return { ...keeping(membership, voters, learners), addresses: { ...addresses, [node]: address } };
+        return { ...withMembers(membership, voters, learners), addresses: { ...addresses, [node]: address } };
       }
       return {
         voters,
@@ -34,21 +34,21 @@ export function requestedMembership(
     }
     case 'promote-node': {
       const { node } = change;
-      if (voters.includes(node)) return keeping(membership, voters, learners);
+      if (voters.includes(node)) return withMembers(membership, voters, learners);
       if (!learners.includes(node)) return 'unknown-node';
-      return keeping(membership, [...voters, node], without(learners, [node]));
+      return withMembers(membership, [...voters, node], without(learners, [node]));
     }
     case 'remove-node': {
       const { node, joined } = change;
       if (!voters.includes(node) && !learners.includes(node)) return 'unknown-node';
-      if (joined !== undefined && joined !== placeOf(node, membership).join) return 'joined-anew';
-      return keeping(membership, without(voters, [node]), without(learners, [node]));
+      if (joined !== undefined && joined !== membershipEntryOf(node, membership).join) return 'joined-anew';
+      return withMembers(membership, without(voters, [node]), without(learners, [node]));
     }
     case 'set-voters':
       if (change.voters.some((node) => !voters.includes(node) && !learners.includes(node))) {
         return 'unknown-node';
       }
-      return keeping(membership, change.voters, without(learners, change.voters));
+      return withMembers(membership, change.voters, without(learners, change.voters));
     default:
       return change satisfies never;
   }
@@ -58,14 +58,14 @@ function without(nodes: readonly NodeId[], others: readonly NodeId[]): readonly 
   return nodes.filter((node) => !others.includes(node));
 }
 
-/** The membership with these nodes, and the known addresses and joins of them. */
-function keeping(
+/** A membership of these nodes, with their known addresses and join numbers. */
+function withMembers(
   { addresses, joins }: Membership,
   voters: readonly NodeId[],
   learners: readonly NodeId[],
-): Wanted {
+): TargetMembership {
   const kept = new Set([...voters, ...learners]);
-  const ofKept = <T>(known: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
+  const onlyKept = <T>(known: Readonly<Record<NodeId, T>>): Readonly<Record<NodeId, T>> =>
     Object.fromEntries(Object.entries(known).filter(([node]) => kept.has(node)));
-  return { voters, learners, addresses: ofKept(addresses), ...(joins && { joins: ofKept(joins) }) };
+  return { voters, learners, addresses: onlyKept(addresses), ...(joins && { joins: onlyKept(joins) }) };
 }

@@ -55,7 +55,7 @@ interface RequestStage {
 interface Pending {
   readonly request: Request;
   readonly resolve: (reply: Reply) => void;
-  place: RequestStage;
+  stage: RequestStage;
   /** The command that was proposed, if any. */
   command?: Command;
   /** When the read was passed to Raft, on the host's clock. */
@@ -66,7 +66,7 @@ interface Pending {
 export class Requests {
   readonly #options: RequestsOptions;
   readonly #pending = new Map<number, Pending>();
-  /** Random for each start of the program, so that forward ids are unique. */
+  /** Random for each process start, so that forward IDs are unique. */
   readonly #startId: string;
   #nextTicket = 1;
   /** The leader to which the waiting requests were last routed. */
@@ -82,42 +82,45 @@ export class Requests {
   }
 
   /** Handles a client's request. */
-  ask(asked: Request): Promise<Reply> {
+  ask(received: Request): Promise<Reply> {
     // Versions are counted from the first transaction in the log, so that one must not be a mere read.
-    const isFirst = 'txn' in asked && this.#options.replica.register.version === 0;
-    const request = isFirst ? asked.txn : asked;
+    const isFirst = 'txn' in received && this.#options.replica.register.version === 0;
+    const request = isFirst ? received.txn : received;
     const refusal = this.#refusal();
     if (refusal !== undefined) return Promise.resolve(errorReply(refusal));
     return new Promise((resolve) => {
       const ticket = this.#nextTicket++;
-      this.#pending.set(ticket, { request, resolve, place: { at: 'waiting' } });
+      this.#pending.set(ticket, { request, resolve, stage: { at: 'waiting' } });
       this.#route(ticket);
     });
   }
 
-  /** Handles a request from another node that takes this one for the leader. It is never forwarded again. */
+  /**
+   * Handles a request from another node that believes this one is the leader. The request is never
+   * forwarded again.
+   */
   onForward(from: NodeId, id: string, request: Request): void {
     const answer = (reply: Reply): void => {
       this.#options.send(from, { kind: 'forwarded', id, reply });
     };
-    const refusal = this.#refusal() ?? (this.#leads() ? undefined : 'not-leader');
+    const refusal = this.#refusal() ?? (this.#isLeader() ? undefined : 'not-leader');
     if (refusal !== undefined) {
       answer(errorReply(refusal));
       return;
     }
     const ticket = this.#nextTicket++;
-    const pending: Pending = { request, resolve: answer, place: { at: 'waiting' } };
+    const pending: Pending = { request, resolve: answer, stage: { at: 'waiting' } };
     this.#pending.set(ticket, pending);
-    this.#takeIntoRaft(ticket, pending);
+    this.#submitToRaft(ticket, pending);
   }
 
   /** Handles the leader's reply to a forwarded request. Late replies are ignored. */
   onForwarded(from: NodeId, id: string, reply: Reply): void {
     const [startId, ticketText] = id.split('-');
     const ticket = Number(ticketText);
-    const place = this.#pending.get(ticket)?.place;
+    const stage = this.#pending.get(ticket)?.stage;
     if (startId !== this.#startId) return;
-    if (place?.at === 'leader' && place.leader === from) this.#settle(ticket, reply);
+    if (stage?.at === 'leader' && stage.leader === from) this.#settle(ticket, reply);
   }
 
   onAnswer(answer: Answer, applied: CommandResult | undefined): void {
@@ -132,21 +135,21 @@ export class Requests {
     const { leader } = replica;
     if (leader === null || leader === this.#leader) return;
     this.#leader = leader;
-    for (const [ticket, { place }] of this.#pending) {
-      if (place.at === 'waiting') this.#route(ticket);
-      else if (place.at === 'leader' && place.leader !== leader) {
+    for (const [ticket, { stage }] of this.#pending) {
+      if (stage.at === 'waiting') this.#route(ticket);
+      else if (stage.at === 'leader' && stage.leader !== leader) {
         if (serverRules.mayForwardAgain()) this.#route(ticket);
-        else this.#settle(ticket, errorReply(serverRules.lostForward()));
+        else this.#settle(ticket, errorReply(serverRules.lostForwardError()));
       }
     }
   }
 
-  /** Refuses new requests. Resolves when the pending ones are answered, or after `patienceMs`. */
-  async drain(patienceMs: number): Promise<void> {
+  /** Refuses new requests. Resolves when the pending ones are answered, or after `maxWaitMs`. */
+  async drain(maxWaitMs: number): Promise<void> {
     this.#isStopped = true;
     if (this.#pending.size === 0) return;
     await new Promise<void>((resolve) => {
-      const timer = this.#options.host.clock.timer(patienceMs, resolve);
+      const timer = this.#options.host.clock.timer(maxWaitMs, resolve);
       this.#drained = () => {
         timer.cancel();
         resolve();
@@ -157,10 +160,10 @@ export class Requests {
   /** Refuses new requests and answers all pending ones. */
   stop(): void {
     this.#isStopped = true;
-    for (const [ticket, { place }] of this.#pending) {
+    for (const [ticket, { stage }] of this.#pending) {
       this.#settle(
         ticket,
-        errorReply(place.at === 'waiting' ? 'shutting-down' : this.#options.serverRules.cutShort()),
+        errorReply(stage.at === 'waiting' ? 'shutting-down' : this.#options.serverRules.shutdownError()),
       );
     }
   }
@@ -175,7 +178,7 @@ export class Requests {
     return this.#pending.size >= maxPending ? 'overloaded' : undefined;
   }
 
-  #leads(): boolean {
+  #isLeader(): boolean {
     return this.#options.replica.role === 'leader';
   }
 
@@ -188,20 +191,20 @@ export class Requests {
     if (request.op === 'read' && (request.consistency === 'stale' || serverRules.mayReadOwnState(role))) {
       this.#settle(ticket, this.#read(request));
     } else if (leader === id || (leader !== null && request.op === 'read')) {
-      this.#takeIntoRaft(ticket, pending);
+      this.#submitToRaft(ticket, pending);
     } else if (leader !== null) {
       this.#forward(ticket, pending, leader);
     } else {
       this.#leader = null;
-      this.#allow(ticket, pending, leaderWaitMs, 'no-leader');
+      this.#setTimeout(ticket, pending, leaderWaitMs, 'no-leader');
     }
   }
 
-  #takeIntoRaft(ticket: number, pending: Pending): void {
+  #submitToRaft(ticket: number, pending: Pending): void {
     const { host, replica, serverRules } = this.#options;
     const { request } = pending;
-    pending.place = { at: 'raft' };
-    this.#allow(ticket, pending, timeoutMs, this.#options.serverRules.outOfTime());
+    pending.stage = { at: 'raft' };
+    this.#setTimeout(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
     if (request.op === 'read') {
       const { consistency } = request;
       pending.readAt = host.clock.now();
@@ -223,14 +226,14 @@ export class Requests {
       else replica.submit({ kind: 'transfer', ticket, ...(to !== undefined && { to }) });
       return;
     }
-    const wanted = requestedMembership(replica.membership, request, replica.applied);
-    if (typeof wanted === 'string') this.#settle(ticket, errorReply(wanted));
-    else replica.submit({ kind: 'change-membership', ticket, ...wanted, asOf: replica.applied });
+    const target = requestedMembership(replica.membership, request, replica.applied);
+    if (typeof target === 'string') this.#settle(ticket, errorReply(target));
+    else replica.submit({ kind: 'change-membership', ticket, ...target, asOf: replica.applied });
   }
 
   #forward(ticket: number, pending: Pending, leader: NodeId): void {
-    pending.place = { at: 'leader', leader };
-    this.#allow(ticket, pending, timeoutMs, this.#options.serverRules.outOfTime());
+    pending.stage = { at: 'leader', leader };
+    this.#setTimeout(ticket, pending, timeoutMs, this.#options.serverRules.timeoutError());
     const id = `${this.#startId}-${ticket}`;
     if (!this.#options.send(leader, { kind: 'forward', id, request: pending.request })) {
       this.#settle(ticket, errorReply('not-forwarded'));
@@ -271,7 +274,7 @@ export class Requests {
   }
 
   /** Sets the time limit of the request and the error for when it expires. */
-  #allow(ticket: number, pending: Pending, delayMs: number, code: ServerErrorCode): void {
+  #setTimeout(ticket: number, pending: Pending, delayMs: number, code: ServerErrorCode): void {
     pending.timer?.cancel();
     pending.timer = this.#options.host.clock.timer(delayMs, () => this.#settle(ticket, errorReply(code)));
   }

@@ -23,7 +23,7 @@ export const correctServerRules = {
   /** §8: whether a state with this applied index may answer a read at this read index. */
   mayShowState: (index: Index, applied: Index): boolean => index <= applied,
   /** §8: the log has the client's command itself. Its effect is decided when it is applied. */
-  commandFor: (asked: Command, _register: RegisterMap): Command => asked,
+  commandFor: (requested: Command, _register: RegisterMap): Command => requested,
   /** §8, dissertation §6.3: the result depends only on state and command, and a command takes effect once. */
   apply: (
     machine: StateMachine,
@@ -39,13 +39,13 @@ export const correctServerRules = {
     return applied;
   },
   /** The error for a forwarded request whose leader was replaced. The command may be in its log. */
-  lostForward: (): ServerErrorCode => 'forward-lost',
+  lostForwardError: (): ServerErrorCode => 'forward-lost',
   /** §8: whether a forwarded request is sent again to the next leader. */
   mayForwardAgain: (): boolean => false,
   /** The error for a request that is in Raft or at the leader when the node shuts down. */
-  cutShort: (): ServerErrorCode => 'stopped',
+  shutdownError: (): ServerErrorCode => 'stopped',
   /** The error for a request that timed out. It may still be executed. */
-  outOfTime: (): ServerErrorCode => 'timeout',
+  timeoutError: (): ServerErrorCode => 'timeout',
   /** Merges the effects of several steps. The result must be equivalent to carrying them out one by one. */
   merged: mergeEffects,
   /** §5.2, figure 2: whether messages without a barrier may be sent while a new term or vote is not on disk. */
@@ -71,8 +71,8 @@ export const correctServerRules = {
   replaced: (_former: StateMachine, snapshot: StateMachine): StateMachine => snapshot,
   /** §7, §8: after a restart, the state is restored from the snapshot. */
   restarted: (machine: StateMachine): StateMachine => machine,
-  /** §5.2, figure 2: a node that had data must not start without them. */
-  mayBeginAnew: (hasHadData: boolean): boolean => !hasHadData,
+  /** §5.2, figure 2: a node that had data must not start without it. */
+  mayStartEmpty: (hasHadData: boolean): boolean => !hasHadData,
   /** §5.2, figure 2: peers refuse a node that has lost its data. */
   checkIdentity,
 };

@@ -32,12 +32,14 @@ export interface ServerOptions {
   /** The initial voters. */
   readonly voters: readonly NodeId[];
   readonly dataDirectory: string;
-  /** Refuses a directory without this node's data, because the node had some and must have lost them. */
+  /**
+   * Rejects a directory without this node's data, because the node had data and must have lost it.
+   */
   readonly requiresData: boolean;
   readonly heartbeatMs: number;
   /** The election timeout is one to two times this long. */
   readonly electionMs: number;
-  /** In applied entries. */
+  /** The number of applied entries between two snapshots. */
   readonly snapshotEvery: number;
   /** Entries before a snapshot that stay in the log. */
   readonly keepEntries: number;
@@ -51,7 +53,7 @@ export interface ServerOptions {
   readonly serverRules: ServerRules;
   /** The name of the mutant whose rules are in use. Reported in the status. */
   readonly mutant?: string;
-  /** Called at most once. The program must end then. */
+  /** Called at most once. The process must then exit. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -71,12 +73,12 @@ export class Server {
   readonly #transport: Transport;
   #running: Running | undefined;
   #clients: Listener | undefined;
-  #onAcquaintance: (peerIdentity: PeerIdentity) => void = () => {};
-  /** Resolves when the data are recovered. Peers that connect earlier must wait. */
+  #resolvePeerIdentity: (peerIdentity: PeerIdentity) => void = () => {};
+  /** Resolves when the data is recovered. Peers that connect earlier must wait. */
   readonly #peerIdentity = new Promise<PeerIdentity>((resolve) => {
-    this.#onAcquaintance = resolve;
+    this.#resolvePeerIdentity = resolve;
   });
-  #onHandedOver: () => void = () => {};
+  #onTransferDone: () => void = () => {};
   #isStopping = false;
 
   private constructor(host: Host, options: ServerOptions) {
@@ -117,7 +119,7 @@ export class Server {
     return this.#running?.requests.ask(request) ?? errorReply('starting');
   }
 
-  /** `undefined` until the data are recovered. */
+  /** `undefined` until the data is recovered. */
   get replica(): Replica | undefined {
     return this.#running?.replica;
   }
@@ -132,7 +134,7 @@ export class Server {
     if (this.#running !== undefined) {
       const { requests } = this.#running;
       const timeoutMs = this.#options.electionMs;
-      await Promise.all([requests.drain(timeoutMs), this.#handOver(this.#running, timeoutMs)]);
+      await Promise.all([requests.drain(timeoutMs), this.#transferLeadership(this.#running, timeoutMs)]);
       requests.stop();
     }
     await this.#clients?.close();
@@ -141,11 +143,11 @@ export class Server {
     await this.#transport.close();
   }
 
-  async #handOver({ replica }: Running, timeoutMs: number): Promise<void> {
+  async #transferLeadership({ replica }: Running, timeoutMs: number): Promise<void> {
     if (replica.role !== 'leader' || replica.membership.voters.length < 2) return;
     await new Promise<void>((resolve) => {
       const timer = this.#host.clock.timer(timeoutMs, resolve);
-      this.#onHandedOver = () => {
+      this.#onTransferDone = () => {
         timer.cancel();
         resolve();
       };
@@ -162,17 +164,17 @@ export class Server {
       dataDirectory,
       { cluster, id },
       {
-        mayCreate: serverRules.mayBeginAnew(this.#options.requiresData),
+        mayCreate: serverRules.mayStartEmpty(this.#options.requiresData),
         segmentBytes: this.#options.segmentBytes,
         rules: serverRules.storage,
       },
     );
     const { storage, incarnation, hardState, snapshot, entries, tornBytes } = recovered;
-    const knownPeers = await KnownPeers.open(host.disk, dataDirectory, (...met) =>
-      serverRules.checkIdentity(...met),
+    const knownPeers = await KnownPeers.open(host.disk, dataDirectory, (...args) =>
+      serverRules.checkIdentity(...args),
     );
     if (tornBytes > 0) host.log(`truncated a torn write of ${tornBytes} bytes from the log`);
-    const membership = snapshot?.membership ?? this.#firstMembership();
+    const membership = snapshot?.membership ?? this.#initialMembership();
     const raft = new Raft({
       id,
       membership,
@@ -194,7 +196,7 @@ export class Server {
           if (peerIdentity.maySend(message)) this.#transport.send(to, { kind: 'raft', message });
         },
         answer: (answer, result) => {
-          if (answer.ticket === ownTicket) this.#onHandedOver();
+          if (answer.ticket === ownTicket) this.#onTransferDone();
           else requests.onAnswer(answer, result);
         },
         stepped: () => {
@@ -202,14 +204,14 @@ export class Server {
           requests.onStepped();
         },
         forgotten: (what) => peerIdentity.onForgotten(what),
-        membership: (latest) => this.#reach(latest),
+        membership: (latest) => this.#updatePeers(latest),
         failed: (error) => this.#options.onFatal(error),
       },
     );
     const peerIdentity = new PeerIdentity({
       id,
       incarnation,
-      mayBeFounder: this.#options.voters.includes(id),
+      mayBeInitialMember: this.#options.voters.includes(id),
       dataDirectory,
       clock: host.clock,
       replica,
@@ -226,9 +228,9 @@ export class Server {
       leaderWaitMs: electionMs,
       send: (to, frame) => this.#transport.send(to, frame),
     });
-    this.#reach(entries.findLast((entry) => entry.membership !== undefined)?.membership ?? membership);
+    this.#updatePeers(entries.findLast((entry) => entry.membership !== undefined)?.membership ?? membership);
     this.#running = { replica, requests, storage, peerIdentity };
-    this.#onAcquaintance(peerIdentity);
+    this.#resolvePeerIdentity(peerIdentity);
     const from = snapshot === undefined ? '' : `a snapshot at index ${snapshot.index} and `;
     host.log(
       `started in term ${hardState.term} with ${from}${entries.length} log entries, ${peers.size} peers`,
@@ -236,7 +238,7 @@ export class Server {
   }
 
   /** The initial membership, or the current one for a node that is being added. */
-  #firstMembership(): Membership {
+  #initialMembership(): Membership {
     const { id, voters, peers, listenPeer } = this.#options;
     const addresses = [...peers].map(([peer, address]) => [peer, addressText(address)] as const);
     return {
@@ -247,7 +249,7 @@ export class Server {
   }
 
   /** Nodes from the command line remain peers even after their removal, so that they can learn of it. */
-  #reach({ voters, outgoing = [], learners, addresses }: Membership): void {
+  #updatePeers({ voters, outgoing = [], learners, addresses }: Membership): void {
     const peers = new Map(this.#options.peers);
     for (const node of [...voters, ...outgoing, ...learners]) {
       const address = parseAddress(addresses[node] ?? '');

@@ -4,9 +4,9 @@
 import type { Operation } from '../register/command.ts';
 import type { RegisterMap } from '../register/register.ts';
 import type { Reply, Request } from '../server/request.ts';
-import { leftFor, placeIn } from './shard-record.ts';
+import { locationIn, movedRecord } from './shard-record.ts';
 import type { ShardingRules } from './sharding-rules.ts';
-import { belongsTo, recordKey, reserved, type ShardLocation } from './shards.ts';
+import { belongsTo, recordKey, reservedPrefix, type ShardLocation } from './shards.ts';
 
 /** One Raft group, as seen from this process. */
 export interface Group {
@@ -15,12 +15,12 @@ export interface Group {
   register(): Pick<RegisterMap, 'content' | 'entries'>;
 }
 
-/** Resolves with the reply that prevented it, if any. */
+/** Copies the shard to its new group. Resolves with the error reply if that fails. */
 export async function bringShard(
   shard: number,
   from: Group,
   to: Group,
-  place: ShardLocation,
+  location: ShardLocation,
   rules: ShardingRules,
 ): Promise<Reply | undefined> {
   const key = recordKey(shard);
@@ -28,26 +28,26 @@ export async function bringShard(
   // The new group is read first: if another node completes the move from here on, its record changes.
   const before = await to.ask(read);
   if (before.kind !== 'found') return before;
-  if ((placeIn(place.group, before.found)?.epoch ?? 0) >= place.epoch) return undefined;
+  if ((locationIn(location.group, before.found)?.epoch ?? 0) >= location.epoch) return undefined;
   const left = await from.ask(read);
   if (left.kind !== 'found') return left;
 
   const contents = registersOf(shard, from, rules);
-  const remains = registersOf(shard, to, rules).filter(
+  const stale = registersOf(shard, to, rules).filter(
     ({ key: old }) => !contents.some((each) => each.key === old),
   );
   const { value } = before.found;
   const arrived = await to.ask({
     op: 'txn',
     if: [value === undefined ? { key, absent: true } : { key, value }],
-    // Remains of an earlier stay, if their deletion was never completed.
-    then: [...contents, ...deletions(remains), { op: 'write', key, value: place.epoch }],
+    // Also delete keys left from an earlier time that this group had the shard.
+    then: [...contents, ...deletions(stale), { op: 'write', key, value: location.epoch }],
     else: [],
   });
   if (arrived.kind !== 'transacted') return arrived;
   await from.ask({
     op: 'txn',
-    if: [{ key, value: leftFor(place) }],
+    if: [{ key, value: movedRecord(location) }],
     then: deletions(contents),
     else: [],
   });
@@ -62,7 +62,7 @@ function registersOf(
   return group
     .register()
     .entries()
-    .filter(([key]) => belongsTo(shard, key) && (!key.startsWith(reserved) || movesSessions()))
+    .filter(([key]) => belongsTo(shard, key) && (!key.startsWith(reservedPrefix) || movesSessions()))
     .map(([key, value]) => ({ op: 'write', key, value }));
 }
 

@@ -12,8 +12,8 @@ export class GroupReplica implements Group {
   readonly #options: ServerOptions;
   #server: Server;
   #isStopped = false;
-  /** One order after the other: the data directory is for one server at a time. */
-  #order: Promise<void> = Promise.resolve();
+  /** Serializes stops and starts, because only one server at a time may use the data directory. */
+  #queue: Promise<void> = Promise.resolve();
 
   private constructor(host: Host, options: ServerOptions, server: Server) {
     this.#host = host;
@@ -47,22 +47,22 @@ export class GroupReplica implements Group {
   }
 
   stop(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       this.#isStopped = true;
       await this.#server.stop();
     });
   }
 
   restart(): Promise<void> {
-    return this.#next(async () => {
+    return this.#enqueue(async () => {
       if (!this.#isStopped) return;
       this.#server = await Server.start(this.#host, { ...this.#options, requiresData: true });
       this.#isStopped = false;
     });
   }
 
-  #next(act: () => Promise<void>): Promise<void> {
-    this.#order = this.#order.then(act).catch((error: unknown) => this.#options.onFatal(error));
-    return this.#order;
+  #enqueue(act: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(act).catch((error: unknown) => this.#options.onFatal(error));
+    return this.#queue;
   }
 }

@@ -25,7 +25,7 @@ export interface SessionRequest {
   readonly command: Exclude<RegisterCommand, Transaction>;
 }
 
-/** So many sessions are remembered in a shard. One more ends the oldest. */
+/** The number of sessions that a shard remembers. One more evicts the oldest. */
 export const sessionsPerShard = 256;
 
 export function isSessionRequest(request: Request): request is SessionRequest & { readonly op: 'once' } {
@@ -42,7 +42,9 @@ export function keysOf(
 
 export interface SessionCall {
   readonly reply: Reply;
-  /** Absent: nothing has to be executed. Otherwise the reply is right if the conditions hold. */
+  /**
+   * Absent if nothing has to be executed. Otherwise `reply` is correct only if the conditions hold.
+   */
   readonly change?: { readonly if: readonly Condition[]; readonly then: readonly Operation[] };
 }
 
@@ -78,25 +80,28 @@ export function attempt(
     change: {
       if: [
         // The result of a write does not depend on what it replaces.
-        ...(command.op === 'write' ? [] : [isStill(key, content)]),
-        isStill(mark, done),
-        ...(isFirst ? [isStill(end, ended)] : []),
+        ...(command.op === 'write' ? [] : [unchanged(key, content)]),
+        unchanged(mark, done),
+        ...(isFirst ? [unchanged(end, ended)] : []),
       ],
       then: [
         ...(changes ? [operation] : []),
         { op: 'write', key: mark, value: sessions.records()[0] as unknown as Json },
-        ...(isFirst ? endOldest(shard, register) : []),
+        ...(isFirst ? evictOldest(shard, register) : []),
       ],
     },
   };
 }
 
-function isStill(key: string, { value, version = 0 }: Content): Condition {
+function unchanged(key: string, { value, version = 0 }: Content): Condition {
   return value === undefined ? { key, absent: true } : { key, version };
 }
 
-/** Makes room for one more session. The highest number that was ended is kept: such sessions may have had commands here. */
-function endOldest(shard: number, register: Pick<RegisterMap, 'entries'>): readonly Operation[] {
+/**
+ * Makes room for one more session. Records the highest evicted session number, since such sessions
+ * may have run commands here.
+ */
+function evictOldest(shard: number, register: Pick<RegisterMap, 'entries'>): readonly Operation[] {
   const known = register.entries().flatMap(([key]) => sessionOf(shard, key) ?? []);
   const oldest = known.toSorted((a, b) => a - b).slice(0, Math.max(0, known.length + 1 - sessionsPerShard));
   const last = oldest.at(-1);

@@ -6,7 +6,7 @@ import type { Found } from '../register/operation.ts';
 import type { ShardLocation } from './shards.ts';
 
 /** The record of a shard that has left for another group. */
-export function leftFor({ group, epoch }: ShardLocation): Json {
+export function movedRecord({ group, epoch }: ShardLocation): Json {
   return { group, epoch };
 }
 
@@ -19,6 +19,6 @@ const record = v.union([
 ]);
 
 /** Where the shard is according to the record of this group. `undefined`: the record has never been written. */
-export function placeIn(group: number, { value }: Found): ShardLocation | undefined {
+export function locationIn(group: number, { value }: Found): ShardLocation | undefined {
   return value === undefined ? undefined : { group, ...v.parse(record, value) };
 }

@@ -7,12 +7,12 @@ import { errorReply, type Reply } from '../server/request.ts';
 import { bringShard, type Group } from './bring-shard.ts';
 import { answerOf, foundIn, type GuardedReply, guarded, type KeyRequest } from './guarded-request.ts';
 import { attempt, keysOf, type SessionRequest } from './session-request.ts';
-import { leftFor, placeIn } from './shard-record.ts';
+import { locationIn, movedRecord } from './shard-record.ts';
 import type { ShardingRules } from './sharding-rules.ts';
 import {
-  firstPlace,
-  isThere,
+  initialLocation,
   openedKey,
+  ownershipCondition,
   recordKey,
   type ShardLocation,
   shardCount,
@@ -21,14 +21,17 @@ import {
 
 /** Shorter than clients usually wait, so that they learn the reason. */
 const timeoutMs = 2_000;
-/** How long a node waits for a shard to arrive before it brings it itself: the node that moves it may have failed. */
-const arrivalMs = 100;
+/**
+ * How long a node waits for a shard to arrive before it copies the shard itself, in case the node
+ * that began the move has failed.
+ */
+const arrivalTimeoutMs = 100;
 
 export class ShardRouter {
   readonly #groups: readonly Group[];
   readonly #clock: HostClock;
-  /** As last seen. The records of the groups decide. */
-  readonly #places: ShardLocation[];
+  /** Each shard's last known location. The groups' records are authoritative. */
+  readonly #locations: ShardLocation[];
   /** By shard and epoch: one move may begin while the last step of the one before is under way. */
   readonly #arrivals = new Map<string, Promise<Reply | undefined>>();
 
@@ -38,29 +41,32 @@ export class ShardRouter {
     this.#groups = groups;
     this.#clock = clock;
     this.#rules = rules;
-    this.#places = Array.from({ length: shardCount }, (_, shard) => firstPlace(shard, groups.length));
+    this.#locations = Array.from({ length: shardCount }, (_, shard) => initialLocation(shard, groups.length));
   }
 
   /** The group of each shard, as last seen. */
-  get places(): readonly number[] {
-    return this.#places.map(({ group }) => group);
+  get groupsByShard(): readonly number[] {
+    return this.#locations.map(({ group }) => group);
   }
 
   ask(request: KeyRequest): Promise<Reply> {
-    return this.#askGroup(shardOf(request.key), async (shard, place) => {
-      const conditions = this.#rules.conditions(isThere(shard, place));
-      const reply = await this.#group(place.group).ask(guarded(request, recordKey(shard), conditions));
-      return answerOf(request, reply, (record) => isAt(place, record));
+    return this.#askGroup(shardOf(request.key), async (shard, location) => {
+      const conditions = this.#rules.conditions(ownershipCondition(shard, location));
+      const reply = await this.#group(location.group).ask(guarded(request, recordKey(shard), conditions));
+      return answerOf(request, reply, (record) => isAt(location, record));
     });
   }
 
   askOnce(request: SessionRequest): Promise<Reply> {
-    return this.#askGroup(shardOf(request.command.key), (shard, place) =>
-      this.#executeOnce(request, shard, place),
+    return this.#askGroup(shardOf(request.command.key), (shard, location) =>
+      this.#executeOnce(request, shard, location),
     );
   }
 
-  /** The number is higher than those that this node knows, because shards forget the lowest ones first. */
+  /**
+   * Opens a session with a higher number than any that this node knows, because shards evict the
+   * lowest numbers first.
+   */
   async openSession(): Promise<Reply> {
     const opened = (group: Group): number => Number(group.register().content(openedKey).value ?? 0);
     const latest = Math.max(...this.#groups.map(opened));
@@ -73,13 +79,13 @@ export class ShardRouter {
     return reply;
   }
 
-  async #executeOnce(request: SessionRequest, shard: number, place: ShardLocation): Promise<GuardedReply> {
-    const group = this.#group(place.group);
-    const end = this.#clock.now() + timeoutMs;
+  async #executeOnce(request: SessionRequest, shard: number, location: ShardLocation): Promise<GuardedReply> {
+    const group = this.#group(location.group);
+    const deadline = this.#clock.now() + timeoutMs;
     const keys = keysOf(shard, request);
-    const here = isThere(shard, place);
+    const here = ownershipCondition(shard, location);
     let seen = keys.map((key) => group.register().content(key));
-    while (this.#clock.now() <= end) {
+    while (this.#clock.now() <= deadline) {
       const { reply, change } = attempt(shard, request, seen, group.register());
       if (change === undefined) return { kind: 'reply', reply };
       const done = await group.ask({
@@ -91,7 +97,7 @@ export class ShardRouter {
       if (done.kind !== 'transacted') return { kind: 'reply', reply: done };
       if (done.branch === 'then') return { kind: 'reply', reply };
       const [record, ...contents] = done.results;
-      if (!isAt(place, foundIn(record))) return { kind: 'not-there', record: foundIn(record) };
+      if (!isAt(location, foundIn(record))) return { kind: 'not-there', record: foundIn(record) };
       seen = contents.map((each) => (each.kind === 'found' ? each.found : {}));
     }
     return { kind: 'reply', reply: errorReply('overloaded', 'too much contention on this key') };
@@ -100,71 +106,74 @@ export class ShardRouter {
   /** Asks the group that has the shard, wherever it moves. */
   async #askGroup(
     shard: number,
-    ask: (shard: number, place: ShardLocation) => Promise<GuardedReply>,
+    ask: (shard: number, location: ShardLocation) => Promise<GuardedReply>,
   ): Promise<Reply> {
-    const end = this.#clock.now() + timeoutMs;
+    const deadline = this.#clock.now() + timeoutMs;
     for (;;) {
-      const place = this.#place(shard);
-      const answer = await ask(shard, place);
+      const location = this.#location(shard);
+      const answer = await ask(shard, location);
       if (answer.kind === 'reply') return answer.reply;
-      if (this.#clock.now() > end) return errorReply('shard-moving');
-      await this.#follow(shard, place, answer.record);
+      if (this.#clock.now() > deadline) return errorReply('shard-moving');
+      await this.#follow(shard, location, answer.record);
     }
   }
 
   /** Resolves when the group `to` serves the shard, or with the reply that prevented it. */
   async move(shard: number, to: number): Promise<Reply | undefined> {
-    const end = this.#clock.now() + timeoutMs;
-    while (this.#clock.now() <= end) {
-      const place = this.#place(shard);
+    const deadline = this.#clock.now() + timeoutMs;
+    while (this.#clock.now() <= deadline) {
+      const location = this.#location(shard);
       const key = recordKey(shard);
-      const seen = await this.#group(place.group).ask({ op: 'read', key });
+      const seen = await this.#group(location.group).ask({ op: 'read', key });
       if (seen.kind !== 'found') return seen;
-      if (!isAt(place, seen.found)) {
-        await this.#follow(shard, place, seen.found);
+      if (!isAt(location, seen.found)) {
+        await this.#follow(shard, location, seen.found);
         continue;
       }
-      if (place.group === to) return undefined;
-      const next = { group: to, epoch: place.epoch + 1, from: place.group };
-      const left = await this.#group(place.group).ask({
+      if (location.group === to) return undefined;
+      const next = { group: to, epoch: location.epoch + 1, from: location.group };
+      const left = await this.#group(location.group).ask({
         op: 'txn',
-        if: [isThere(shard, place)],
-        then: [{ op: 'write', key, value: leftFor(next) }],
+        if: [ownershipCondition(shard, location)],
+        then: [{ op: 'write', key, value: movedRecord(next) }],
         else: [],
       });
       if (left.kind !== 'transacted') return left;
       if (left.branch === 'else') continue;
-      this.#places[shard] = next;
+      this.#locations[shard] = next;
       return this.#bring(shard, next);
     }
     return errorReply('shard-moving');
   }
 
-  /** The shard is not at this place, where it was expected: learns where it is, or waits until it has arrived. */
-  async #follow(shard: number, place: ShardLocation, record: Found): Promise<void> {
-    const next = placeIn(place.group, record);
-    if (next !== undefined && next.epoch > place.epoch) {
-      this.#places[shard] = { ...next, from: place.group };
+  /**
+   * Called when the shard is not at the expected location: learns where it is, or waits until it
+   * has arrived.
+   */
+  async #follow(shard: number, location: ShardLocation, record: Found): Promise<void> {
+    const next = locationIn(location.group, record);
+    if (next !== undefined && next.epoch > location.epoch) {
+      this.#locations[shard] = { ...next, from: location.group };
       return;
     }
-    await new Promise<void>((resolve) => this.#clock.timer(arrivalMs, resolve));
-    await this.#bring(shard, place);
+    await new Promise<void>((resolve) => this.#clock.timer(arrivalTimeoutMs, resolve));
+    await this.#bring(shard, location);
   }
 
-  #bring(shard: number, place: ShardLocation): Promise<Reply | undefined> {
-    const { group, from = group, epoch } = place;
+  #bring(shard: number, location: ShardLocation): Promise<Reply | undefined> {
+    const { group, from = group, epoch } = location;
     const move = `${shard} ${epoch}`;
     const arrival =
       this.#arrivals.get(move) ??
-      bringShard(shard, this.#group(from), this.#group(group), place, this.#rules).finally(() =>
+      bringShard(shard, this.#group(from), this.#group(group), location, this.#rules).finally(() =>
         this.#arrivals.delete(move),
       );
     this.#arrivals.set(move, arrival);
     return arrival;
   }
 
-  #place(shard: number): ShardLocation {
-    return this.#places[shard] ?? firstPlace(shard, this.#groups.length);
+  #location(shard: number): ShardLocation {
+    return this.#locations[shard] ?? initialLocation(shard, this.#groups.length);
   }
 
   #group(group: number): Group {
@@ -174,7 +183,7 @@ export class ShardRouter {
   }
 }
 
-function isAt(place: ShardLocation, record: Found): boolean {
-  const { group, epoch } = placeIn(place.group, record) ?? { ...place, epoch: 0 };
-  return group === place.group && epoch === place.epoch;
+function isAt(location: ShardLocation, record: Found): boolean {
+  const { group, epoch } = locationIn(location.group, record) ?? { ...location, epoch: 0 };
+  return group === location.group && epoch === location.epoch;
 }

@@ -18,7 +18,7 @@ import { GroupReplica } from './group-replica.ts';
 import { isKeyRequest } from './guarded-request.ts';
 import { isSessionRequest } from './session-request.ts';
 import { ShardRouter } from './shard-router.ts';
-import { reserved, shardCount } from './shards.ts';
+import { reservedPrefix, shardCount } from './shards.ts';
 import { SharedPort } from './shared-port.ts';
 
 export class ShardedNode {
@@ -46,7 +46,7 @@ export class ShardedNode {
         dataDirectory: `${options.dataDirectory}/group-${group}`,
       });
     const others = await Promise.all(Array.from({ length: groups - 1 }, (_, i) => start(i + 1)));
-    // Last, so that an observer sees its first steps.
+    // Start group 0 last, so that an observer sees its first steps.
     const replicas = [await start(0), ...others];
     const router = new ShardRouter(replicas, host.clock, options.serverRules.sharding);
     node = new ShardedNode(replicas, router, clients);
@@ -85,7 +85,7 @@ export class ShardedNode {
         'not-found',
         'a multi-group node serves only /registers, /sessions, /shards and /groups',
       );
-    if ((isOnce ? request.command : request).key.startsWith(reserved))
+    if ((isOnce ? request.command : request).key.startsWith(reservedPrefix))
       return errorReply('bad-request', 'a key cannot begin with a NUL character');
     return isOnce ? this.#router.askOnce(request) : this.#router.ask(request);
   }
@@ -102,7 +102,7 @@ export class ShardedNode {
   }
 
   async #serveShards({ method, body }: HttpRequest): Promise<HttpReply> {
-    const groups = this.#router.places;
+    const groups = this.#router.groupsByShard;
     if (method === 'GET') return { status: 200, body: JSON.stringify({ groups }) };
     if (method !== 'POST') return formatReply(errorReply('method-not-allowed', 'allowed: GET, POST'));
     const move = v.safeParse(moveShape, jsonOf(body));
@@ -110,15 +110,15 @@ export class ShardedNode {
       const allowed = `the body must be {"shard": 0 to ${shardCount - 1}, "to": 0 to ${this.#replicas.length - 1}}`;
       return formatReply(errorReply('bad-request', allowed));
     }
-    const prevented = await this.#router.move(move.output.shard, move.output.to);
-    return prevented === undefined ? { status: 200, body: '{"moved":true}' } : formatReply(prevented);
+    const failure = await this.#router.move(move.output.shard, move.output.to);
+    return failure === undefined ? { status: 200, body: '{"moved":true}' } : formatReply(failure);
   }
 
   async #serveGroups({ method, body }: HttpRequest): Promise<HttpReply> {
     if (method !== 'POST') return formatReply(errorReply('method-not-allowed', 'allowed: POST'));
-    const order = v.safeParse(groupOrder, jsonOf(body));
-    const stops = order.success && 'stop' in order.output;
-    const replica = order.success ? this.#replicas[Object.values(order.output)[0] ?? -1] : undefined;
+    const command = v.safeParse(groupCommandShape, jsonOf(body));
+    const stops = command.success && 'stop' in command.output;
+    const replica = command.success ? this.#replicas[Object.values(command.output)[0] ?? -1] : undefined;
     if (replica === undefined) {
       const allowed = `the body must be {"stop": GROUP} or {"start": GROUP}, from 0 to ${this.#replicas.length - 1}`;
       return formatReply(errorReply('bad-request', allowed));
@@ -130,7 +130,7 @@ export class ShardedNode {
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 const moveShape = v.strictObject({ shard: v.pipe(count, v.maxValue(shardCount - 1)), to: count });
-const groupOrder = v.union([v.strictObject({ stop: count }), v.strictObject({ start: count })]);
+const groupCommandShape = v.union([v.strictObject({ stop: count }), v.strictObject({ start: count })]);
 
 function jsonOf(body: Buffer): unknown {
   try {

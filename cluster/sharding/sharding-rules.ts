@@ -4,8 +4,8 @@ import type { Condition } from '../register/command.ts';
 
 export const correctShardingRules = {
   /** Conditions of each request: the log entry that executes it also checks that the group has the shard. */
-  conditions: (isThere: Condition): readonly Condition[] => [isThere],
-  /** What client sessions have done moves along with their shard. */
+  conditions: (ownership: Condition): readonly Condition[] => [ownership],
+  /** Whether client sessions move with their shard. */
   movesSessions: (): boolean => true,
 };
 

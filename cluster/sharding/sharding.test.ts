@@ -161,7 +161,7 @@ describe('shards that move under load', () => {
 
   test('spread over all groups', () => {
     const { node } = simulated(1);
-    expect(node().places).toHaveLength(shardCount);
-    expect(new Set(node().places)).toEqual(new Set([0, 1, 2]));
+    expect(node().groupsByShard).toHaveLength(shardCount);
+    expect(new Set(node().groupsByShard)).toEqual(new Set([0, 1, 2]));
   });
 });

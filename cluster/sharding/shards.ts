@@ -15,27 +15,27 @@ export interface ShardLocation {
 }
 
 /** Clients cannot use keys that begin with this character. */
-export const reserved = '\0';
+export const reservedPrefix = '\0';
 
 export function shardOf(key: string): number {
   return Number.parseInt(new Digest().add(key).hex.slice(0, 8), 16) % shardCount;
 }
 
-export function firstPlace(shard: number, groups: number): ShardLocation {
+export function initialLocation(shard: number, groups: number): ShardLocation {
   return { group: shard % groups, epoch: 0 };
 }
 
 /** The register in which a group records whether it has the shard. Absent: as at the start of the cluster. */
 export function recordKey(shard: number): string {
-  return `${reserved}shard ${shard}`;
+  return `${reservedPrefix}shard ${shard}`;
 }
 
 /** The register in which a shard remembers what a client session has done to its keys. */
 export function sessionKey(shard: number, session: number): string {
-  return `${reserved}session ${shard} ${session}`;
+  return `${reservedPrefix}session ${shard} ${session}`;
 }
 
-/** The session of such a register. */
+/** The session number in a `sessionKey`; undefined for other keys. */
 export function sessionOf(shard: number, key: string): number | undefined {
   const prefix = sessionKey(shard, 0).slice(0, -1);
   return key.startsWith(prefix) ? Number(key.slice(prefix.length)) : undefined;
@@ -43,20 +43,20 @@ export function sessionOf(shard: number, key: string): number | undefined {
 
 /** The register with the highest session that a shard has forgotten. */
 export function endedKey(shard: number): string {
-  return `${reserved}ended ${shard}`;
+  return `${reservedPrefix}ended ${shard}`;
 }
 
 /** The register in which a group counts the sessions that it has opened. */
-export const openedKey = `${reserved}opened`;
+export const openedKey = `${reservedPrefix}opened`;
 
 /** Whether a register moves with the shard. */
 export function belongsTo(shard: number, key: string): boolean {
-  if (!key.startsWith(reserved)) return shardOf(key) === shard;
+  if (!key.startsWith(reservedPrefix)) return shardOf(key) === shard;
   return key === endedKey(shard) || sessionOf(shard, key) !== undefined;
 }
 
-/** Holds in the group's state machine while the shard is there. */
-export function isThere(shard: number, { epoch }: ShardLocation): Condition {
+/** A condition that holds in a group's state machine while the group has the shard. */
+export function ownershipCondition(shard: number, { epoch }: ShardLocation): Condition {
   const key = recordKey(shard);
   return epoch === 0 ? { key, absent: true } : { key, value: epoch };
 }

@@ -10,20 +10,21 @@ export const executeAgain: ServerRules['apply'] = (machine, command) =>
   machine.apply(command.op === 'once' ? command.command : command);
 
 /** For a command that is not applied yet, the result that it would have now. */
-export const foreseenResult: ServerRules['resultOf'] = (command, applied, register) => {
+export const speculativeResult: ServerRules['resultOf'] = (command, applied, register) => {
   if (applied !== undefined) return applied;
   if (command.op === 'open-session') return { kind: 'session-opened', session: 0 };
   if (command.op === 'close-session') return { kind: 'session-closed' };
-  const imagined = new RegisterMap(register.entries(), register.version);
-  return imagined.apply(command.op === 'once' ? command.command : command);
+  const speculative = new RegisterMap(register.entries(), register.version);
+  return speculative.apply(command.op === 'once' ? command.command : command);
 };
 
 /** Writes that replace a client's cas and are answered like a successful cas. */
 const decided = new WeakSet<Command>();
 
-export const decideAtOnce: ServerRules['commandFor'] = (asked, register) => {
-  if (asked.op !== 'cas' || !sameValue(register.read(asked.key).value, asked.from)) return asked;
-  const write: Command = { op: 'write', key: asked.key, value: asked.to };
+export const decideOnArrival: ServerRules['commandFor'] = (requested, register) => {
+  if (requested.op !== 'cas' || !sameValue(register.read(requested.key).value, requested.from))
+    return requested;
+  const write: Command = { op: 'write', key: requested.key, value: requested.to };
   decided.add(write);
   return write;
 };

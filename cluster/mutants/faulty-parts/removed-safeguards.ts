@@ -2,12 +2,12 @@
 
 import { paperRules, type Rules } from '../../raft/rules.ts';
 import type { Unmasking } from '../mutant.ts';
-import { foreseenResult } from './faulty-results.ts';
+import { speculativeResult } from './faulty-results.ts';
 
 /** A node that detects a contradiction in its own history continues, so that clients see the consequences. */
 export const withoutSelfChecks = {
   rules: { mayFollow: () => true, mayTruncate: () => true, hasForgotten: () => false },
-  serverRules: { resultOf: foreseenResult },
+  serverRules: { resultOf: speculativeResult },
 } satisfies Unmasking;
 
 /** Nodes also answer candidates while there is a leader, so that a second vote in the same term can happen. */
@@ -17,8 +17,8 @@ export const forgetful = {
 } satisfies Unmasking;
 
 /**
- * All reads use the leader's lease while it is valid, except after a transfer of leadership (thesis §6.4.1). The leader does not
- * step down without a majority, which would hide bugs of leases.
+ * All reads use the leader's lease while it is valid, except after a leadership transfer (thesis
+ * §6.4.1). The leader does not step down without a majority, which would hide lease bugs.
  */
 export const readsByLease = {
   isReadConfirmed: (roundAtArrival, confirmedRound, lease) =>

@@ -9,25 +9,28 @@ import { correctServerRules, type ServerRules } from '../../server/server-rules.
 /** By command: its results on the state that the leader had when the request arrived. */
 const resultsOnArrival = new WeakMap<Command, readonly OperationResult[]>();
 
-/** Transactions write at their place in the log, but return what they read when they arrived. */
-export const readOnArrival: ServerRules['commandFor'] = (asked, register) =>
-  withSnapshot(asked, register, () => []);
+/** Transactions write at their position in the log, but return what they read when they arrived. */
+export const readOnArrival: ServerRules['commandFor'] = (requested, register) =>
+  withSnapshot(requested, register, () => []);
 
-/** The same, unless a key that the transaction writes has changed since: snapshot isolation. */
-export const readOnArrivalUnlessOverwritten: ServerRules['commandFor'] = (asked, register) =>
-  withSnapshot(asked, register, ({ then }) =>
+/**
+ * Like `readOnArrival`, unless a key that the transaction writes has changed since it arrived:
+ * snapshot isolation.
+ */
+export const readOnArrivalUnlessOverwritten: ServerRules['commandFor'] = (requested, register) =>
+  withSnapshot(requested, register, ({ then }) =>
     then.filter(({ op }) => op !== 'read').map(({ key }) => unchanged(key, register.content(key))),
   );
 
 function withSnapshot(
-  asked: Command,
+  requested: Command,
   register: RegisterMap,
   conditionsOf: (transaction: Transaction) => readonly Condition[],
 ): Command {
-  if (asked.op !== 'txn' || asked.if.length > 0 || readsOwnWrites(asked.then)) return asked;
-  const [result] = executeAll(asked, (key) => register.content(key), 0);
-  if (result.kind !== 'transacted') return asked;
-  const command = { ...asked, if: conditionsOf(asked), else: asked.then };
+  if (requested.op !== 'txn' || requested.if.length > 0 || readsOwnWrites(requested.then)) return requested;
+  const [result] = executeAll(requested, (key) => register.content(key), 0);
+  if (result.kind !== 'transacted') return requested;
+  const command = { ...requested, if: conditionsOf(requested), else: requested.then };
   resultsOnArrival.set(command, result.results);
   return command;
 }
@@ -43,7 +46,7 @@ function unchanged(key: string, { value, version = 0 }: Content): Condition {
   return value === undefined ? { key, absent: true } : { key, version };
 }
 
-export const resultsOfSnapshot: ServerRules['resultOf'] = (command, applied, register) => {
+export const snapshotResults: ServerRules['resultOf'] = (command, applied, register) => {
   const result = correctServerRules.resultOf(command, applied, register);
   const results = resultsOnArrival.get(command);
   if (results === undefined || result.kind !== 'transacted') return result;
@@ -63,22 +66,22 @@ export const readOldCopy: ServerRules['found'] = (key, register) => {
   return { value: null, ...copy.read(key) };
 };
 
-/** The registers as reads see them. Transactions that were put off are missing. */
+/** The registers as reads see them, without the deferred transactions. */
 interface View {
   readonly registers: RegisterMap;
-  /** No two have a key in common. */
-  putOff: Transaction[];
+  /** No two deferred transactions have a key in common. */
+  deferred: Transaction[];
 }
 
 const views = new WeakMap<RegisterMap, View>();
-const maxPutOff = 20;
+const maxDeferred = 20;
 
 /** Makes some transactions visible later than others that touch none of their keys. Each node chooses them by itself. */
-export const showInAnotherOrder: ServerRules['apply'] = (machine, command, host) => {
+export const applyOutOfOrder: ServerRules['apply'] = (machine, command, host) => {
   const { registers } = machine;
   const view = views.get(registers) ?? {
     registers: new RegisterMap(registers.entries(), registers.version),
-    putOff: [],
+    deferred: [],
   };
   views.set(registers, view);
   const result = machine.apply(command);
@@ -88,15 +91,15 @@ export const showInAnotherOrder: ServerRules['apply'] = (machine, command, host)
   }
   const keys = new Set(keysOf(command));
   const isDue = (other: Transaction, i: number) =>
-    i < view.putOff.length - maxPutOff || keysOf(other).some((key) => keys.has(key));
-  for (const other of view.putOff.filter(isDue)) view.registers.apply(other);
-  view.putOff = view.putOff.filter((other, i) => !isDue(other, i));
-  if ((registers.version + host.pid) % 2 === 0) view.putOff.push(command);
+    i < view.deferred.length - maxDeferred || keysOf(other).some((key) => keys.has(key));
+  for (const other of view.deferred.filter(isDue)) view.registers.apply(other);
+  view.deferred = view.deferred.filter((other, i) => !isDue(other, i));
+  if ((registers.version + host.pid) % 2 === 0) view.deferred.push(command);
   else view.registers.apply(command);
   return result;
 };
 
-export const readInAnotherOrder: ServerRules['found'] = (key, register) => {
+export const readOutOfOrder: ServerRules['found'] = (key, register) => {
   const view = views.get(register);
   return view === undefined ? register.read(key) : { value: null, ...view.registers.read(key) };
 };
@@ -106,9 +109,9 @@ function keysOf({ if: conditions, then, else: otherwise }: Transaction): string[
 }
 
 /** Rolls back every tenth transaction by an append to a list that is already full. */
-export const rollBackSome: ServerRules['commandFor'] = (asked, register) => {
-  if (asked.op !== 'txn' || asked.if.length > 0 || register.version % 10 !== 0) return asked;
-  return { ...asked, then: [...asked.then, { op: 'append', key: 'full', value: 0, limit: 0 }] };
+export const rollBackSome: ServerRules['commandFor'] = (requested, register) => {
+  if (requested.op !== 'txn' || requested.if.length > 0 || register.version % 10 !== 0) return requested;
+  return { ...requested, then: [...requested.then, { op: 'append', key: 'full', value: 0, limit: 0 }] };
 };
 
 interface Change {
@@ -119,27 +122,27 @@ interface Change {
 /** Values that were never committed. Per register map, because a simulation runs many nodes in one process. */
 const uncommitted = new WeakMap<RegisterMap, Map<string, Change>>();
 
-function note(register: RegisterMap, key: string, value: Json): void {
+function recordUncommitted(register: RegisterMap, key: string, value: Json): void {
   const changes = uncommitted.get(register) ?? new Map<string, Change>();
   uncommitted.set(register, changes.set(key, { before: register.read(key).value, value }));
 }
 
-export const noteRolledBack: ServerRules['commandFor'] = (asked, register) => {
-  const command = rollBackSome(asked, register);
-  if (command === asked || asked.op !== 'txn') return command;
-  const [, contents] = executeAll(asked, (key) => register.content(key), 0);
-  for (const [key, { value = null }] of contents) note(register, key, value);
+export const recordRolledBack: ServerRules['commandFor'] = (requested, register) => {
+  const command = rollBackSome(requested, register);
+  if (command === requested || requested.op !== 'txn') return command;
+  const [, contents] = executeAll(requested, (key) => register.content(key), 0);
+  for (const [key, { value = null }] of contents) recordUncommitted(register, key, value);
   return command;
 };
 
-export const noteWrite: ServerRules['commandFor'] = (asked, register) => {
-  const written = asked.op === 'once' ? asked.command : asked;
-  if (written.op === 'write') note(register, written.key, written.value);
-  return asked;
+export const recordWrite: ServerRules['commandFor'] = (requested, register) => {
+  const written = requested.op === 'once' ? requested.command : requested;
+  if (written.op === 'write') recordUncommitted(register, written.key, written.value);
+  return requested;
 };
 
-/** Returns what was noted until the register changes. */
-export const showNoted: ServerRules['found'] = (key, register) => {
+/** Returns the recorded uncommitted value until the register changes. */
+export const readUncommitted: ServerRules['found'] = (key, register) => {
   const found = register.read(key);
   const change = uncommitted.get(register)?.get(key);
   return change !== undefined && sameValue(change.before, found.value) ? { value: change.value } : found;

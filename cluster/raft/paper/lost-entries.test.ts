@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Envelope, Forgotten } from '../messages.ts';
 import { paperRules, type RefusalEvidence } from '../rules.ts';
-import { beat, ledByA } from './paper.fixture.ts';
+import { heartbeat, ledByA } from './paper.fixture.ts';
 
 /** `c` has acknowledged `x` and `y`, and restarts with its disk from before `y`. */
 function putBack() {
@@ -15,9 +15,9 @@ function putBack() {
   cluster.copyDisk('c');
   cluster.propose('a', 'y');
   cluster.stabilize();
-  beat(cluster, 'a');
+  heartbeat(cluster, 'a');
   cluster.crash('c');
-  cluster.putBackDisk('c');
+  cluster.restoreDisk('c');
   return { cluster, seen };
 }
 
@@ -28,7 +28,7 @@ describe('a follower whose disk was restored to an older state', () => {
     cluster.stabilize();
     cluster.restart('c');
     expect(seen).toEqual([]);
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(seen[0]).toMatchObject({ node: 'c', acknowledged: 3 });
     expect(new Set(seen.map(({ node }) => node))).toEqual(new Set(['c']));
   });
@@ -38,7 +38,7 @@ describe('a follower whose disk was restored to an older state', () => {
     cluster.restart('c');
     cluster.elect('b');
     cluster.stabilize();
-    beat(cluster, 'b');
+    heartbeat(cluster, 'b');
     expect(seen).toEqual([]);
     expect(cluster.log('c')).toEqual(cluster.log('b'));
   });

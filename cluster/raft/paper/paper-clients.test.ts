@@ -2,7 +2,7 @@
 // them.
 
 import { describe, expect, it } from 'vitest';
-import { bareCluster, bareRules, beat, five, ledByA, receive, three } from './paper.fixture.ts';
+import { bareCluster, bareRules, five, heartbeat, ledByA, receive, three } from './paper.fixture.ts';
 
 describe('§8 clients', () => {
   it('a follower rejects a proposal, names the leader, and does not append it', () => {
@@ -36,7 +36,7 @@ describe('§8 clients', () => {
     cluster.isolate('a');
     cluster.elect('b');
     cluster.heal();
-    beat(cluster, 'b');
+    heartbeat(cluster, 'b');
     expect(cluster.answers.get(ticket)).toEqual({ kind: 'abandoned', ticket });
     expect(cluster.applied('b').map(({ data }) => data)).toContain('x');
   });
@@ -103,7 +103,7 @@ describe('§8 clients', () => {
 
   it('a refusal of a request from an earlier term confirms no round, even if it names the current term', () => {
     const cluster = ledByA({ rules: bareRules });
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     cluster.timeOut('a');
     const late = cluster.take(({ to }) => to === 'b');
     cluster.take();
@@ -133,11 +133,11 @@ describe('§8 clients', () => {
     const cluster = ledByA({ rules: bareRules });
     cluster.isolate('a');
     const ticket = cluster.read('a');
-    for (let beats = 0; beats < 20; beats += 1) beat(cluster, 'a');
+    for (let beats = 0; beats < 20; beats += 1) heartbeat(cluster, 'a');
     expect(cluster.answers.has(ticket)).toBe(false);
     cluster.elect('b');
     cluster.heal();
-    beat(cluster, 'b');
+    heartbeat(cluster, 'b');
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'rejected' });
   });
 
@@ -145,7 +145,7 @@ describe('§8 clients', () => {
     const cluster = ledByA({ rules: bareRules });
     const ticket = cluster.read('a');
     cluster.take();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'readable' });
   });
 

@@ -9,9 +9,9 @@ import {
   append,
   bareCluster,
   bareRules,
-  beat,
   entry,
   five,
+  heartbeat,
   ledByA,
   receive,
   three,
@@ -122,7 +122,7 @@ describe('§5.5 crashes of followers and candidates', () => {
     cluster.restart('b');
     expect(cluster.status('b')).toMatchObject({ term: 1, commit: 0, lastIndex: 2 });
     expect(cluster.applied('b')).toEqual([]);
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.applied('b').map(({ data }) => data)).toEqual(['', 'x']);
   });
 

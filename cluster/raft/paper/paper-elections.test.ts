@@ -8,9 +8,9 @@ import {
   append,
   bareCluster,
   bareRules,
-  beat,
   entry,
   five,
+  heartbeat,
   ledByA,
   receive,
   requestVote,
@@ -109,7 +109,7 @@ describe('§5.2 leader election', () => {
   it('a follower remains one while it receives messages from a leader', () => {
     const cluster = ledByA({ rules: bareRules });
     for (let beats = 0; beats < 50; beats += 1) {
-      beat(cluster, 'a');
+      heartbeat(cluster, 'a');
       for (const id of ['b', 'c']) cluster.step(id, [{ kind: 'tick' }]);
     }
     expect(cluster.now).toBeGreaterThan(10 * electionMs);

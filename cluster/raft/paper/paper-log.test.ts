@@ -6,9 +6,9 @@ import {
   append,
   bareCluster,
   bareRules,
-  beat,
   entry,
   five,
+  heartbeat,
   ledByA,
   receive,
   three,
@@ -45,7 +45,7 @@ describe('§5.3 log replication', () => {
     const cluster = ledByA({ rules: bareRules });
     for (const data of ['x', 'y', 'z']) cluster.propose('a', data);
     cluster.stabilize();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     for (const id of three) expect(cluster.applied(id).map(({ data }) => data)).toEqual(['', 'x', 'y', 'z']);
   });
 
@@ -53,11 +53,11 @@ describe('§5.3 log replication', () => {
     const cluster = ledByA({ rules: bareRules });
     cluster.isolate('c');
     const ticket = cluster.propose('a', 'x');
-    for (let beats = 0; beats < 30; beats += 1) beat(cluster, 'a');
+    for (let beats = 0; beats < 30; beats += 1) heartbeat(cluster, 'a');
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'committed' });
     cluster.heal();
-    beat(cluster, 'a');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.applied('c').map(({ data }) => data)).toEqual(['', 'x']);
   });
 
@@ -67,7 +67,7 @@ describe('§5.3 log replication', () => {
     cluster.take();
     cluster.propose('a', 'y');
     cluster.take();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(three.map((id) => cluster.log(id).length)).toEqual([3, 3, 3]);
   });
 
@@ -140,7 +140,7 @@ describe('§5.3 log replication', () => {
     cluster.deliver(({ to }) => to === 'c');
     cluster.deliver(({ from }) => from === 'c');
     cluster.stabilize();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.terms('b')).toEqual([...leaderLog, 8]);
     expect(cluster.applied('b')).toEqual(cluster.log('a'));
   });
@@ -172,11 +172,11 @@ describe('§5.3 log replication', () => {
   it('the number of entries per append is limited, so that a lost message costs little', () => {
     const cluster = bareCluster(['a', 'b'], { logs: { a: Array.from({ length: 1000 }, () => 1) } });
     cluster.elect('a');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     const sizes: number[] = [];
     cluster.crash('b');
     cluster.restart('b');
-    for (const { message } of beat(cluster, 'a'))
+    for (const { message } of heartbeat(cluster, 'a'))
       if (message.kind === 'append') sizes.push(message.entries.length);
     expect(cluster.log('b')).toHaveLength(1001);
     expect(Math.max(...sizes)).toBeLessThanOrEqual(256);
@@ -203,8 +203,8 @@ describe('§5.3 log replication', () => {
     const perBeat = cluster.timeOut('a').send.filter(({ to }) => to === 'c');
     expect(perBeat).toHaveLength(1);
     cluster.heal();
-    beat(cluster, 'a');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.log('c')).toEqual(cluster.log('a'));
   });
 
@@ -213,8 +213,8 @@ describe('§5.3 log replication', () => {
     cluster.isolate('c');
     cluster.propose('a', 'x');
     cluster.stabilize();
-    beat(cluster, 'a');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
+    heartbeat(cluster, 'a');
     for (const data of ['y', 'z']) cluster.propose('a', data);
     expect(cluster.take(({ to }) => to === 'c')).toEqual([]);
     cluster.heal();

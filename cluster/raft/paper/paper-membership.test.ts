@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { membersOf } from '../membership.ts';
 import type { Entry, Input, Message, NodeId } from '../messages.ts';
 import { electionMs, type PureCluster } from '../testing/pure-cluster.fixture.ts';
-import { beat, ledByA, receive, teach } from './paper.fixture.ts';
+import { addLearners, heartbeat, ledByA, receive } from './paper.fixture.ts';
 
 const three = ['a', 'b', 'c'];
 const members = { ids: ['a', 'b', 'c', 'd', 'e'], voters: three };
@@ -22,7 +22,7 @@ function dataOf(entries: readonly Entry[]): string {
 describe('§6 cluster membership changes', () => {
   it('entries are sent to all servers of both memberships', () => {
     const cluster = ledByA(members);
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     cluster.changeMembership('a', ['a', 'b', 'd']);
     const sentTo = cluster.inFlight.filter(({ message }) => message.kind === 'append').map(({ to }) => to);
     expect(sentTo).toEqual(['b', 'd', 'c']);
@@ -38,13 +38,13 @@ describe('§6 cluster membership changes', () => {
 
   it('a restarted server that is being removed can still be elected if no other server can', () => {
     const cluster = ledByA({ ids: ['a', 'b', 'c', 'd'], voters: three });
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     cluster.changeMembership('a', ['a', 'b', 'c', 'd']);
     cluster.stabilize();
-    for (let i = 0; i < 2; i += 1) beat(cluster, 'a');
+    for (let i = 0; i < 2; i += 1) heartbeat(cluster, 'a');
     cluster.now += electionMs;
     cluster.elect('d');
-    beat(cluster, 'd');
+    heartbeat(cluster, 'd');
     cluster.crash('c');
     cluster.changeMembership('d', three);
     while (cluster.status('d').membership.outgoing !== undefined) cluster.deliver();
@@ -57,7 +57,7 @@ describe('§6 cluster membership changes', () => {
     cluster.crash('d');
     cluster.restart('d');
     expect(cluster.status('d').commit).toBe(0);
-    cluster.live(5_000);
+    cluster.advance(5_000);
     expect(cluster.leaders).toHaveLength(1);
   });
 
@@ -70,8 +70,8 @@ describe('§6 cluster membership changes', () => {
     cluster.propose('b', 'x');
     cluster.stabilize();
     cluster.heal();
-    beat(cluster, 'b');
-    beat(cluster, 'b');
+    heartbeat(cluster, 'b');
+    heartbeat(cluster, 'b');
     expect(membershipOf(cluster, 'a')).toBe('abc/+');
     expect(cluster.answers.get(ticket)?.kind).toBe('abandoned');
     expect(dataOf(cluster.log('a'))).toBe('- - x');
@@ -80,7 +80,7 @@ describe('§6 cluster membership changes', () => {
   it('any server of either membership may lead during a joint membership', () => {
     for (const next of ['b', 'c', 'd'] as const) {
       const cluster = ledByA({ ids: ['a', 'b', 'c', 'd'], voters: three });
-      teach(cluster, 'a', ['d']);
+      addLearners(cluster, 'a', ['d']);
       cluster.changeMembership('a', ['a', 'b', 'd']);
       cluster.deliver();
       cluster.crash('a');
@@ -90,14 +90,14 @@ describe('§6 cluster membership changes', () => {
       cluster.stabilize();
       // c leads only until the others have a membership without it.
       expect(cluster.status(next).counts.leaderChanges, next).toBeGreaterThan(0);
-      cluster.live(500);
+      cluster.advance(500);
       expect([membershipOf(cluster, 'b'), cluster.leaders.length], next).toEqual(['abd/+', 1]);
     }
   });
 
   it('a decision needs majorities of both the old and the new membership', () => {
     const cluster = ledByA(members);
-    teach(cluster, 'a', ['d', 'e']);
+    addLearners(cluster, 'a', ['d', 'e']);
     cluster.changeMembership('a', ['a', 'd', 'e']);
     cluster.deliver(({ to }) => to === 'd' || to === 'e');
     cluster.deliver(({ to }) => to === 'a');
@@ -109,14 +109,14 @@ describe('§6 cluster membership changes', () => {
 
   it('any leader appends the new membership once the joint one is committed', () => {
     const cluster = ledByA(members);
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     const ticket = cluster.changeMembership('a', ['b', 'c', 'd']);
     cluster.deliver();
     cluster.crash('a');
     cluster.take();
     cluster.now += 1000;
     cluster.elect('c');
-    cluster.live(300);
+    cluster.advance(300);
     expect(['b', 'c', 'd'].map((id) => membershipOf(cluster, id))).toEqual(['bcd/+', 'bcd/+', 'bcd/+']);
     expect(cluster.answers.has(ticket)).toBe(false);
   });
@@ -125,10 +125,10 @@ describe('§6 cluster membership changes', () => {
     const cluster = ledByA(members);
     const early = cluster.changeMembership('a', [...three, 'd']);
     expect(cluster.answers.get(early)).toMatchObject({ kind: 'rejected', why: 'not-caught-up' });
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     expect(dataOf(cluster.applied('d'))).toBe('- -');
     const ticket = cluster.changeMembership('a', [...three, 'd']);
-    cluster.live(200);
+    cluster.advance(200);
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'committed' });
   });
 
@@ -143,15 +143,15 @@ describe('§6 cluster membership changes', () => {
     cluster.stabilize();
     expect(asked()).toMatchObject({ kind: 'rejected', why: 'not-caught-up' });
     cluster.heal();
-    cluster.live(200);
+    cluster.advance(200);
     cluster.isolate('d', 'e');
     for (const data of ['x', 'y', 'z']) cluster.propose('a', data);
     cluster.stabilize();
     expect(asked()).toMatchObject({ kind: 'rejected', why: 'not-caught-up' });
     cluster.heal();
-    cluster.live(200);
+    cluster.advance(200);
     expect(asked()).toBeUndefined();
-    cluster.live(200);
+    cluster.advance(200);
     expect(membershipOf(cluster, 'd')).toBe('abcd/+');
   });
 
@@ -180,7 +180,7 @@ describe('§6 cluster membership changes', () => {
 
   it('a learner does not count for commits', () => {
     const cluster = ledByA(members);
-    teach(cluster, 'a', ['d', 'e']);
+    addLearners(cluster, 'a', ['d', 'e']);
     cluster.isolate('b', 'c');
     const ticket = cluster.propose('a', 'x');
     cluster.stabilize();
@@ -190,7 +190,7 @@ describe('§6 cluster membership changes', () => {
 
   it('a learner grants its vote, because it may already be a voter without knowing it', () => {
     const cluster = ledByA(members);
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     cluster.now += 1000;
     const { lastIndex, term } = cluster.status('d');
     const request: Message = { kind: 'request-vote', term: term + 1, lastIndex, lastTerm: term };
@@ -221,9 +221,9 @@ describe('§6 cluster membership changes', () => {
   it('removed servers do not disrupt the cluster: followers with a leader ignore their vote requests', () => {
     const cluster = ledByA();
     cluster.changeMembership('a', ['a', 'b']);
-    cluster.live(100);
+    cluster.advance(100);
     const { term } = cluster.status('a');
-    cluster.live(20 * electionMs);
+    cluster.advance(20 * electionMs);
     expect(cluster.status('a')).toMatchObject({ role: 'leader', term });
     expect(
       receive(cluster, 'b', 'c', { kind: 'request-vote', term: 99, lastIndex: 99, lastTerm: 98 }),
@@ -243,7 +243,7 @@ describe('§6 cluster membership changes', () => {
 
   it('a snapshot keeps the membership whose entry it covers', () => {
     const cluster = ledByA({ ...members, limits: { keepEntries: 0 } });
-    teach(cluster, 'a', ['d']);
+    addLearners(cluster, 'a', ['d']);
     cluster.compact('b');
     expect(cluster.log('b')).toEqual([{ index: 2, term: 1, data: '', membership: expect.anything() }]);
     cluster.crash('b');

@@ -3,7 +3,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { electionMs, heartbeatMs, PureCluster } from '../testing/pure-cluster.fixture.ts';
-import { beat, ledByA, receive, teach } from './paper.fixture.ts';
+import { addLearners, heartbeat, ledByA, receive } from './paper.fixture.ts';
 
 const three = ['a', 'b', 'c'];
 
@@ -40,7 +40,7 @@ describe('§8 and thesis §6.4 reads', () => {
     cluster.crash('a');
     cluster.now += 1000;
     cluster.elect('c');
-    beat(cluster, 'c');
+    heartbeat(cluster, 'c');
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'rejected' });
     const next = cluster.read('b');
     for (const { message } of late) receive(cluster, 'b', 'a', message);
@@ -51,7 +51,7 @@ describe('§8 and thesis §6.4 reads', () => {
     const cluster = ledByA();
     const ticket = cluster.read('b');
     cluster.take();
-    cluster.live(4 * heartbeatMs);
+    cluster.advance(4 * heartbeatMs);
     expect(cluster.answers.get(ticket)).toMatchObject({ kind: 'readable' });
   });
 
@@ -64,7 +64,7 @@ describe('§8 and thesis §6.4 reads', () => {
     const late = cluster.take(({ message }) => message.kind === 'read-at');
     cluster.crash('b');
     cluster.restart('b');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     cluster.propose('a', 'x');
     cluster.stabilize();
     const ticket = cluster.read('b');
@@ -102,8 +102,8 @@ describe('§8 and thesis §6.4 reads', () => {
     const cluster = ledByA({ leaseDriftBound: 1 });
     cluster.cutOneWay('a', 'c');
     cluster.transfer('a', 'c');
-    cluster.live(300);
-    beat(cluster, 'a');
+    cluster.advance(300);
+    heartbeat(cluster, 'a');
     expect(cluster.status('a').role).toBe('leader');
     expect(cluster.answers.has(cluster.read('a', 'lease'))).toBe(false);
   });
@@ -127,8 +127,8 @@ describe('proposals and appends of a leader', () => {
     expect(answers).toMatchObject([undefined, { why: 'overloaded' }, { why: 'overloaded' }]);
     expect(cluster.status('a').counts.proposalsDropped).toBe(2);
     cluster.heal();
-    beat(cluster, 'a');
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
+    heartbeat(cluster, 'a');
     const later = cluster.propose('a', 'y');
     cluster.stabilize();
     expect(cluster.answers.get(later)?.kind).toBe('committed');
@@ -155,7 +155,7 @@ describe('proposals and appends of a leader', () => {
   it('messages of the step that starts a term wait for the disk, so that a crash cannot repeat the term', () => {
     const cluster = new PureCluster({ ids: ['a', 'b'], voters: ['a'] });
     cluster.timeOut('a');
-    teach(cluster, 'a', ['b']);
+    addLearners(cluster, 'a', ['b']);
     cluster.crash('a');
     cluster.restart('a');
     const { persist, send } = cluster.timeOut('a');

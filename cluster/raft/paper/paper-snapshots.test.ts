@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Message } from '../messages.ts';
 import type { PureCluster, PureClusterOptions } from '../testing/pure-cluster.fixture.ts';
-import { beat, ledByA, receive } from './paper.fixture.ts';
+import { heartbeat, ledByA, receive } from './paper.fixture.ts';
 
 describe('§7 log compaction', () => {
   const small: Partial<PureClusterOptions> = { limits: { chunkLength: 3, keepEntries: 0 } };
@@ -41,7 +41,7 @@ describe('§7 log compaction', () => {
 
   it('a few entries before the snapshot are kept for followers that lag a little', () => {
     const cluster = behindASnapshot({ limits: { keepEntries: 2 } });
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.status('c')).toMatchObject({ snapshotIndex: 0, lastIndex: 3 });
     expect(cluster.snapshotsInstalled).toBe(0);
   });
@@ -59,7 +59,7 @@ describe('§7 log compaction', () => {
 
   it('a snapshot replaces the whole log of a follower that lacks its last entry', () => {
     const cluster = behindASnapshot();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     expect(cluster.log('c')).toEqual([]);
     expect(cluster.status('c')).toMatchObject({ commit: 3, applied: 3, snapshotIndex: 3 });
   });
@@ -125,7 +125,7 @@ describe('§7 log compaction', () => {
     }
     cluster.crash('c');
     cluster.restart('c');
-    for (let beats = 0; beats < 5; beats += 1) beat(cluster, 'a');
+    for (let beats = 0; beats < 5; beats += 1) heartbeat(cluster, 'a');
     expect(cluster.node('c').state).toBe(cluster.node('a').state);
   });
 
@@ -143,7 +143,7 @@ describe('§7 log compaction', () => {
     cluster.propose('a', 'x');
     const late = cluster.inFlight.filter(({ to }) => to === 'b');
     cluster.stabilize();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     cluster.compact('b');
     cluster.inFlight.push(...late);
     expect(cluster.stabilize().map(({ message }) => message)).toMatchObject([
@@ -174,13 +174,13 @@ describe('§7 log compaction', () => {
     cluster.crash('a');
     cluster.restart('a');
     expect(cluster.status('a')).toMatchObject({ commit: 2, applied: 2, snapshotIndex: 2, lastIndex: 2 });
-    cluster.live(1000);
+    cluster.advance(1000);
     expect(cluster.leaders).toHaveLength(1);
   });
 
   it('a follower continues its log after an installed snapshot', () => {
     const cluster = behindASnapshot();
-    beat(cluster, 'a');
+    heartbeat(cluster, 'a');
     const disk = cluster.log('c');
     expect(disk).toEqual([]);
     cluster.propose('a', 'z');

@@ -15,30 +15,33 @@ export const bareRules: Rules = {
   mayKeepLeading: () => true,
 };
 
-export function bareCluster(ids: readonly NodeId[], more: Partial<PureClusterOptions> = {}): PureCluster {
-  return new PureCluster({ ids, rules: bareRules, ...more });
+export function bareCluster(
+  ids: readonly NodeId[],
+  overrides: Partial<PureClusterOptions> = {},
+): PureCluster {
+  return new PureCluster({ ids, rules: bareRules, ...overrides });
 }
 
 /** `a` leads term 1 and its no-op is committed everywhere. By default there are three nodes with all rules. */
 export function ledByA(options: Partial<PureClusterOptions> = {}): PureCluster {
   const cluster = new PureCluster({ ids: three, ...options });
   cluster.elect('a');
-  beat(cluster, 'a');
+  heartbeat(cluster, 'a');
   return cluster;
 }
 
 /** Sends a heartbeat of this leader and delivers all resulting messages. */
-export function beat(cluster: PureCluster, id: NodeId): readonly Envelope[] {
+export function heartbeat(cluster: PureCluster, id: NodeId): readonly Envelope[] {
   cluster.timeOut(id);
   return cluster.stabilize();
 }
 
 /** Adds these nodes as learners and waits until they have caught up. */
-export function teach(cluster: PureCluster, leader: NodeId, learners: readonly NodeId[]): void {
+export function addLearners(cluster: PureCluster, leader: NodeId, learners: readonly NodeId[]): void {
   cluster.changeMembership(leader, cluster.status(leader).membership.voters, learners);
   cluster.stabilize();
-  beat(cluster, leader);
-  beat(cluster, leader);
+  heartbeat(cluster, leader);
+  heartbeat(cluster, leader);
 }
 
 /** Delivers the message to the node. Returns the answers to the sender. */
@@ -47,8 +50,17 @@ export function receive(cluster: PureCluster, to: NodeId, from: NodeId, message:
   return send.filter((envelope) => envelope.to === from).map((envelope) => envelope.message);
 }
 
-export function append(more: Partial<Extract<Message, { kind: 'append' }>>): Message {
-  return { kind: 'append', term: 1, prevIndex: 0, prevTerm: 0, entries: [], commit: 0, round: 1, ...more };
+export function append(overrides: Partial<Extract<Message, { kind: 'append' }>>): Message {
+  return {
+    kind: 'append',
+    term: 1,
+    prevIndex: 0,
+    prevTerm: 0,
+    entries: [],
+    commit: 0,
+    round: 1,
+    ...overrides,
+  };
 }
 
 export function entry(index: number, term: number): Entry {

@@ -62,14 +62,14 @@ export class Progress {
   }
 
   /** A follower that has not answered since the last heartbeat only gets empty appends until it does. */
-  beat(): void {
+  onHeartbeat(): void {
     this.#isSilent = !this.#hasAnswered && this.next > this.match + 1;
     this.#hasAnswered = false;
   }
 
   /** Whether to send something to this follower now. */
-  hasNews(view: LeaderView): boolean {
-    if (this.#outgoing !== undefined) return !this.#outgoing.awaits;
+  hasMessageToSend(view: LeaderView): boolean {
+    if (this.#outgoing !== undefined) return !this.#outgoing.isAwaitingAck;
     return this.next <= view.log.lastIndex && this.#maySendEntries(view);
   }
 
@@ -77,9 +77,9 @@ export class Progress {
   nextMessage(view: LeaderView): Sent {
     if (this.#outgoing === undefined && this.next <= view.log.base.index) this.#beginInstalling(view);
     if (this.#outgoing === undefined) return this.#nextAppend(view);
-    return this.#outgoing.awaits
+    return this.#outgoing.isAwaitingAck
       ? this.#heartbeatWhileInstalling(this.#outgoing, view)
-      : this.#nextPiece(this.#outgoing, view);
+      : this.#nextChunk(this.#outgoing, view);
   }
 
   /** Late and duplicate answers change nothing: match never decreases, and a probe waits for its own answer. */
@@ -139,7 +139,7 @@ export class Progress {
     this.#outgoing = new OutgoingSnapshot(snapshot);
   }
 
-  #nextPiece(outgoing: OutgoingSnapshot, { term, round, limits }: LeaderView): Sent {
+  #nextChunk(outgoing: OutgoingSnapshot, { term, round, limits }: LeaderView): Sent {
     const { data: _, ...mark } = outgoing.snapshot;
     return { kind: 'install', term, round, mark, ...outgoing.next(limits.chunkLength, round) };
   }

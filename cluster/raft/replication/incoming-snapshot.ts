@@ -30,7 +30,7 @@ export class IncomingSnapshot {
   take({ term, mark, offset, chunk, done }: Install): Received {
     const partial = this.#partialFor(term, mark, offset);
     if (partial === undefined) return { offset: 0 };
-    if (!this.#rules.isNextPiece(offset, partial.length)) return { offset: partial.length };
+    if (!this.#rules.isNextChunk(offset, partial.length)) return { offset: partial.length };
     partial.chunks.push(chunk);
     partial.length += chunk.length;
     if (!done) return { offset: partial.length };
@@ -47,7 +47,7 @@ export class IncomingSnapshot {
       const isOlder = term < partial.term || (term === partial.term && mark.index < partial.mark.index);
       if (isOlder) return undefined;
     }
-    if (!this.#rules.isNextPiece(offset, 0)) return undefined;
+    if (!this.#rules.isNextChunk(offset, 0)) return undefined;
     this.#partial = { term, mark, chunks: [], length: 0 };
     return this.#partial;
   }

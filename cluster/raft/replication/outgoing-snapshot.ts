@@ -13,7 +13,7 @@ export class OutgoingSnapshot {
   }
 
   /** Whether a chunk is unacknowledged. */
-  get awaits(): boolean {
+  get isAwaitingAck(): boolean {
     return this.#sentIn !== undefined;
   }
 
@@ -24,7 +24,7 @@ export class OutgoingSnapshot {
   ): { readonly offset: number; readonly chunk: string; readonly done: boolean } {
     const { data } = this.snapshot;
     const offset = this.#offset;
-    const end = wholeCharacters(data, Math.min(data.length, offset + length));
+    const end = alignToCodePoint(data, Math.min(data.length, offset + length));
     this.#sentIn = round;
     return { offset, chunk: data.slice(offset, end), done: end === data.length };
   }
@@ -46,8 +46,8 @@ export class OutgoingSnapshot {
 }
 
 /** Does not split a surrogate pair, which some encodings cannot represent. */
-function wholeCharacters(data: string, end: number): number {
+function alignToCodePoint(data: string, end: number): number {
   const unit = data.charCodeAt(end);
-  const isSecondHalf = end < data.length && unit >= 0xdc00 && unit <= 0xdfff;
-  return isSecondHalf ? end + 1 : end;
+  const isLowSurrogate = end < data.length && unit >= 0xdc00 && unit <= 0xdfff;
+  return isLowSurrogate ? end + 1 : end;
 }

@@ -12,23 +12,24 @@ export function reachedByAll(
 ): number {
   let min = Number.POSITIVE_INFINITY;
   for (const set of sets) {
-    const falling: number[] = [];
-    for (const id of set) insert(falling, valueOf(id));
-    min = Math.min(min, reachedIn(falling, isQuorum));
+    const descending: number[] = [];
+    for (const id of set) insert(descending, valueOf(id));
+    min = Math.min(min, reachedIn(descending, isQuorum));
   }
   return min;
 }
 
-function reachedIn(falling: readonly number[], isQuorum: IsQuorum): number {
-  for (let i = 0; i < falling.length; i++) {
-    if (isQuorum(i + 1, falling.length)) return falling[i] as number;
+function reachedIn(descending: readonly number[], isQuorum: IsQuorum): number {
+  for (let i = 0; i < descending.length; i++) {
+    if (isQuorum(i + 1, descending.length)) return descending[i] as number;
   }
   return 0;
 }
 
 /** Insertion sort: there are only a few values, and this runs for every message. */
-function insert(falling: number[], value: number): void {
-  let at = falling.length;
-  for (; at > 0 && (falling[at - 1] as number) < value; at--) falling[at] = falling[at - 1] as number;
-  falling[at] = value;
+function insert(descending: number[], value: number): void {
+  let at = descending.length;
+  for (; at > 0 && (descending[at - 1] as number) < value; at--)
+    descending[at] = descending[at - 1] as number;
+  descending[at] = value;
 }

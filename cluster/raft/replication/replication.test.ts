@@ -34,7 +34,7 @@ describe('the rounds of a leader', () => {
     const cluster = new PureCluster({ ids: ['a', 'b', 'c'] });
     const rounds: number[] = [];
     for (const leader of ['a', 'b', 'a']) {
-      cluster.live(1_000);
+      cluster.advance(1_000);
       cluster.elect(leader);
       const sent = cluster
         .timeOut(leader)
@@ -61,10 +61,10 @@ describe('unanswered messages to a follower', () => {
     progress.acceptMatch(3, 1);
     expect(progress.nextMessage({ ...narrow, log: log(4) })).toMatchObject({ entries: [{ index: 4 }] });
     expect(progress.nextMessage({ ...narrow, log: log(5) })).toMatchObject({ entries: [{ index: 5 }] });
-    expect(progress.hasNews(narrow)).toBe(false);
+    expect(progress.hasMessageToSend(narrow)).toBe(false);
     expect(progress.nextMessage(narrow)).toMatchObject({ entries: [] });
     progress.acceptMatch(4, 1);
-    expect(progress.hasNews(narrow)).toBe(true);
+    expect(progress.hasMessageToSend(narrow)).toBe(true);
   });
 
   it('are limited by their number, and waiting entries are sent in one append', () => {
@@ -78,7 +78,7 @@ describe('unanswered messages to a follower', () => {
     for (const length of [4, 5]) {
       expect(progress.nextMessage(view(length))).toMatchObject({ entries: [{ index: length }] });
     }
-    expect(progress.hasNews(view(8))).toBe(false);
+    expect(progress.hasMessageToSend(view(8))).toBe(false);
     progress.acceptMatch(4, 1);
     expect(progress.nextMessage(view(8))).toMatchObject({
       entries: [{ index: 6 }, { index: 7 }, { index: 8 }],

@@ -11,7 +11,7 @@ import { reachedByAll } from './quorum.ts';
 /** The round in the answer to a request of an older term. Rounds start at 1, so it confirms nothing. */
 export const noRound = 0;
 
-type Answered = Extract<Message, { kind: 'appended' | 'refused' | 'installed' }>;
+type FollowerResponse = Extract<Message, { kind: 'appended' | 'refused' | 'installed' }>;
 
 interface Follower {
   readonly progress: Progress;
@@ -102,8 +102,8 @@ export class Replication {
     return this.followers.filter((id) => this.round - this.#follower(id).answeredRound < roundsInFlight);
   }
 
-  beat(): void {
-    for (const { progress } of this.#followers.values()) progress.beat();
+  onHeartbeat(): void {
+    for (const { progress } of this.#followers.values()) progress.onHeartbeat();
   }
 
   /**
@@ -112,7 +112,7 @@ export class Replication {
    */
   accept(
     from: NodeId,
-    answer: Answered,
+    answer: FollowerResponse,
     { log }: Pick<LeaderView, 'log'>,
     now: number,
   ): Forgotten | undefined {

@@ -114,7 +114,7 @@ export class PureCluster {
   step(id: NodeId, inputs: readonly Input[]): Effects {
     const effects = mergeEffects(inputs.map((input) => this.#raft(id).step(this.now, input)));
     this.#options.onStep?.(id, inputs, effects);
-    this.#carryOut(id, effects);
+    this.#applyEffects(id, effects);
     return effects;
   }
 
@@ -163,7 +163,7 @@ export class PureCluster {
   }
 
   /** Advances time by `ms`. Nodes tick when they are due, and every message arrives at once. */
-  live(ms: number): void {
+  advance(ms: number): void {
     const end = this.now + ms;
     for (;;) {
       this.stabilize();
@@ -185,15 +185,15 @@ export class PureCluster {
   }
 
   /** Removes messages from the network. They are lost unless the test adds them to `inFlight` again. */
-  take(wanted: (envelope: Envelope) => boolean = () => true): readonly Envelope[] {
-    const chosen = this.inFlight.filter(wanted);
-    this.inFlight = this.inFlight.filter((envelope) => !wanted(envelope));
+  take(matches: (envelope: Envelope) => boolean = () => true): readonly Envelope[] {
+    const chosen = this.inFlight.filter(matches);
+    this.inFlight = this.inFlight.filter((envelope) => !matches(envelope));
     return chosen;
   }
 
   /** Delivers the matching messages in flight, but not those that result from them. Returns the delivered messages. */
-  deliver(wanted?: (envelope: Envelope) => boolean): readonly Envelope[] {
-    return this.take(wanted).filter(({ from, to, message }) => {
+  deliver(matches?: (envelope: Envelope) => boolean): readonly Envelope[] {
+    return this.take(matches).filter(({ from, to, message }) => {
       if (this.#cuts.has(`${from}→${to}`) || !this.node(to).raft) return false;
       this.step(to, [{ kind: 'receive', from, message }]);
       return true;
@@ -217,10 +217,10 @@ export class PureCluster {
   /** Cuts all links between these nodes and the others in both directions. */
   isolate(...group: readonly NodeId[]): void {
     const others = this.ids.filter((id) => !group.includes(id));
-    for (const one of group) {
+    for (const id of group) {
       for (const other of others) {
-        this.cutOneWay(one, other);
-        this.cutOneWay(other, one);
+        this.cutOneWay(id, other);
+        this.cutOneWay(other, id);
       }
     }
   }
@@ -239,7 +239,7 @@ export class PureCluster {
   }
 
   /** Restores the last copy of the disk while the node is down. */
-  putBackDisk(id: NodeId): void {
+  restoreDisk(id: NodeId): void {
     this.node(id).disk = this.node(id).copy;
   }
 
@@ -272,7 +272,7 @@ export class PureCluster {
     return ticket;
   }
 
-  #carryOut(id: NodeId, { send, persist, restore, apply, answers, whenPersisted }: Effects): void {
+  #applyEffects(id: NodeId, { send, persist, restore, apply, answers, whenPersisted }: Effects): void {
     const node = this.node(id);
     this.inFlight.push(...send.filter(({ barrier }) => barrier === 'none'));
     if (persist !== undefined) node.disk = written(node.disk, persist);

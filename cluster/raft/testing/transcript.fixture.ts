@@ -5,8 +5,8 @@ import { bareRules } from '../paper/paper.fixture.ts';
 import { PureCluster, type PureClusterOptions } from './pure-cluster.fixture.ts';
 
 /**
- * Runs one command per line. Steps during `live` are omitted. By default the cluster uses the paper's rules without the
- * extensions of the thesis.
+ * Runs one command per line. Steps during the `advance` command are omitted. By default the cluster
+ * uses the paper's rules without the extensions from the thesis.
  */
 export function transcriptOf(script: string, options: Partial<PureClusterOptions>): string {
   const lines: string[] = [];
@@ -21,21 +21,21 @@ export function transcriptOf(script: string, options: Partial<PureClusterOptions
   });
   lines.push(...stateLines(cluster));
   for (const command of script.trim().split('\n')) {
-    const [verb = '', ...words] = command.trim().split(' ');
+    const [verb = '', ...args] = command.trim().split(' ');
     lines.push('', `> ${command.trim()}`);
     isQuiet = verb.startsWith('live');
-    run(cluster, verb, words);
+    run(cluster, verb, args);
     if (verb === 'show') lines.push(...stateLines(cluster));
   }
   return `${lines.join('\n')}\n`;
 }
 
-function run(cluster: PureCluster, verb: string, words: readonly string[]): void {
-  const [node = '', data = ''] = words;
+function run(cluster: PureCluster, verb: string, args: readonly string[]): void {
+  const [node = '', data = ''] = args;
   const onLinks = ({ from, to }: { from: NodeId; to: NodeId }) =>
-    words.length === 0 || words.includes(`${from}>${to}`);
+    args.length === 0 || args.includes(`${from}>${to}`);
   /** `a b + c` are two voters and a learner. */
-  const [voters = '', learners] = words.slice(1).join(' ').split(' + ');
+  const [voters = '', learners] = args.slice(1).join(' ').split(' + ');
   const commands: Record<string, () => unknown> = {
     'time-out': () => cluster.timeOut(node),
     elect: () => cluster.elect(node),
@@ -45,8 +45,8 @@ function run(cluster: PureCluster, verb: string, words: readonly string[]): void
     compact: () => cluster.compact(node),
     change: () => cluster.changeMembership(node, voters.split(' '), learners?.split(' ')),
     transfer: () => cluster.transfer(node, data),
-    live: () => cluster.live(Number(node)),
-    'live-until-before': () => cluster.live(cluster.deadline(node) - cluster.now - 1),
+    live: () => cluster.advance(Number(node)),
+    'live-until-before': () => cluster.advance(cluster.deadline(node) - cluster.now - 1),
     wait: () => {
       cluster.now += Number(node);
     },
@@ -58,7 +58,7 @@ function run(cluster: PureCluster, verb: string, words: readonly string[]): void
     crash: () => cluster.crash(node),
     restart: () => cluster.restart(node),
     copy: () => cluster.copyDisk(node),
-    'put-back': () => cluster.putBackDisk(node),
+    'put-back': () => cluster.restoreDisk(node),
     show: () => undefined,
   };
   commands[verb]?.();
@@ -79,19 +79,19 @@ function stepLines(id: NodeId, inputs: readonly Input[], effects: Effects): read
   return [
     ...inputs.map((input) =>
       input.kind === 'receive'
-        ? `${id} receives from ${input.from}: ${say(input.message)}`
-        : `${id}: ${say(input)}`,
+        ? `${id} receives from ${input.from}: ${describe(input.message)}`
+        : `${id}: ${describe(input)}`,
     ),
-    ...(persist === undefined ? [] : [`  persist ${say(persist)}`]),
-    ...send.map(({ to, message }) => `  send ${to}: ${say(message)}`),
-    ...forgotten.map((lost) => `  forgotten: ${say(lost)}`),
-    ...(restore === undefined ? [] : [`  restore ${say(restore)}`]),
+    ...(persist === undefined ? [] : [`  persist ${describe(persist)}`]),
+    ...send.map(({ to, message }) => `  send ${to}: ${describe(message)}`),
+    ...forgotten.map((lost) => `  forgotten: ${describe(lost)}`),
+    ...(restore === undefined ? [] : [`  restore ${describe(restore)}`]),
     ...(apply.length === 0 ? [] : [`  apply ${valueText(apply)}`]),
-    ...answers.map((answer) => `  answer: ${say(answer)}`),
+    ...answers.map((answer) => `  answer: ${describe(answer)}`),
   ];
 }
 
-function say(what: object): string {
+function describe(what: object): string {
   const { kind, ...members } = what as { readonly kind?: string };
   const named = Object.entries(members)
     .filter(([, value]) => value !== undefined && !(Array.isArray(value) && value.length === 0))
@@ -103,7 +103,7 @@ function say(what: object): string {
 function valueText(value: unknown): string {
   if (Array.isArray(value)) return value.map(valueText).join(typeof value[0] === 'string' ? ' ' : ', ');
   if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? '-').replaceAll('"', '');
-  if (!('index' in value && 'term' in value)) return `(${say(value)})`;
+  if (!('index' in value && 'term' in value)) return `(${describe(value)})`;
   const { index, term, data = '', membership } = value as Partial<Entry>;
   const isNoop = data === '' && membership === undefined;
   return `${index}@${term} ${isNoop ? 'no-op' : data || valueText(membership)}`;

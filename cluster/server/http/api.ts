@@ -13,7 +13,7 @@ import {
   parseAs,
   parseBody,
   Refusal,
-  refuseLongKey,
+  rejectLongKey,
   sessionBody,
   snapshotBody,
   transactionOf,
@@ -204,7 +204,7 @@ function parseTransaction(http: HttpRequest, query: Query): Request {
 function parseKey(segment: string): string {
   try {
     const key = decodeURIComponent(segment);
-    refuseLongKey(key);
+    rejectLongKey(key);
     return key;
   } catch (error) {
     if (error instanceof Refusal) throw error;

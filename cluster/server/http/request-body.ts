@@ -48,10 +48,10 @@ function isDeeper(value: Json | undefined, levels: number): boolean {
 
 interface BodyKind<Shape extends v.GenericSchema> {
   readonly shape: Shape;
-  /** Names the expected form in an error message. */
-  readonly is: string;
-  /** An absent body stands for this. */
-  readonly absent?: v.InferOutput<Shape>;
+  /** Describes the expected form, for error messages. */
+  readonly expected: string;
+  /** The value to use if the body is empty. */
+  readonly defaultValue?: v.InferOutput<Shape>;
 }
 
 function kindOf<const Shape extends v.GenericSchema>(kind: BodyKind<Shape>): BodyKind<Shape> {
@@ -60,14 +60,14 @@ function kindOf<const Shape extends v.GenericSchema>(kind: BodyKind<Shape>): Bod
 
 export function parseAs<Shape extends v.GenericSchema>(
   http: HttpRequest,
-  { shape, is, absent }: BodyKind<Shape>,
+  { shape, expected, defaultValue }: BodyKind<Shape>,
 ): v.InferOutput<Shape> {
-  if (absent !== undefined && http.body.length === 0 && !http.tooLarge) return absent;
+  if (defaultValue !== undefined && http.body.length === 0 && !http.tooLarge) return defaultValue;
   const body = parseBody(http);
   const parsed = v.safeParse(shape, body);
   // An empty list would pass as an object without members.
   if (parsed.success && !Array.isArray(body)) return parsed.output;
-  throw new Refusal('bad-request', `the body is ${is}`);
+  throw new Refusal('bad-request', `the body is ${expected}`);
 }
 
 const value = v.custom<Json>((given) => given !== undefined);
@@ -77,23 +77,23 @@ const idleMs = v.pipe(count, v.minValue(10), v.maxValue(24 * 60 * 60 * 1000));
 
 export const casBody = kindOf({
   shape: v.strictObject({ from: value, to: value }),
-  is: '{"from": VALUE, "to": VALUE}',
+  expected: '{"from": VALUE, "to": VALUE}',
 });
-export const addBody = kindOf({ shape: v.pipe(v.number(), v.safeInteger()), is: 'an integer' });
+export const addBody = kindOf({ shape: v.pipe(v.number(), v.safeInteger()), expected: 'an integer' });
 export const sessionBody = kindOf({
   shape: v.strictObject({ idleMs: v.optional(idleMs, 60_000) }),
-  is: '{"idleMs": NUMBER}, from 10 to 86400000',
-  absent: { idleMs: 60_000 },
+  expected: '{"idleMs": NUMBER}, from 10 to 86400000',
+  defaultValue: { idleMs: 60_000 },
 });
 export const transferBody = kindOf({
   shape: v.strictObject({ to: v.exactOptional(node) }),
-  is: '{"to": NODE}',
-  absent: {},
+  expected: '{"to": NODE}',
+  defaultValue: {},
 });
 export const snapshotBody = kindOf({
   shape: v.strictObject({ keepEntries: v.exactOptional(count) }),
-  is: '{"keepEntries": NUMBER}, 0 or more',
-  absent: {},
+  expected: '{"keepEntries": NUMBER}, 0 or more',
+  defaultValue: {},
 });
 
 /**
@@ -108,7 +108,8 @@ const membershipBody = kindOf({
     v.strictObject({ remove: node, joined: v.exactOptional(count) }),
     v.strictObject({ voters: v.pipe(v.array(node), v.maxLength(maxVoters)) }),
   ]),
-  is: '{"add": NODE, "address": "HOST:PORT"}, {"promote": NODE}, {"remove": NODE[, "joined": N]} or {"voters": [NODE, …]}',
+  expected:
+    '{"add": NODE, "address": "HOST:PORT"}, {"promote": NODE}, {"remove": NODE[, "joined": N]} or {"voters": [NODE, …]}',
 });
 
 export function membershipChangeOf(http: HttpRequest): MembershipChange {
@@ -130,8 +131,8 @@ export function transactionOf(http: HttpRequest): Transaction {
   const given = isObject ? { op: 'txn', if: [], then: [], else: [], ...(body as object) } : body;
   const parsed = v.safeParse(transactionShape, given);
   if (!parsed.success) {
-    const place = v.getDotPath(parsed.issues[0]);
-    const wrong = place === null || place === 'op' ? '' : `; ${place} is not valid`;
+    const path = v.getDotPath(parsed.issues[0]);
+    const wrong = path === null || path === 'op' ? '' : `; ${path} is not valid`;
     throw new Refusal(
       'bad-request',
       `a transaction is {"if": [CONDITION, …], "then": [OPERATION, …], "else": [OPERATION, …]}${wrong}`,
@@ -143,13 +144,13 @@ export function transactionOf(http: HttpRequest): Transaction {
     for (const step of steps) {
       if ('limit' in step) throw new Refusal('bad-request', 'an append does not take a limit');
       if (step.key === '') throw new Refusal('bad-request', `${name} has an empty key`);
-      refuseLongKey(step.key);
+      rejectLongKey(step.key);
     }
   }
   return parsed.output;
 }
 
-export function refuseLongKey({ length }: string): void {
+export function rejectLongKey({ length }: string): void {
   if (length > maxKeyLength)
     throw new Refusal('too-large', `a key of ${length}; the limit is ${maxKeyLength}`);
 }

@@ -19,7 +19,7 @@ export class AcceptedConnection implements ConnectionEvents {
   readonly #connection: Connection;
   readonly #events: AcceptedConnectionEvents;
   readonly #decoder = new FrameDecoder();
-  /** The first frame, also while it is checked. */
+  /** The first frame, set as soon as it arrives and before it is accepted. */
   hello: Hello | undefined;
   #isAccepted = false;
   #isClosed = false;

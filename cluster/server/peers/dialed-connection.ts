@@ -5,7 +5,7 @@ import type { NodeId } from '../../raft/messages.ts';
 import type { Connection, Host, Timer } from '../host.ts';
 import { encodeFrame } from './frames.ts';
 import type { NodeIdentity } from './known-peers.ts';
-import { isAnswer, isQuestion, type PeerFrame, protocolVersion } from './peer-frame.ts';
+import { isRequest, isResponse, type PeerFrame, protocolVersion } from './peer-frame.ts';
 
 const redialMs = 50;
 /** The delay doubles up to this while the peer closes connections at once. */
@@ -19,13 +19,16 @@ const connectTimeoutMs = 1_000;
  */
 const silenceMs = 5_000;
 /** After this long without requests, missing answers mean nothing. */
-const pauseMs = 1_000;
-/** Limit of the data sent to a peer from which nothing comes back. A cut link keeps the data and may deliver it late. */
+const idleMs = 1_000;
+/**
+ * The maximum amount of data sent to a peer that does not respond. A cut link buffers the data and
+ * may deliver it late.
+ */
 const maxUnansweredBytes = 1024 * 1024;
 /** Heartbeats and votes are smaller. They are sent anyway, since the link may be cut in the other direction only. */
 const smallFrameBytes = 1024;
 
-const soon = Promise.resolve();
+const resolved = Promise.resolve();
 
 export type Refusal = Extract<PeerFrame, { kind: 'turned-away' }>;
 type Joined = Extract<PeerFrame, { kind: 'joined' }>;
@@ -99,7 +102,7 @@ export class DialedConnection {
   /** False: nothing was sent and nothing will be. True: the frame may arrive, even late. */
   send(frame: PeerFrame): boolean {
     if (!this.#isOpen || this.#connection === undefined || this.#refusal !== undefined) return false;
-    if (isQuestion(frame) && this.#isSilent()) {
+    if (isRequest(frame) && this.#isSilent()) {
       this.#connection.destroy();
       return false;
     }
@@ -110,13 +113,13 @@ export class DialedConnection {
     if (backlog > 2 * maxUnansweredBytes) return false;
     this.#unansweredBytes += bytes.length;
     this.#unwrittenBytes += bytes.length;
-    if (this.#unwritten.push(bytes) === 1) void soon.then(this.#write);
+    if (this.#unwritten.push(bytes) === 1) void resolved.then(this.#write);
     return true;
   }
 
   #isSilent(): boolean {
     const now = this.#options.host.clock.now();
-    if (this.#unansweredSince === undefined || now - this.#lastRequestAt > pauseMs)
+    if (this.#unansweredSince === undefined || now - this.#lastRequestAt > idleMs)
       this.#unansweredSince = now;
     this.#lastRequestAt = now;
     return now - this.#unansweredSince > silenceMs;
@@ -135,7 +138,7 @@ export class DialedConnection {
   onFrame(frame: PeerFrame): void {
     this.#unansweredBytes = 0;
     // Other frames only show that the opposite direction works.
-    if (isAnswer(frame)) this.#unansweredSince = undefined;
+    if (isResponse(frame)) this.#unansweredSince = undefined;
   }
 
   /** The peer has connected again, perhaps because it gets no answers. An older connection to it may be stuck. */
@@ -145,15 +148,15 @@ export class DialedConnection {
   }
 
   /** Refuses the peer: nothing else is sent to it until it is accepted. */
-  refuse(what: Refusal): void {
-    this.#refusal = what;
-    this.write(what);
+  refuse(frame: Refusal): void {
+    this.#refusal = frame;
+    this.write(frame);
   }
 
   /** The process at the other end may not be the expected node. */
-  write(what: Refusal | Joined): void {
+  write(frame: Refusal | Joined): void {
     if (!this.#isOpen) return;
-    this.#connection?.write(encodeFrame(what));
+    this.#connection?.write(encodeFrame(frame));
   }
 
   /** The peer has closed the last connection and expects a hello with this number. */

@@ -30,15 +30,15 @@ export interface MembershipEntry {
 export type PeerAssessment = 'lost' | 'unsure' | { readonly known: NodeIdentity | undefined };
 
 /** The number of the latest join, which the node must state before it is accepted. */
-export interface Unsure {
+export interface JoinChallenge {
   readonly joined: number;
 }
 
 /**
- * `claimed` is what the node itself reports, and `place` is its entry in this node's membership; either log may be ahead.
- * Nodes that are not members have promised nothing, so nothing is remembered of them. The hello of a removed and wiped
- * node may arrive after a new node was added under its name. Only a running node can be told the number of that join and
- * repeat it.
+ * `claimed` is what the node itself reports, and the last argument is its entry in this node's
+ * membership; either log may be ahead. Non-members have acknowledged nothing, so nothing is
+ * remembered about them. The hello of a removed and wiped node may arrive after a new node was
+ * added under its name. Only a running node can be told the number of that join and repeat it.
  */
 export function checkIdentity(
   known: NodeIdentity | undefined,
@@ -54,14 +54,14 @@ export function checkIdentity(
 }
 
 /**
- * Whether a refused node can conclude that its data is lost. `join` is the number in its own log, `met` the one that the
+ * Whether a refused node can conclude that its data is lost. `join` is the number in its own log, `seenJoin` the one that the
  * peer has seen. If its log has no join, it is an initial member, or is being added and has no data yet.
  */
-export function isSurelyLost(join: number, met: number, mayBeFounder: boolean): boolean {
-  return join === 0 ? mayBeFounder : join <= met;
+export function isDefinitelyLost(join: number, seenJoin: number, mayBeInitialMember: boolean): boolean {
+  return join === 0 ? mayBeInitialMember : join <= seenJoin;
 }
 
-export function placeOf(
+export function membershipEntryOf(
   node: NodeId,
   { voters, outgoing = [], learners, joins = {} }: Membership,
 ): MembershipEntry {
@@ -78,7 +78,10 @@ export function placeOf(
 export function mayCount(node: NodeId, latest: Membership, committed: Membership): boolean {
   const { voters, outgoing = [], learners } = latest;
   if (voters.includes(node) || outgoing.includes(node)) return true;
-  return learners.includes(node) && placeOf(node, latest).join === placeOf(node, committed).join;
+  return (
+    learners.includes(node) &&
+    membershipEntryOf(node, latest).join === membershipEntryOf(node, committed).join
+  );
 }
 
 /** Prefix of an incarnation that is refused from now on. No directory has such an incarnation. */
@@ -120,11 +123,15 @@ export class KnownPeers {
    * Whether the node is accepted. A promise resolves when its identity is stored; until then its data must not be used.
    * Rejects with the disk's error.
    */
-  admit(node: NodeId, claimed: NodeIdentity, place: MembershipEntry): boolean | Unsure | Promise<true> {
+  admit(
+    node: NodeId,
+    claimed: NodeIdentity,
+    entry: MembershipEntry,
+  ): boolean | JoinChallenge | Promise<true> {
     const known = this.#identities.get(node);
-    const decision = this.#checkPeer(known, claimed, place);
+    const decision = this.#checkPeer(known, claimed, entry);
     if (decision === 'lost') return false;
-    if (decision === 'unsure') return { joined: place.join };
+    if (decision === 'unsure') return { joined: entry.join };
     if (decision.known === undefined || isSame(decision.known, known)) return true;
     this.#identities = new Map(this.#identities).set(node, decision.known);
     return this.#write().then(() => true);

@@ -23,7 +23,7 @@ export type PeerFrame =
   | { readonly kind: 'forward'; readonly id: string; readonly request: Request }
   | { readonly kind: 'forwarded'; readonly id: string; readonly reply: Reply };
 
-const questions: ReadonlySet<Message['kind']> = new Set([
+const requestKinds: ReadonlySet<Message['kind']> = new Set([
   'request-vote',
   'pre-vote',
   'append',
@@ -32,14 +32,14 @@ const questions: ReadonlySet<Message['kind']> = new Set([
 ]);
 
 /** Whether the receiver answers this frame. */
-export function isQuestion(frame: PeerFrame): boolean {
-  return frame.kind === 'forward' || (frame.kind === 'raft' && questions.has(frame.message.kind));
+export function isRequest(frame: PeerFrame): boolean {
+  return frame.kind === 'forward' || (frame.kind === 'raft' && requestKinds.has(frame.message.kind));
 }
 
 /** Whether this frame answers another. */
-export function isAnswer(frame: PeerFrame): boolean {
+export function isResponse(frame: PeerFrame): boolean {
   if (frame.kind !== 'raft') return frame.kind === 'forwarded';
-  return !questions.has(frame.message.kind) && frame.message.kind !== 'timeout-now';
+  return !requestKinds.has(frame.message.kind) && frame.message.kind !== 'timeout-now';
 }
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

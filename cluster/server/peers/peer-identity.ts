@@ -5,18 +5,18 @@ import type { Forgotten, Membership, Message, NodeId } from '../../raft/messages
 import type { HostClock, Timer } from '../host.ts';
 import { StorageError } from '../storage/storage-error.ts';
 import {
-  isSurelyLost,
+  isDefinitelyLost,
+  type JoinChallenge,
   type KnownPeers,
   type MembershipEntry,
   mayCount,
+  membershipEntryOf,
   type NodeIdentity,
-  placeOf,
-  type Unsure,
 } from './known-peers.ts';
 
 /**
- * How long a refused node waits to learn that it was added again: longer than a leader needs to reach a new program and
- * to send it the missing entries.
+ * How long a refused node waits to learn that it was added again: longer than a leader needs to
+ * reach a new process and send it the missing entries.
  */
 const suspicionMs = 2_000;
 
@@ -25,7 +25,7 @@ interface PeerIdentityOptions {
   /** The incarnation of this node's data directory. */
   readonly incarnation: string;
   /** This node may be one of the initial voters. */
-  readonly mayBeFounder: boolean;
+  readonly mayBeInitialMember: boolean;
   readonly dataDirectory: string;
   readonly clock: HostClock;
   readonly replica: {
@@ -41,10 +41,13 @@ interface PeerIdentityOptions {
   readonly onFatal: (error: unknown) => void;
 }
 
-/** A peer has refused this node because it has lost its data, and its own log does not contradict. */
+/**
+ * A peer has refused this node for losing its data, and this node's own log does not contradict
+ * that.
+ */
 interface Suspicion {
   /** The highest join number with which a peer has seen this node. */
-  readonly met: number;
+  readonly seenJoin: number;
   readonly timer: Timer;
 }
 
@@ -64,12 +67,12 @@ export class PeerIdentity {
   /** What this node's hello says. */
   identity(): NodeIdentity {
     const { id, incarnation, replica } = this.#options;
-    return { incarnation, join: placeOf(id, replica.membership).join };
+    return { incarnation, join: membershipEntryOf(id, replica.membership).join };
   }
 
   /** Whether the node is accepted. Its identity is stored by then. */
-  admit(from: NodeId, identity: NodeIdentity): boolean | Unsure | Promise<boolean> {
-    const admitted = this.#options.knownPeers.admit(from, identity, this.#placeOf(from));
+  admit(from: NodeId, identity: NodeIdentity): boolean | JoinChallenge | Promise<boolean> {
+    const admitted = this.#options.knownPeers.admit(from, identity, this.#entryOf(from));
     return admitted instanceof Promise ? this.#orStop(admitted) : admitted;
   }
 
@@ -112,15 +115,16 @@ export class PeerIdentity {
   /** The log has changed: nodes that were added again must identify themselves, and removed ones can be forgotten. */
   stepped(): void {
     const { replica, knownPeers, requestHello } = this.#options;
-    if (this.#suspicion !== undefined && !this.#isSurelyLost(this.#suspicion.met)) this.#endSuspicion();
+    if (this.#suspicion !== undefined && !this.#isDefinitelyLost(this.#suspicion.seenJoin))
+      this.#endSuspicion();
     const [former, latest] = [this.#members, replica.membership];
     if (former === latest) return;
     this.#members = latest;
     for (const node of Object.keys(latest.joins ?? {})) {
-      if (placeOf(node, latest).join !== placeOf(node, former).join) requestHello(node);
+      if (membershipEntryOf(node, latest).join !== membershipEntryOf(node, former).join) requestHello(node);
     }
     // A failed write has already stopped the node.
-    this.#orStop(knownPeers.keepOnly((node) => this.#placeOf(node).isMember)).catch(() => {});
+    this.#orStop(knownPeers.keepOnly((node) => this.#entryOf(node).isMember)).catch(() => {});
   }
 
   /**
@@ -130,7 +134,7 @@ export class PeerIdentity {
    */
   onTurnedAway(from: NodeId, { incarnation, join }: NodeIdentity): void {
     if (this.#isClosed || incarnation !== this.#options.incarnation) return;
-    if (!this.#isSurelyLost(join)) {
+    if (!this.#isDefinitelyLost(join)) {
       if (this.#turnedAwayBy.has(from)) return;
       this.#turnedAwayBy.add(from);
       this.#options.log(
@@ -138,15 +142,19 @@ export class PeerIdentity {
       );
     } else if (this.#suspicion === undefined) {
       const timer = this.#options.clock.timer(suspicionMs, () => this.#stopAsLost(from));
-      this.#suspicion = { met: join, timer };
-    } else if (join > this.#suspicion.met) {
-      this.#suspicion = { ...this.#suspicion, met: join };
+      this.#suspicion = { seenJoin: join, timer };
+    } else if (join > this.#suspicion.seenJoin) {
+      this.#suspicion = { ...this.#suspicion, seenJoin: join };
     }
   }
 
-  #isSurelyLost(met: number): boolean {
-    const { id, mayBeFounder, replica } = this.#options;
-    return isSurelyLost(placeOf(id, replica.raft.membership).join, met, mayBeFounder);
+  #isDefinitelyLost(seenJoin: number): boolean {
+    const { id, mayBeInitialMember, replica } = this.#options;
+    return isDefinitelyLost(
+      membershipEntryOf(id, replica.raft.membership).join,
+      seenJoin,
+      mayBeInitialMember,
+    );
   }
 
   #stopAsLost(peer: NodeId): void {
@@ -170,10 +178,10 @@ export class PeerIdentity {
   }
 
   /** Whether the node is a member by the log, committed or not. The number of its join must be committed. */
-  #placeOf(node: NodeId): MembershipEntry {
+  #entryOf(node: NodeId): MembershipEntry {
     const { replica } = this.#options;
-    const { isMember, join } = placeOf(node, replica.membership);
-    return { isMember: isMember || placeOf(node, replica.raft.membership).isMember, join };
+    const { isMember, join } = membershipEntryOf(node, replica.membership);
+    return { isMember: isMember || membershipEntryOf(node, replica.raft.membership).isMember, join };
   }
 
   async #orStop<T>(work: Promise<T>): Promise<T> {

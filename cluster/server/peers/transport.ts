@@ -8,16 +8,19 @@ import type { Connection, ConnectionEvents, Listener } from '../host.ts';
 import { AcceptedConnection } from './accepted-connection.ts';
 import { DialedConnection, type DialedConnectionOptions } from './dialed-connection.ts';
 import { FrameError } from './frames.ts';
-import type { NodeIdentity, Unsure } from './known-peers.ts';
+import type { JoinChallenge, NodeIdentity } from './known-peers.ts';
 import type { Hello, PeerFrame } from './peer-frame.ts';
 
-/** Limits the memory that a misbehaving peer can use. Beyond it, lines may repeat. */
-const maxComplaints = 100;
+/** Limits the memory that a misbehaving peer can use. Beyond this limit, warnings may repeat. */
+const maxWarnings = 100;
 
 interface TransportOptions extends DialedConnectionOptions {
   readonly peers: ReadonlyMap<NodeId, Address>;
   /** Whether the node is accepted. Rejects only if this node ends. */
-  readonly admit: (from: NodeId, identity: NodeIdentity) => boolean | Unsure | Promise<boolean | Unsure>;
+  readonly admit: (
+    from: NodeId,
+    identity: NodeIdentity,
+  ) => boolean | JoinChallenge | Promise<boolean | JoinChallenge>;
   /** The number of the join with which this node has last seen the peer. */
   readonly metJoin: (peer: NodeId) => number;
   readonly onFrame: (from: NodeId, frame: PeerFrame) => void;
@@ -27,8 +30,8 @@ export class Transport {
   readonly #options: TransportOptions;
   readonly #links = new Map<NodeId, DialedConnection>();
   readonly #accepted = new Set<AcceptedConnection>();
-  /** Logged once, since refused peers retry again and again. */
-  readonly #complaints = new Set<string>();
+  /** Each warning is logged once, since refused peers keep retrying. */
+  readonly #warnings = new Set<string>();
   #listener: Listener | undefined;
   #isDialing = false;
   #isClosed = false;
@@ -41,7 +44,7 @@ export class Transport {
   /** Sets the peers and their addresses. Connections to other nodes or addresses are closed. */
   setPeers(peers: ReadonlyMap<NodeId, Address>): void {
     if (this.#isClosed) return;
-    this.#complaints.clear();
+    this.#warnings.clear();
     for (const [peer, link] of this.#links) {
       const address = peers.get(peer);
       if (address !== undefined && link.isTo(address)) continue;
@@ -95,7 +98,7 @@ export class Transport {
         else if (frame.incarnation === this.#options.identity().incarnation) link.setJoin(frame.join);
       },
       onClose: () => void this.#accepted.delete(accepted),
-      log: (line) => this.#complain(line),
+      log: (line) => this.#warnOnce(line),
     });
     this.#accepted.add(accepted);
     return accepted;
@@ -126,7 +129,7 @@ export class Transport {
     }
   }
 
-  #finish({ from, life }: Hello, admitted: boolean | Unsure): boolean {
+  #finish({ from, life }: Hello, admitted: boolean | JoinChallenge): boolean {
     const link = this.#links.get(from);
     const { incarnation } = life;
     if (admitted === true) {
@@ -138,18 +141,18 @@ export class Transport {
       link?.write({ kind: 'joined', incarnation, join: admitted.joined });
       return false;
     }
-    const what = { kind: 'turned-away', incarnation, join: this.#options.metJoin(from) } as const;
-    // A second program with this name must not affect the connection to the first.
-    if ([...this.#accepted].some(({ peer }) => peer === from)) link?.write(what);
-    else link?.refuse(what);
-    this.#complain(`node ${from} has lost its data: remove it and add it again`);
+    const refusal = { kind: 'turned-away', incarnation, join: this.#options.metJoin(from) } as const;
+    // A second process with this name must not affect the connection to the first.
+    if ([...this.#accepted].some(({ peer }) => peer === from)) link?.write(refusal);
+    else link?.refuse(refusal);
+    this.#warnOnce(`node ${from} has lost its data: remove it and add it again`);
     return false;
   }
 
-  #complain(line: string): void {
-    if (this.#complaints.has(line)) return;
-    if (this.#complaints.size === maxComplaints) this.#complaints.clear();
-    this.#complaints.add(line);
+  #warnOnce(line: string): void {
+    if (this.#warnings.has(line)) return;
+    if (this.#warnings.size === maxWarnings) this.#warnings.clear();
+    this.#warnings.add(line);
     this.#options.host.log(line);
   }
 }

@@ -20,8 +20,8 @@ export class PowerLossDisk implements Disk {
   /** Files that were opened, renamed or removed; `undefined` if the file is deleted. */
   readonly #seen = new Map<string, UnsyncedFile | undefined>();
   readonly #changes: NameChange[] = [];
-  #made = 0;
-  #turn: Promise<unknown> = Promise.resolve();
+  #createdFiles = 0;
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(real: Disk) {
     this.#real = real;
@@ -36,11 +36,11 @@ export class PowerLossDisk implements Disk {
   }
 
   exists(path: string): Promise<boolean> {
-    return this.#inTurn(() => this.#isThere(path));
+    return this.#enqueue(() => this.#exists(path));
   }
 
   list(directory: string): Promise<readonly string[]> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const files = [...this.#seen.values()];
       const names = new Set(await this.#real.list(directory));
       for (const file of files) {
@@ -58,7 +58,7 @@ export class PowerLossDisk implements Disk {
   }
 
   open(path: string): Promise<DiskFile> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const file = this.#seen.get(path) ?? (await this.#newOrReal(path));
       this.#seen.set(path, file);
       await file.open();
@@ -67,7 +67,7 @@ export class PowerLossDisk implements Disk {
   }
 
   rename(from: string, to: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const file = this.#seen.get(from) ?? (await this.#newOrReal(from, 'there'));
       this.#seen.set(from, undefined);
       this.#seen.set(to, file);
@@ -82,7 +82,7 @@ export class PowerLossDisk implements Disk {
   }
 
   remove(path: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const file = this.#seen.get(path) ?? (await this.#newOrReal(path, 'there'));
       this.#seen.set(path, undefined);
       this.#changes.push({ directory: dirname(path), apply: () => this.#real.remove(file.realPath) });
@@ -90,7 +90,7 @@ export class PowerLossDisk implements Disk {
   }
 
   syncDirectory(path: string): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       for (const change of this.#changes.filter(({ directory }) => directory === path)) {
         await change.apply();
         this.#changes.splice(this.#changes.indexOf(change), 1);
@@ -99,18 +99,18 @@ export class PowerLossDisk implements Disk {
     });
   }
 
-  async #isThere(path: string): Promise<boolean> {
+  async #exists(path: string): Promise<boolean> {
     if (this.#seen.has(path)) return this.#seen.get(path) !== undefined;
     return this.#real.exists(path);
   }
 
   async #newOrReal(path: string, must?: 'there'): Promise<UnsyncedFile> {
-    if (await this.#isThere(path)) return new UnsyncedFile(this.#real, path, true);
+    if (await this.#exists(path)) return new UnsyncedFile(this.#real, path, true);
     if (must !== undefined) throw new Error(`ENOENT: no such file, '${path}'`);
-    this.#made += 1;
+    this.#createdFiles += 1;
     const file = new UnsyncedFile(
       this.#real,
-      join(dirname(path), `unsynced-${process.pid}-${this.#made}.tmp`),
+      join(dirname(path), `unsynced-${process.pid}-${this.#createdFiles}.tmp`),
       false,
     );
     this.#changes.push({
@@ -125,9 +125,9 @@ export class PowerLossDisk implements Disk {
   }
 
   /** Operations on names have several steps, so they run one after the other. */
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#turn.then(work);
-    this.#turn = done.catch(() => {});
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(work);
+    this.#queue = done.catch(() => {});
     return done;
   }
 }
@@ -139,7 +139,7 @@ class UnsyncedFile implements DiskFile {
   isNamed: boolean;
   readonly #disk: Disk;
   #real: DiskFile | undefined;
-  #openings = 0;
+  #openCount = 0;
   #unsynced: Change[] = [];
 
   constructor(disk: Disk, realPath: string, isNamed: boolean) {
@@ -149,12 +149,12 @@ class UnsyncedFile implements DiskFile {
   }
 
   async open(): Promise<void> {
-    this.#openings += 1;
+    this.#openCount += 1;
     this.#real ??= await this.#disk.open(this.realPath);
   }
 
   async read(): Promise<Buffer> {
-    return this.#unsynced.reduce(changed, await this.#opened().read());
+    return this.#unsynced.reduce(applyChange, await this.#opened().read());
   }
 
   async write(bytes: Uint8Array, position: number): Promise<void> {
@@ -178,8 +178,8 @@ class UnsyncedFile implements DiskFile {
 
   async close(): Promise<void> {
     const real = this.#opened();
-    this.#openings -= 1;
-    if (this.#openings > 0) return;
+    this.#openCount -= 1;
+    if (this.#openCount > 0) return;
     this.#real = undefined;
     await real.close();
   }
@@ -190,7 +190,7 @@ class UnsyncedFile implements DiskFile {
   }
 }
 
-function changed(file: Buffer, change: Change): Buffer {
+function applyChange(file: Buffer, change: Change): Buffer {
   const size = 'size' in change ? change.size : Math.max(file.length, change.position + change.bytes.length);
   const result = Buffer.alloc(size);
   file.copy(result, 0, 0, Math.min(size, file.length));

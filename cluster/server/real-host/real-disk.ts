@@ -44,8 +44,8 @@ export const realDisk: Disk = {
   },
 };
 
-/** Larger writes are asynchronous. Syncs always are. */
-const smallBytes = 64 * 1024;
+/** Writes up to this size are synchronous. Larger writes and all syncs are asynchronous. */
+const maxSyncWriteBytes = 64 * 1024;
 
 class RealFile implements DiskFile {
   readonly #handle: FileHandle;
@@ -70,7 +70,7 @@ class RealFile implements DiskFile {
   async write(bytes: Uint8Array, position: number): Promise<void> {
     // A small write only copies to the operating system's cache, which is faster than the detour through another thread.
     let written =
-      bytes.length <= smallBytes ? writeSync(this.#handle.fd, bytes, 0, bytes.length, position) : 0;
+      bytes.length <= maxSyncWriteBytes ? writeSync(this.#handle.fd, bytes, 0, bytes.length, position) : 0;
     while (written < bytes.length) {
       const at = position + written;
       const { bytesWritten } = await this.#handle.write(bytes, written, bytes.length - written, at);

@@ -25,7 +25,7 @@ export const realNetwork: HostNetwork = {
     await bind(server, address);
     return {
       async close() {
-        const closed = closing(server);
+        const closed = closeServer(server);
         for (const socket of sockets) socket.destroy();
         await closed;
       },
@@ -55,11 +55,11 @@ export const realNetwork: HostNetwork = {
     return {
       async close() {
         isClosing = true;
-        const closed = closing(server);
+        const closed = closeServer(server);
         server.closeIdleConnections();
-        const impatience = setTimeout(() => server.closeAllConnections(), closeTimeoutMs);
+        const forceClose = setTimeout(() => server.closeAllConnections(), closeTimeoutMs);
         await closed;
-        clearTimeout(impatience);
+        clearTimeout(forceClose);
       },
     };
   },
@@ -98,7 +98,7 @@ function bind(server: TcpServer, { host, port }: Address): Promise<void> {
   });
 }
 
-function closing(server: TcpServer): Promise<void> {
+function closeServer(server: TcpServer): Promise<void> {
   return new Promise((resolve) => {
     server.close(() => resolve());
   });

@@ -125,7 +125,7 @@ export function readChain(file: Buffer, { mayBeTorn, rules = correctStorageRules
     const head = headAt(file, end);
     const body = head && bodyAt(file, end.offset, head, rules);
     if (head === undefined || body === undefined) {
-      if (rules.mustBeInterrupted()) refuseUnlessTorn(file, end, head, mayBeTorn);
+      if (rules.mustBeInterrupted()) throwUnlessTorn(file, end, head, mayBeTorn);
       return { records, end, tornBytes: lastNonZero(file) + 1 - end.offset };
     }
     if (head.link !== end.link) throw new Damage(end.offset, 'a record does not continue the one before it');
@@ -172,19 +172,19 @@ function bodyAt(
   return rules.isWhole({ isEnded, passesChecksum }) ? body : undefined;
 }
 
-function refuseUnlessTorn(file: Buffer, end: ChainEnd, head: Head | undefined, mayBeTorn: boolean): void {
+function throwUnlessTorn(file: Buffer, end: ChainEnd, head: Head | undefined, mayBeTorn: boolean): void {
   const { offset } = end;
   if (!mayBeTorn) throw new Damage(offset, 'a record cannot be read, and no interrupted write explains it');
   const later = laterRecord(file, end);
   if (later !== undefined) {
     throw new Damage(offset, `a record cannot be read, and a good one follows at byte ${later}`);
   }
-  if (head !== undefined) refuseUnlessBodyTorn(file, end, head);
-  else refuseUnlessHeadTorn(file, offset);
+  if (head !== undefined) throwUnlessBodyTorn(file, end, head);
+  else throwUnlessHeadTorn(file, offset);
 }
 
 /** The header has the record's length. In an interrupted write a part of the record must still be zero. */
-function refuseUnlessBodyTorn(file: Buffer, { offset, link }: ChainEnd, head: Head): void {
+function throwUnlessBodyTorn(file: Buffer, { offset, link }: ChainEnd, head: Head): void {
   const end = offset + recordBytes(head.length);
   if (head.link !== link) throw new Damage(offset, 'a record does not continue the one before it');
   if (!isZero(file, end, file.length))
@@ -196,7 +196,7 @@ function refuseUnlessBodyTorn(file: Buffer, { offset, link }: ChainEnd, head: He
 }
 
 /** A header is within one sector. Either the whole sector is missing, or the written bytes end within the header. */
-function refuseUnlessHeadTorn(file: Buffer, offset: number): void {
+function throwUnlessHeadTorn(file: Buffer, offset: number): void {
   const sectorEnd = (Math.floor(offset / sectorBytes) + 1) * sectorBytes;
   const endsWithinHead = isZero(file, offset + recordHeaderBytes, file.length);
   if (!endsWithinHead && !isZero(file, offset, sectorEnd)) {
@@ -241,9 +241,9 @@ function lastNonZero(file: Buffer): number {
   return position;
 }
 
-const place = Buffer.alloc(4);
+const offsetBytes = Buffer.alloc(4);
 
 function headChecksum(bytes: Buffer, start: number, offset: number, seed: number): number {
-  place.writeUInt32LE(offset, 0);
-  return checksum(bytes, start, start + 12, checksum(place, 0, place.length, seed));
+  offsetBytes.writeUInt32LE(offset, 0);
+  return checksum(bytes, start, start + 12, checksum(offsetBytes, 0, offsetBytes.length, seed));
 }

@@ -26,7 +26,7 @@ export interface DirectoryContents {
   readonly hasIdentity: boolean;
   /** Ascending and without gaps. Segments before a gap are leftovers. */
   readonly segments: readonly number[];
-  /** The newest one, if any. */
+  /** The index of the newest snapshot, if any. */
   readonly snapshot: Index | undefined;
   /** Unneeded files that an interruption has left. */
   readonly leftovers: readonly string[];

@@ -7,14 +7,14 @@ import type { Storage } from './storage.ts';
 
 interface DiskQueueEvents {
   send(envelope: Envelope): void;
-  /** A write is done. `input` is what Raft wants to step then. */
+  /** A write is done. `input` is the input that Raft asked to receive afterward. */
   wrote(input: Input | undefined, persisted: Effects['persist']): void;
   failed(error: unknown): void;
 }
 
 type QueueRules = Pick<ServerRules, 'merged' | 'mayOvertakeVote'>;
 
-const nothing: readonly never[] = [];
+const empty: readonly never[] = [];
 
 export class DiskQueue {
   readonly #storage: Pick<Storage, 'persist'>;
@@ -46,11 +46,11 @@ export class DiskQueue {
     this.#isVoteUnwritten ||= persist?.hardState !== undefined;
     let held: Envelope[] | undefined;
     for (const envelope of send) {
-      const mayGo =
+      const maySend =
         envelope.barrier === 'none'
           ? !this.#isVoteUnwritten || this.#serverRules.mayOvertakeVote()
           : persist === undefined && !this.isBusy;
-      if (mayGo) this.#events.send(envelope);
+      if (maySend) this.#events.send(envelope);
       else if (held === undefined) held = [envelope];
       else held.push(envelope);
     }
@@ -58,11 +58,11 @@ export class DiskQueue {
     this.#unwritten.push({
       persist,
       whenPersisted,
-      send: held ?? nothing,
+      send: held ?? empty,
       forgotten: undefined,
       restore: undefined,
-      apply: nothing,
-      answers: nothing,
+      apply: empty,
+      answers: empty,
     });
     this.#writing ??= this.#write();
   }

@@ -22,7 +22,7 @@ import { Damage } from './storage-error.ts';
 import type { StorageRules } from './storage-rules.ts';
 import type { MeteredSync } from './sync-meter.ts';
 
-export interface LogPlace {
+export interface LogContext {
   readonly disk: Disk;
   readonly directory: string;
   readonly owner: number;
@@ -37,7 +37,7 @@ export interface Segment {
   lastIndex: Index;
 }
 
-export interface Current extends Segment {
+export interface ActiveSegment extends Segment {
   readonly file: DiskFile;
   readonly path: string;
   readonly capacity: number;
@@ -53,7 +53,7 @@ export interface Spare {
  * One page. Linux caches a large write as one unit, and a later sync of a few bytes writes all of it again (measured on
  * ext4: 256 KiB in 8 ms instead of 4 KiB in 2 ms).
  */
-const zeroPiece = Buffer.alloc(4 * 1024);
+const zeroPage = Buffer.alloc(4 * 1024);
 
 export function segmentName(number: number): string {
   return `log-${String(number).padStart(8, '0')}.seg`;
@@ -67,7 +67,7 @@ export function segmentNumber(name: string): number | undefined {
 
 /** Throws Damage. `link`: the end of the segment before, unless this is the oldest one. */
 export function readSegment(
-  { owner, rules }: Pick<LogPlace, 'owner' | 'rules'>,
+  { owner, rules }: Pick<LogContext, 'owner' | 'rules'>,
   bytes: Buffer,
   number: number,
   link: number | undefined,
@@ -103,54 +103,54 @@ export function replayChain(replay: LogReplay, { records }: Chain): Index {
  * this is interrupted, too.
  */
 export async function clearTornWrite(
-  place: LogPlace,
+  context: LogContext,
   path: string,
   file: DiskFile,
   { end, tornBytes }: Chain,
 ): Promise<void> {
   const clear = async (from: number, to: number): Promise<void> => {
     if (to > from) await file.write(Buffer.alloc(to - from), end.offset + from);
-    await place.sync(path, () => file.sync());
+    await context.sync(path, () => file.sync());
   };
   if (tornBytes > recordHeaderBytes) await clear(recordHeaderBytes, tornBytes);
   await clear(0, Math.min(recordHeaderBytes, tornBytes));
 }
 
-function sparePath({ directory }: LogPlace): string {
+function sparePath({ directory }: LogContext): string {
   return join(directory, 'next-segment.tmp');
 }
 
-export async function makeSpare(place: LogPlace): Promise<Spare> {
-  const path = sparePath(place);
-  const file = await place.disk.open(path);
+export async function makeSpare(context: LogContext): Promise<Spare> {
+  const path = sparePath(context);
+  const file = await context.disk.open(path);
   try {
     await file.truncate(0);
-    for (let size = 0; size < place.segmentBytes; size += zeroPiece.length) {
-      await file.write(zeroPiece.subarray(0, Math.min(zeroPiece.length, place.segmentBytes - size)), size);
+    for (let size = 0; size < context.segmentBytes; size += zeroPage.length) {
+      await file.write(zeroPage.subarray(0, Math.min(zeroPage.length, context.segmentBytes - size)), size);
     }
-    await place.sync(path, () => file.sync());
+    await context.sync(path, () => file.sync());
   } catch (error) {
     await file.close().catch(() => {});
     throw error;
   }
-  return { file, capacity: place.segmentBytes };
+  return { file, capacity: context.segmentBytes };
 }
 
 /** The segment grows if its first record is larger than the spare file. */
 export async function beginSegment(
-  place: LogPlace,
+  context: LogContext,
   number: number,
   link: number,
   batch: LogBatch,
   { file, capacity }: Spare,
-): Promise<Current> {
-  const { disk, directory, owner, sync, rules } = place;
+): Promise<ActiveSegment> {
+  const { disk, directory, owner, sync, rules } = context;
   const header = encodeFileHeader({ kind: 'log', number, owner, link });
   const { record, end } = encodeRecord(encodeBatch(batch), chainStart(header));
   const path = join(directory, segmentName(number));
   await file.write(Buffer.concat([header, record]), 0);
   await sync(path, () => file.sync());
-  await disk.rename(sparePath(place), path);
+  await disk.rename(sparePath(context), path);
   if (rules.mustSyncNames()) await sync(directory, () => disk.syncDirectory(directory));
   return { number, file, path, capacity: Math.max(capacity, end.offset), end, lastIndex: 0 };
 }

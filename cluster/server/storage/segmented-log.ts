@@ -7,10 +7,10 @@ import { encodeRecord } from './chained-record.ts';
 import { encodeBatch, type LogBatch } from './log-batch.ts';
 import { LogReplay, type LogState, stateAfter } from './log-replay.ts';
 import {
+  type ActiveSegment,
   beginSegment,
-  type Current,
   clearTornWrite,
-  type LogPlace,
+  type LogContext,
   makeSpare,
   readSegment,
   replayChain,
@@ -28,24 +28,29 @@ interface RecoveredLog {
 }
 
 export class SegmentedLog {
-  readonly #place: LogPlace;
+  readonly #context: LogContext;
   #older: readonly Segment[];
-  #current: Current;
+  #current: ActiveSegment;
   #state: LogState;
   #spare: Promise<Spare> | undefined;
   #bytesWritten = 0;
 
-  private constructor(place: LogPlace, older: readonly Segment[], current: Current, state: LogState) {
-    this.#place = place;
+  private constructor(
+    context: LogContext,
+    older: readonly Segment[],
+    current: ActiveSegment,
+    state: LogState,
+  ) {
+    this.#context = context;
     this.#older = older;
     this.#current = current;
     this.#state = state;
   }
 
   /** Creates an empty log. Rejects with the disk's error. */
-  static async create(place: LogPlace): Promise<void> {
+  static async create(context: LogContext): Promise<void> {
     const opening = { opening: 1, hardState: { term: 0, votedFor: null }, append: [] };
-    const { file } = await beginSegment(place, 1, 0, opening, await makeSpare(place));
+    const { file } = await beginSegment(context, 1, 0, opening, await makeSpare(context));
     await file.close();
   }
 
@@ -53,23 +58,23 @@ export class SegmentedLog {
    * Reads these segments, in ascending order. The last one is continued. The rest of an interrupted write is zeroed, and
    * everything that was read is synced, because a killed process may not have done it. Rejects with StorageError.
    */
-  static async open(place: LogPlace, numbers: readonly number[]): Promise<RecoveredLog> {
+  static async open(context: LogContext, numbers: readonly number[]): Promise<RecoveredLog> {
     const replay = new LogReplay();
     const segments: Segment[] = [];
     let link: number | undefined;
     for (const number of numbers) {
-      const path = join(place.directory, segmentName(number));
+      const path = join(context.directory, segmentName(number));
       try {
-        const file = await place.disk.open(path);
+        const file = await context.disk.open(path);
         const bytes = await file.read();
         const isLast = number === numbers.at(-1);
-        const chain = readSegment(place, bytes, number, link, isLast);
+        const chain = readSegment(context, bytes, number, link, isLast);
         const segment = { number, lastIndex: replayChain(replay, chain) };
         if (isLast) {
-          await clearTornWrite(place, path, file, chain);
+          await clearTornWrite(context, path, file, chain);
           const current = { ...segment, file, path, capacity: bytes.length, end: chain.end };
           return {
-            log: new SegmentedLog(place, segments, current, replay.state),
+            log: new SegmentedLog(context, segments, current, replay.state),
             replay,
             tornBytes: chain.tornBytes,
           };
@@ -81,13 +86,14 @@ export class SegmentedLog {
         throw storageError(path, error);
       }
     }
-    throw storageError(place.directory, new Error('the log is missing'));
+    throw storageError(context.directory, new Error('the log is missing'));
   }
 
   /** Rejects with StorageError. After a disk failure the file's contents are unknown. */
   async append(batch: LogBatch): Promise<void> {
     try {
-      for (const write of this.#place.rules.writesOf(batch, this.#state.hardState)) await this.#append(write);
+      for (const write of this.#context.rules.writesOf(batch, this.#state.hardState))
+        await this.#append(write);
     } catch (error) {
       throw storageError(this.#current.path, error);
     }
@@ -101,8 +107,8 @@ export class SegmentedLog {
       await this.#rotate(batch);
     } else {
       await current.file.write(record, current.end.offset);
-      if (this.#place.rules.mustSync(batch)) {
-        await this.#place.sync(current.path, () => current.file.sync());
+      if (this.#context.rules.mustSync(batch)) {
+        await this.#context.sync(current.path, () => current.file.sync());
       }
       this.#bytesWritten += record.length;
       current.end = end;
@@ -114,7 +120,7 @@ export class SegmentedLog {
 
   /** Deletes segments that only have entries before this index. A durable snapshot must cover them. */
   async compact(index: Index): Promise<void> {
-    const { disk, directory, sync } = this.#place;
+    const { disk, directory, sync } = this.#context;
     const kept = this.#older.findIndex(({ lastIndex }) => lastIndex >= index);
     const deleted = kept === -1 ? this.#older : this.#older.slice(0, kept);
     if (deleted.length === 0) return;
@@ -149,9 +155,9 @@ export class SegmentedLog {
       spare = await this.#makeSpare();
     }
     this.#spare = undefined;
-    const hardState = batch.hardState ?? this.#place.rules.stateOfSegment(this.#state.hardState);
+    const hardState = batch.hardState ?? this.#context.rules.stateOfSegment(this.#state.hardState);
     const opening = { opening: this.#state.next, ...batch, ...(hardState && { hardState }) };
-    const created = await beginSegment(this.#place, number + 1, end.link, opening, spare);
+    const created = await beginSegment(this.#context, number + 1, end.link, opening, spare);
     this.#bytesWritten += created.end.offset;
     this.#older = [...this.#older, { number, lastIndex }];
     this.#current = { ...created, lastIndex };
@@ -166,7 +172,7 @@ export class SegmentedLog {
   }
 
   async #makeSpare(): Promise<Spare> {
-    const spare = await makeSpare(this.#place);
+    const spare = await makeSpare(this.#context);
     this.#bytesWritten += spare.capacity;
     return spare;
   }

@@ -60,7 +60,7 @@ async function writeRecords(file: DiskFile, owner: number, { data, ...mark }: Sn
 }
 
 interface Contents extends SnapshotMark {
-  /** Later versions write one, and earlier ones cut a large state. */
+  /** The number of data records. Later versions write one; earlier ones split a large state. */
   readonly pieces: number;
 }
 

@@ -12,7 +12,7 @@ import {
   writeIdentity,
 } from './data-directory.ts';
 import type { LogReplay } from './log-replay.ts';
-import type { LogPlace } from './segment-file.ts';
+import type { LogContext } from './segment-file.ts';
 import { SegmentedLog } from './segmented-log.ts';
 import { readSnapshot, snapshotName } from './snapshot-file.ts';
 import { StorageError } from './storage-error.ts';
@@ -22,49 +22,49 @@ import { StorageError } from './storage-error.ts';
  * constant for the life of the directory.
  */
 export async function prepareDirectory(
-  place: LogPlace,
+  context: LogContext,
   identity: Identity,
   mayCreate: boolean,
   random: () => number,
 ): Promise<string> {
-  const { disk, directory } = place;
+  const { disk, directory } = context;
   const { hasIdentity, segments, snapshot } = await readDirectory(disk, directory);
   const found = hasIdentity ? await readIdentity(disk, directory, identity) : { isCurrent: false };
   const { incarnation = drawIncarnation(random) } = found;
   if (found.isCurrent) return incarnation;
-  if (!hasIdentity) await makeLog(place, identity, mayCreate, segments, snapshot !== undefined);
+  if (!hasIdentity) await makeLog(context, identity, mayCreate, segments, snapshot !== undefined);
   await writeIdentity(disk, directory, identity, incarnation);
   return incarnation;
 }
 
 async function makeLog(
-  place: LogPlace,
+  context: LogContext,
   identity: Identity,
   mayCreate: boolean,
   segments: readonly number[],
   hasSnapshot: boolean,
 ): Promise<void> {
-  const { directory } = place;
+  const { directory } = context;
   if (!mayCreate) {
     throw new StorageError(
       `${directory}: has no data for node ${identity.id}; if it is lost, remove the node and add it again`,
     );
   }
-  if (segments.length > 0) await refuseUnlessUntouched(place, segments);
+  if (segments.length > 0) await throwUnlessEmpty(context, segments);
   else if (hasSnapshot) throw new StorageError(`${directory}: identity and log are missing`);
-  else await SegmentedLog.create(place);
+  else await SegmentedLog.create(context);
 }
 
 /** The identity is created last, so without it there may be an empty log, but no entries. */
-async function refuseUnlessUntouched(place: LogPlace, segments: readonly number[]): Promise<void> {
-  const { log, replay } = await SegmentedLog.open(place, segments);
+async function throwUnlessEmpty(context: LogContext, segments: readonly number[]): Promise<void> {
+  const { log, replay } = await SegmentedLog.open(context, segments);
   await log.close();
   if (replay.state.next === 1 && replay.state.hardState.term === 0) return;
-  throw new StorageError(`${place.directory}: identity.json is missing, and the log is not empty`);
+  throw new StorageError(`${context.directory}: identity.json is missing, and the log is not empty`);
 }
 
 export async function newestSnapshot(
-  { disk, directory, owner }: LogPlace,
+  { disk, directory, owner }: LogContext,
   { snapshot }: DirectoryContents,
 ): Promise<Snapshot | undefined> {
   if (snapshot === undefined) return undefined;
@@ -72,7 +72,7 @@ export async function newestSnapshot(
 }
 
 /** Throws StorageError if entries are missing between snapshot and log. */
-export function refuseGap(directory: string, replay: LogReplay, snapshot: Snapshot | undefined): void {
+export function throwOnGap(directory: string, replay: LogReplay, snapshot: Snapshot | undefined): void {
   const { index } = snapshot ?? { index: 0 };
   const { first } = replay;
   if (first <= index + 1) return;

@@ -9,7 +9,7 @@ import { type Persist, type RecoveredStorage, Storage, type StorageOptions } fro
 export const directory = '/data/n1';
 export const identity = { cluster: 'n1,n2,n3', id: 'n1' };
 
-/** Its clock and random numbers are constant, and it loses what was not synced. */
+/** A host whose clock and random numbers are constant, and whose disk loses unsynced data. */
 export function hostOf(disk: MemoryDisk): Pick<Host, 'disk' | 'clock' | 'log' | 'random'> {
   return {
     disk: new PowerLossDisk(disk),

@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import type { Effects, Entry, HardState, Index, Snapshot } from '../../raft/messages.ts';
 import type { DirectoryLock, Host } from '../host.ts';
 import { type Identity, ownerOf, readDirectory } from './data-directory.ts';
-import type { LogPlace } from './segment-file.ts';
+import type { LogContext } from './segment-file.ts';
 import { SegmentedLog } from './segmented-log.ts';
 import { snapshotName, writeSnapshot } from './snapshot-file.ts';
 import { StorageError, storageError } from './storage-error.ts';
-import { newestSnapshot, prepareDirectory, reconcileLog, refuseGap } from './storage-recovery.ts';
+import { newestSnapshot, prepareDirectory, reconcileLog, throwOnGap } from './storage-recovery.ts';
 import { correctStorageRules, type StorageRules } from './storage-rules.ts';
 import { type MeteredSync, SyncMeter } from './sync-meter.ts';
 
@@ -19,7 +19,9 @@ type StorageHost = Pick<Host, 'disk' | 'clock' | 'log' | 'random'>;
 export interface StorageOptions {
   /** Size of a log segment. */
   readonly segmentBytes?: number;
-  /** False: refuses a directory without this node's data, because they may have been lost. */
+  /**
+   * If false, rejects a directory without this node's data, because the data may have been lost.
+   */
   readonly mayCreate?: boolean;
   readonly rules?: StorageRules;
 }
@@ -39,7 +41,7 @@ export interface RecoveredStorage {
 export const defaultSegmentBytes = 4 * 1024 * 1024;
 
 export class Storage {
-  readonly #place: LogPlace;
+  readonly #context: LogContext;
   readonly #lock: DirectoryLock;
   readonly #log: SegmentedLog;
   readonly meter: SyncMeter;
@@ -51,13 +53,13 @@ export class Storage {
   #snapshotBytes = 0;
 
   private constructor(
-    place: LogPlace,
+    context: LogContext,
     lock: DirectoryLock,
     log: SegmentedLog,
     meter: SyncMeter,
     snapshotIndex: Index,
   ) {
-    this.#place = place;
+    this.#context = context;
     this.#lock = lock;
     this.#log = log;
     this.meter = meter;
@@ -85,15 +87,15 @@ export class Storage {
       const meter = new SyncMeter(host);
       const sync: MeteredSync = (path, work) =>
         meter.measure(path, work).catch((error: unknown) => rules.failedSync(error));
-      const place = { disk, directory, owner: ownerOf(identity), segmentBytes, sync, rules };
+      const context = { disk, directory, owner: ownerOf(identity), segmentBytes, sync, rules };
       try {
         // Names from a killed process may be unsynced. They must be durable before other files are deleted because of
         // them.
         if ((await disk.list(directory)).length > 0) {
           await meter.measure(directory, () => disk.syncDirectory(directory));
         }
-        const incarnation = await prepareDirectory(place, identity, mayCreate, () => host.random());
-        return { incarnation, ...(await Storage.#recover(place, lock, meter)) };
+        const incarnation = await prepareDirectory(context, identity, mayCreate, () => host.random());
+        return { incarnation, ...(await Storage.#recover(context, lock, meter)) };
       } catch (error) {
         lock.release();
         throw error;
@@ -104,16 +106,16 @@ export class Storage {
   }
 
   static async #recover(
-    place: LogPlace,
+    context: LogContext,
     lock: DirectoryLock,
     meter: SyncMeter,
   ): Promise<Omit<RecoveredStorage, 'incarnation'>> {
-    const { disk, directory } = place;
+    const { disk, directory } = context;
     const contents = await readDirectory(disk, directory);
-    const snapshot = await newestSnapshot(place, contents);
-    const { log, replay, tornBytes } = await SegmentedLog.open(place, contents.segments);
+    const snapshot = await newestSnapshot(context, contents);
+    const { log, replay, tornBytes } = await SegmentedLog.open(context, contents.segments);
     try {
-      refuseGap(directory, replay, snapshot);
+      throwOnGap(directory, replay, snapshot);
       // Before the first write, which may create a segment with the name of a leftover.
       for (const name of contents.leftovers) await disk.remove(join(directory, name));
       await reconcileLog(log, replay, snapshot);
@@ -122,7 +124,7 @@ export class Storage {
       throw error;
     }
     return {
-      storage: new Storage(place, lock, log, meter, snapshot?.index ?? 0),
+      storage: new Storage(context, lock, log, meter, snapshot?.index ?? 0),
       hardState: replay.state.hardState,
       ...(snapshot && { snapshot }),
       entries: replay.entries,
@@ -134,18 +136,18 @@ export class Storage {
    * Resolves when everything is on stable storage. A disk error is final: after a failed sync the disk's contents are
    * unknown, and a later successful sync would not reveal it. So all further calls are refused.
    */
-  async persist(what: Persist): Promise<void> {
-    if (this.#isWriting) throw new StorageError(`${this.#place.directory}: written to twice at once`);
+  async persist(changes: Persist): Promise<void> {
+    if (this.#isWriting) throw new StorageError(`${this.#context.directory}: written to twice at once`);
     if (this.#failure !== undefined) throw this.#failure;
     this.#isWriting = true;
     try {
-      await this.#write(what);
+      await this.#write(changes);
     } catch (error) {
       throw this.#failed(error);
     } finally {
       this.#isWriting = false;
     }
-    if (what.compactTo !== undefined) this.#compact(what.compactTo);
+    if (changes.compactTo !== undefined) this.#compact(changes.compactTo);
   }
 
   /**
@@ -154,7 +156,7 @@ export class Storage {
    */
   saveSnapshot(snapshot: Snapshot): Promise<void> {
     return this.#inBackground(async () => {
-      const { disk, directory, owner, sync, rules } = this.#place;
+      const { disk, directory, owner, sync, rules } = this.#context;
       if (snapshot.index <= this.#snapshotIndex) return;
       const path = join(directory, snapshotName(snapshot.index));
       this.#snapshotBytes += await writeSnapshot(disk, path, owner, snapshot, sync, rules);
@@ -176,7 +178,7 @@ export class Storage {
   /** Waits for the current batch. No writes are allowed afterwards. */
   async close(): Promise<void> {
     await this.#background.catch(() => {});
-    this.#failure ??= new StorageError(`${this.#place.directory}: closed`);
+    this.#failure ??= new StorageError(`${this.#context.directory}: closed`);
     await this.#log.close();
     this.#lock.release();
   }
@@ -209,10 +211,10 @@ export class Storage {
   }
 
   #compact(index: Index): void {
-    if (!this.#place.rules.mayDelete(index, this.#snapshotIndex)) {
+    if (!this.#context.rules.mayDelete(index, this.#snapshotIndex)) {
       const durable = `the newest durable snapshot is ${this.#snapshotIndex}`;
       throw new StorageError(
-        `${this.#place.directory}: entries before ${index} are still needed: ${durable}`,
+        `${this.#context.directory}: entries before ${index} are still needed: ${durable}`,
       );
     }
     // The next batch reports a failure.
@@ -236,7 +238,7 @@ export class Storage {
   }
 
   #failed(error: unknown): StorageError {
-    this.#failure ??= storageError(this.#place.directory, error);
+    this.#failure ??= storageError(this.#context.directory, error);
     return this.#failure;
   }
 }

@@ -22,7 +22,7 @@ export class SyncMeter {
 
   readonly measure: MeteredSync = async (path, sync) => {
     const { clock, log } = this.#host;
-    const begunMs = clock.now();
+    const startMs = clock.now();
     const alarm = clock.timer(slowSyncMs, () => {
       this.slowSyncs += 1;
       log(`slow disk: a sync of ${path} takes more than ${slowSyncMs} ms`);
@@ -34,6 +34,6 @@ export class SyncMeter {
     } finally {
       alarm.cancel();
     }
-    this.syncs.add(clock.now() - begunMs);
+    this.syncs.add(clock.now() - startMs);
   };
 }
