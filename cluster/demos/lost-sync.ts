@@ -41,6 +41,6 @@ function worstLosses(): Decisions {
   const defaults = seededDecisions(Stream.of(1));
   return {
     at: (place) =>
-      place.endsWith('/power-loss') ? { isOdd: () => false, amount: () => 0 } : defaults.at(place),
+      place.endsWith('/power-loss') ? { happens: () => false, amount: () => 0 } : defaults.at(place),
   };
 }

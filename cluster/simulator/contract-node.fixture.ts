@@ -1,4 +1,4 @@
-// The program that harness/core/environment.contract.ts uses, on a virtual host. It does the same as the process
+// The test server for harness/core/environment.contract.ts, on a virtual host. It behaves like
 // harness/core/testdata/contract-program.mjs, as far as a virtual host supports it.
 
 import type { ContractRequest } from '../../harness/core/environment.contract.ts';
@@ -14,7 +14,7 @@ export interface ContractConfig {
   readonly data: string;
 }
 
-interface Said {
+interface PeerMessage {
   readonly from: string;
   readonly text: string;
 }
@@ -33,23 +33,23 @@ export function contractConfig(node: Node, nodes: readonly Node[]): ContractConf
 export const contractNode = ([json = '']: readonly string[]): Program => {
   const config = JSON.parse(json) as ContractConfig;
   return async (context) => {
-    const talk = new Talk(config, context);
-    await talk.listen();
+    const server = new ContractServer(config, context);
+    await server.listen();
     await context.host.network.serve(config.client, { maxBodyBytes: 10_000 }, async ({ body }) => {
       const request = JSON.parse(body.toString('utf8')) as ContractRequest;
-      return { status: 200, body: JSON.stringify(await talk.answer(request)) };
+      return { status: 200, body: JSON.stringify(await server.answer(request)) };
     });
   };
 };
 
-class Talk {
+class ContractServer {
   readonly #config: ContractConfig;
   readonly #context: ProcessContext;
   readonly #host: Host;
-  readonly #heard: Said[] = [];
-  readonly #answers: Said[] = [];
+  readonly #heard: PeerMessage[] = [];
+  readonly #answers: PeerMessage[] = [];
   readonly #broken: { connection: number; code: string }[] = [];
-  readonly #ways = new Map<string, Way>();
+  readonly #connections = new Map<string, PeerConnection>();
   #opened = 0;
 
   constructor(config: ContractConfig, context: ProcessContext) {
@@ -76,12 +76,12 @@ class Talk {
       case 'heard':
         return { heard: this.#heard, answers: this.#answers, broken: this.#broken };
       case 'say': {
-        const { number, write } = this.#way(request.to, request.fresh === true);
+        const { number, write } = this.#connectionTo(request.to, request.fresh === true);
         write(line({ from: this.#config.node, text: request.text }));
         return { connection: number };
       }
       case 'shout': {
-        const { write } = this.#way(request.to, false);
+        const { write } = this.#connectionTo(request.to, false);
         write(line({ from: this.#config.node, text: 'x'.repeat(request.bytes) }));
         return {};
       }
@@ -108,53 +108,53 @@ class Talk {
     return {};
   }
 
-  #way(to: string, fresh: boolean): Way {
-    const former = this.#ways.get(to);
+  #connectionTo(to: string, fresh: boolean): PeerConnection {
+    const former = this.#connections.get(to);
     if (former !== undefined && !fresh) return former;
     const address = this.#config.peers[to];
     if (address === undefined) throw new Error(`no peer ${to}`);
     this.#opened += 1;
     const number = this.#opened;
     // Writes are queued until the connection is open.
-    let early: Buffer[] | undefined = [];
+    let queued: Buffer[] | undefined = [];
     const connection = this.#host.network.connect(address, {
       onOpen() {
-        for (const bytes of early ?? []) connection.write(bytes);
-        early = undefined;
+        for (const bytes of queued ?? []) connection.write(bytes);
+        queued = undefined;
       },
-      onData: lines((said) => this.#answers.push(said)),
+      onData: lines((message) => this.#answers.push(message)),
       onClose: (reason) => {
-        if (this.#ways.get(to)?.number === number) this.#ways.delete(to);
+        if (this.#connections.get(to)?.number === number) this.#connections.delete(to);
         this.#broken.push({ connection: number, code: /\bE[A-Z]+\b/.exec(reason)?.[0] ?? 'end' });
       },
     });
-    const way: Way = {
+    const peerConnection: PeerConnection = {
       number,
       write(bytes) {
-        if (early === undefined) connection.write(bytes);
-        else early.push(bytes);
+        if (queued === undefined) connection.write(bytes);
+        else queued.push(bytes);
       },
     };
-    this.#ways.set(to, way);
-    return way;
+    this.#connections.set(to, peerConnection);
+    return peerConnection;
   }
 }
 
 /** A connection that this node has opened. */
-interface Way {
+interface PeerConnection {
   readonly number: number;
   readonly write: (bytes: Buffer) => void;
 }
 
-function line(said: Said): Buffer {
-  return Buffer.from(`${JSON.stringify(said)}\n`);
+function line(message: PeerMessage): Buffer {
+  return Buffer.from(`${JSON.stringify(message)}\n`);
 }
 
-function lines(hear: (said: Said) => void): (bytes: Buffer) => void {
+function lines(onMessage: (message: PeerMessage) => void): (bytes: Buffer) => void {
   let rest = '';
   return (bytes) => {
     const parts = (rest + bytes.toString('utf8')).split('\n');
     rest = parts.pop() ?? '';
-    for (const part of parts) hear(JSON.parse(part) as Said);
+    for (const part of parts) onMessage(JSON.parse(part) as PeerMessage);
   };
 }

@@ -1,4 +1,4 @@
-// An environment that simulates the cluster: the unchanged node program runs on virtual machines in virtual time. The
+// An environment that simulates the cluster: the unchanged node server runs on virtual machines in virtual time. The
 // same seed and plan reproduce the run exactly.
 
 import { appendFileSync, mkdirSync } from 'node:fs';
@@ -40,25 +40,25 @@ const registerNode: ProcessFactory = (args, environment) => async (context) => {
   if (server !== undefined) context.reveal(server);
 };
 
-const defaultPrograms = { 'cluster/server/main.ts': registerNode };
+const defaultExecutables = { 'cluster/server/main.ts': registerNode };
 
 export function simEnvironment(options: SimOptions): EnvironmentProvider {
   return {
     name: 'sim',
     epochMs: simulatedEpochMs,
     never: unsupportedReason,
-    up: async (wanted) => new SimEnvironment(wanted, options),
+    up: async (upOptions) => new SimEnvironment(upOptions, options),
   };
 }
 
-/** Why the simulation lacks a capability; undefined if it has it. */
+/** Why the simulation lacks a capability; undefined if the capability is available. */
 function unsupportedReason(capability: Capability): string | undefined {
   return capability === 'cpu'
     ? 'simulated processes use no CPU time; use --env docker to limit it'
     : undefined;
 }
 
-type Wanted = Parameters<EnvironmentProvider['up']>[0];
+type UpOptions = Parameters<EnvironmentProvider['up']>[0];
 
 class SimEnvironment implements Environment {
   readonly name = 'sim';
@@ -68,14 +68,14 @@ class SimEnvironment implements Environment {
   readonly watchClaims: NonNullable<Environment['watchClaims']>;
   readonly #machines: readonly Machine[];
 
-  constructor({ nodes, ports, directory, signal, onUnexpectedExit }: Wanted, options: SimOptions) {
+  constructor({ nodes, ports, directory, signal, onUnexpectedExit }: UpOptions, options: SimOptions) {
     if (signal.aborted) {
       throw new EnvironmentError('interrupted while setting up the environment', { cause: signal.reason });
     }
     if (nodes.includes(clientsName)) {
       throw new EnvironmentError(`"${clientsName}" is reserved for the clients and cannot be a node name`);
     }
-    const { seed, profile, decisions, onWorld, maxEventsPerSecond, programs = defaultPrograms } = options;
+    const { seed, profile, decisions, onWorld, maxEventsPerSecond, programs = defaultExecutables } = options;
     const world = new World({
       seed,
       nodes,
@@ -86,7 +86,7 @@ class SimEnvironment implements Environment {
     });
     this.#machines = world.machines;
     this.time = simTime(world);
-    this.watchClaims = (tell) => watchClaims(world, tell);
+    this.watchClaims = (onClaim) => watchClaims(world, onClaim);
     const http: HttpTransport = { open: (endpoint, signal) => world.network.openHttp(endpoint, signal) };
     this.nodes = world.machines.map((machine) => {
       const logFiles = directory === '' ? [] : [logFileOf(machine, directory)];

@@ -7,24 +7,24 @@ import type { World } from './world/world.ts';
 /** Reports the term of each new claim, and `undefined` when it ends, until the returned function is called. */
 export function watchClaims(
   world: World,
-  tell: (node: NodeName, term: number | undefined) => void,
+  onClaim: (node: NodeName, term: number | undefined) => void,
 ): () => void {
   const reported = new Map<NodeName, number>();
-  let isOver = false;
-  const look = ({ name, watched }: Machine): void => {
+  let isStopped = false;
+  const check = ({ name, watched }: Machine): void => {
     const raft = watched?.replica?.raft;
     const term = raft?.role === 'leader' ? raft.term : watched?.leadsIn;
-    if (isOver || term === reported.get(name)) return;
+    if (isStopped || term === reported.get(name)) return;
     if (term === undefined) reported.delete(name);
     else reported.set(name, term);
-    tell(name, term);
+    onClaim(name, term);
   };
   for (const machine of world.machines) {
-    look(machine);
-    machine.onEnd = () => look(machine);
+    check(machine);
+    machine.onEnd = () => check(machine);
   }
-  world.observe(look);
+  world.observe(check);
   return () => {
-    isOver = true;
+    isStopped = true;
   };
 }

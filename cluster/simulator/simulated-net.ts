@@ -7,7 +7,7 @@ import type { RunTime } from '../../harness/core/time/run-time.ts';
 import { clientsName, type VirtualNetwork } from './world/network/virtual-network.ts';
 
 /** Duration of setting and checking rules, so that these operations have a start and an end in the history. */
-const actingMs = 1;
+const ruleChangeMs = 1;
 
 export class SimNet implements Net {
   readonly #nodes: readonly NodeName[];
@@ -23,29 +23,29 @@ export class SimNet implements Net {
   async cut(grudge: Grudge, clients: readonly NodeName[] = []): Promise<Evidence> {
     const refused = [...grudge].flatMap(([to, others]) => [...others].map((from) => ({ from, to })));
     const links = [...refused, ...clients.map((to) => ({ from: clientsName, to }))];
-    const evidence = await this.#impose(links, { kind: 'drop' });
+    const evidence = await this.#applyRule(links, { kind: 'drop' });
     // Without links, nothing was verified.
     return links.length === 0 ? { ...evidence, verified: false } : evidence;
   }
 
   async shape(links: readonly Link[], rule: LinkRule | undefined): Promise<Evidence> {
-    if (rule !== undefined) return this.#impose(links, rule);
+    if (rule !== undefined) return this.#applyRule(links, rule);
     await this.#set(links, undefined);
-    return this.#look(links, undefined);
+    return this.#verify(links, undefined);
   }
 
   async heal(): Promise<Evidence> {
-    await this.#time.sleep(actingMs);
+    await this.#time.sleep(ruleChangeMs);
     this.#network.heal();
     const between = this.#nodes.flatMap((from) =>
       this.#nodes.filter((to) => to !== from).map((to) => ({ from, to })),
     );
-    return this.#look(between, undefined);
+    return this.#verify(between, undefined);
   }
 
-  async #impose(links: readonly Link[], rule: LinkRule): Promise<Evidence> {
+  async #applyRule(links: readonly Link[], rule: LinkRule): Promise<Evidence> {
     const unused = await this.#set(links, rule);
-    const evidence = this.#look(links, rule);
+    const evidence = this.#verify(links, rule);
     return unused === undefined ? evidence : { ...evidence, unused };
   }
 
@@ -56,7 +56,7 @@ export class SimNet implements Net {
         throw new EnvironmentError(`unknown node "${name}"; the nodes are ${this.#nodes.join(', ')}`);
       }
     }
-    await this.#time.sleep(actingMs);
+    await this.#time.sleep(ruleChangeMs);
     const areNodes = ({ from, to }: Link) => from !== clientsName && to !== clientsName;
     const inUse = this.#network.linksInUse.filter(areNodes);
     const unused = rule === undefined ? undefined : whyUnused(rule.kind, links.filter(areNodes), inUse);
@@ -64,25 +64,28 @@ export class SimNet implements Net {
     return unused;
   }
 
-  #look(links: readonly Link[], wish: LinkRule | undefined): Evidence {
+  #verify(links: readonly Link[], expected: LinkRule | undefined): Evidence {
     const seen: Record<string, string> = {};
     let verified = true;
     for (const link of links) {
-      const { asWished, words } = this.#sight(link, wish);
-      seen[`${link.from}→${link.to}`] = words;
-      verified &&= asWished;
+      const { isExpected, description } = this.#observe(link, expected);
+      seen[`${link.from}→${link.to}`] = description;
+      verified &&= isExpected;
     }
     return { verified, seen };
   }
 
-  #sight(link: Link, wish: LinkRule | undefined): { asWished: boolean; words: string } {
+  #observe(link: Link, expected: LinkRule | undefined): { isExpected: boolean; description: string } {
     const rule = this.#network.rule(link);
-    const isAsWished = JSON.stringify(rule) === JSON.stringify(wish);
-    if (rule === undefined) return { asWished: isAsWished, words: 'messages get through' };
+    const isRuleExpected = JSON.stringify(rule) === JSON.stringify(expected);
+    if (rule === undefined) return { isExpected: isRuleExpected, description: 'messages get through' };
     if (rule.kind === 'drop' || rule.kind === 'reset') {
-      const words = rule.kind === 'drop' ? 'nothing gets through' : 'reset';
-      return { asWished: isAsWished && !this.#network.reaches(link), words };
+      const description = rule.kind === 'drop' ? 'nothing gets through' : 'reset';
+      return { isExpected: isRuleExpected && !this.#network.reaches(link), description };
     }
-    return { asWished: isAsWished, words: `messages get through by the rule ${JSON.stringify(rule)}` };
+    return {
+      isExpected: isRuleExpected,
+      description: `messages get through by the rule ${JSON.stringify(rule)}`,
+    };
   }
 }

@@ -28,7 +28,7 @@ export class SimNodeClock implements NodeClock {
     this.#clock.setMonotonicRate(rate);
   }
 
-  async strobe(how: {
+  async strobe(options: {
     readonly deltaMs: number;
     readonly periodMs: number;
     readonly durationMs: number;
@@ -37,13 +37,17 @@ export class SimNodeClock implements NodeClock {
     this.#strobe = new AbortController();
     const { signal } = this.#strobe;
     let sign = 1;
-    for (let leftMs = how.durationMs; leftMs > 0 && !signal.aborted; leftMs -= how.periodMs) {
-      this.#clock.bumpWall(sign * how.deltaMs);
+    for (
+      let remainingMs = options.durationMs;
+      remainingMs > 0 && !signal.aborted;
+      remainingMs -= options.periodMs
+    ) {
+      this.#clock.bumpWall(sign * options.deltaMs);
       sign = -sign;
-      await this.#time.sleep(Math.min(how.periodMs, leftMs), signal);
+      await this.#time.sleep(Math.min(options.periodMs, remainingMs), signal);
     }
     // If `reset` ended the strobe, it has already corrected the clock.
-    if (sign === -1 && !signal.aborted) this.#clock.bumpWall(-how.deltaMs);
+    if (sign === -1 && !signal.aborted) this.#clock.bumpWall(-options.deltaMs);
   }
 
   async reset(): Promise<void> {

@@ -17,7 +17,7 @@ import { SimNodeClock } from './simulated-node-clock.ts';
 import type { Machine, Program } from './world/machine.ts';
 import type { World } from './world/world.ts';
 
-/** Creates a program from its arguments and its environment. */
+/** Creates a process from its arguments and its environment. */
 export type ProcessFactory = (
   args: readonly string[],
   environment: Readonly<Record<string, string>>,
@@ -28,16 +28,16 @@ interface SimNodeParts {
   readonly machine: Machine;
   readonly time: RunTime;
   readonly http: HttpTransport;
-  /** By the path of their source, as for `programPath`. */
+  /** The executables by source path, as for `scriptPath`. */
   readonly programs: Readonly<Record<string, ProcessFactory>>;
   readonly logFiles: readonly string[];
 }
 
 /** Used where other environments have the path of Node.js. */
 const interpreter = 'simulated';
-/** Maximum time until a program has ended after SIGTERM or SIGINT. */
-const endTimeoutMs = 5_000;
-const lookMs = 10;
+/** Maximum time until a process has ended after SIGTERM or SIGINT. */
+const exitTimeoutMs = 5_000;
+const pollIntervalMs = 10;
 
 export class SimNode implements Node {
   readonly name: NodeName;
@@ -154,14 +154,14 @@ export class SimNode implements Node {
   async #terminate(signal: Signal): Promise<void> {
     const pid = this.pid();
     this.#machine.terminate();
-    const deadline = this.time.timeout(endTimeoutMs);
+    const deadline = this.time.timeout(exitTimeoutMs);
     while (this.pid() === pid) {
       if (deadline.aborted) {
         throw this.#error(
-          `${signal} was sent, but ${endTimeoutMs} ms later its process is ${this.#machine.state()}`,
+          `${signal} was sent, but ${exitTimeoutMs} ms later its process is ${this.#machine.state()}`,
         );
       }
-      await this.time.sleep(lookMs);
+      await this.time.sleep(pollIntervalMs);
     }
   }
 

@@ -7,11 +7,11 @@ const nanosPerUs = 1_000;
 /** `soon` runs after all events of the current moment. */
 const soonUs = 1;
 /** Longer waits are shortened to this limit, as in real time. */
-const longestMs = 2 ** 31 - 1;
+const maxDelayMs = 2 ** 31 - 1;
 
 export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
   const { time } = world;
-  const inUs = (ms: number): number => Math.ceil(Math.max(0, Math.min(ms, longestMs)) * 1_000);
+  const toUs = (ms: number): number => Math.ceil(Math.max(0, Math.min(ms, maxDelayMs)) * 1_000);
   return {
     now: () => time.nowUs * nanosPerUs,
     wallMs: () => Math.floor(world.wallMs()),
@@ -19,7 +19,7 @@ export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
       // Each callback runs in a separate event.
       afterIsSoon: true,
       after(delayMs, callback) {
-        const event = time.after(inUs(delayMs), callback);
+        const event = time.after(toUs(delayMs), callback);
         return () => event.cancel();
       },
       soon(callback) {
@@ -37,7 +37,7 @@ export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
           event.cancel();
           resolve();
         };
-        const event = time.after(inUs(ms), () => {
+        const event = time.after(toUs(ms), () => {
           signal?.removeEventListener('abort', abort);
           resolve();
         });
@@ -45,11 +45,11 @@ export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
       });
     },
     timeout(ms) {
-      const late = new AbortController();
-      time.after(inUs(ms), () => {
-        late.abort(new DOMException(`${ms} ms have passed`, 'TimeoutError'));
+      const controller = new AbortController();
+      time.after(toUs(ms), () => {
+        controller.abort(new DOMException(`${ms} ms have passed`, 'TimeoutError'));
       });
-      return late.signal;
+      return controller.signal;
     },
     drive: (work) => drive(time, work),
     // In a simulation, the controller does everything exactly when it is due.
@@ -58,7 +58,7 @@ export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
 }
 
 /**
- * Runs `work` in virtual time. An unhandled rejection is a bug in a simulated program or in the simulator, and ends the run.
+ * Runs `work` in virtual time. An unhandled rejection is a bug in a simulated process or in the simulator, and ends the run.
  */
 async function drive<T>(time: World['time'], work: () => Promise<T>): Promise<T> {
   let fail: (error: unknown) => void = () => {};

@@ -1,4 +1,4 @@
-// A simulated register cluster that tests and demos control from outside. Every machine runs the whole node program.
+// A simulated register cluster that tests and demos control from outside. Every machine runs the whole node server.
 
 import type { HttpRequest, HttpResult } from '../../harness/core/http-transport.ts';
 import { mutantPermission, runMutant } from '../mutants/run-mutant.ts';
@@ -8,7 +8,7 @@ import { World, type WorldOptions } from './world/world.ts';
 export interface ClusterOptions extends Omit<WorldOptions, 'ports'> {
   /** Name of a mutant in mutants/catalogue.ts. By default, the nodes are correct. */
   readonly mutant?: string;
-  /** Additional flags of the node program. */
+  /** Additional flags of the node server. */
   readonly flags?: readonly string[];
 }
 
@@ -17,7 +17,7 @@ const timeoutMs = 30_000;
 export class VirtualCluster {
   readonly world: World;
   readonly names: readonly string[];
-  /** Programs that ended without being asked to. */
+  /** Processes that exited unexpectedly. */
   readonly exits: string[] = [];
   readonly #flags: readonly string[];
 
@@ -56,19 +56,19 @@ export class VirtualCluster {
   }
 
   /** Throws if the condition does not become true in time. */
-  async until(what: string, isSo: () => boolean, withinMs = timeoutMs): Promise<void> {
+  async until(what: string, condition: () => boolean, withinMs = timeoutMs): Promise<void> {
     const limitUs = this.world.time.nowUs + withinMs * 1_000;
-    await this.world.time.run(isSo, { waitingFor: what, limitUs });
+    await this.world.time.run(condition, { waitingFor: what, limitUs });
   }
 
   /** Uses a new connection, which breaks after `withinMs`. Must be called while the world's time is running. */
   async call(name: string, call: HttpRequest, withinMs = 3_000): Promise<HttpResult> {
     const { time, network } = this.world;
-    const patience = new AbortController();
-    const timeout = time.after(withinMs * 1_000, () => patience.abort(new Error('timed out')));
+    const controller = new AbortController();
+    const timeout = time.after(withinMs * 1_000, () => controller.abort(new Error('timed out')));
     try {
-      const connection = await network.openHttp(this.world.address(name, 'client'), patience.signal);
-      const attempt = await connection.attempt(call, patience.signal);
+      const connection = await network.openHttp(this.world.address(name, 'client'), controller.signal);
+      const attempt = await connection.attempt(call, controller.signal);
       void connection.close();
       return attempt;
     } catch (error) {
@@ -101,7 +101,7 @@ export class VirtualCluster {
       .sort((a, b) => b.term - a.term);
   }
 
-  /** The node that claims to lead in the highest term. */
+  /** The node that claims leadership in the highest term. */
   get leader(): string | undefined {
     return this.leaders[0]?.name;
   }

@@ -6,7 +6,7 @@ import type { World } from '../world/world.ts';
 import { cut, type Direction, latestLeader } from './links.ts';
 import type { FaultContext } from './registry.ts';
 
-/** Returns a function that acts on a node, at the moment that `when` describes. */
+/** Returns a function that acts on a node. `when` describes the moment, for the trace. */
 export type Action = (context: FaultContext) => (node: string, when: string) => void;
 
 /** Probability of a second crash during recovery, which has to be idempotent, and the maximum time until then. */
@@ -39,9 +39,12 @@ export function restart(
   return true;
 }
 
-const longestFailureMs = 200;
+const maxFailureMs = 200;
 
-/** The disk of the node fails to sync for a while, or until the program ends. Then the machine loses power. */
+/**
+ * The node's disk fails to sync for a while, or until the process exits. Then the machine loses
+ * power.
+ */
 export const failSyncs: Action = ({ world, stream, happened }) => {
   const draws = stream.fork('durations').source();
   return (node) => {
@@ -51,9 +54,9 @@ export const failSyncs: Action = ({ world, stream, happened }) => {
     disk.syncFailure = 'input/output error';
     const end = (): void => {
       if (disk.syncFailure === undefined) return;
-      // A paused program learns of the failure when it resumes, and exits then.
+      // A paused process learns of the failure when it resumes, and exits then.
       if (machine.state() === 'paused') {
-        world.time.after(1_000 * longestFailureMs, end);
+        world.time.after(1_000 * maxFailureMs, end);
         return;
       }
       disk.syncFailure = undefined;
@@ -61,14 +64,14 @@ export const failSyncs: Action = ({ world, stream, happened }) => {
       if (machine.restart('power')) happened?.(`${node} loses power after failed disk syncs`);
     };
     machine.onUnexpectedExit = () => void world.time.after(0, end);
-    world.time.after(1_000 * (1 + draws.integer(longestFailureMs)), end);
+    world.time.after(1_000 * (1 + draws.integer(maxFailureMs)), end);
   };
 };
 
 const directions: readonly Direction[] = ['cut', 'cut', 'unheard', 'deaf'];
 /** Most cuts outlast an election, so that another leader serves writes meanwhile. */
-const shortestCutMs = 300;
-const longestCutMs = 2_500;
+const minCutMs = 300;
+const maxCutMs = 2_500;
 /** Probability that the cut ends soon after another node is elected, instead of after a random time. */
 const swapProbability = 0.5;
 const pollIntervalUs = 20_000;
@@ -81,13 +84,12 @@ export const cutOff: Action = ({ world, stream }) => {
     if (isCut) return;
     isCut = true;
     const heal = cut(world, [node], draws.pick(directions));
-    const endUs =
-      world.time.nowUs + 1_000 * (shortestCutMs + draws.next() ** 2 * (longestCutMs - shortestCutMs));
+    const endUs = world.time.nowUs + 1_000 * (minCutMs + draws.next() ** 2 * (maxCutMs - minCutMs));
     const isSwap = draws.next() < swapProbability;
-    const look = (): void => {
+    const poll = (): void => {
       const isReplaced = isSwap && (latestLeader(world)?.name ?? node) !== node;
       if (!isReplaced && world.time.nowUs < endUs) {
-        world.time.after(pollIntervalUs, look);
+        world.time.after(pollIntervalUs, poll);
         return;
       }
       heal();
@@ -95,12 +97,12 @@ export const cutOff: Action = ({ world, stream }) => {
       // A new connection works at once; an old one would first wait for a retransmission.
       for (const { name } of world.machines) if (name !== node) world.network.reset(node, name);
     };
-    look();
+    poll();
   };
 };
 
 /** Message kinds that are delayed together, with a description. */
-const kinds: readonly (readonly [what: string, kinds: readonly Message['kind'][]])[] = [
+const messageGroups: readonly (readonly [what: string, kinds: readonly Message['kind'][]])[] = [
   ['votes', ['vote']],
   ['votes and vote requests', ['vote', 'request-vote']],
   ['pre-votes', ['pre-voted']],
@@ -121,14 +123,14 @@ export const delayKind: Action = (context) => {
   const cutNode = cutOff(context);
   return (node, when) => {
     if (network.adversary !== undefined) return;
-    const [what, late] = draws.pick(kinds);
-    const share = 0.3 + 0.6 * draws.next();
-    const lateMs = 50 + draws.integer(1_450);
-    happened?.(`from now on ${what} are delayed by up to ${lateMs} ms`);
+    const [what, delayedKinds] = draws.pick(messageGroups);
+    const probability = 0.3 + 0.6 * draws.next();
+    const maxDelayMs = 50 + draws.integer(1_450);
+    happened?.(`from now on ${what} are delayed by up to ${maxDelayMs} ms`);
     network.adversary = (_link, frame) => {
       const kind = raftMessageOf(frame)?.kind;
-      if (kind === undefined || !late.includes(kind) || draws.next() >= share) return 'pass';
-      return { delayUs: 1 + draws.integer(lateMs * 1_000) };
+      if (kind === undefined || !delayedKinds.includes(kind) || draws.next() >= probability) return 'pass';
+      return { delayUs: 1 + draws.integer(maxDelayMs * 1_000) };
     };
     if (draws.next() < 0.5) cutNode(node, when);
     time.after(1_000 * (400 + draws.integer(2_100)), () => {

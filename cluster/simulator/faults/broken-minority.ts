@@ -3,10 +3,13 @@
 
 import type { Stream } from '../../../harness/core/random.ts';
 import type { World } from '../world/world.ts';
-import { cutForGood, latestLeader } from './links.ts';
+import { cutPermanently, latestLeader } from './links.ts';
 import type { FaultContext } from './registry.ts';
 
-/** `any`: each node outside a random majority is cut off, down, paused or well. `deaf leader`: the leader sends, and receives nothing. */
+/**
+ * `any`: each node outside a random majority is cut off, down, paused or healthy. `deaf leader`:
+ * the leader sends messages but receives none.
+ */
 export type Minority = 'any' | 'deaf leader';
 
 const fates = { cut: 'is cut off', unheard: 'reaches no other node', dead: 'is down', paused: 'is paused' };
@@ -24,7 +27,7 @@ export function breakMinority(
     return new Set();
   if (which === 'deaf leader') {
     happened?.(`from now on ${leader.name} receives nothing`);
-    cutForGood(world, leader.name, 'deaf');
+    cutPermanently(world, leader.name, 'deaf');
     return new Set([leader.name]);
   }
   const draws = stream.source();
@@ -35,7 +38,7 @@ export function breakMinority(
     broken.add(name);
     happened?.(`from now on ${name} ${fates[fate]}`);
     const machine = world.machine(name);
-    if (fate === 'cut' || fate === 'unheard') cutForGood(world, name, fate);
+    if (fate === 'cut' || fate === 'unheard') cutPermanently(world, name, fate);
     else {
       step?.(fate === 'dead' ? 'kill' : 'pause', [name]);
       if (fate === 'dead' && machine.state() !== 'dead') machine.kill();

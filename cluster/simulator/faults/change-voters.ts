@@ -6,22 +6,28 @@ import { cut, latestLeader } from './links.ts';
 
 const timeoutMs = 1_000;
 /** Interval between attempts to make all nodes voters again. */
-const againUs = 100_000;
-/** Probability, and duration, of cutting off the leader and a few other nodes, which are then to be the only voters. */
-const splitShare = 0.5;
+const retryIntervalUs = 100_000;
+/**
+ * The probability and duration of cutting off the leader and a few other nodes, which are then
+ * requested as the only voters.
+ */
+const splitProbability = 0.5;
 const splitMs = [400, 1_500] as const;
 
-/** Asks the node, which leads, for another set of voters, and sometimes for a second one while the first may be pending. */
+/**
+ * Asks a leader for a new set of voters, and sometimes for a second set while the first may still
+ * be pending.
+ */
 export const changeVoters: Action = ({ world, stream, untilUs, happened }) => {
   const draws = stream.fork('voters').source();
   const all = world.machines.map(({ name }) => name);
-  const some = (): readonly string[] =>
+  const randomVoters = (): readonly string[] =>
     draws.shuffle(all).slice(0, Math.min(all.length, 2 + draws.integer(all.length - 1)));
   world.time.at(untilUs + 1, () => restoreVoters(world, all));
   let isSplit = false;
   return (node) => {
-    let voters = some();
-    if (!isSplit && draws.next() < splitShare) {
+    let voters = randomVoters();
+    if (!isSplit && draws.next() < splitProbability) {
       const others = draws.shuffle(all.filter((name) => name !== node));
       voters = [node, ...others.slice(0, 1 + draws.integer(Math.floor(all.length / 2)))];
       isSplit = true;
@@ -33,7 +39,7 @@ export const changeVoters: Action = ({ world, stream, untilUs, happened }) => {
     }
     happened?.(`the leader ${node} is asked to change the voters to ${voters.join(', ')}`);
     askForVoters(world, node, voters);
-    if (draws.next() < 0.4) askForVoters(world, node, some());
+    if (draws.next() < 0.4) askForVoters(world, node, randomVoters());
   };
 };
 
@@ -42,19 +48,19 @@ function restoreVoters(world: World, all: readonly string[]): void {
   const { voters = [], outgoing } = leader?.watched?.replica?.membership ?? {};
   const isDone = outgoing === undefined && all.every((name) => voters.includes(name));
   if (leader !== undefined && !isDone) askForVoters(world, leader.name, all);
-  world.time.after(againUs, () => restoreVoters(world, all));
+  world.time.after(retryIntervalUs, () => restoreVoters(world, all));
 }
 
 /** Adds nodes that are not members yet as learners first. The node may be down, or refuse. */
 function askForVoters(world: World, node: string, voters: readonly string[]): void {
   const membership = world.machine(node).watched?.replica?.membership;
   const known = membership === undefined ? [] : [...membership.voters, ...membership.learners];
-  const late = new AbortController();
-  world.time.after(timeoutMs * 1_000, () => late.abort());
+  const timeout = new AbortController();
+  world.time.after(timeoutMs * 1_000, () => timeout.abort());
   const ask = async (): Promise<void> => {
-    const connection = await world.network.openHttp(world.address(node, 'client'), late.signal);
+    const connection = await world.network.openHttp(world.address(node, 'client'), timeout.signal);
     const post = (body: object) =>
-      connection.attempt({ method: 'POST', path: '/membership', body: JSON.stringify(body) }, late.signal);
+      connection.attempt({ method: 'POST', path: '/membership', body: JSON.stringify(body) }, timeout.signal);
     for (const add of voters.filter((voter) => !known.includes(voter))) {
       const { host, port } = world.address(add, 'peer');
       await post({ add, address: `${host}:${port}` });

@@ -25,7 +25,7 @@ export function cut(
 }
 
 /** Also takes over links that another fault holds, which could heal them later. */
-export function cutForGood(world: World, name: string, how: Direction): void {
+export function cutPermanently(world: World, name: string, how: Direction): void {
   for (const link of linksAcross(world, [name], how)) world.network.setRule(link, { kind: 'drop' });
 }
 
@@ -39,7 +39,7 @@ function linksAcross({ machines }: World, side: readonly string[], how: Directio
   );
 }
 
-/** The leader of the latest term, if several nodes lead. */
+/** The leader with the highest term, if several nodes claim leadership. */
 export function latestLeader({ machines }: World): World['machines'][number] | undefined {
   const termOf = ({ watched }: World['machines'][number]): number =>
     watched?.replica?.role === 'leader' ? watched.replica.raft.term : 0;

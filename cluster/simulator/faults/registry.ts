@@ -5,12 +5,20 @@ import type { Stream } from '../../../harness/core/random.ts';
 import type { World } from '../world/world.ts';
 import { type Action, crash, cutOff, delayKind, failSyncs } from './actions.ts';
 import { changeVoters } from './change-voters.ts';
-import { commits, isElected, leads, sends, sometimes, type Trigger, usesDisk } from './triggers.ts';
+import {
+  atRandomTimes,
+  onCommit,
+  onDiskOperation,
+  onElection,
+  onRandomLeader,
+  onSend,
+  type Trigger,
+} from './triggers.ts';
 
 export interface FaultContext {
   readonly world: World;
   readonly stream: Stream;
-  /** Whether a crash ends only the program, or cuts the power of its machine. */
+  /** Whether a crash ends only the process, or cuts the power of its machine. */
   readonly crash: 'kill' | 'power';
   /** The shortest pause between two actions of a fault. */
   readonly pauseMs: number;
@@ -29,27 +37,27 @@ const on =
 
 const faults = {
   'crash-after-vote': on(
-    sends('a vote', (message) => message.kind === 'vote' && message.granted, 1),
+    onSend('a vote', (message) => message.kind === 'vote' && message.granted, 1),
     crash,
   ),
   'crash-after-answer': on(
-    sends('an acknowledgement', ({ kind }) => kind === 'appended' || kind === 'installed'),
+    onSend('an acknowledgement', ({ kind }) => kind === 'appended' || kind === 'installed'),
     crash,
   ),
-  'crash-at-disk': on(usesDisk, crash),
-  'crash-at-commit': on(commits, crash),
-  'crash-new-leader': on(isElected, crash),
-  'cut-leader': on(leads, cutOff),
+  'crash-at-disk': on(onDiskOperation, crash),
+  'crash-at-commit': on(onCommit, crash),
+  'crash-new-leader': on(onElection, crash),
+  'cut-leader': on(onRandomLeader, cutOff),
   'cut-at-handover': on(
-    sends('a request to start an election', ({ kind }) => kind === 'timeout-now', 1, 0.5),
+    onSend('a request to start an election', ({ kind }) => kind === 'timeout-now', 1, 0.5),
     cutOff,
   ),
-  'late-kind': on(leads, delayKind),
+  'late-kind': on(onRandomLeader, delayKind),
   'change-voters': on((context, act) => {
-    isElected(context, act);
-    leads(context, act);
+    onElection(context, act);
+    onRandomLeader(context, act);
   }, changeVoters),
-  'failing-sync': on(sometimes(), failSyncs),
+  'failing-sync': on(atRandomTimes(), failSyncs),
 } as const satisfies Record<string, (context: FaultContext) => void>;
 
 export type EventFaultName = keyof typeof faults;

@@ -9,7 +9,7 @@ import type { FaultContext } from './registry.ts';
 export type Trigger = (context: FaultContext, act: (node: string, when: string) => void) => void;
 
 /** The cluster is set up before this time. */
-const settledUs = 800_000;
+const warmUpUs = 800_000;
 
 /** Returns a function that draws the next pause: one to three times `pauseMs`, in microseconds. */
 function pauses({ stream, pauseMs }: FaultContext): () => number {
@@ -18,43 +18,46 @@ function pauses({ stream, pauseMs }: FaultContext): () => number {
 }
 
 /**
- * Returns a function that decides whether a fault acts at the current event. After a pause, it acts at the given share of the
- * events, so that it does not always hit the first one.
+ * Returns a function that decides whether a fault acts at the current event. After a pause, it acts
+ * on each event with the given probability, so that it does not always hit the first one.
  */
-function pacer(context: FaultContext, share: number): () => boolean {
+function pacer(context: FaultContext, probability: number): () => boolean {
   const { world, stream, untilUs } = context;
   const draws = stream.fork('events').source();
   const pauseUs = pauses(context);
-  let dueUs = settledUs + pauseUs();
+  let dueUs = warmUpUs + pauseUs();
   return () => {
     const { nowUs } = world.time;
-    if (nowUs < dueUs || nowUs > untilUs || draws.next() > share) return false;
+    if (nowUs < dueUs || nowUs > untilUs || draws.next() > probability) return false;
     dueUs = nowUs + pauseUs();
     return true;
   };
 }
 
-/** After a node has sent such a message to another node. `receiverShare`: how often the fault hits the receiver. */
-export function sends(
+/**
+ * Fires after a node has sent a matching message. `receiverProbability` is the chance that the
+ * fault hits the receiver instead of the sender.
+ */
+export function onSend(
   what: string,
-  isIt: (message: Message) => boolean,
-  share = 1 / 3,
-  receiverShare = 0,
+  matches: (message: Message) => boolean,
+  probability = 1 / 3,
+  receiverProbability = 0,
 ): Trigger {
   return (context, act) => {
-    const isDue = pacer(context, share);
+    const isDue = pacer(context, probability);
     const sides = context.stream.fork('sides').source();
     context.world.network.observe(({ from, to }, frame, phase) => {
       if (phase !== 'sent') return;
       const message = raftMessageOf(frame);
-      if (message === undefined || !isIt(message) || !isDue()) return;
-      act(sides.next() < receiverShare ? to : from, `after sending ${what} to ${to}`);
+      if (message === undefined || !matches(message) || !isDue()) return;
+      act(sides.next() < receiverProbability ? to : from, `after sending ${what} to ${to}`);
     });
   };
 }
 
-/** Between two disk operations of a node. */
-export const usesDisk: Trigger = (context, act) => {
+/** Fires between two disk operations of a node. */
+export const onDiskOperation: Trigger = (context, act) => {
   const isDue = pacer(context, 1 / 3);
   for (const { name, disk } of context.world.machines) {
     const before = disk.onMoment;
@@ -65,15 +68,18 @@ export const usesDisk: Trigger = (context, act) => {
   }
 };
 
-/** Up to `withinMs` after the observed number of a leader has grown: its term, or its last applied entry. */
+/**
+ * Fires up to `withinMs` after a leader's term or applied index, as chosen by `numberOf`, has
+ * increased.
+ */
 function leaderAdvances(
   what: string,
-  { share, withinMs }: { readonly share: number; readonly withinMs: number },
+  { probability, withinMs }: { readonly probability: number; readonly withinMs: number },
   numberOf: (replica: NonNullable<NonNullable<Machine['watched']>['replica']>) => number,
 ): Trigger {
   return (context, act) => {
     const { world, stream } = context;
-    const isDue = pacer(context, share);
+    const isDue = pacer(context, probability);
     const delays = stream.fork('delays').source();
     const seen = new Map<string, number>();
     world.observe(({ name, watched }) => {
@@ -87,22 +93,25 @@ function leaderAdvances(
   };
 }
 
-/** Some followers have heard from the new leader by then, and others have not (figure 8 of the Raft paper). */
-export const isElected = leaderAdvances(
+/**
+ * Fires when some followers have heard from a new leader and others have not (figure 8 of the Raft
+ * paper).
+ */
+export const onElection = leaderAdvances(
   'after its election',
-  { share: 0.6, withinMs: 40 },
+  { probability: 0.6, withinMs: 40 },
   ({ raft }) => raft.term,
 );
 
 /** The client may get the acknowledgement before the fault acts. */
-export const commits = leaderAdvances(
+export const onCommit = leaderAdvances(
   'after a commit',
-  { share: 0.2, withinMs: 3 },
+  { probability: 0.2, withinMs: 3 },
   ({ applied }) => applied,
 );
 
-/** Now and then, with a random node of those that `which` accepts. */
-export function sometimes(which: (machine: Machine) => boolean = () => true): Trigger {
+/** Fires at random times, on a random eligible node. */
+export function atRandomTimes(isEligible: (machine: Machine) => boolean = () => true): Trigger {
   return (context, act) => {
     const { world, stream, untilUs } = context;
     const pauseUs = pauses(context);
@@ -110,15 +119,17 @@ export function sometimes(which: (machine: Machine) => boolean = () => true): Tr
     const next = (fromUs: number): void => {
       world.time.at(fromUs + pauseUs(), () => {
         if (world.time.nowUs > untilUs) return;
-        const nodes = world.machines.filter((machine) => machine.state() === 'running' && which(machine));
+        const nodes = world.machines.filter(
+          (machine) => machine.state() === 'running' && isEligible(machine),
+        );
         const machine = nodes[choices.integer(Math.max(1, nodes.length))];
         if (machine !== undefined) act(machine.name, 'at a random time');
         next(world.time.nowUs);
       });
     };
-    next(settledUs);
+    next(warmUpUs);
   };
 }
 
-/** Deposed leaders count too, until they notice it. */
-export const leads: Trigger = sometimes(({ watched }) => watched?.replica?.role === 'leader');
+/** Deposed leaders are eligible too, until they step down. */
+export const onRandomLeader: Trigger = atRandomTimes(({ watched }) => watched?.replica?.role === 'leader');

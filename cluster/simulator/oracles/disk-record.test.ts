@@ -19,9 +19,9 @@ const started = {
 it('entries stay on the disk while a snapshot that covers them is written', () => {
   const disk = new DiskRecord(new Raft(started), false);
   const append = [1, 2, 3].map((index) => ({ index, term: 1, data: '' }));
-  disk.begins({ append });
-  disk.ends({ append });
-  disk.begins({ snapshot: { index: 2, term: 1, membership, data: '' }, append: [] });
+  disk.onWriteStart({ append });
+  disk.onWriteEnd({ append });
+  disk.onWriteStart({ snapshot: { index: 2, term: 1, membership, data: '' }, append: [] });
   expect([1, 2, 3].map((index) => disk.has(index, 1))).toEqual([true, true, false]);
 });
 

@@ -10,9 +10,12 @@ export class DiskRecord {
   votedFor: NodeId | null;
   /** The latest term that is being written. */
   newestTerm: Term;
-  /** Nothing can be said about the data: they were lost or changed from outside, or the record begins during a write. */
+  /**
+   * The disk's contents are unknown: they were lost or changed from outside, or the record began
+   * during a write.
+   */
   readonly isUnknown: boolean;
-  /** Only the term is known of the entry at this index. */
+  /** The entry at this index is compacted, so only its term is known. */
   #base: Index;
   /** Starts with the term at the base. */
   #terms: Term[] = [];
@@ -41,14 +44,17 @@ export class DiskRecord {
     return this.isUnknown || index <= this.#base || this.#terms[index - this.#base] === term;
   }
 
-  /** What a write replaces may be gone from its begin on. Entries that a snapshot covers stay until it is written. */
-  begins({ hardState, truncateFrom, snapshot }: Write): void {
+  /**
+   * Data that a write replaces may be gone as soon as the write begins. Entries that a snapshot
+   * covers stay until it is written.
+   */
+  onWriteStart({ hardState, truncateFrom, snapshot }: Write): void {
     this.newestTerm = hardState?.term ?? this.newestTerm;
     const end = snapshot === undefined ? (truncateFrom ?? Infinity) : snapshot.index + 1;
     this.#terms.length = Math.max(1, Math.min(this.#terms.length, end - this.#base));
   }
 
-  ends({ hardState, snapshot, append }: Write): void {
+  onWriteEnd({ hardState, snapshot, append }: Write): void {
     if (hardState !== undefined) ({ term: this.term, votedFor: this.votedFor } = hardState);
     if (snapshot !== undefined) {
       this.#base = snapshot.index;
@@ -57,7 +63,7 @@ export class DiskRecord {
     for (const { index, term } of append) if (index === this.lastIndex + 1) this.#terms.push(term);
   }
 
-  /** What is missing in this record of a restarted node, although its disk had confirmed it. */
+  /** Describes what this restarted node has lost, although its disk had acknowledged it before. */
   missing(before: DiskRecord): string | undefined {
     if (this.isUnknown || before.isUnknown) return undefined;
     const { term, votedFor, lastIndex } = before;

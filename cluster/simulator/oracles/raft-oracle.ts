@@ -1,5 +1,5 @@
 // Checks the safety properties of the Raft paper (figure 3), and that nodes write before they send (figure 2). The oracle sees all
-// nodes, so it finds a violation long before it has an effect for clients. It does not use the rules of the program, because a
+// nodes, so it finds a violation long before it has an effect for clients. It does not use the server's rules, because a
 // mutant may have replaced them.
 
 import type { Effects, Entry, Index, Input, Membership, Message, Role, Term } from '../../raft/messages.ts';
@@ -28,18 +28,18 @@ export interface BrokenRule {
 
 /** Watches a world from now on, and reports only the first broken rule, at once. */
 export function watchRules(world: World, broken: (what: BrokenRule) => void): void {
-  let isOver = false;
+  let hasReported = false;
   const oracle = new RaftOracle((rule, summary) => {
-    if (isOver) return;
-    isOver = true;
+    if (hasReported) return;
+    hasReported = true;
     broken({ rule, summary, atUs: world.time.nowUs });
   });
   world.observe((machine) => {
-    if (!isOver) oracle.observe(machine);
+    if (!hasReported) oracle.observe(machine);
   });
 }
 
-interface Before {
+interface StateBeforeStep {
   readonly lastIndex: Index;
   readonly lastTerm: Term;
   readonly role: Role;
@@ -48,7 +48,7 @@ interface Before {
 }
 
 class RaftOracle {
-  readonly #tell: (rule: RaftRule, summary: string) => void;
+  readonly #report: (rule: RaftRule, summary: string) => void;
   readonly #followed = new Map<string, Replica>();
   readonly #disks = new Map<string, DiskRecord>();
   readonly #leaders = new Map<Term, string>();
@@ -64,8 +64,8 @@ class RaftOracle {
   readonly #states = new Map<Index, { readonly hash: string; readonly node: string }>();
   readonly #applied = new Map<string, Index>();
 
-  constructor(tell: (rule: RaftRule, summary: string) => void) {
-    this.#tell = tell;
+  constructor(report: (rule: RaftRule, summary: string) => void) {
+    this.#report = report;
   }
 
   /** Must be called after each event of the machine. */
@@ -79,7 +79,7 @@ class RaftOracle {
       const leader = this.#leaders.get(raft.term);
       if (leader === undefined) this.#leaders.set(raft.term, name);
       else if (leader !== name)
-        this.#tell('election safety', `term ${raft.term} has two leaders, ${leader} and ${name} (§5.2)`);
+        this.#report('election safety', `term ${raft.term} has two leaders, ${leader} and ${name} (§5.2)`);
     }
     if (applied === 0 || applied === this.#applied.get(name)) return;
     this.#applied.set(name, applied);
@@ -88,7 +88,10 @@ class RaftOracle {
     if (other === undefined) this.#states.set(applied, { hash, node: name });
     else if (other.hash !== hash) {
       const nodes = `${other.node} and ${name}`;
-      this.#tell('state machine safety', `${nodes} have different states after ${applied} entries (§5.4.3)`);
+      this.#report(
+        'state machine safety',
+        `${nodes} have different states after ${applied} entries (§5.4.3)`,
+      );
     }
   }
 
@@ -101,14 +104,14 @@ class RaftOracle {
     this.#disks.set(name, record);
     const missing = before && record.missing(before);
     if (missing !== undefined)
-      this.#tell('persistence', `${name} restarts without ${missing}, which it had written (figure 2)`);
+      this.#report('persistence', `${name} restarts without ${missing}, which it had written (figure 2)`);
     const persist = storage.persist.bind(storage);
     storage.persist = (what) => {
-      record.begins(what);
+      record.onWriteStart(what);
       const done = persist(what);
       // This handler is registered before the node's, so the record is updated first. The node handles errors.
       done.then(
-        () => record.ends(what),
+        () => record.onWriteEnd(what),
         () => {},
       );
       return done;
@@ -117,15 +120,15 @@ class RaftOracle {
     raft.step = (now, input, leaseNow) => {
       const { role, term, membership, lastIndex } = raft;
       const lastTerm = raft.markOf(lastIndex)?.term ?? 0;
-      if (input.kind === 'receive') this.#received(name, raft, input.from, input.message);
+      if (input.kind === 'receive') this.#onReceive(name, raft, input.from, input.message);
       const effects = step(now, input, leaseNow);
-      this.#stepped(name, raft, { role, term, membership, lastIndex, lastTerm }, input, effects);
+      this.#afterStep(name, raft, { role, term, membership, lastIndex, lastTerm }, input, effects);
       return effects;
     };
   }
 
   /** Must be called before the step. */
-  #received(name: string, raft: Raft, from: string, message: Message): void {
+  #onReceive(name: string, raft: Raft, from: string, message: Message): void {
     const { kind, term } = message;
     if (kind === 'vote' && message.granted) {
       const election = `${term} ${name}`;
@@ -135,7 +138,7 @@ class RaftOracle {
     const disk = this.#disks.get(from);
     if (disk === undefined || disk.isUnknown || kind === 'pre-vote') return;
     const lacks = (what: string): void =>
-      this.#tell('persistence', `${from} sends ${what} to ${name} before it is on its disk (figure 2)`);
+      this.#report('persistence', `${from} sends ${what} to ${name} before it is on its disk (figure 2)`);
     if (term > disk.term) return lacks(`term ${term}`);
     if (term < disk.newestTerm) return;
     const candidate = kind === 'request-vote' ? from : kind === 'vote' && message.granted ? name : undefined;
@@ -147,14 +150,14 @@ class RaftOracle {
       lacks(`the acknowledgement of entry ${message.match} of term ${acknowledged}`);
   }
 
-  #stepped(name: string, raft: Raft, before: Before, input: Input, effects: Effects): void {
+  #afterStep(name: string, raft: Raft, before: StateBeforeStep, input: Input, effects: Effects): void {
     const { term } = raft;
     if (
       input.kind === 'receive' &&
       !/^(pre|request)-vote$/.test(input.message.kind) &&
       term < input.message.term
     )
-      this.#tell(
+      this.#report(
         'terms',
         `${name}, ${before.role} of term ${term}, ignores term ${input.message.term} (§5.1)`,
       );
@@ -163,27 +166,33 @@ class RaftOracle {
       const isBehind =
         lastTerm < before.lastTerm || (lastTerm === before.lastTerm && lastIndex < before.lastIndex);
       if (isBehind && effects.send.some(({ message }) => message.kind === 'vote' && message.granted))
-        this.#tell('leader completeness', `${name} votes for ${input.from}, whose log is behind (§5.4.1)`);
+        this.#report('leader completeness', `${name} votes for ${input.from}, whose log is behind (§5.4.1)`);
     }
     const wasLeader = before.role === 'leader' && before.term === term;
-    if (raft.role === 'leader' && !wasLeader) this.#elected(name, raft);
+    if (raft.role === 'leader' && !wasLeader) this.#checkElection(name, raft);
     const added = effects.persist?.append ?? [];
     let prevTerm = added[0] && raft.markOf(added[0].index - 1)?.term;
     for (const entry of added) {
-      this.#appended(name, entry, prevTerm);
+      this.#checkLogMatching(name, entry, prevTerm);
       prevTerm = entry.term;
     }
-    this.#applies(name, term, effects.apply, wasLeader ? [before.membership, raft.membership] : undefined);
+    this.#checkApplied(
+      name,
+      term,
+      effects.apply,
+      wasLeader ? [before.membership, raft.membership] : undefined,
+    );
     if (wasLeader)
-      for (const entry of added) if (entry.membership !== undefined) this.#changed(name, raft, before, entry);
+      for (const entry of added)
+        if (entry.membership !== undefined) this.#checkMembershipChange(name, raft, before, entry);
   }
 
   /** §5.2: a leader has the votes of a majority. §5.4: its log has all committed entries. */
-  #elected(name: string, raft: Raft): void {
+  #checkElection(name: string, raft: Raft): void {
     const { term, membership } = raft;
     const votes = this.#votes.get(`${term} ${name}`);
-    if (!isDecided(membership, (id) => id === name || votes?.has(id) === true))
-      this.#tell(
+    if (!hasQuorum(membership, (id) => id === name || votes?.has(id) === true))
+      this.#report(
         'election safety',
         `${name} is the leader of term ${term} without votes from a majority (§5.2)`,
       );
@@ -192,46 +201,54 @@ class RaftOracle {
     const last = this.#committed.get(index)?.entry;
     const found = raft.markOf(index);
     if (last !== undefined && (raft.lastIndex < index || (found !== undefined && found.term !== last.term)))
-      this.#tell(
+      this.#report(
         'leader completeness',
         `${name} is the leader of term ${term} but lacks the committed entry ${index} (§5.4)`,
       );
   }
 
   /** §5.3: entries with the same index and term are equal, and so are all entries before them. */
-  #appended(name: string, { index, term, data }: Entry, prevTerm: Term | undefined): void {
+  #checkLogMatching(name: string, { index, term, data }: Entry, prevTerm: Term | undefined): void {
     const key = `${index} ${term}`;
     const known = this.#entries.get(key);
     if (known === undefined) this.#entries.set(key, { data, prevTerm });
     else if (known.data !== data || (prevTerm ?? known.prevTerm) !== (known.prevTerm ?? prevTerm))
-      this.#tell(
+      this.#report(
         'log matching',
         `entry ${index} of term ${term} on ${name}, or the entry before it, differs from another node's (§5.3)`,
       );
   }
 
-  /** `memberships`: those that may decide, if the node leads. */
-  #applies(name: string, term: Term, entries: readonly Entry[], memberships?: readonly Membership[]): void {
+  /**
+   * `memberships` lists the memberships that may have committed the entries; undefined unless the
+   * node is the leader.
+   */
+  #checkApplied(
+    name: string,
+    term: Term,
+    entries: readonly Entry[],
+    memberships?: readonly Membership[],
+  ): void {
     const last = entries.at(-1);
     if (last !== undefined && last.index > this.#lastCommitted) {
       const what = `entry ${last.index} of term ${last.term}`;
       const isStored = (id: string): boolean => this.#disks.get(id)?.has(last.index, last.term) === true;
       if (memberships === undefined)
-        this.#tell('commitment', `${name} applies ${what}, which no leader has committed (§5.3)`);
+        this.#report('commitment', `${name} applies ${what}, which no leader has committed (§5.3)`);
       else if (last.term !== term)
-        this.#tell(
+        this.#report(
           'commitment',
           `${name}, the leader of term ${term}, commits ${what} by counting replicas (§5.4.2)`,
         );
-      else if (!memberships.some((membership) => isDecided(membership, isStored)))
-        this.#tell('commitment', `${name} commits ${what}, which a majority does not have on disk (§5.3)`);
+      else if (!memberships.some((membership) => hasQuorum(membership, isStored)))
+        this.#report('commitment', `${name} commits ${what}, which a majority does not have on disk (§5.3)`);
       this.#lastCommitted = last.index;
     }
     for (const entry of entries) {
       const known = this.#committed.get(entry.index)?.entry;
       if (known === undefined) this.#committed.set(entry.index, { entry, inTerm: term });
       else if (known.term !== entry.term || known.data !== entry.data)
-        this.#tell(
+        this.#report(
           'leader completeness',
           `${name} applies entry ${entry.index} of term ${entry.term}, but the committed entry has term ${known.term} (§5.4)`,
         );
@@ -239,7 +256,12 @@ class RaftOracle {
   }
 
   /** §6, thesis §4.1, and the erratum of 2015. */
-  #changed(name: string, raft: Raft, { membership: from }: Before, entry: Entry): void {
+  #checkMembershipChange(
+    name: string,
+    raft: Raft,
+    { membership: from }: StateBeforeStep,
+    entry: Entry,
+  ): void {
     const isCommitted = ({ index, term }: Entry): boolean => this.#committed.get(index)?.entry.term === term;
     const last = this.#changes.findLast(
       ({ index, term }) => index < entry.index && raft.markOf(index)?.term === term,
@@ -249,13 +271,13 @@ class RaftOracle {
     const differing = [...from.voters, ...voters].filter(
       (id) => !from.voters.includes(id) || !voters.includes(id),
     );
-    const tell = (wrong: string): void =>
-      this.#tell('membership', `${name} changes the membership ${wrong} (§6)`);
-    if (last !== undefined && !isCommitted(last)) tell('before the last change is committed');
+    const report = (violation: string): void =>
+      this.#report('membership', `${name} changes the membership ${violation} (§6)`);
+    if (last !== undefined && !isCommitted(last)) report('before the last change is committed');
     else if (from.outgoing !== undefined) return;
     else if ((this.#committed.get(this.#lastCommitted)?.inTerm ?? 0) < raft.term)
-      tell('before it has committed an entry of its term');
-    else if (outgoing === undefined && differing.length > 1) tell('by several voters in one step');
+      report('before it has committed an entry of its term');
+    else if (outgoing === undefined && differing.length > 1) report('by several voters in one step');
   }
 
   /** §7: a snapshot has the membership as of its last entry. */
@@ -264,16 +286,22 @@ class RaftOracle {
       (change) => change.index <= index && this.#committed.get(change.index)?.entry.term === change.term,
     );
     if (last?.membership === undefined || memberText(last.membership) === memberText(membership)) return;
-    this.#tell(
+    this.#report(
       'membership',
       `${from} has a snapshot of ${index} entries with the membership ${memberText(membership)} instead of ${memberText(last.membership)} (§7)`,
     );
   }
 }
 
-/** §6: whether a majority fulfils the condition; of both the old and the new voters while the membership changes. */
-function isDecided({ voters, outgoing = voters }: Membership, does: (id: string) => boolean): boolean {
-  return [voters, outgoing].every((set) => 2 * set.filter(does).length > set.length);
+/**
+ * §6: whether a majority meets the condition. During a membership change, both the old and the new
+ * voters must.
+ */
+function hasQuorum(
+  { voters, outgoing = voters }: Membership,
+  meetsCondition: (id: string) => boolean,
+): boolean {
+  return [voters, outgoing].every((set) => 2 * set.filter(meetsCondition).length > set.length);
 }
 
 function memberText({ voters, outgoing = [] }: Membership): string {

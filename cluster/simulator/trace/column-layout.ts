@@ -1,6 +1,6 @@
 // Lays out the rows of a trace as text. Time runs downwards, and each node has a column.
 
-interface LaidRow {
+interface LayoutRow {
   /** Text before the first column. */
   readonly time: string;
   /** Text for the columns of these nodes, or one text across all columns. */
@@ -11,13 +11,13 @@ interface LaidRow {
 const maxWidth = 120;
 /** Width of an empty column. */
 const minWidth = 2;
-const narrowest = 12;
+const minWrappedWidth = 12;
 const gap = ' | ';
 /** A space at which lines are never broken. */
 export const unbroken = '\u00a0';
 
 /** No line is longer than 120 characters, except for a single long word. */
-export function columnLines(names: readonly string[], rows: readonly LaidRow[]): readonly string[] {
+export function columnLines(names: readonly string[], rows: readonly LayoutRow[]): readonly string[] {
   const timeWidth = Math.max(0, ...rows.map(({ time }) => time.length));
   const free = maxWidth - timeWidth - names.length * gap.length;
   const widths = widthsOf(
@@ -32,7 +32,7 @@ export function columnLines(names: readonly string[], rows: readonly LaidRow[]):
   );
   const line = (time: string, cells: readonly string[]): string =>
     [time.padStart(timeWidth), ...cells.map((cell, i) => cell.padEnd(widths[i] ?? 0))].join(gap).trimEnd();
-  const rowLines = ({ time, cells }: LaidRow): readonly string[] => {
+  const rowLines = ({ time, cells }: LayoutRow): readonly string[] => {
     if (typeof cells === 'string') {
       const [first = '', ...rest] = wrapWords(cells, maxWidth - timeWidth - 4);
       return [
@@ -56,7 +56,7 @@ export function columnLines(names: readonly string[], rows: readonly LaidRow[]):
 function widthsOf(preferred: readonly number[], free: number): readonly number[] {
   let max = Math.max(...preferred);
   const cut = (): readonly number[] => preferred.map((width) => Math.min(width, max));
-  while (max > narrowest && cut().reduce((sum, width) => sum + width, 0) > free) max -= 1;
+  while (max > minWrappedWidth && cut().reduce((sum, width) => sum + width, 0) > free) max -= 1;
   return cut();
 }
 

@@ -24,7 +24,10 @@ interface Seen {
   readonly votedFor: NodeId | null;
 }
 
-/** Rows at the start and at the end of a sequence that stay visible as context, and the fewest that are folded. */
+/**
+ * How many rows stay visible as context at the start and end of a sequence, and the minimum number
+ * to fold.
+ */
 const [keptFirst, keptLast, minFolded] = [2, 5, 8];
 
 export class ColumnTrace {
@@ -39,7 +42,7 @@ export class ColumnTrace {
   /** Records all changes of roles, terms and votes from now on. */
   constructor(world: World) {
     this.#world = world;
-    world.observe((machine) => this.#look(machine));
+    world.observe((machine) => this.#observe(machine));
   }
 
   /** Sets the zero of the displayed times, in microseconds since the start of the simulation. Only the first call counts. */
@@ -62,11 +65,11 @@ export class ColumnTrace {
   /** The lines between two simulated times in microseconds, without line breaks. */
   lines(untilUs = Infinity, fromUs = 0): readonly string[] {
     const rows = this.#rows.filter((row) => row.atUs >= fromUs && row.atUs <= untilUs && !row.isDropped);
-    const laid: { time: string; cells: Map<string, string> | string }[] = [];
+    const layoutRows: { time: string; cells: Map<string, string> | string }[] = [];
     for (const { atUs, column, text } of this.#folded(rows)) {
       const time = this.timeText(atUs);
-      const cells = laid.at(-1)?.time === time ? laid.at(-1)?.cells : undefined;
-      if (column === undefined) laid.push({ time, cells: text });
+      const cells = layoutRows.at(-1)?.time === time ? layoutRows.at(-1)?.cells : undefined;
+      if (column === undefined) layoutRows.push({ time, cells: text });
       // Rows of several nodes with the same kind of event at the same time become one row.
       else if (
         cells instanceof Map &&
@@ -74,11 +77,11 @@ export class ColumnTrace {
         kindOf([...cells.values()].join()) === kindOf(text)
       )
         cells.set(column, text);
-      else laid.push({ time, cells: new Map([[column, text]]) });
+      else layoutRows.push({ time, cells: new Map([[column, text]]) });
     }
     return columnLines(
       this.#world.machines.map(({ name }) => name),
-      laid,
+      layoutRows,
     );
   }
 
@@ -99,7 +102,7 @@ export class ColumnTrace {
     return shown;
   }
 
-  #look(machine: Machine): void {
+  #observe(machine: Machine): void {
     const raft = machine.watched?.replica?.raft;
     if (raft === undefined) return;
     const { name } = machine;
@@ -122,7 +125,7 @@ export class ColumnTrace {
     // The row of the candidate already shows the later term that a follower adopts.
     if (role === 'follower' && (before === undefined || before.role === 'follower')) return;
     if (role === 'leader') this.#elected(name, term);
-    else this.add(name, wordsOf(role, term, before?.role));
+    else this.add(name, describeRole(role, term, before?.role));
   }
 
   #voted(name: string, term: Term, candidate: NodeId): void {
@@ -142,12 +145,12 @@ export class ColumnTrace {
   }
 }
 
-/** Its first word. */
+/** The first word of a row's text. */
 function kindOf(text: string): string {
   return /^\S+/.exec(text)?.[0] ?? text;
 }
 
-function wordsOf(role: Exclude<Role, 'leader'>, term: Term, before: Role | undefined): string {
+function describeRole(role: Exclude<Role, 'leader'>, term: Term, before: Role | undefined): string {
   if (before === 'leader') return `steps down, term ${term}`;
   switch (role) {
     case 'candidate':

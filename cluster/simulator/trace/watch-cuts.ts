@@ -5,8 +5,11 @@ import type { World } from '../world/world.ts';
 /** For each node, the nodes whose messages it does not receive. Empty if no link is cut. */
 type Cut = ReadonlyMap<string, readonly string[]>;
 
-/** Calls `tell` after each event that has changed the cut, with the time of the change in microseconds. */
-export function watchCuts({ machines, network, time }: World, tell: (cut: Cut, atUs: number) => void): void {
+/** Calls `onChange` after each event that has changed the cut, with the time of the change in microseconds. */
+export function watchCuts(
+  { machines, network, time }: World,
+  onChange: (cut: Cut, atUs: number) => void,
+): void {
   const names = machines.map(({ name }) => name);
   let reported = '[]';
   let changedUs: number | undefined;
@@ -24,7 +27,7 @@ export function watchCuts({ machines, network, time }: World, tell: (cut: Cut, a
         return unheard.length === 0 ? [] : [[to, unheard] as const];
       });
       const text = JSON.stringify(cut);
-      if (text !== reported) tell(new Map(cut), atUs);
+      if (text !== reported) onChange(new Map(cut), atUs);
       reported = text;
     });
   };

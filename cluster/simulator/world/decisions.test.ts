@@ -10,7 +10,7 @@ describe('decisions', () => {
       const decisions = seededDecisions(Stream.of(7));
       const delay = decisions.at('a→b/delay');
       const loss = decisions.at('a→b/loss');
-      return new Map(order.map((n) => [n, [delay.amount(n, amount), loss.isOdd(n, 0.5)]]));
+      return new Map(order.map((n) => [n, [delay.amount(n, amount), loss.happens(n, 0.5)]]));
     };
     const forwards = ask([0, 1, 2, 3, 4, 5, 6, 7]);
     const backwards = ask([7, 6, 3, 2, 1]);
@@ -33,6 +33,6 @@ describe('decisions', () => {
       { place: 'loss', n: 2, value: true },
     ]);
     expect([0, 1].map((n) => decisions.at('delay').amount(n, amount))).toEqual([500, 7]);
-    expect([1, 2].map((n) => decisions.at('loss').isOdd(n, 0.3))).toEqual([false, true]);
+    expect([1, 2].map((n) => decisions.at('loss').happens(n, 0.3))).toEqual([false, true]);
   });
 });

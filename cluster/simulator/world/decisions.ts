@@ -14,7 +14,7 @@ export interface Decision {
 /** The random choices of one place. Each number is requested only once. */
 export interface Decider {
   /** Whether choice `n` has the unusual outcome, which has this probability. Default: false. */
-  isOdd(n: number, probability: number): boolean;
+  happens(n: number, probability: number): boolean;
   /** The amount of choice `n`, which `shape` computes from a number in [0, 1). Default: the amount for 0.5. */
   amount(n: number, shape: (draw: number) => number): number;
 }
@@ -37,25 +37,25 @@ export function decidersOf(decisions: Decisions, name: string): (what: string) =
 export function seededDecisions(stream: Stream): Decisions {
   return {
     at(place) {
-      const own = stream.fork(place);
+      const placeStream = stream.fork(place);
       return {
-        isOdd: (n, probability) => probability > 0 && own.draw(n) < probability,
-        amount: (n, shape) => shape(own.draw(n)),
+        happens: (n, probability) => probability > 0 && placeStream.draw(n) < probability,
+        amount: (n, shape) => shape(placeStream.draw(n)),
       };
     },
   };
 }
 
-/** Place of the random numbers that a program itself draws, see `World`. */
+/** Place of the random numbers that a process itself draws, see `World`. */
 export function processPlace(name: string, start: number): string {
   return `${name}/random/${start}`;
 }
 
-const isProcessPlace = /\/random\/\d+$/;
+const processPlacePattern = /\/random\/\d+$/;
 
 /**
- * Choices from a list. All other choices have their default. Random numbers of programs have no default, because
- * programs that draw the same numbers would start elections at the same time forever. They are derived from the place.
+ * Choices from a list. All other choices have their default. Random numbers of processes have no default, because
+ * processes that draw the same numbers would start elections at the same time forever. They are derived from the place.
  */
 export function listedDecisions(list: Iterable<Decision>): Decisions {
   const places = new Map<string, Map<number, true | number>>();
@@ -67,12 +67,12 @@ export function listedDecisions(list: Iterable<Decision>): Decisions {
   return {
     at(place) {
       const listed = places.get(place);
-      const own = isProcessPlace.test(place) ? Stream.of(0).fork(place) : undefined;
+      const placeStream = processPlacePattern.test(place) ? Stream.of(0).fork(place) : undefined;
       return {
-        isOdd: (n) => listed?.get(n) === true,
+        happens: (n) => listed?.get(n) === true,
         amount(n, shape) {
           const value = listed?.get(n);
-          return typeof value === 'number' ? value : shape(own?.draw(n) ?? 0.5);
+          return typeof value === 'number' ? value : shape(placeStream?.draw(n) ?? 0.5);
         },
       };
     },

@@ -5,7 +5,7 @@
  * Interval in real milliseconds at which other work of the real event loop runs, so that Ctrl-C works and files are written.
  */
 const yieldEveryMs = 20;
-const turnsBetweenLooks = 256;
+const turnsPerYieldCheck = 256;
 
 /** Cheaper than queueMicrotask, with the same effect. */
 const settled = Promise.resolve();
@@ -26,7 +26,7 @@ export function pump(turn: () => boolean): Promise<void> {
         return;
       }
       turns += 1;
-      if (turns % turnsBetweenLooks === 0 && performance.now() - yieldedAt > yieldEveryMs) {
+      if (turns % turnsPerYieldCheck === 0 && performance.now() - yieldedAt > yieldEveryMs) {
         setImmediate(takeAfterYield);
       } else {
         void settled.then(afterMicrotasks);

@@ -1,4 +1,4 @@
-// A machine with its program, its clocks and its disk. Each start of a program gets a new host.
+// A machine with its process, its clocks and its disk. Each start of a process gets a new host.
 
 import type { NodeName, ProcessState } from '../../../harness/core/environment.ts';
 import type { Host, Timer } from '../../server/host.ts';
@@ -10,25 +10,25 @@ import { ProcessRun, type RunEnd } from './process-run.ts';
 import type { VirtualClock } from './virtual-clock.ts';
 import type { World } from './world.ts';
 
-/** State that a running program shows to the oracles. `Server` implements it. */
+/** State that a running process shows to the oracles. `Server` implements it. */
 export interface Watched {
-  /** Undefined until the node has recovered, and for programs without Raft. */
+  /** Undefined until the node has recovered, and for processes without Raft. */
   readonly replica?: Replica | undefined;
-  /** The term in which a program without Raft leads. */
+  /** The term in which a process without Raft is the leader. */
   readonly leadsIn?: number | undefined;
 }
 
 export interface ProcessContext {
   readonly host: Host;
-  /** Ends the program at once, like process.exit. It has no further effects. */
+  /** Ends the process at once, like process.exit. It has no further effects. */
   exit(code: number, lastWords?: string): void;
-  /** Sets the handler of SIGTERM and SIGINT. Without one, they end the program like SIGKILL. */
+  /** Sets the handler of SIGTERM and SIGINT. Without one, they end the process like SIGKILL. */
   onTerminate(action: () => void): void;
-  /** Shows the program's state to observers. */
+  /** Shows the process's state to observers. */
   reveal(watched: Watched): void;
 }
 
-/** If the function throws or its promise rejects, the program ends with code 1. */
+/** If the function throws or its promise rejects, the process ends with code 1. */
 export type Program = (context: ProcessContext) => void | Promise<void>;
 
 export interface LogLine {
@@ -47,11 +47,11 @@ export class Machine {
   readonly clock: VirtualClock;
   readonly disk: VirtualDisk;
   readonly dataDirectory = '/data';
-  /** All lines that its programs have logged. */
+  /** All lines that its processes have logged. */
   readonly log: LogLine[] = [];
-  /** Called when a program ends without having received a signal. */
+  /** Called when a process ends without having received a signal. */
   onUnexpectedExit: (exit: { readonly code: number; readonly lastWords: string }) => void = () => {};
-  /** Called when a program has ended, for any reason. */
+  /** Called when a process has ended, for any reason. */
   onEnd: () => void = () => {};
   /** Called for each line of the log. */
   onLog: (line: LogLine) => void = () => {};
@@ -78,12 +78,12 @@ export class Machine {
     return this.#running?.processRun.pid;
   }
 
-  /** State that the running program shows. */
+  /** State that the running process shows. */
   get watched(): Watched | undefined {
     return this.#running?.watched;
   }
 
-  /** Switches the machine on if necessary. Throws if a program is running or paused. */
+  /** Switches the machine on if necessary. Throws if a process is running or paused. */
   start(program: Program): void {
     if (this.#running !== undefined) throw new Error(`${this.name}: a process is already running`);
     this.powerOn();
@@ -104,9 +104,9 @@ export class Machine {
   }
 
   /**
-   * Ends the program if it runs, and starts it again without a gap in simulated time, so that the nemesis never finds it dead.
-   * Returns false without any effect if the machine is off or paused, if it never ran a program, or if a signal has ended the
-   * program or will end it: the sender of the signal starts it again.
+   * Ends the process if it runs, and starts it again without a gap in simulated time, so that the nemesis never finds it dead.
+   * Returns false without any effect if the machine is off or paused, if it never ran a process, or if a signal has ended the
+   * process or will end it: the sender of the signal starts it again.
    */
   restart(how: 'kill' | 'power'): boolean {
     if (this.#program === undefined || this.isOff || this.#gotSignal || this.state() === 'paused')
@@ -117,14 +117,14 @@ export class Machine {
     return true;
   }
 
-  /** Like SIGKILL: written data is kept. Throws if there is no program. */
+  /** Like SIGKILL: written data is kept. Throws if there is no process. */
   kill(): void {
     this.#end('exit');
     this.#gotSignal = true;
   }
 
   /**
-   * Like SIGTERM and SIGINT: runs the program's handler, or ends the program if it has none. A paused program runs its
+   * Like SIGTERM and SIGINT: runs the process's handler, or ends the process if it has none. A paused process runs its
    * handler when it resumes.
    */
   terminate(): void {
@@ -150,14 +150,14 @@ export class Machine {
     this.isOff = true;
   }
 
-  /** Does not start a program. */
+  /** Does not start a process. */
   powerOn(): void {
     if (!this.isOff) return;
     this.isOff = false;
     this.#world.network.releaseHeld();
   }
 
-  /** Empties the data directory. Throws if a program is running or paused. */
+  /** Empties the data directory. Throws if a process is running or paused. */
   wipe(): void {
     if (this.#running !== undefined) throw new Error(`${this.name}: its process is still running`);
     this.disk.wipe(this.dataDirectory);
@@ -176,13 +176,13 @@ export class Machine {
   }
 
   #exit(code: number, lastWords: string | undefined): void {
-    if (lastWords !== undefined) this.#say(lastWords);
+    if (lastWords !== undefined) this.#log(lastWords);
     this.#end('exit');
     if (!this.#gotSignal)
       this.onUnexpectedExit({ code, lastWords: lastWords ?? this.log.at(-1)?.text ?? '' });
   }
 
-  #say(text: string): void {
+  #log(text: string): void {
     const line = { atUs: this.#world.time.nowUs, text };
     this.log.push(line);
     this.onLog(line);
@@ -219,7 +219,7 @@ export class Machine {
       disk: processDisk(disk, processRun),
       network: processNetwork(this.#world.network, name, processRun),
       log: (line) => {
-        if (processRun.isAlive) this.#say(line);
+        if (processRun.isAlive) this.#log(line);
       },
       pid: processRun.pid,
     };
@@ -228,7 +228,7 @@ export class Machine {
 
 /**
  * At least 1 ms, like setTimeout in Node.js, so that work that yields to other work takes some time. A cancelled timer does not
- * fire, even if it was due while the program was paused or busy.
+ * fire, even if it was due while the process was paused or busy.
  */
 function timerOf(processRun: ProcessRun, clock: VirtualClock, delayMs: number, action: () => void): Timer {
   let isCancelled = false;

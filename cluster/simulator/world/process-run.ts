@@ -1,9 +1,10 @@
-// One run of a program, from its start to its end. All calls into the program go through its `ProgramRun`. They wait while
-// the program is paused. After its end, the program is never called again, and its promises do not settle.
+// One run of a process, from start to exit. All calls into the process go through its `ProcessRun`,
+// and wait while it is paused. After it exits, the process is never called again, and its promises
+// never settle.
 
 import type { VirtualTime } from './virtual-time.ts';
 
-/** `exit`: the machine continues, and closes what the program had open. `power`: other machines are not notified. */
+/** `exit`: the machine continues, and closes what the process had open. `power`: other machines are not notified. */
 export type RunEnd = 'exit' | 'power';
 
 interface ProcessRunOptions {
@@ -11,9 +12,9 @@ interface ProcessRunOptions {
   readonly pid: number;
   /** See `Profile.eventUs`. */
   readonly eventUs?: number | undefined;
-  /** Receives what an event of the program has thrown. */
+  /** Receives what an event of the process has thrown. */
   readonly onError: (error: unknown) => void;
-  /** Called after each event of the program, when its promises have settled. */
+  /** Called after each event of the process, when its promises have settled. */
   readonly onSettled: () => void;
 }
 
@@ -25,7 +26,7 @@ export class ProcessRun {
   readonly #onError: (error: unknown) => void;
   readonly #settled: () => void;
   readonly #endings = new Set<(how: RunEnd) => void>();
-  /** Actions that have arrived while the program was paused, in order. */
+  /** Actions that have arrived while the process was paused, in order. */
   #held: (() => void)[] = [];
   #isAlive = true;
   #isPaused = false;
@@ -48,7 +49,7 @@ export class ProcessRun {
     return this.#isPaused;
   }
 
-  /** Calls into the program. Must be used at most once per event. */
+  /** Calls into the process. Must be used at most once per event. */
   run(action: () => void): void {
     if (this.#eventUs === 0) {
       this.#call(action);
@@ -72,12 +73,12 @@ export class ProcessRun {
     }
   }
 
-  /** Reports an error that the program has thrown. */
+  /** Reports an error that the process has thrown. */
   fail(error: unknown): void {
     if (this.#isAlive) this.#onError(error);
   }
 
-  /** Runs `work` on the machine after `delayUs`, even if the program is paused, and then passes the result to the program. */
+  /** Runs `work` on the machine after `delayUs`, even if the process is paused, and then passes the result to the process. */
   later<T>(delayUs: number, work: () => T): Promise<T> {
     return new Promise((resolve, reject) => {
       if (!this.#isAlive) return;
@@ -93,7 +94,7 @@ export class ProcessRun {
     });
   }
 
-  /** Calls `action` when the program ends. The returned function cancels this. */
+  /** Calls `action` when the process ends. The returned function cancels this. */
   atEnd(action: (how: RunEnd) => void): () => void {
     this.#endings.add(action);
     return () => void this.#endings.delete(action);

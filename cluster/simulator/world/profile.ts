@@ -12,11 +12,11 @@ export interface NetworkProfile {
   readonly lossProbability: number;
   /** The connection is reset, and all its messages in flight are lost. */
   readonly resetProbability: number;
-  /** A frame of Raft is lost. TCP alone never loses a single frame. */
+  /** A Raft frame is lost. TCP alone never loses a single frame. */
   readonly dropProbability: number;
-  /** A frame of Raft arrives again, up to `oddDelayUs` later. */
+  /** A Raft frame arrives again, up to `oddDelayUs` later. */
   readonly duplicateProbability: number;
-  /** A frame of Raft arrives up to `oddDelayUs` late, and others overtake it. */
+  /** A Raft frame arrives up to `oddDelayUs` late, and others overtake it. */
   readonly reorderProbability: number;
   readonly oddDelayUs: number;
   /** Time until a lost packet is sent again. It doubles with each loss. */
@@ -55,7 +55,7 @@ export interface Profile {
   readonly network: NetworkProfile;
   readonly disk: DiskProfile;
   readonly clock: ClockProfile;
-  /** The CPU time of each event of a program; later events wait. Absent: none. */
+  /** The CPU time that each of a process's events takes; later events wait. Default: none. */
   readonly eventUs?: number;
 }
 
@@ -101,7 +101,9 @@ export const roughProfile: Profile = {
   clock: { rateSpread: 0.01, wallSpreadMs: 500 },
 };
 
-/** Delays, repeats and reorders so many frames of Raft that most elections and rounds are affected. */
+/**
+ * Delays, duplicates and reorders so many Raft frames that most elections and rounds are affected.
+ */
 export function lateNetwork(network: NetworkProfile): NetworkProfile {
   return {
     ...network,

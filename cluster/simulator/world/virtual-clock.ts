@@ -80,7 +80,7 @@ export class VirtualClock {
 
   /** By how much the wall clock is ahead of the correct time, in milliseconds. */
   wallOffsetMs(): number {
-    return this.#wall.now(this.#time.nowUs) - this.#rightMs();
+    return this.#wall.now(this.#time.nowUs) - this.#trueTimeMs();
   }
 
   /** Calls `fire` after `delayMs` of this clock, but never at the current simulated time. */
@@ -120,11 +120,11 @@ export class VirtualClock {
   /** Restores the offset of the wall clock and the rates with which this machine started. */
   reset(): void {
     const { rate, wallOffsetMs } = this.#options;
-    this.#wall.set(this.#time.nowUs, this.#rightMs() + wallOffsetMs, rate);
+    this.#wall.set(this.#time.nowUs, this.#trueTimeMs() + wallOffsetMs, rate);
     if (this.#monotonic.rate !== rate) this.setMonotonicRate(rate);
   }
 
-  #rightMs(): number {
+  #trueTimeMs(): number {
     return this.#options.wallMs + this.#time.nowUs / 1000;
   }
 

@@ -12,7 +12,7 @@ export class StuckError extends Error {
   override name = 'StuckError';
 }
 
-/** More events in one simulated second than any correct program causes, for example an endless exchange of messages. */
+/** More events in one simulated second than any correct process causes, for example an endless exchange of messages. */
 export class StormError extends Error {
   override name = 'StormError';
 }
@@ -25,8 +25,8 @@ class Event implements Cancel {
   readonly timeUs: number;
   readonly sequence: number;
   readonly run: () => void;
-  /** Position on the heap; -1 if it is not there any more. */
-  place = 0;
+  /** The event's position in the heap; -1 once it is removed. */
+  heapIndex = 0;
   readonly #remove: (event: Event) => void;
 
   constructor(timeUs: number, sequence: number, run: () => void, remove: (event: Event) => void) {
@@ -80,7 +80,7 @@ export class VirtualTime {
     const due = timeUs > this.#nowUs ? Math.ceil(timeUs) : this.#nowUs;
     if (!Number.isSafeInteger(due)) throw new RangeError(`cannot schedule an event at ${timeUs}`);
     const event = new Event(due, this.#sequence++, run, this.#remove);
-    this.#rise(event, this.#heap.push(event) - 1);
+    this.#siftUp(event, this.#heap.push(event) - 1);
     return event;
   }
 
@@ -160,17 +160,17 @@ export class VirtualTime {
 
   /** Most timers are cancelled, so they are removed at once to keep the heap small. */
   readonly #remove = (event: Event): void => {
-    const { place } = event;
-    if (place < 0) return;
-    event.place = -1;
+    const { heapIndex } = event;
+    if (heapIndex < 0) return;
+    event.heapIndex = -1;
     const last = this.#heap.pop();
     if (last === undefined || last === event) return;
-    if (isBefore(last, event)) this.#rise(last, place);
-    else this.#sink(last, place);
+    if (isBefore(last, event)) this.#siftUp(last, heapIndex);
+    else this.#siftDown(last, heapIndex);
   };
 
   /** Puts the event at this position or above it. */
-  #rise(event: Event, from: number): void {
+  #siftUp(event: Event, from: number): void {
     const heap = this.#heap;
     let i = from;
     while (i > 0) {
@@ -178,15 +178,15 @@ export class VirtualTime {
       const above = heap[parent] as Event;
       if (isBefore(above, event)) break;
       heap[i] = above;
-      above.place = i;
+      above.heapIndex = i;
       i = parent;
     }
     heap[i] = event;
-    event.place = i;
+    event.heapIndex = i;
   }
 
   /** Puts the event at this position or below it. */
-  #sink(event: Event, from: number): void {
+  #siftDown(event: Event, from: number): void {
     const heap = this.#heap;
     const size = heap.length;
     let i = from;
@@ -197,11 +197,11 @@ export class VirtualTime {
       const below = heap[child] as Event;
       if (isBefore(event, below)) break;
       heap[i] = below;
-      below.place = i;
+      below.heapIndex = i;
       i = child;
     }
     heap[i] = event;
-    event.place = i;
+    event.heapIndex = i;
   }
 }
 

@@ -70,7 +70,7 @@ export class World {
     return { host: this.machine(name).name, port: firstPort + i };
   }
 
-  /** Calls the observer after each event of a machine's program, when its promises have settled. */
+  /** Calls the observer after each event of a machine's process, when its promises have settled. */
   observe(observer: (machine: Machine) => void): void {
     this.#observers.push(observer);
   }
@@ -87,7 +87,7 @@ export class World {
     return simulatedEpochMs + this.time.nowUs / 1000;
   }
 
-  /** For `Machine` only: one run of a program. */
+  /** For `Machine` only: one run of a process. */
   processRun(machine: Machine, onError: (error: unknown) => void): ProcessRun {
     const onSettled = (): void => {
       for (const observer of this.#observers) observer(machine);
@@ -101,11 +101,11 @@ export class World {
     });
   }
 
-  /** For `Machine` only: a source of random numbers for each start of a program. */
+  /** For `Machine` only: a source of random numbers for each start of a process. */
   randomOf(name: NodeName, start: number): () => number {
-    const chance = this.#decisions.at(processPlace(name, start));
+    const decider = this.#decisions.at(processPlace(name, start));
     let n = 0;
-    return () => chance.amount(n++, (draw) => draw);
+    return () => decider.amount(n++, (draw) => draw);
   }
 
   #machine(name: NodeName, { disk, clock }: Profile): Machine {

@@ -1,4 +1,4 @@
-// The disk as one program sees it. Operations take time, and their promises never settle after the program has ended.
+// The disk as one process sees it. Operations take time, and their promises never settle after the process has ended.
 
 import type { Disk, DiskFile } from '../../../server/host.ts';
 import type { ProcessRun } from '../process-run.ts';
@@ -10,7 +10,7 @@ export function processDisk(disk: VirtualDisk, processRun: ProcessRun): Disk {
     makeDirectory: () => after(() => {}),
     exists: (path) => after(() => disk.has(path)),
     list: (directory) => after(() => disk.list(directory)),
-    open: (path) => after(() => binaryFile(disk, processRun, path)),
+    open: (path) => after(() => processFile(disk, processRun, path)),
     rename: (from, to) => after(() => disk.rename(from, to)),
     remove: (path) => after(() => disk.remove(path)),
     syncDirectory: (path) =>
@@ -22,10 +22,10 @@ export function processDisk(disk: VirtualDisk, processRun: ProcessRun): Disk {
   };
 }
 
-function binaryFile(disk: VirtualDisk, processRun: ProcessRun, path: string): DiskFile {
+function processFile(disk: VirtualDisk, processRun: ProcessRun, path: string): DiskFile {
   const file = disk.openFile(path);
   /** Changes only the cache of the operating system, which takes no time. */
-  const atOnce = async (moment: DiskMoment, call: string, needsSpace: boolean, work: () => void) => {
+  const changeCache = async (moment: DiskMoment, call: string, needsSpace: boolean, work: () => void) => {
     if (processRun.isAlive) {
       disk.checkChange(call, path, needsSpace);
       work();
@@ -37,7 +37,7 @@ function binaryFile(disk: VirtualDisk, processRun: ProcessRun, path: string): Di
   return {
     read: () => processRun.later(disk.nameUs, () => file.read()),
     write: (bytes, position) =>
-      atOnce('write', 'write', position + bytes.length > file.size, () => file.write(bytes, position)),
+      changeCache('write', 'write', position + bytes.length > file.size, () => file.write(bytes, position)),
     sync() {
       const covered = file.changes;
       if (processRun.isAlive) disk.onMoment('sync', path);
@@ -47,7 +47,7 @@ function binaryFile(disk: VirtualDisk, processRun: ProcessRun, path: string): Di
         disk.onMoment('synced', path);
       });
     },
-    truncate: (size) => atOnce('truncate', 'ftruncate', size > file.size, () => file.truncate(size)),
+    truncate: (size) => changeCache('truncate', 'ftruncate', size > file.size, () => file.truncate(size)),
     close: () => processRun.later(0, () => {}),
   };
 }

@@ -11,7 +11,7 @@ import { VirtualDisk } from './virtual-disk.ts';
 interface Room {
   readonly time: VirtualTime;
   readonly disk: VirtualDisk;
-  /** Starts a program, and returns its view of the disk. */
+  /** Starts a process, and returns its view of the disk. */
   readonly start: () => { readonly processRun: ProcessRun; readonly own: Disk };
   /** Runs virtual time until the promise has settled. */
   readonly done: <T>(work: Promise<T>) => Promise<T>;

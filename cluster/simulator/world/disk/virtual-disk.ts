@@ -34,7 +34,7 @@ interface VirtualDiskOptions {
 }
 
 /** Number of choices reserved for each power loss. */
-const choicesOfLoss = 1_000_000;
+const choicesPerPowerLoss = 1_000_000;
 
 export class VirtualDisk {
   /** Operations that create or extend a file fail (ENOSPC). */
@@ -45,7 +45,7 @@ export class VirtualDisk {
   syncFailure: string | undefined;
   /** Files were removed or replaced from outside. */
   isDamaged = false;
-  /** Called at each step, before the program learns the result. If the program ends then, it never learns it. */
+  /** Called at each step, before the process learns the result. If the process ends then, it never learns it. */
   onMoment: (moment: DiskMoment, path: string) => void = () => {};
   readonly #profile: DiskProfile;
   readonly #decider: (what: string) => Decider;
@@ -94,9 +94,12 @@ export class VirtualDisk {
     this.#durable = new Map([...this.#durable].filter(([path]) => isOutside(path)));
   }
 
-  /** Unsynced changes survive at random: each change of a name or not, and of each file the first few changes. */
+  /**
+   * Unsynced changes survive at random: each name change independently, and a prefix of each file's
+   * changes.
+   */
   losePower(): void {
-    let n = this.#losses * choicesOfLoss;
+    let n = this.#losses * choicesPerPowerLoss;
     const loss = this.#decider('power-loss');
     this.#losses += 1;
     const surviving = new Map(this.#durable);
@@ -112,7 +115,10 @@ export class VirtualDisk {
     this.#durable = new Map(surviving);
   }
 
-  /** Duration of the next sync in microseconds. This member and all below are for program-disk.ts only. */
+  /**
+   * The duration of the next sync, in microseconds. This member and all below are for
+   * process-disk.ts only.
+   */
   nextSyncUs(): number {
     const n = this.#syncs;
     this.#syncs += 1;
@@ -121,7 +127,7 @@ export class VirtualDisk {
       n,
       (draw) => minSyncUs + heavyTailed(draw, spreadSyncUs, tailSyncUs),
     );
-    if (stallProbability === 0 || !this.#decider('stall').isOdd(n, stallProbability)) return us;
+    if (stallProbability === 0 || !this.#decider('stall').happens(n, stallProbability)) return us;
     return us + this.#decider('stall-us').amount(n, (draw) => Math.floor(draw * stallUs));
   }
 

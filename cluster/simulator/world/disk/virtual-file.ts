@@ -39,14 +39,14 @@ export class VirtualFile {
 
   write(bytes: Uint8Array, position: number): void {
     const end = position + bytes.length;
-    this.#note(position, end, true);
+    this.#recordUndo(position, end, true);
     this.#reserve(end);
     this.#bytes.set(bytes, position);
     this.#size = Math.max(this.#size, end);
   }
 
   truncate(size: number): void {
-    this.#note(size, Math.max(size, this.#size), false);
+    this.#recordUndo(size, Math.max(size, this.#size), false);
     if (size < this.#size) this.#bytes.fill(0, size, this.#size);
     else this.#reserve(size);
     this.#size = size;
@@ -60,18 +60,18 @@ export class VirtualFile {
   }
 
   /**
-   * Of the changes that are not durable, `decide` chooses how many survive, starting with the oldest, and which sectors
-   * survive of the next one. It is asked for choices `n` and `n + 1`.
+   * `decide` chooses how many of the unsynced changes survive, oldest first, and which sectors of
+   * the next change survive. It is asked for choices `n` and `n + 1`.
    */
   losePower(decide: Decider, n: number): void {
     const undos = this.#undos;
     this.#undos = [];
     if (undos.length === 0) return;
     const kept = decide.amount(n, (draw) => Math.floor(draw * (undos.length + 1)));
-    for (let i = undos.length - 1; i > kept; i--) this.#takeBack(undos[i] as Undo, 0);
+    for (let i = undos.length - 1; i > kept; i--) this.#revert(undos[i] as Undo, 0);
     const torn = undos[kept];
     if (torn === undefined) return;
-    this.#takeBack(torn, torn.mayTear ? decide.amount(n + 1, (draw) => Math.floor(draw * 2 ** 31)) : 0);
+    this.#revert(torn, torn.mayTear ? decide.amount(n + 1, (draw) => Math.floor(draw * 2 ** 31)) : 0);
   }
 
   #reserve(size: number): void {
@@ -79,14 +79,14 @@ export class VirtualFile {
     this.#bytes = Buffer.concat([this.#bytes], Math.max(size, 2 * this.#bytes.length));
   }
 
-  #note(position: number, end: number, mayTear: boolean): void {
+  #recordUndo(position: number, end: number, mayTear: boolean): void {
     const before = Buffer.from(this.#bytes.subarray(position, Math.min(end, this.#size)));
     this.#undos.push({ position, end, before, sizeBefore: this.#size, mayTear });
     this.#changes += 1;
   }
 
   /** Reverts a change, except for the sectors that survive: sector `i` does if bit `i % 31` of `survivors` is set. */
-  #takeBack({ position, end, before, sizeBefore }: Undo, survivors: number): void {
+  #revert({ position, end, before, sizeBefore }: Undo, survivors: number): void {
     let size = sizeBefore;
     let from = position;
     for (let i = 0; from < end; i++) {

@@ -43,11 +43,13 @@ export function splitFrames(bytes: Buffer): readonly Buffer[] {
   return frames;
 }
 
-const raftBegin = '{"kind":"raft"';
+const raftFramePrefix = '{"kind":"raft"';
 
 /** Raft tolerates lost, repeated and reordered messages. A forwarded request must not arrive twice. */
 export function isRaftFrame({ bytes }: Frame): boolean {
-  return bytes.toString('latin1', frameHeaderBytes, frameHeaderBytes + raftBegin.length) === raftBegin;
+  return (
+    bytes.toString('latin1', frameHeaderBytes, frameHeaderBytes + raftFramePrefix.length) === raftFramePrefix
+  );
 }
 
 /** Undefined for other frames. */

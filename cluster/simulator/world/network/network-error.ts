@@ -1,6 +1,7 @@
 /**
- * An error that the operating system reports for a connection or an address. The reason contains its code: "ECONNRESET",
- * "connect ECONNREFUSED n1:1000". It has no stack, because such errors are frequent and their place in the simulator does not matter.
+ * An error that the operating system reports for a connection or an address. The reason contains
+ * its code: "ECONNRESET", "connect ECONNREFUSED n1:1000". It has no stack trace, because such
+ * errors are frequent and their origin in the simulator does not matter.
  */
 export function connectionError(reason: string): Error {
   const { stackTraceLimit } = Error;

@@ -1,4 +1,4 @@
-// The network as one program sees it: byte streams, and an HTTP server for clients.
+// The network as one process sees it: byte streams, and an HTTP server for clients.
 
 import type { Connection, ConnectionEvents, HostNetwork } from '../../../server/host.ts';
 import type { ProcessRun } from '../process-run.ts';
@@ -13,7 +13,7 @@ const socketBufferBytes = 128 * 1024;
 export function processNetwork(network: VirtualNetwork, name: string, processRun: ProcessRun): HostNetwork {
   const connectionOf = (end: End<Frame>): Connection => ({
     get backlog() {
-      return Math.max(0, end.bytesUnderWay - socketBufferBytes);
+      return Math.max(0, end.bytesInFlight - socketBufferBytes);
     },
     write: (bytes) => write(network, end, Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes)),
     destroy() {
@@ -68,6 +68,6 @@ function write(network: VirtualNetwork, end: End<Frame>, written: Buffer): void 
         : { isInOrder: false, lateUs: verdict === 'drop' ? undefined : verdict.delayUs };
     if (isInOrder) end.send(frame, bytes.length);
     if (lateUs !== undefined) end.sendLate(frame, bytes.length, lateUs);
-    network.tell(out, frame, 'sent');
+    network.notifyObservers(out, frame, 'sent');
   }
 }

@@ -1,4 +1,4 @@
-// HTTP between clients and programs. Complete requests and replies are the messages of a connection.
+// HTTP between clients and processes. Complete requests and replies are the messages of a connection.
 
 import type {
   HttpRequest as HttpCall,
@@ -103,17 +103,17 @@ export function serveHttp(
   /** Open connections, with the number of replies that are still due. */
   const ends = new Map<End<HttpMessage>, number>();
   let closed: (() => void) | undefined;
-  const owe = (end: End<HttpMessage>, more: number): void => {
-    const owed = (ends.get(end) ?? 0) + more;
-    ends.set(end, owed);
-    if (closed !== undefined && owed === 0) end.close('closed', 'closed');
+  const addPendingReplies = (end: End<HttpMessage>, delta: number): void => {
+    const pending = (ends.get(end) ?? 0) + delta;
+    ends.set(end, pending);
+    if (closed !== undefined && pending === 0) end.close('closed', 'closed');
   };
   const answer = async (end: End<HttpMessage>, call: HttpCall): Promise<void> => {
-    owe(end, 1);
+    addPendingReplies(end, 1);
     const reply = await handler(requestOf(call, maxBodyBytes));
     if (!ends.has(end) || !processRun.isAlive) return;
     end.send(reply, headBytes + reply.body.length);
-    owe(end, -1);
+    addPendingReplies(end, -1);
   };
   const stopListening = listen({
     processRun,
@@ -137,7 +137,7 @@ export function serveHttp(
       if (ends.size === 0) return processRun.later(0, () => {});
       return new Promise((resolve) => {
         closed = resolve;
-        for (const end of ends.keys()) owe(end, 0);
+        for (const end of ends.keys()) addPendingReplies(end, 0);
         void processRun.later(closeTimeoutUs, () => {
           for (const end of ends.keys()) end.close('closed', 'closed');
         });

@@ -41,8 +41,8 @@ export class VirtualLink implements Link {
   rule: LinkRule | undefined;
   /** Uses simulated milliseconds. */
   readonly use = new LinkUse();
-  /** The ends that have something under way on this link. */
-  readonly senders = new Set<Pick<End<unknown>, 'release' | 'hurry'>>();
+  /** The ends that have data in flight on this link. */
+  readonly senders = new Set<Pick<End<unknown>, 'release' | 'deliverBy'>>();
   readonly #target: Station;
   readonly #profile: NetworkProfile;
   readonly #decider: (what: string) => Decider;
@@ -72,9 +72,9 @@ export class VirtualLink implements Link {
     const n = this.#messages;
     this.#messages += 1;
     const { lossProbability, resetProbability, minUs, spreadUs, tailUs } = this.#profile;
-    if (this.#isOdd('reset', n, resetProbability)) return undefined;
+    if (this.#happens('reset', n, resetProbability)) return undefined;
     const us = this.#decider('delay').amount(n, (draw) => minUs + heavyTailed(draw, spreadUs, tailUs));
-    return us + this.#retransmissionUs('loss', n, lossProbability) + this.#ruledUs(nowUs, n, bytes);
+    return us + this.#retransmissionUs('loss', n, lossProbability) + this.#ruleDelayUs(nowUs, n, bytes);
   }
 
   /** What happens to this frame individually. TCP itself never loses, repeats or reorders one, and only Raft's frames are affected. */
@@ -88,16 +88,19 @@ export class VirtualLink implements Link {
     const { n } = frame;
     const lateUs = (): number =>
       this.#decider('odd-us').amount(n, (draw) => Math.floor(draw * oddDelayUs) + 1);
-    if (this.#isOdd('drop', n, dropProbability)) return { isInOrder: false };
-    if (rule?.kind === 'reorder' && !this.#isOdd('overtakes', n, rule.share))
+    if (this.#happens('drop', n, dropProbability)) return { isInOrder: false };
+    if (rule?.kind === 'reorder' && !this.#happens('overtakes', n, rule.share))
       return { isInOrder: false, lateUs: Math.round(rule.delayMs * 1000) };
-    if (this.#isOdd('reorder', n, reorderProbability)) return { isInOrder: false, lateUs: lateUs() };
-    return this.#isOdd('duplicate', n, duplicateProbability)
+    if (this.#happens('reorder', n, reorderProbability)) return { isInOrder: false, lateUs: lateUs() };
+    return this.#happens('duplicate', n, duplicateProbability)
       ? { isInOrder: true, lateUs: lateUs() }
       : { isInOrder: true };
   }
 
-  /** Replaces the rule. What the former one has delayed, in the queue of a slow link or by losses, is sent again soon. */
+  /**
+   * Replaces the rule. Data that the previous rule delayed, in a slow link's queue or through
+   * losses, is retransmitted soon.
+   */
   replaceRule(rule: LinkRule | undefined, nowUs: number): void {
     this.rule = rule;
     this.use.setBlocked(rule?.kind === 'drop' || rule?.kind === 'reset', nowUs / 1_000);
@@ -106,8 +109,8 @@ export class VirtualLink implements Link {
     this.#busyUntilUs = 0;
     this.#lostUntilUs = 0;
     if (queueUs <= 0) return;
-    const againUs = nowUs + this.retransmitUs(queueUs);
-    for (const sender of this.senders) sender.hurry(againUs);
+    const resendAtUs = nowUs + this.retransmitUs(queueUs);
+    for (const sender of this.senders) sender.deliverBy(resendAtUs);
   }
 
   /** Time until traffic that was held for `heldUs` is sent again, in microseconds. */
@@ -118,12 +121,12 @@ export class VirtualLink implements Link {
 
   #retransmissionUs(what: string, n: number, probability: number): number {
     let us = 0;
-    for (let i = 0; i < maxLosses && this.#isOdd(what, n * maxLosses + i, probability); i++)
+    for (let i = 0; i < maxLosses && this.#happens(what, n * maxLosses + i, probability); i++)
       us += this.#profile.retransmitUs * 2 ** i;
     return us;
   }
 
-  #ruledUs(nowUs: number, n: number, bytes: number): number {
+  #ruleDelayUs(nowUs: number, n: number, bytes: number): number {
     const { rule } = this;
     if (rule?.kind === 'delay') {
       const { delayMs, jitterMs = 0 } = rule;
@@ -141,7 +144,7 @@ export class VirtualLink implements Link {
     return us;
   }
 
-  #isOdd(what: string, n: number, probability: number): boolean {
-    return probability > 0 && this.#decider(what).isOdd(n, probability);
+  #happens(what: string, n: number, probability: number): boolean {
+    return probability > 0 && this.#decider(what).happens(n, probability);
   }
 }

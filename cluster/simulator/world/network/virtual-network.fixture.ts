@@ -9,7 +9,7 @@ export interface Lines {
   readonly world: World;
   /** Runs the simulation for this long. */
   readonly pass: (ms: number) => Promise<void>;
-  /** Notes of both programs, in order. */
+  /** Notes of both processes, in order. */
   readonly notes: string[];
   /** The connection from `a` to `b`. */
   line: Connection | undefined;
@@ -39,7 +39,7 @@ export function listen({ world, notes }: Lines): void {
       return {
         onData(bytes) {
           if (bytes[0] !== 0) notes.push(bytes.toString());
-          else for (const said of decoder.push(bytes)) notes.push(JSON.stringify(said));
+          else for (const payload of decoder.push(bytes)) notes.push(JSON.stringify(payload));
         },
         onClose: (reason) => notes.push(`b closed: ${reason}`),
       };

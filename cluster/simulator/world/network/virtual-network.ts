@@ -17,7 +17,7 @@ import { End, type EndEvents, type StreamNetwork } from './virtual-stream.ts';
 /** Name of the controller and its clients as an end of links. Rules apply to these links too. */
 export const clientsName = 'clients';
 
-/** Accepts connections to a port, for one run of a program. */
+/** Accepts connections to a port, for one run of a process. */
 export interface Listening<M> {
   readonly processRun: ProcessRun;
   accept(end: End<M>): EndEvents<M>;
@@ -42,7 +42,7 @@ export class VirtualNetwork implements StreamNetwork {
   readonly time: VirtualTime;
   readonly silenceUs: number;
   readonly #options: VirtualNetworkOptions;
-  readonly #places = new Map<string, AttachedStation>();
+  readonly #stations = new Map<string, AttachedStation>();
   /** Created when they are first used. */
   readonly #links = new Map<string, VirtualLink>();
   readonly #observers: FrameObserver[] = [];
@@ -69,7 +69,7 @@ export class VirtualNetwork implements StreamNetwork {
 
   /** Adds a machine to the network. */
   attach(station: Station): void {
-    this.#places.set(station.name, { station, ports: new Map() });
+    this.#stations.set(station.name, { station, ports: new Map() });
   }
 
   /** Reports every frame between machines. */
@@ -77,7 +77,7 @@ export class VirtualNetwork implements StreamNetwork {
     this.#observers.push(observer);
   }
 
-  tell(...event: Parameters<FrameObserver>): void {
+  notifyObservers(...event: Parameters<FrameObserver>): void {
     for (const observer of this.#observers) observer(...event);
   }
 
@@ -113,7 +113,7 @@ export class VirtualNetwork implements StreamNetwork {
   /** Whether a message sent now would arrive, as a probe would show. */
   reaches({ from, to }: Link): boolean {
     const { isCut, rule } = this.link(from, to);
-    return !isCut && rule?.kind !== 'reset' && !this.#place(from).station.isOff;
+    return !isCut && rule?.kind !== 'reset' && !this.#station(from).station.isOff;
   }
 
   /** Connects as a client of the controller. Rejects if no connection can be made, or if the signal is aborted. */
@@ -130,15 +130,15 @@ export class VirtualNetwork implements StreamNetwork {
     const name = `${from}→${to}`;
     const known = this.#links.get(name);
     if (known !== undefined) return known;
-    const ends = { from: this.#place(from).station, to: this.#place(to).station };
+    const ends = { from: this.#station(from).station, to: this.#station(to).station };
     const link = new VirtualLink({ ...ends, index: this.#links.size, ...this.#options });
     this.#links.set(name, link);
     return link;
   }
 
-  /** Throws if the address is not available. The port is released when the program ends. */
+  /** Throws if the address is not available. The port is released when the process ends. */
   listen<M>(name: string, { host, port }: Address, listening: Listening<M>): () => void {
-    const { ports } = this.#place(name);
+    const { ports } = this.#station(name);
     if (host !== name) throw connectionError(`listen EADDRNOTAVAIL: ${host}:${port} is not of ${name}`);
     if (ports.has(port)) throw connectionError(`listen EADDRINUSE: address already in use ${host}:${port}`);
     ports.set(port, listening);
@@ -156,12 +156,12 @@ export class VirtualNetwork implements StreamNetwork {
     address: Address,
     events: EndEvents<M> & { onOpen(): void },
   ): End<M> {
-    const isKnown = this.#places.has(address.host);
+    const isKnown = this.#stations.has(address.host);
     const near = new End<M>(this, processRun, this.link(name, isKnown ? address.host : name));
     near.events = events;
     this.#own(near);
     this.#dialed.add(near);
-    if (isKnown) near.sendNews(() => this.#accept(near, address, events));
+    if (isKnown) near.sendControl(() => this.#accept(near, address, events));
     else near.close(`getaddrinfo ENOTFOUND ${address.host}`, '');
     return near;
   }
@@ -173,14 +173,14 @@ export class VirtualNetwork implements StreamNetwork {
     this.#mix(link.index * 65_537 + bytes);
     if (!(message instanceof Frame)) return;
     this.#mix(checksum(message.bytes));
-    this.tell(link, message, 'delivered');
+    this.notifyObservers(link, message, 'delivered');
   }
 
   /** The request for a connection has arrived. */
   #accept<M>(near: End<M>, { host, port }: Address, events: { onOpen(): void }): void {
     if (near.isClosed) return;
     const { out } = near;
-    const listening = this.#place(host).ports.get(port) as Listening<M> | undefined;
+    const listening = this.#station(host).ports.get(port) as Listening<M> | undefined;
     const far = new End<M>(this, listening?.processRun ?? near.processRun, this.link(out.to, out.from));
     near.peer = far;
     far.peer = near;
@@ -192,16 +192,17 @@ export class VirtualNetwork implements StreamNetwork {
     listening.processRun.run(() => {
       far.events = listening.accept(far);
     });
-    // TCP could not agree on a connection where one side is deaf. Here it can, so that a leader that hears nothing keeps sending.
+    // TCP could not complete a handshake over a one-way cut. Here it can, so that a leader that
+    // receives nothing keeps sending.
     const passesCuts = true;
-    far.sendNews(() => {
+    far.sendControl(() => {
       near.processRun.run(() => {
         if (!near.isClosed) events.onOpen();
       });
     }, passesCuts);
   }
 
-  /** Closes the end when its program ends. */
+  /** Closes the end when its process ends. */
   #own<M>(end: End<M>): void {
     const forget = end.processRun.atEnd((how) => end.abandon(how === 'power'));
     end.onClosed = () => {
@@ -215,13 +216,13 @@ export class VirtualNetwork implements StreamNetwork {
     this.#digest = mixed ^ (mixed >>> 15);
   }
 
-  #reset(which: (link: Link) => boolean): void {
-    for (const end of this.#dialed) if (which(end.out)) end.reset();
+  #reset(matches: (link: Link) => boolean): void {
+    for (const end of this.#dialed) if (matches(end.out)) end.reset();
   }
 
-  #place(name: string): AttachedStation {
-    const place = this.#places.get(name);
-    if (place === undefined) throw new Error(`no machine ${name} in this network`);
-    return place;
+  #station(name: string): AttachedStation {
+    const attached = this.#stations.get(name);
+    if (attached === undefined) throw new Error(`no machine ${name} in this network`);
+    return attached;
   }
 }

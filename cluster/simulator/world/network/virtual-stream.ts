@@ -19,7 +19,7 @@ export interface StreamNetwork {
   onArrival(link: VirtualLink, message: unknown, bytes: number): void;
 }
 
-interface UnderWay {
+interface InFlight {
   readonly passesCuts: boolean;
   readonly bytes: number;
   readonly arrive: () => void;
@@ -32,17 +32,17 @@ export class End<M> {
   readonly out: VirtualLink;
   /** Set once the other machine has received the request for a connection. */
   peer: End<M> | undefined;
-  /** Set once the program handles the connection. */
+  /** Set once the process handles the connection. */
   events: EndEvents<M> | undefined;
   /** Called when this end closes, for any reason. */
   onClosed: () => void = () => {};
   isClosed = false;
   /** Bytes that were sent in order and have not arrived yet. */
-  bytesUnderWay = 0;
+  bytesInFlight = 0;
   readonly #network: StreamNetwork;
   /** Closed without a message to the other end, which gets an error when it next sends something. */
   #isForgotten = false;
-  #queue: UnderWay[] = [];
+  #queue: InFlight[] = [];
   /** The arrival of the first in the queue. Undefined while a cut holds it. */
   #next: Cancel | undefined;
   #heldSinceUs: number | undefined;
@@ -58,26 +58,26 @@ export class End<M> {
     if (this.isClosed) return;
     const delayUs = this.out.delayUs(this.#network.time.nowUs, bytes);
     if (delayUs === undefined) this.reset();
-    else this.#push(bytes, delayUs, () => this.#reach(message, bytes));
+    else this.#push(bytes, delayUs, () => this.#deliver(message, bytes));
   }
 
   /** Sends a message outside the order of the connection. A cut loses it. */
   sendLate(message: M, bytes: number, delayUs: number): void {
     this.#network.time.after(delayUs, () => {
-      if (!this.out.isCut) this.#reach(message, bytes);
+      if (!this.out.isCut) this.#deliver(message, bytes);
     });
   }
 
-  /** Sends news that change the connection itself. */
-  sendNews(arrive: () => void, passesCuts = false): void {
+  /** Sends a control message, which opens or closes the connection. */
+  sendControl(arrive: () => void, passesCuts = false): void {
     this.#push(0, this.out.delayUs(this.#network.time.nowUs, 0) ?? 0, arrive, passesCuts);
   }
 
   /** Closes this end at once. The other end is notified after all earlier messages, if they arrive. */
   close(reason: string, reasonForPeer: string): void {
     if (this.isClosed) return;
-    this.#sayClosed(reasonForPeer);
-    this.#shut(reason);
+    this.#notifyClosed(reasonForPeer);
+    this.#markClosed(reason);
   }
 
   /** Closes both ends. All messages in flight are lost. */
@@ -86,22 +86,25 @@ export class End<M> {
     this.#drop();
     if (peer !== undefined) {
       peer.#drop();
-      if (!peer.isClosed) peer.#shut('ECONNRESET', this.out.delayUs(this.#network.time.nowUs, 0));
+      if (!peer.isClosed) peer.#markClosed('ECONNRESET', this.out.delayUs(this.#network.time.nowUs, 0));
     }
-    if (!this.isClosed) this.#shut('ECONNRESET');
+    if (!this.isClosed) this.#markClosed('ECONNRESET');
   }
 
-  /** The program has ended. Its machine notifies the other end, unless it has lost power. */
+  /** The process has ended. Its machine notifies the other end, unless it has lost power. */
   abandon(isSilent: boolean): void {
     if (this.isClosed) return;
     this.#isForgotten = isSilent;
     if (isSilent) this.#drop();
-    else this.#sayClosed('ECONNRESET');
+    else this.#notifyClosed('ECONNRESET');
     this.isClosed = true;
     this.onClosed();
   }
 
-  /** The link may be free again: what a cut has held is sent again, at a random time. */
+  /**
+   * Called when the link may be open again. Data that a cut held back is retransmitted after a
+   * random delay.
+   */
   release(): void {
     if (this.#heldSinceUs === undefined || this.out.isCut) return;
     const { nowUs } = this.#network.time;
@@ -111,7 +114,7 @@ export class End<M> {
   }
 
   /** Everything that would arrive later arrives at this time, in the same order. */
-  hurry(timeUs: number): void {
+  deliverBy(timeUs: number): void {
     for (const each of this.#queue) each.dueUs = Math.min(each.dueUs, timeUs);
     if (this.#next === undefined) return;
     this.#next.cancel();
@@ -120,7 +123,7 @@ export class End<M> {
 
   #push(bytes: number, delayUs: number, arrive: () => void, passesCuts = false): void {
     const dueUs = Math.max(this.#network.time.nowUs + delayUs, this.#queue.at(-1)?.dueUs ?? 0);
-    this.bytesUnderWay += bytes;
+    this.bytesInFlight += bytes;
     if (this.#queue.push({ bytes, arrive, dueUs, passesCuts }) > 1) return;
     this.out.senders.add(this);
     this.#schedule();
@@ -144,27 +147,27 @@ export class End<M> {
       return;
     }
     const first = this.#queue.shift();
-    this.bytesUnderWay -= first?.bytes ?? 0;
+    this.bytesInFlight -= first?.bytes ?? 0;
     first?.arrive();
     // The arrival may have changed the queue.
     if (this.#next === undefined) this.#schedule();
   }
 
-  /** A timeout of TCP. The other end only notices when it sends something. */
+  /** A TCP timeout. The other end notices only when it sends something. */
   #giveUp(): void {
     this.#drop();
     this.#isForgotten = true;
-    if (!this.isClosed) this.#shut('ETIMEDOUT');
+    if (!this.isClosed) this.#markClosed('ETIMEDOUT');
   }
 
   /** The message arrives at the other end. */
-  #reach(message: M, bytes: number): void {
+  #deliver(message: M, bytes: number): void {
     const { peer } = this;
     if (peer === undefined) return;
     if (peer.isClosed) {
       // The machine no longer knows this connection.
       if (peer.#isForgotten && !this.isClosed)
-        this.#shut('ECONNRESET', peer.out.delayUs(this.#network.time.nowUs, 0));
+        this.#markClosed('ECONNRESET', peer.out.delayUs(this.#network.time.nowUs, 0));
       return;
     }
     this.#network.onArrival(this.out, message, bytes);
@@ -173,12 +176,12 @@ export class End<M> {
     });
   }
 
-  #sayClosed(reason: string): void {
-    this.sendNews(() => {
+  #notifyClosed(reason: string): void {
+    this.sendControl(() => {
       const { peer } = this;
       if (peer === undefined) return;
       peer.processRun.run(() => {
-        if (!peer.isClosed) peer.#shut(reason);
+        if (!peer.isClosed) peer.#markClosed(reason);
       });
     });
   }
@@ -188,11 +191,11 @@ export class End<M> {
     this.#next = undefined;
     this.#heldSinceUs = undefined;
     this.#queue = [];
-    this.bytesUnderWay = 0;
+    this.bytesInFlight = 0;
     this.out.senders.delete(this);
   }
 
-  #shut(reason: string, delayUs = 0): void {
+  #markClosed(reason: string, delayUs = 0): void {
     this.isClosed = true;
     this.onClosed();
     this.#network.time.after(delayUs, () => this.processRun.run(() => this.events?.onClose(reason)));

@@ -23,7 +23,7 @@ const moveShard: FaultType = commandFault(
     const { shards } = context.system;
     let last: { readonly shard: number; readonly from: number } | undefined;
     async function move(shard: number, to: number, signal: AbortSignal) {
-      return giveMoves(context, 'move-shard', { shard, to }, signal, [[shard, to]]);
+      return moveShards(context, 'move-shard', { shard, to }, signal, [[shard, to]]);
     }
     return (
       shards && {
@@ -53,9 +53,9 @@ const leaveGroup: FaultType = commandFault(
     const { count, groups } = shards;
     let last: number | undefined;
     /** Moves every shard to its assigned group, because another fault may have moved some. */
-    function arrange(f: string, group: number, placeOf: (shard: number) => number, signal: AbortSignal) {
-      const moves = Array.from({ length: count }, (_, shard) => [shard, placeOf(shard)] as const);
-      return giveMoves(context, f, { group }, signal, moves);
+    function arrange(f: string, group: number, groupOf: (shard: number) => number, signal: AbortSignal) {
+      const moves = Array.from({ length: count }, (_, shard) => [shard, groupOf(shard)] as const);
+      return moveShards(context, f, { group }, signal, moves);
     }
     return {
       async inject(_, random, signal) {
@@ -64,9 +64,9 @@ const leaveGroup: FaultType = commandFault(
         const others = Array.from({ length: groups }, (__, other) => other).filter(
           (other) => other !== group,
         );
-        const heir = (shard: number) => others[Math.floor(shard / groups) % others.length] ?? group;
-        const placeOf = (shard: number) => (shard % groups === group ? heir(shard) : shard % groups);
-        return arrange('leave-group', group, placeOf, signal);
+        const successor = (shard: number) => others[Math.floor(shard / groups) % others.length] ?? group;
+        const groupOf = (shard: number) => (shard % groups === group ? successor(shard) : shard % groups);
+        return arrange('leave-group', group, groupOf, signal);
       },
       settle: async (signal) =>
         last === undefined
@@ -87,15 +87,21 @@ const stopGroup: FaultType = commandFault(
     const { shards } = context.system;
     if (shards === undefined) return undefined;
     /** Every group that was ever stopped, since a replica may have missed the restart while its node was paused. */
-    const once = new Set<number>();
+    const everStopped = new Set<number>();
     const start = async (signal: AbortSignal) => {
-      if (once.size === 0) return skipped('no group was stopped');
-      return giveOrder(context, 'start-group', { groups: [...once] }, signal, async (late) => {
-        for (const group of once) {
-          await Promise.all(runningNodes(context).map((node) => shards.start(group, node, late)));
-          shards.stopped.delete(group);
-        }
-      });
+      if (everStopped.size === 0) return skipped('no group was stopped');
+      return giveOrder(
+        context,
+        'start-group',
+        { groups: [...everStopped] },
+        signal,
+        async (timeoutSignal) => {
+          for (const group of everStopped) {
+            await Promise.all(runningNodes(context).map((node) => shards.start(group, node, timeoutSignal)));
+            shards.stopped.delete(group);
+          }
+        },
+      );
     };
     return {
       async inject(_, random, signal) {
@@ -104,10 +110,10 @@ const stopGroup: FaultType = commandFault(
         if (2 * running.length <= context.environment.nodes.length)
           return skipped(`only ${running.length} nodes are running`);
         const group = random.integer(shards.groups);
-        once.add(group);
+        everStopped.add(group);
         shards.stopped.add(group);
-        return giveOrder(context, 'stop-group', { group }, signal, async (late) => {
-          await Promise.all(running.map((node) => shards.stop(group, node, late)));
+        return giveOrder(context, 'stop-group', { group }, signal, async (timeoutSignal) => {
+          await Promise.all(running.map((node) => shards.stop(group, node, timeoutSignal)));
         });
       },
       settle: start,
@@ -119,7 +125,7 @@ const stopGroup: FaultType = commandFault(
 /** In healing order, since shards can only move between running groups. */
 export const groupFaults: readonly FaultType[] = [stopGroup, moveShard, leaveGroup];
 
-async function giveMoves(
+async function moveShards(
   context: FaultContext,
   f: string,
   evidence: Details,
@@ -131,7 +137,7 @@ async function giveMoves(
   if (shards === undefined || running.length === 0) return skipped('no node is running');
   const [stopped] = shards.stopped;
   if (stopped !== undefined) return skipped(`group ${stopped} is stopped`, evidence);
-  return giveOrder(context, f, evidence, signal, async (late) => {
-    await Promise.all(moves.map(([shard, to]) => shards.move(shard, to, running, late)));
+  return giveOrder(context, f, evidence, signal, async (timeoutSignal) => {
+    await Promise.all(moves.map(([shard, to]) => shards.move(shard, to, running, timeoutSignal)));
   });
 }

@@ -28,9 +28,9 @@ import type { FaultOutcome } from '../nemesis.ts';
 import { type AdminCommands, commandFault } from './command-fault.ts';
 
 const TIMEOUT_MS = 60_000;
-const SHRINK_MS = 15_000;
+const SHRINK_TIMEOUT_MS = 15_000;
 /** Includes the time that a joining node needs to catch up. */
-const GROW_MS = 45_000;
+const GROW_TIMEOUT_MS = 45_000;
 /** After other faults are healed, the cluster may need this long to elect a leader. */
 const ELECTION_MS = 10_000;
 const RETRY_MS = 100;
@@ -82,30 +82,46 @@ class MembershipCommands implements AdminCommands {
   readonly #unconfirmed = new Set<string>();
 
   /** The time limit of a grow while other faults may be waiting for their heal. */
-  #growMs: number;
+  #growTimeoutMs: number;
 
   constructor(context: FaultContext, administration: Membership) {
-    this.#growMs = administration.joinTimeoutMs ?? GROW_MS;
+    this.#growTimeoutMs = administration.joinTimeoutMs ?? GROW_TIMEOUT_MS;
     this.#context = context;
     this.#administration = administration;
   }
 
   async inject({ value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
-    return tolerant(await this.#limited(SHRINK_MS, (late) => this.#shrink(value, random, late), signal));
+    return skipOnFailure(
+      await this.#withTimeout(
+        SHRINK_TIMEOUT_MS,
+        (timeoutSignal) => this.#shrink(value, random, timeoutSignal),
+        signal,
+      ),
+    );
   }
 
   async settle(signal: AbortSignal, { value }: Call): Promise<FaultOutcome> {
     if (value === 'patient')
-      return tolerant(await this.#limited(GROW_MS, (late) => this.#grow(ELECTION_MS, late), signal));
-    const begun = this.#context.timer.now();
-    const outcome = await this.#limited(this.#growMs, (late) => this.#grow(0, late), signal);
-    if (elapsedMs(this.#context.timer, begun) >= this.#growMs)
-      this.#growMs = Math.min(GROW_MS, 2 * this.#growMs);
-    return tolerant(outcome);
+      return skipOnFailure(
+        await this.#withTimeout(
+          GROW_TIMEOUT_MS,
+          (timeoutSignal) => this.#grow(ELECTION_MS, timeoutSignal),
+          signal,
+        ),
+      );
+    const startedAt = this.#context.timer.now();
+    const outcome = await this.#withTimeout(
+      this.#growTimeoutMs,
+      (timeoutSignal) => this.#grow(0, timeoutSignal),
+      signal,
+    );
+    if (elapsedMs(this.#context.timer, startedAt) >= this.#growTimeoutMs)
+      this.#growTimeoutMs = Math.min(GROW_TIMEOUT_MS, 2 * this.#growTimeoutMs);
+    return skipOnFailure(outcome);
   }
 
   restore(): Promise<FaultOutcome> {
-    return this.#limited(GROW_MS, (late) => this.#grow(ELECTION_MS, late));
+    return this.#withTimeout(GROW_TIMEOUT_MS, (timeoutSignal) => this.#grow(ELECTION_MS, timeoutSignal));
   }
 
   /** Excludes nodes with corrupted data, which may still crash later. */
@@ -120,11 +136,11 @@ class MembershipCommands implements AdminCommands {
     return others.length >= minVoters && 2 * this.#runningVoters(others) > others.length;
   }
 
-  #whyNone(voters: readonly string[]): string {
+  #whyNoneRemovable(voters: readonly string[]): string {
     return `no voter can be removed: only ${this.#runningVoters(voters)} of ${voters.length} voters are running with intact data`;
   }
 
-  /** False if the system declines. */
+  /** Returns false if the system declines. */
   async #tryRemove(node: Node, signal: AbortSignal): Promise<boolean> {
     const wasUnconfirmed = this.#unconfirmed.has(node.name);
     this.#unconfirmed.add(node.name);
@@ -139,7 +155,7 @@ class MembershipCommands implements AdminCommands {
   }
 
   async #shrink(spec: Json | undefined, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
-    const begun = this.#context.timer.now();
+    const startedAt = this.#context.timer.now();
     try {
       const voters = await this.#administration.voters(runningNodes(this.#context), signal);
       const pending = voters.find((name) => this.#unconfirmed.has(name));
@@ -154,7 +170,7 @@ class MembershipCommands implements AdminCommands {
         return skipped(`the removal of ${pending} may still take effect`, { voters });
       const node = candidates.find(({ name }) => name === leader) ?? random.shuffle(candidates)[0];
       if (node === undefined || !this.#canBeRemoved(node.name, voters))
-        return skipped(this.#whyNone(voters), { voters });
+        return skipped(this.#whyNoneRemovable(voters), { voters });
       const refused = await recordIntent(this.#context, { f: 'shrink', targets: [node.name] });
       if (refused !== undefined) return refused;
       const wasRemoved = this.#removed.has(node.name);
@@ -169,7 +185,7 @@ class MembershipCommands implements AdminCommands {
       }
       // A removed leader steps down, and the others elect the next one first.
       const now = await this.#votersWithin(ELECTION_MS, signal);
-      const evidence = { targets: [node.name], voters: now, ms: elapsedMs(this.#context.timer, begun) };
+      const evidence = { targets: [node.name], voters: now, ms: elapsedMs(this.#context.timer, startedAt) };
       if (!now.includes(node.name)) return { status: 'applied', evidence };
       return failed(`${node.name} was removed, but is still a voter`, evidence);
     } catch (error) {
@@ -183,15 +199,16 @@ class MembershipCommands implements AdminCommands {
    * and the others cannot do without it.
    */
   async #votersWithin(timeoutMs: number, signal: AbortSignal, leaving?: string): Promise<readonly string[]> {
-    const begun = this.#context.timer.now();
+    const startedAt = this.#context.timer.now();
     for (;;) {
       try {
         const voters = await this.#administration.voters(runningNodes(this.#context), signal);
         const isPending = leaving !== undefined && this.#unconfirmed.has(leaving) && voters.includes(leaving);
-        if (isPending && !this.#canBeRemoved(leaving, voters)) throw new Error(this.#whyNone(voters));
+        if (isPending && !this.#canBeRemoved(leaving, voters))
+          throw new Error(this.#whyNoneRemovable(voters));
         return voters;
       } catch (error) {
-        if (signal.aborted || elapsedMs(this.#context.timer, begun) >= timeoutMs) throw error;
+        if (signal.aborted || elapsedMs(this.#context.timer, startedAt) >= timeoutMs) throw error;
       }
       await this.#context.timer.sleep(RETRY_MS, signal);
     }
@@ -199,21 +216,22 @@ class MembershipCommands implements AdminCommands {
 
   async #grow(timeoutMs: number, signal: AbortSignal): Promise<FaultOutcome> {
     if (this.#removed.size === 0) return skipped('no node was removed');
-    const begun = this.#context.timer.now();
+    const startedAt = this.#context.timer.now();
     const targets = [...this.#removed];
     try {
       for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
         const voters = await this.#votersWithin(timeoutMs, signal, node.name);
         const votes = voters.includes(node.name);
         if (!votes || this.#unconfirmed.has(node.name)) {
-          // It keeps running meanwhile, since the others may need it to decide its removal.
+          // The node keeps running meanwhile, since the others may need its vote to commit the
+          // removal.
           if (votes) await this.#tryRemove(node, signal);
           await this.#rejoin(node, signal);
         }
         this.#context.nodeStates.set(node.name, 'removed', false);
       }
       const voters = await this.#votersWithin(timeoutMs, signal);
-      const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, begun) };
+      const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, startedAt) };
       const missing = targets.filter((name) => !voters.includes(name));
       if (missing.length > 0)
         return failed(`${missing.join(', ')} joined, but did not become a voter`, evidence);
@@ -227,7 +245,7 @@ class MembershipCommands implements AdminCommands {
   async #rejoin(node: Node, signal: AbortSignal): Promise<void> {
     const state = await node.state();
     this.#context.nodeStates.observe(node.name, state);
-    // Another fault will resume it, and the next grow continues here.
+    // Another fault will resume the node, and the next grow continues here.
     if (state === 'paused') throw new Error(`${node.name} is paused`);
     // Remove the node again once it is dead. Another membership change may have made it a voter again, and the others would
     // then rely on state that is about to be wiped.
@@ -236,7 +254,7 @@ class MembershipCommands implements AdminCommands {
     try {
       await this.#remove(node, signal);
     } catch (error) {
-      // The others may need it for a quorum.
+      // The others may need this node for a quorum.
       if (state === 'running') await this.#context.system.start(node, this.#context.environment.nodes);
       this.#context.nodeStates.observe(node.name, await node.state());
       throw error;
@@ -246,7 +264,7 @@ class MembershipCommands implements AdminCommands {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
     } catch (error) {
       if (this.#administration.joinTimeoutMs === undefined) throw error;
-      // It may be a voter whose process never started, so the next grow starts over.
+      // The node may be a voter whose process never started, so the next grow starts over.
       this.#unconfirmed.add(node.name);
       this.#context.nodeStates.observe(node.name, await node.state());
       throw error;
@@ -255,23 +273,31 @@ class MembershipCommands implements AdminCommands {
   }
 
   /** Runs `act` with a timeout. The next grow finishes anything left half-done. */
-  async #limited(
-    limitMs: number,
-    act: (late: AbortSignal) => Promise<FaultOutcome>,
+  async #withTimeout(
+    timeoutMs: number,
+    act: (timeoutSignal: AbortSignal) => Promise<FaultOutcome>,
     signal?: AbortSignal,
   ): Promise<FaultOutcome> {
     const { timer } = this.#context;
     let acting: Promise<FaultOutcome> | undefined;
-    const outcome = await withTimeout(timer, limitMs, (late) => (acting = act(late)), signal);
+    const outcome = await withTimeout(
+      timer,
+      timeoutMs,
+      (timeoutSignal) => (acting = act(timeoutSignal)),
+      signal,
+    );
     if (outcome !== undefined) return outcome;
     // The abort makes `act` finish with its last error, which explains the timeout.
     const last = await withTimeout(timer, LAST_ERROR_MS, async () => ({ outcome: await acting }));
     const reason = last?.outcome?.reason;
-    return failed(`timed out after ${limitMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);
+    return failed(`timed out after ${timeoutMs / 1000} s${reason === undefined ? '' : `: ${reason}`}`);
   }
 }
 
-/** Other faults may prevent it now. The restore at the end fails if a node is still missing. */
-function tolerant(outcome: FaultOutcome): FaultOutcome {
+/**
+ * Reports a failure as skipped, since other faults may be the cause. The final restore fails if a
+ * node is still missing.
+ */
+function skipOnFailure(outcome: FaultOutcome): FaultOutcome {
   return outcome.status === 'failed' ? { ...outcome, status: 'skipped' } : outcome;
 }

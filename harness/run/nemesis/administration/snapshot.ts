@@ -30,9 +30,9 @@ import { type AdminCommands, commandFault } from './command-fault.ts';
 
 /** How long the node stays down while clients keep writing. */
 const DOWN_MS = 1_000;
-const INSTALL_MS = 5_000;
+const INSTALL_TIMEOUT_MS = 5_000;
 const POLL_MS = 50;
-const TAKE_MS = 10_000;
+const TAKE_TIMEOUT_MS = 10_000;
 /** Longer than the time limits of taking, starting and installing together. */
 const TIMEOUT_MS = 40_000;
 
@@ -75,7 +75,7 @@ export const snapshot: FaultType = commandFault(
 class SnapshotCommands implements AdminCommands {
   readonly #context: FaultContext;
   readonly #snapshots: Snapshots;
-  /** Killed, and not started again yet. */
+  /** The node that was killed and has not been restarted yet. */
   #stopped: Node | undefined;
 
   constructor(context: FaultContext, snapshots: Snapshots) {
@@ -110,20 +110,23 @@ class SnapshotCommands implements AdminCommands {
     return this.#restart(new AbortController().signal);
   }
 
-  /** By node, the log index that its snapshot covers, before and after it takes one, or the reason why it cannot. */
+  /**
+   * Takes a snapshot on each node. Returns each node's snapshot index before and after, or the
+   * reason for its failure.
+   */
   async #takeAt(
     nodes: readonly Node[],
     signal: AbortSignal,
     options?: Parameters<Snapshots['take']>[2],
   ): Promise<Details> {
     const taken = nodes.map(async (node): Promise<[NodeName, Json]> => {
-      const act = async (late: AbortSignal) => {
-        const before = await this.#snapshots.index?.(node, late);
-        await this.#snapshots.take(node, late, options);
+      const act = async (timeoutSignal: AbortSignal) => {
+        const before = await this.#snapshots.index?.(node, timeoutSignal);
+        await this.#snapshots.take(node, timeoutSignal, options);
         if (before === undefined) return { taken: true };
-        return { before, after: (await this.#snapshots.index?.(node, late)) ?? before };
+        return { before, after: (await this.#snapshots.index?.(node, timeoutSignal)) ?? before };
       };
-      const indexes = await withTimeout(this.#context.timer, TAKE_MS, act, signal).catch(reasonOf);
+      const indexes = await withTimeout(this.#context.timer, TAKE_TIMEOUT_MS, act, signal).catch(reasonOf);
       return [node.name, indexes ?? 'timed out'];
     });
     return Object.fromEntries(await Promise.all(taken));
@@ -149,7 +152,7 @@ class SnapshotCommands implements AdminCommands {
    * snapshot.
    */
   async #install(names: readonly NodeName[], signal: AbortSignal): Promise<FaultOutcome> {
-    const begun = this.#context.timer.now();
+    const startedAt = this.#context.timer.now();
     const [leader] = await runningLeaders(this.#context, signal);
     const up = runningMembers(this.#context);
     const size = this.#context.environment.nodes.length;
@@ -178,7 +181,7 @@ class SnapshotCommands implements AdminCommands {
       snapshots: taken,
       ...started.evidence,
       installed: { [node.name]: count },
-      ms: elapsedMs(this.#context.timer, begun),
+      ms: elapsedMs(this.#context.timer, startedAt),
     };
     if (started.status !== 'applied' || isSeen) return { ...started, evidence };
     return skipped(`${node.name} was restarted, but no snapshot install was observed`, evidence);
@@ -188,7 +191,7 @@ class SnapshotCommands implements AdminCommands {
   async #restart(signal: AbortSignal): Promise<FaultOutcome> {
     if (this.#stopped === undefined) return skipped('no node is stopped');
     const context = this.#context;
-    const act = (node: Node, late: AbortSignal) => startProcess(node, context, late);
+    const act = (node: Node, timeoutSignal: AbortSignal) => startProcess(node, context, timeoutSignal);
     const acted = await actOnNodes(context, [this.#stopped], { action: 'start', act }, signal);
     const { seen, nothingLeft: _, ...outcome } = acted;
     // Skipped if another fault has started the node, or keeps it dead and will start it later.
@@ -199,14 +202,14 @@ class SnapshotCommands implements AdminCommands {
   /** How many snapshots the node has installed since its start; polls until there is one or the time limit is reached. */
   async #installedBy(node: Node, signal: AbortSignal): Promise<number | 'unknown'> {
     if (this.#snapshots.installed === undefined) return 'unknown';
-    const poll = async (late: AbortSignal): Promise<{ readonly count: number }> => {
+    const poll = async (timeoutSignal: AbortSignal): Promise<{ readonly count: number }> => {
       for (;;) {
-        const count = (await this.#snapshots.installed?.(node, late).catch(() => 0)) ?? 0;
-        if (count > 0 || late.aborted) return { count };
-        await this.#context.timer.sleep(POLL_MS, late);
+        const count = (await this.#snapshots.installed?.(node, timeoutSignal).catch(() => 0)) ?? 0;
+        if (count > 0 || timeoutSignal.aborted) return { count };
+        await this.#context.timer.sleep(POLL_MS, timeoutSignal);
       }
     };
-    return (await withTimeout(this.#context.timer, INSTALL_MS, poll, signal))?.count ?? 0;
+    return (await withTimeout(this.#context.timer, INSTALL_TIMEOUT_MS, poll, signal))?.count ?? 0;
   }
 }
 

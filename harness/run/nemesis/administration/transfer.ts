@@ -31,7 +31,8 @@ export const transfer: FaultType = commandFault(
           const [to] = random.shuffle(running.filter(({ name }) => name !== leader && isAllowed(name)));
           if (leader === undefined) return skipped('no node claims to be the leader');
           if (to === undefined) return skipped('no other node is running');
-          const command = async (late: AbortSignal) => administration.handOver?.(to, running, late);
+          const command = async (timeoutSignal: AbortSignal) =>
+            administration.handOver?.(to, running, timeoutSignal);
           return giveOrder(context, f, { targets: [to.name], from: leader }, signal, command);
         },
         async settle(signal) {

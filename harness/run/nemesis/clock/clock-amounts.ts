@@ -11,25 +11,31 @@ function exponential(min: number, max: number, point: number): number {
   return min * (max / min) ** point;
 }
 
-/** Forward or back, in whole milliseconds. */
+/** Draws a jump forward or backward, in whole milliseconds. */
 export function drawBump(random: Random): number {
   const sign = random.next() < 0.5 ? -1 : 1;
   return sign * Math.round(exponential(11, 288_000, random.next()));
 }
 
-/** At most one interval between faults, and long enough to observe both sides of the strobe. */
+/**
+ * Draws a strobe that lasts at most one fault interval, and long enough to observe both of its
+ * offsets.
+ */
 export function drawStrobe(random: Random, intervalMs: number): Strobe {
   const max = Math.min(32_000, Math.max(1, intervalMs));
   const durationMs = Math.max(1, Math.round(max * (0.25 + 0.75 * random.next())));
-  const longest = Math.max(1, Math.min(1_000, durationMs / 4));
+  const maxPeriodMs = Math.max(1, Math.min(1_000, durationMs / 4));
   return {
     deltaMs: Math.round(exponential(4, 262_144, random.next())),
-    periodMs: Math.max(1, Math.round(exponential(1, longest, random.next()))),
+    periodMs: Math.max(1, Math.round(exponential(1, maxPeriodMs, random.next()))),
     durationMs,
   };
 }
 
-/** From half to twice the normal rate, excluding rates too close to 1 to measure within a few seconds. */
+/**
+ * Draws a rate from half to twice normal, excluding rates too close to 1 to measure within a few
+ * seconds.
+ */
 export function drawRate(random: Random): number {
   const faster = random.next() < 0.5;
   const factor = exponential(1.15, 2, random.next());
@@ -49,7 +55,10 @@ const call = v.strictObject({
 /** The value of a call: the nodes, and optionally the amount. */
 export type ClockCall = v.InferOutput<typeof call>;
 
-/** Accepts a word, node names, or an object with one of them as `targets`. Undefined for any other value. */
+/**
+ * Accepts a target keyword, node names, or an object with either as `targets`. Undefined for any
+ * other value.
+ */
 export function parseClockCall(value: Json | undefined): ClockCall | undefined {
   const bare = v.safeParse(targetSchema, value);
   if (bare.success) return { targets: bare.output };

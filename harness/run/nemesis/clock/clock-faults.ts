@@ -1,5 +1,5 @@
-// Clock faults. Most violations are found by making the clock of the leader slow or setting it back: it then trusts a
-// lease that has expired.
+// Clock faults. Most violations are found by slowing the leader's clock or setting it back, so that
+// it trusts an expired lease.
 
 import type { FaultType } from '../fault-context.ts';
 import { injectionsOn } from '../fault-schedule.ts';

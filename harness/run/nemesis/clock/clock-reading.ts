@@ -28,34 +28,37 @@ export async function readClock(
 ): Promise<ClockReading> {
   const outOfReach = context.nodeStates.outOfReach(node.name);
   if (outOfReach !== undefined) throw new Error(outOfReach);
-  return (await ofProgram(context, node, signal)) ?? ofNode(context, node, signal);
+  return (await readFromProcess(context, node, signal)) ?? readFromNode(context, node, signal);
 }
 
-async function ofProgram(
+async function readFromProcess(
   { hostClockMs = Date.now, nodeStates, system, timer }: FaultContext,
   node: Node,
   signal: AbortSignal,
 ): Promise<ClockReading | undefined> {
   if (nodeStates.state(node.name) !== 'running') return undefined;
-  const ask = async (late: AbortSignal) => {
-    const begun = timer.now();
-    const begunMs = hostClockMs();
-    const shownMs = await system.wallClockMs?.(node, late);
-    const roundTripMs = (timer.now() - begun) / nanosPerMs;
-    const offsetMs = (shownMs ?? Number.NaN) - (begunMs + roundTripMs / 2);
-    return { offsetMs, roundTripMs, by: 'program' as const, at: begun + (roundTripMs / 2) * nanosPerMs };
+  const ask = async (timeoutSignal: AbortSignal) => {
+    const startedAt = timer.now();
+    const startWallMs = hostClockMs();
+    const nodeWallMs = await system.wallClockMs?.(node, timeoutSignal);
+    const roundTripMs = (timer.now() - startedAt) / nanosPerMs;
+    const offsetMs = (nodeWallMs ?? Number.NaN) - (startWallMs + roundTripMs / 2);
+    return { offsetMs, roundTripMs, by: 'program' as const, at: startedAt + (roundTripMs / 2) * nanosPerMs };
   };
   const reading = await withTimeout(timer, TIMEOUT_MS, ask, signal).catch(() => undefined);
   return reading !== undefined && Number.isFinite(reading.offsetMs) ? reading : undefined;
 }
 
-/** `clock.offsetMs()` already allows for its round trip, but the reading remains uncertain by it. */
-async function ofNode({ timer }: FaultContext, node: Node, signal: AbortSignal): Promise<ClockReading> {
+/**
+ * `clock.offsetMs()` already compensates for its round trip, which remains the reading's
+ * uncertainty.
+ */
+async function readFromNode({ timer }: FaultContext, node: Node, signal: AbortSignal): Promise<ClockReading> {
   const clock = requireCapability(node, 'clock');
-  const begun = timer.now();
+  const startedAt = timer.now();
   const read = async () => ({ offsetMs: await clock.offsetMs() });
   const answer = await withTimeout(timer, 2 * TIMEOUT_MS, read, signal);
   if (answer === undefined) throw new Error('its clock could not be read in time');
   const at = timer.now();
-  return { ...answer, roundTripMs: (at - begun) / nanosPerMs, by: 'node', at: (begun + at) / 2 };
+  return { ...answer, roundTripMs: (at - startedAt) / nanosPerMs, by: 'node', at: (startedAt + at) / 2 };
 }

@@ -11,7 +11,7 @@ import { type ClockReading, readClock } from './clock-reading.ts';
 const MIN_PAUSE_MS = 20;
 const MAX_PAUSE_MS = 80;
 /** If the strobe works, the chance that this many readings all see the unchanged offset is 1 in 65,000. */
-const ENOUGH_READINGS = 16;
+const MIN_READINGS = 16;
 
 interface Expectations {
   /** The offset of the clock without the strobe, at a time of the run's clock. */
@@ -30,23 +30,23 @@ export async function observeStrobe(
 ): Promise<NodeOutcome> {
   const clock = requireCapability(node, 'clock');
   const end = new AbortController();
-  const either = AbortSignal.any([signal, end.signal]);
+  const stopSignal = AbortSignal.any([signal, end.signal]);
   const endEarly = () => void clock.reset().catch(() => {});
   signal.addEventListener('abort', endEarly);
   const strobing = clock.strobe(amounts).finally(() => end.abort());
   strobing.catch(() => {});
-  let [unchanged, jumped, smallestMs] = [0, 0, Infinity];
-  while (!either.aborted) {
-    const reading = await readClock(context, node, either).catch(() => undefined);
+  let [unchanged, jumped, minToleranceMs] = [0, 0, Infinity];
+  while (!stopSignal.aborted) {
+    const reading = await readClock(context, node, stopSignal).catch(() => undefined);
     if (reading !== undefined && !end.signal.aborted) {
       const errorMs = Math.abs(reading.offsetMs - expectedMs(reading.at));
       const tolerance = toleranceMs(reading);
-      smallestMs = Math.min(smallestMs, tolerance);
+      minToleranceMs = Math.min(minToleranceMs, tolerance);
       if (errorMs > tolerance && Math.abs(errorMs - amounts.deltaMs) <= tolerance) jumped++;
       else unchanged++;
     }
     const pauseMs = MIN_PAUSE_MS + random.integer(MAX_PAUSE_MS - MIN_PAUSE_MS);
-    await context.timer.sleep(pauseMs, either);
+    await context.timer.sleep(pauseMs, stopSignal);
   }
   signal.removeEventListener('abort', endEarly);
   if (signal.aborted) return { status: 'skipped', reason: 'interrupted' };
@@ -54,8 +54,8 @@ export async function observeStrobe(
   const counts = { 'readings after a jump': jumped, 'other readings': unchanged };
   if (jumped > 0) return { status: 'applied', ...counts };
   // A small jump cannot be distinguished from none.
-  if (unchanged > 0 && amounts.deltaMs <= 2 * smallestMs)
+  if (unchanged > 0 && amounts.deltaMs <= 2 * minToleranceMs)
     return { status: 'applied', ...counts, note: 'too small to measure' };
   const reason = `no reading was ${amounts.deltaMs} ms off the expected time`;
-  return { status: unchanged < ENOUGH_READINGS ? 'skipped' : 'failed', reason, ...counts };
+  return { status: unchanged < MIN_READINGS ? 'skipped' : 'failed', reason, ...counts };
 }

@@ -9,14 +9,14 @@ import { restoreOrder } from '../nemesis.ts';
 import { intactNodes, Postponed } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { startProcess } from '../process/start-process.ts';
-import { cutEnd, type Damage, flipBit, putBack, undoDamage } from './damage.ts';
+import { type Damage, flipBit, revertFile, truncateEnd, undoDamage } from './damage.ts';
 import { matchesPattern } from './matches-pattern.ts';
 import { shellFiles } from './shell-files.ts';
 
 /** Clients write for this long, and then a file is reverted to its earlier contents. */
 const agingMs = 1_000;
 
-const rejoinMs = 20_000;
+const rejoinTimeoutMs = 20_000;
 
 const damages = new WeakMap<Node, Damage>();
 
@@ -36,16 +36,16 @@ export const corrupt = nodeFault({
   onRunningCluster: { refused: "Faultline never modifies a running cluster's data" },
   colour: '#A4B85C',
   restoreOrder: restoreOrder.dead,
-  losesData: hasCopies,
+  losesData: hasReplicas,
   inject: {
     action: 'corrupt',
-    require: (node, context) => void (hasCopies(context) && intactNodes(context, node)),
+    require: (node, context) => void (hasReplicas(context) && intactNodes(context, node)),
     async act(node, context, signal, random) {
       node.excuseExits(true);
       await node.signal('SIGKILL');
       const damage = await damageFile(node, context, signal, random);
       damages.set(node, damage);
-      context.nodeStates.set(node.name, 'behind', hasCopies(context));
+      context.nodeStates.set(node.name, 'behind', hasReplicas(context));
       const started = await startProcess(node, context, signal).catch(async (error: unknown) => {
         if (!(error instanceof Postponed)) return refusal(error);
         if (!signal.aborted) await heal(node, context, signal);
@@ -59,7 +59,7 @@ export const corrupt = nodeFault({
 });
 
 /** Without replicas, no store can detect that its data is outdated. */
-function hasCopies({ environment }: FaultContext): boolean {
+function hasReplicas({ environment }: FaultContext): boolean {
   return environment.nodes.length > 1;
 }
 
@@ -85,9 +85,9 @@ async function damageFile(
     );
   };
   const old = await list();
-  const how = hasCopies(context) ? random.integer(3) : 0;
-  if (how === 0) return flipBit(files, random.pick(old), random);
-  if (how === 1) return cutEnd(files, random.pick(old), random);
+  const damageKind = hasReplicas(context) ? random.integer(3) : 0;
+  if (damageKind === 0) return flipBit(files, random.pick(old), random);
+  if (damageKind === 1) return truncateEnd(files, random.pick(old), random);
   for (const { path } of old) await files.keep(path);
   await startProcess(node, context, signal);
   await context.timer.sleep(agingMs, signal);
@@ -97,7 +97,7 @@ async function damageFile(
     current.some((file) => file.path === path && file.checksum !== checksum),
   );
   if (changed.length === 0) return flipBit(files, random.pick(current), random);
-  return putBack(files, random.pick(changed).path);
+  return revertFile(files, random.pick(changed).path);
 }
 
 /**
@@ -113,20 +113,20 @@ async function heal(node: Node, context: FaultContext, signal: AbortSignal): Pro
   // Anything that the process wrote on top of the corrupt data is now lost. `isRefused` is absent if it never ran on that
   // data.
   if (undone)
-    context.nodeStates.set(node.name, 'behind', hasCopies(context) && damage.isRefused !== undefined);
+    context.nodeStates.set(node.name, 'behind', hasReplicas(context) && damage.isRefused !== undefined);
   if (undone || !changesMembers(administration)) {
     const started = await startProcess(node, context, signal).catch(refusal);
     if ((await node.state()) !== 'dead') return { undone, ...started };
     return { undone, staysDown: 'it does not start with its damaged data' };
   }
-  const rejoin = async (late: AbortSignal) => {
-    await administration.remove(node, runningNodes(context), late);
+  const rejoin = async (timeoutSignal: AbortSignal) => {
+    await administration.remove(node, runningNodes(context), timeoutSignal);
     await node.wipe();
-    await administration.join(node, environment.nodes, late);
+    await administration.join(node, environment.nodes, timeoutSignal);
     return { rejoined: true };
   };
-  const joined = await withTimeout(timer, rejoinMs, rejoin, signal).catch((error: unknown) => ({
+  const joined = await withTimeout(timer, rejoinTimeoutMs, rejoin, signal).catch((error: unknown) => ({
     staysDown: reasonOf(error),
   }));
-  return joined ?? { staysDown: `it did not rejoin within ${rejoinMs / 1_000} s` };
+  return joined ?? { staysDown: `it did not rejoin within ${rejoinTimeoutMs / 1_000} s` };
 }

@@ -7,7 +7,7 @@ import type { Details } from '../fault-context.ts';
 const shownBytes = 16;
 const blockBytes = 4096;
 /** A few records at the end of a log. */
-const maxCutOff = 4096;
+const maxTruncatedBytes = 4096;
 
 export interface Damage {
   /** The file after the corruption. */
@@ -22,19 +22,23 @@ export async function flipBit(files: NodeFiles, { path, bytes }: DataFile, rando
   const [byte = 0] = await files.read(path, offset, 1);
   const flip = () => files.write(path, offset, byte ^ (1 << random.integer(8)));
   await files.keep(path);
-  return damaged(files, path, 'flipped bit', offset, flip, 1);
+  return applyDamage(files, path, 'flipped bit', offset, flip, 1);
 }
 
-export async function cutEnd(files: NodeFiles, { path, bytes }: DataFile, random: Random): Promise<Damage> {
+export async function truncateEnd(
+  files: NodeFiles,
+  { path, bytes }: DataFile,
+  random: Random,
+): Promise<Damage> {
   const used = await usedBytes(files, path, bytes);
-  const offset = used - 1 - random.integer(Math.min(used, maxCutOff));
+  const offset = used - 1 - random.integer(Math.min(used, maxTruncatedBytes));
   await files.keep(path);
-  return damaged(files, path, 'truncated', offset, () => files.truncate(path, offset));
+  return applyDamage(files, path, 'truncated', offset, () => files.truncate(path, offset));
 }
 
 /** Reverts the file to its saved copy. */
-export async function putBack(files: NodeFiles, path: string): Promise<Damage> {
-  return damaged(files, path, 'older state', await files.difference(path), () => files.swap(path));
+export async function revertFile(files: NodeFiles, path: string): Promise<Damage> {
+  return applyDamage(files, path, 'older state', await files.difference(path), () => files.swap(path));
 }
 
 /** Undoes the corruption, unless the process has written to the file since. Returns whether it was undone. */
@@ -45,8 +49,8 @@ export async function undoDamage(files: NodeFiles, { file, isRefused }: Damage):
   return true;
 }
 
-/** Throws if the bytes are the same as before. */
-async function damaged(
+/** Runs `act` and records the bytes before and after. Throws if they are unchanged. */
+async function applyDamage(
   files: NodeFiles,
   path: string,
   damage: string,

@@ -11,8 +11,8 @@ export function shellFiles(node: Node): NodeFiles {
   const run = async (script: string, path = '', ...rest: readonly (string | number)[]): Promise<string> => {
     if (node.run === undefined)
       throw new EnvironmentError(`${node.name}: its files are not accessible`, { node: node.name });
-    const words = [`${data}/${path}`, `${copies}/${path}`, ...rest.map(String)];
-    return node.run({ argv: ['sh', '-c', `set -e\n${script}`, 'sh', ...words] }, timeoutMs);
+    const args = [`${data}/${path}`, `${copies}/${path}`, ...rest.map(String)];
+    return node.run({ argv: ['sh', '-c', `set -e\n${script}`, 'sh', ...args] }, timeoutMs);
   };
   return {
     async list() {
@@ -41,8 +41,8 @@ export function shellFiles(node: Node): NodeFiles {
     },
     async difference(path) {
       // `A B differ: byte 5, line 1`, or `cmp: EOF on A after byte 4, line 1`.
-      const words = await run('LC_ALL=C cmp "$1" "$2" 2>&1 || true', path);
-      const [, isEnd, count] = /(after )?(?:byte|char) (\d+)(?!.*(?:byte|char) \d)/s.exec(words) ?? [];
+      const output = await run('LC_ALL=C cmp "$1" "$2" 2>&1 || true', path);
+      const [, isEnd, count] = /(after )?(?:byte|char) (\d+)(?!.*(?:byte|char) \d)/s.exec(output) ?? [];
       return Number(count ?? 1) - (isEnd === undefined ? 1 : 0);
     },
   };

@@ -4,7 +4,7 @@ import { elapsedMs } from '../../../core/time/clock.ts';
 import { invocations, simulate } from '../../generator/simulate.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
-import { verifyDisk, verifyShare } from './verify-machine.ts';
+import { verifyCpuShare, verifyDisk } from './verify-machine.ts';
 
 /** The calls of each fault, and the state of a node between them. */
 const faults = [
@@ -125,11 +125,11 @@ describe('single faults', () => {
   });
 
   it('what is read back is compared', () => {
-    expect(verifyShare(0.2, { share: 0.19 })).toEqual({ share: 0.19 });
-    expect(verifyShare(undefined, { share: null })).toEqual({});
+    expect(verifyCpuShare(0.2, { share: 0.19 })).toEqual({ share: 0.19 });
+    expect(verifyCpuShare(undefined, { share: null })).toEqual({});
     for (const other of [{ share: 0.3 }, {}, null, 'yes']) {
-      expect(() => verifyShare(0.2, other)).toThrow('expected a CPU share');
-      expect(() => verifyShare(undefined, other)).toThrow('expected no CPU limit');
+      expect(() => verifyCpuShare(0.2, other)).toThrow('expected a CPU share');
+      expect(() => verifyCpuShare(undefined, other)).toThrow('expected no CPU limit');
     }
     expect(() => verifyDisk('writable', {})).toThrow('the disk should be writable, but found');
   });

@@ -8,7 +8,7 @@ import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
 import { restartIfDead, startProcess } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
-import { verifyDisk, verifyShare } from './verify-machine.ts';
+import { verifyCpuShare, verifyDisk } from './verify-machine.ts';
 
 /** Stops the whole machine, so that no process on it notices time passing. */
 export const freeze = nodeFault({
@@ -40,32 +40,32 @@ export const power = nodeFault({
   onRunningCluster: { changes: 'power off and on: the processes get SIGKILL' },
   colour: '#C98F8B',
   restoreOrder: restoreOrder.dead,
-  losesData: reliesOnCopies,
+  losesData: reliesOnReplicas,
   inject: {
     action: 'power-off',
-    require: (node, context) => void (reliesOnCopies(context) && intactNodes(context, node)),
+    require: (node, context) => void (reliesOnReplicas(context) && intactNodes(context, node)),
     async act(node, context) {
       const disk = await requireCapability(node, 'power').off();
-      context.nodeStates.set(node.name, 'behind', reliesOnCopies(context));
+      context.nodeStates.set(node.name, 'behind', reliesOnReplicas(context));
       return disk ? { lost: disk.lost.length > 0 ? disk.lost : 'nothing' } : undefined;
     },
   },
   heal: {
     action: 'power-on',
     async act(node, context, signal) {
-      // The machine is still on if it was another fault that killed the process.
+      // The machine is still on if another fault killed the process.
       if (context.nodeStates.has(node.name, 'off')) await requireCapability(node, 'power').on();
       return startProcess(node, context, signal);
     },
   },
 });
 
-function reliesOnCopies({ environment, system }: FaultContext): boolean {
+function reliesOnReplicas({ environment, system }: FaultContext): boolean {
   return system.syncsLater === true && environment.nodes.length > 1;
 }
 
-const MIN_SHARE = 0.05;
-const MAX_SHARE = 0.3;
+const MIN_CPU_SHARE = 0.05;
+const MAX_CPU_SHARE = 0.3;
 
 /** The node is alive, but misses its deadlines. */
 export const slowCpu = nodeFault({
@@ -83,14 +83,14 @@ export const slowCpu = nodeFault({
   inject: {
     action: 'limit-cpu',
     async act(node, _context, _signal, random) {
-      const drawn = MIN_SHARE * (MAX_SHARE / MIN_SHARE) ** random.next();
+      const drawn = MIN_CPU_SHARE * (MAX_CPU_SHARE / MIN_CPU_SHARE) ** random.next();
       const share = Math.round(drawn * 100) / 100;
-      return verifyShare(share, await requireCapability(node, 'cpu').limit(share));
+      return verifyCpuShare(share, await requireCapability(node, 'cpu').limit(share));
     },
   },
   heal: {
     action: 'unlimit-cpu',
-    act: async (node) => verifyShare(undefined, await requireCapability(node, 'cpu').limit(undefined)),
+    act: async (node) => verifyCpuShare(undefined, await requireCapability(node, 'cpu').limit(undefined)),
   },
 });
 
@@ -166,7 +166,7 @@ async function killIfAlive(node: Node): Promise<void> {
   try {
     if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
   } catch (error) {
-    // It may exit just before the signal.
+    // The process may exit just before the signal.
     if ((await node.state()) !== 'dead') throw error;
   }
 }

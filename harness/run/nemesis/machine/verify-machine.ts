@@ -8,7 +8,7 @@ import type { Details } from '../fault-context.ts';
 const SHARE_TOLERANCE = 0.1;
 
 /** `read` is `{share: number}`, with null if unlimited. */
-export function verifyShare(share: number | undefined, read: Json): Details {
+export function verifyCpuShare(share: number | undefined, read: Json): Details {
   const { share: seen } = Object(read) as { share?: number | null };
   if (share === undefined && seen === null) return {};
   if (share !== undefined && Math.abs((seen ?? Number.NaN) - share) <= share * SHARE_TOLERANCE)

@@ -10,13 +10,13 @@ export async function changeNet(
   unverified: string,
   chosen: Details = {},
 ): Promise<FaultOutcome> {
-  const begun = timer.now();
+  const startedAt = timer.now();
   try {
     const { verified, seen, unused } = await change();
-    const ms = elapsedMs(timer, begun);
+    const ms = elapsedMs(timer, startedAt);
     const evidence = { ...chosen, links: seen, ...(unused !== undefined && { unused }), ms };
     return verified ? { status: 'applied', evidence } : failed(unverified, evidence);
   } catch (error) {
-    return failed(reasonOf(error), { ...chosen, ms: elapsedMs(timer, begun) });
+    return failed(reasonOf(error), { ...chosen, ms: elapsedMs(timer, startedAt) });
   }
 }

@@ -12,14 +12,17 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
   /** Restores the rules of other faults on their links, and heals the other links. */
   async function healAround(others: readonly FaultRule[]): Promise<Evidence> {
     if (!clientsAreCut)
-      return joined(await free(linksOf(nodeNames(environment)), rules.of(fault)?.links ?? []));
-    // It removes all rules, so the other faults' rules are set again.
+      return mergeEvidence(await free(linksOf(nodeNames(environment)), rules.of(fault)?.links ?? []));
+    // A full heal removes all rules, so the other faults' rules are set again.
     const parts = [await net.heal()];
     for (const { links, rule } of others) parts.push(await net.shape(links, rule));
-    return joined(parts);
+    return mergeEvidence(parts);
   }
 
-  /** Frees the links. Those in `cut` that other faults hold get their rules back. */
+  /**
+   * Removes the rules from `links`. Links in `cut` that other faults hold get those faults' rules
+   * back.
+   */
   async function free(links: readonly Link[], cut = links): Promise<readonly Evidence[]> {
     const others = rules.except(fault);
     const unheld = links.filter((link) => !others.some((other) => isAmong(other.links, link)));
@@ -34,7 +37,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
 
   return {
     areCut: (): boolean => rules.of(fault) !== undefined,
-    /** Frees the links of an earlier cut. */
+    /** Cuts the grudge's links, and frees the links of an earlier cut. */
     async cut(grudge: Grudge, clients: readonly NodeName[]): Promise<Evidence> {
       const before = rules.of(fault)?.links ?? [];
       // Only a full heal reconnects clients.
@@ -47,7 +50,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
       // Cut before freeing the old links, so that a newly isolated leader cannot replicate entries that only it has.
       const parts = [await net.cut(grudge, clients), ...(await free(old))];
       rules.set({ fault, rule: { kind: 'drop' }, links });
-      return joined(parts);
+      return mergeEvidence(parts);
     },
     heal(): Promise<Evidence> {
       const others = rules.except(fault);
@@ -64,7 +67,7 @@ export function cutLinks({ environment, linkRules: rules }: FaultContext, fault:
 const isAmong = (links: readonly Link[], link: Link): boolean =>
   links.some((other) => isSameLink(other, link));
 
-function joined(parts: readonly Evidence[]): Evidence {
+function mergeEvidence(parts: readonly Evidence[]): Evidence {
   const unused = parts.find((part) => part.unused !== undefined)?.unused;
   return {
     verified: parts.every(({ verified }) => verified),

@@ -18,8 +18,8 @@ export function halves(nodes: Nodes): Grudge {
 }
 
 /** One node is cut off from the others, which stay connected. */
-export function oneAlone(nodes: Nodes, alone: NodeName): Grudge {
-  return components([[alone], nodes.filter((node) => node !== alone)]);
+export function oneAlone(nodes: Nodes, isolated: NodeName): Grudge {
+  return components([[isolated], nodes.filter((node) => node !== isolated)]);
 }
 
 /** Two halves that are connected only through the middle node. */
@@ -40,8 +40,8 @@ export function majoritiesRing(nodes: Nodes): Grudge {
   const opposite = others % 2 === 1 && n % 2 === 0;
   const reach = opposite ? (others - 1) / 2 : Math.ceil(others / 2);
   return grudgeOf(nodes, (receiver, sender) => {
-    const apart = Math.abs(nodes.indexOf(receiver) - nodes.indexOf(sender));
-    const distance = Math.min(apart, n - apart);
+    const offset = Math.abs(nodes.indexOf(receiver) - nodes.indexOf(sender));
+    const distance = Math.min(offset, n - offset);
     return distance > reach && !(opposite && distance === n / 2);
   });
 }
@@ -66,7 +66,7 @@ export function withoutMajority(grudge: Grudge, nodes: Nodes): readonly NodeName
   );
 }
 
-/** With sorted names, for the history. */
+/** The grudge as JSON for the history, with sorted names. */
 export function grudgeJson(grudge: Grudge): { readonly [receiver: NodeName]: readonly NodeName[] } {
   const sorted = [...grudge].sort(([a], [b]) => (a < b ? -1 : 1));
   return Object.fromEntries(sorted.map(([receiver, refused]) => [receiver, [...refused].sort()]));
@@ -82,7 +82,10 @@ function grudgeOf(nodes: Nodes, refused: (receiver: NodeName, sender: NodeName) 
   return grudge;
 }
 
-/** `n1 is cut off from n2, n3`, or for each direction `n1 does not hear n2, n3`. */
+/**
+ * Describes a grudge as `n1 is cut off from n2, n3`, or per direction as `n1 receives nothing from
+ * n2, n3`.
+ */
 export function describeGrudge(grudge: Grudge): string {
   const receiversOf = new Map<string, NodeName[]>();
   for (const [receiver, silent] of grudge) {

@@ -6,15 +6,15 @@ import { anySystem, firewallRules } from '../fault-traits.ts';
 import type { FaultDescription } from '../nemesis.ts';
 import { linkFault } from './link-fault.ts';
 
-const share = 0.2;
+const fraction = 0.2;
 /** Longer than most election timeouts. */
 const isolatingDelayMs = 1_000;
-/** 1 Mbit, 256 kbit and 64 kbit a second: the last is barely enough for heartbeats and elections. */
+/** 1 Mbit/s, 256 kbit/s and 64 kbit/s: the last is barely enough for heartbeats and elections. */
 const limits = [125_000, 32_000, 8_000].map((bytesPerSecond) => ({ kind: 'limit', bytesPerSecond }) as const);
 
 /** If a fault has several rules, each injection draws one. */
 const kinds: readonly (readonly [name: string, colour: string, about: string, ...rules: LinkRule[]])[] = [
-  ['loss', '#D1E8A0', 'drops 20% of the packets between nodes', { kind: 'loss', share }],
+  ['loss', '#D1E8A0', 'drops 20% of the packets between nodes', { kind: 'loss', share: fraction }],
   ['slow', '#B7D97A', 'limits links between nodes to 1 Mbit/s, 256 kbit/s or 64 kbit/s', ...limits],
   [
     'delay',
@@ -29,12 +29,17 @@ const kinds: readonly (readonly [name: string, colour: string, about: string, ..
     { kind: 'delay', delayMs: 1_500, jitterMs: 300 },
   ],
   ['reset', '#D9B36C', 'resets existing and new connections between nodes', { kind: 'reset' }],
-  ['duplicate', '#C4E8C0', 'duplicates 20% of the packets between nodes', { kind: 'duplicate', share }],
+  [
+    'duplicate',
+    '#C4E8C0',
+    'duplicates 20% of the packets between nodes',
+    { kind: 'duplicate', share: fraction },
+  ],
   [
     'reorder',
     '#D8DDB0',
     'reorders packets between nodes: 20% overtake the rest, which are delayed by 50 ms',
-    { kind: 'reorder', share, delayMs: 50 },
+    { kind: 'reorder', share: fraction, delayMs: 50 },
   ],
 ];
 

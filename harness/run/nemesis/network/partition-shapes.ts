@@ -23,33 +23,33 @@ type Plan = (
 ) => PlannedPartition;
 type PickOne = (candidates: readonly NodeName[]) => NodeName;
 
-const leaderAlone: Plan = (nodes, _random, leader, pickOne) => {
+const isolateLeader: Plan = (nodes, _random, leader, pickOne) => {
   if (leader !== undefined)
     return { grudge: oneAlone(nodes, leader), note: `the leader ${leader} is isolated` };
-  const alone = pickOne(nodes);
-  const note = `no node claims to be the leader, so a random node, ${alone}, is isolated`;
-  return { grudge: oneAlone(nodes, alone), note };
+  const isolated = pickOne(nodes);
+  const note = `no node claims to be the leader, so a random node, ${isolated}, is isolated`;
+  return { grudge: oneAlone(nodes, isolated), note };
 };
 
 const shapes = {
   halves: (nodes) => ({ grudge: halves(nodes) }),
   'random-halves': (nodes, random) => ({ grudge: halves(random.shuffle(nodes)) }),
   one(nodes, _random, _leader, pickOne) {
-    const alone = pickOne(nodes);
-    return { grudge: oneAlone(nodes, alone), note: `${alone} is isolated` };
+    const isolated = pickOne(nodes);
+    return { grudge: oneAlone(nodes, isolated), note: `${isolated} is isolated` };
   },
-  leader: leaderAlone,
+  leader: isolateLeader,
   /** Isolates the leader, then its successor, and so on. */
-  'each-leader': leaderAlone,
+  'each-leader': isolateLeader,
   'last-writer'(nodes, _random, writer, pickOne) {
-    const alone = writer ?? pickOne(nodes);
+    const isolated = writer ?? pickOne(nodes);
     const note =
       writer === undefined ? 'no write has been acknowledged yet, so a random node' : 'the last writer';
-    return { grudge: oneAlone(nodes, alone), note: `${note}, ${alone}, is isolated` };
+    return { grudge: oneAlone(nodes, isolated), note: `${note}, ${isolated}, is isolated` };
   },
   follower(nodes, _random, leader, pickOne) {
-    const alone = pickOne(nodes.filter((node) => node !== leader));
-    return { grudge: oneAlone(nodes, alone), note: `${alone} is isolated` };
+    const isolated = pickOne(nodes.filter((node) => node !== leader));
+    return { grudge: oneAlone(nodes, isolated), note: `${isolated} is isolated` };
   },
   'majorities-ring'(nodes, random) {
     const shuffled = random.shuffle(nodes);
@@ -90,7 +90,10 @@ export function needsLeader(shape: Shape): boolean {
   return ['leader', 'each-leader', 'follower', 'one-way'].some((name) => name === shape);
 }
 
-/** `leader` is the last writer for the shape of that name. A random node to isolate is a running one. */
+/**
+ * For the `last-writer` shape, `leader` is the last writer. Running nodes are preferred when a node
+ * is isolated at random.
+ */
 export function planPartition(
   shape: Shape,
   nodes: readonly NodeName[],
@@ -100,12 +103,15 @@ export function planPartition(
 ): PlannedPartition {
   const pickOne: PickOne = (candidates) => random.pick(preferring(isRunning, candidates));
   if (typeof shape === 'string') return shapes[shape](nodes, random, leader, pickOne);
-  const grudge = Array.isArray(shape) ? components(shape) : named(shape, nodes);
+  const grudge = Array.isArray(shape) ? components(shape) : explicitGrudge(shape, nodes);
   return { grudge, ...(grudge.size === 0 ? {} : { note: describeGrudge(grudge) }) };
 }
 
 /** Ignores names that are not nodes of this cluster. */
-function named(shape: Readonly<Record<NodeName, readonly NodeName[]>>, nodes: readonly NodeName[]): Grudge {
+function explicitGrudge(
+  shape: Readonly<Record<NodeName, readonly NodeName[]>>,
+  nodes: readonly NodeName[],
+): Grudge {
   const known = Object.entries(shape).map(([receiver, silent]) => {
     return [receiver, new Set(silent.filter((name) => name !== receiver && nodes.includes(name)))] as const;
   });

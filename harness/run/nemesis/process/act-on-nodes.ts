@@ -57,18 +57,18 @@ async function actOnNode(
   { action, isLast = false, require, act }: Action,
   signal: AbortSignal,
 ): Promise<NodeOutcome> {
-  const begun = timer.now();
+  const startedAt = timer.now();
   let was: ProcessState | undefined;
   try {
     was = await node.state();
     const expected = states.observe(node.name, was);
-    const surprise = expected === undefined ? {} : { expected };
+    const mismatch = expected === undefined ? {} : { expected };
     const allowed = permission(was, action, (condition) => states.has(node.name, condition));
     if (!allowed.allowed) {
       const healthy = allowed.isHealthy === true ? { isHealthy: true as const } : {};
-      return { status: 'skipped', reason: allowed.reason, was, ...healthy, ...surprise };
+      return { status: 'skipped', reason: allowed.reason, was, ...healthy, ...mismatch };
     }
-    if (signal.aborted) return { status: 'skipped', reason: 'interrupted', was, ...surprise };
+    if (signal.aborted) return { status: 'skipped', reason: 'interrupted', was, ...mismatch };
     require?.(node);
     states.begin(node.name, action);
     const before = node.pid();
@@ -82,8 +82,8 @@ async function actOnNode(
       now,
       ...(cameBack ? { cameBack } : {}),
       ...(pid === undefined ? {} : { pid }),
-      ms: elapsedMs(timer, begun),
-      ...surprise,
+      ms: elapsedMs(timer, startedAt),
+      ...mismatch,
       ...details,
     };
     if (now !== allowed.to && now !== allowed.or && !cameBack)
@@ -93,7 +93,11 @@ async function actOnNode(
   } catch (error) {
     const now = await node.state().catch(() => undefined);
     if (now !== undefined) states.observe(node.name, now);
-    if (now === 'dead' && needsRunning.has(action) && troubles.some((each) => states.has(node.name, each)))
+    if (
+      now === 'dead' &&
+      needsRunning.has(action) &&
+      fatalConditions.some((each) => states.has(node.name, each))
+    )
       return { status: 'skipped', reason: 'it had already exited', now };
     return {
       status: error instanceof Postponed && !isLast ? 'skipped' : 'failed',
@@ -108,4 +112,4 @@ async function actOnNode(
 const needsRunning: ReadonlySet<NodeAction> = new Set(['kill', 'terminate', 'pause', 'freeze']);
 
 /** Conditions that can make a process exit. */
-const troubles = ['disk-full', 'disk-read-only', 'damaged'] as const;
+const fatalConditions = ['disk-full', 'disk-read-only', 'damaged'] as const;

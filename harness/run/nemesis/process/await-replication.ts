@@ -47,10 +47,10 @@ export async function awaitReplication(
   signal: AbortSignal,
 ): Promise<Details> {
   const others = intactNodes(context, node);
-  const wait = context.system.logEnds === undefined ? leaveAlone : catchUp;
+  const wait = context.system.logEnds === undefined ? waitQuietly : waitForCatchUp;
   let obstacle = '';
-  const act = (late: AbortSignal) =>
-    wait(context, others, late, (error) => {
+  const act = (timeoutSignal: AbortSignal) =>
+    wait(context, others, timeoutSignal, (error) => {
       obstacle = `: ${reasonOf(error)}`;
     });
   const waited = await withTimeout(context.timer, timeoutMs, act, signal);
@@ -61,14 +61,14 @@ export async function awaitReplication(
   );
 }
 
-/** Each log has to reach the end of the longest one. */
-async function catchUp(
+/** Waits until each log has reached the end of the longest one. */
+async function waitForCatchUp(
   { system, timer }: FaultContext,
   others: readonly Node[],
   signal: AbortSignal,
   onError: (error: unknown) => void,
 ): Promise<Details> {
-  const begun = timer.now();
+  const startedAt = timer.now();
   let goal: readonly number[] | undefined;
   while (!signal.aborted) {
     try {
@@ -77,7 +77,7 @@ async function catchUp(
       );
       goal ??= (ends[0] ?? []).map((_, log) => Math.max(...ends.map((end) => end[log] ?? 0)));
       const isReached = ends.every((end) => goal?.every((min, log) => (end[log] ?? 0) >= min));
-      if (isReached) return { othersHadAllDataAfterMs: elapsedMs(timer, begun) };
+      if (isReached) return { othersHadAllDataAfterMs: elapsedMs(timer, startedAt) };
     } catch (error) {
       onError(error);
     }
@@ -86,8 +86,11 @@ async function catchUp(
   throw new Postponed('interrupted');
 }
 
-/** No other fault begins meanwhile, since the nemesis makes one call at a time. */
-async function leaveAlone(
+/**
+ * Waits for a fixed period. No other fault begins meanwhile, since the nemesis makes one call at a
+ * time.
+ */
+async function waitQuietly(
   { system, timer }: FaultContext,
   others: readonly Node[],
   signal: AbortSignal,

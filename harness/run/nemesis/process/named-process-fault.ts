@@ -47,14 +47,14 @@ export function namedProcessFault(context: FaultContext, { inject, heal }: Proce
   async function act({ node, program }: Hit, action: ProcessAction): Promise<NodeOutcome> {
     const state = nodeStates.state(node.name);
     if (state !== 'running') return { status: 'skipped', reason: `it is ${state}` };
-    const begun = timer.now();
+    const startedAt = timer.now();
     try {
       const isHit = await system.programs?.act(node, program, action);
       if (action === 'pause' && isHit !== false) nodeStates.pausedProcesses(node.name).add(program);
       else if (action !== 'start') nodeStates.pausedProcesses(node.name).delete(program);
       if (action === heal) hit.delete(`${node.name}/${program}`);
       else if (isHit === false) return { status: 'skipped', reason: `${program} is dead` };
-      return { status: 'applied', program, ms: elapsedMs(timer, begun) };
+      return { status: 'applied', program, ms: elapsedMs(timer, startedAt) };
     } catch (error) {
       return { status: 'failed', reason: reasonOf(error) };
     }
@@ -62,7 +62,7 @@ export function namedProcessFault(context: FaultContext, { inject, heal }: Proce
 
   async function actOn(chosen: readonly Hit[], action: ProcessAction): Promise<FaultOutcome> {
     const seen = await Promise.all(
-      chosen.map(async (one) => [one.node.name, await act(one, action)] as const),
+      chosen.map(async (target) => [target.node.name, await act(target, action)] as const),
     );
     const targets = seen.map(([name]) => name);
     if (targets.length === 0) return skipped('no node was chosen');
@@ -89,11 +89,11 @@ export function namedProcessFault(context: FaultContext, { inject, heal }: Proce
 }
 
 /** Combines the heal outcomes of a fault that hit both whole nodes and individual processes. */
-export function joinHeals(ofNodes: FaultOutcome, perProcess: FaultOutcome | undefined): FaultOutcome {
-  if (perProcess === undefined) return ofNodes;
-  const { nothingLeft: _left, ...evidence } = ofNodes.evidence;
-  const nodes = { ...ofNodes.evidence.nodes, ...perProcess.evidence.nodes };
-  const [worst] = [ofNodes, perProcess].filter(({ status }) => status === 'failed');
-  const { evidence: _, ...outcome } = worst ?? (ofNodes.status === 'applied' ? ofNodes : perProcess);
+export function joinHeals(perNode: FaultOutcome, perProcess: FaultOutcome | undefined): FaultOutcome {
+  if (perProcess === undefined) return perNode;
+  const { nothingLeft: _left, ...evidence } = perNode.evidence;
+  const nodes = { ...perNode.evidence.nodes, ...perProcess.evidence.nodes };
+  const [worst] = [perNode, perProcess].filter(({ status }) => status === 'failed');
+  const { evidence: _, ...outcome } = worst ?? (perNode.status === 'applied' ? perNode : perProcess);
   return { ...outcome, evidence: { ...evidence, nodes } };
 }

@@ -13,9 +13,12 @@ export type Condition =
   | 'disk-full'
   | 'disk-read-only'
   | 'damaged'
-  /** Its disk may lack writes that it has acknowledged, see await-replication.ts. */
+  /** The node's disk may lack writes that it has acknowledged; see await-replication.ts. */
   | 'behind'
-  /** It is not, or may not be, a cluster member. Some stores stop a removed node's process and do not let it restart. */
+  /**
+   * The node is not, or may not be, a cluster member. Some stores stop a removed node's process and
+   * do not let it restart.
+   */
   | 'removed';
 
 export type Permission =
@@ -110,7 +113,7 @@ const rules = {
   mend: { from: fromDead, unless: [...outOfReach, ...brokenDisk], onlyIf: 'damaged' },
 } as const satisfies Readonly<Record<string, Rule>>;
 
-const present: Readonly<Record<Condition, string>> = {
+const conditionTexts: Readonly<Record<Condition, string>> = {
   frozen: 'its machine is frozen',
   off: 'its machine is powered off',
   'slow-cpu': 'its CPU is limited',
@@ -128,9 +131,13 @@ export function permission(
 ): Permission {
   const { from, unless = [], onlyIf }: Rule = rules[action];
   if (onlyIf !== undefined && !has(onlyIf))
-    return { allowed: false, reason: present[onlyIf].replace(/ (?:is|are) /, '$&not '), isHealthy: true };
+    return {
+      allowed: false,
+      reason: conditionTexts[onlyIf].replace(/ (?:is|are) /, '$&not '),
+      isHealthy: true,
+    };
   const obstacle = unless.find(has);
-  if (obstacle !== undefined) return { allowed: false, reason: present[obstacle] };
+  if (obstacle !== undefined) return { allowed: false, reason: conditionTexts[obstacle] };
   const next = from[state];
   if (typeof next === 'string') {
     const mayRefuse = next === 'running' && (has('damaged') || has('removed'));
@@ -149,59 +156,57 @@ export function nodeStates(nodes: readonly NodeName[]) {
     NodeName,
     { state: ProcessState; readonly conditions: Set<Condition>; readonly pausedProcesses: Set<string> }
   >(nodes.map((name) => [name, { state: 'running', conditions: new Set(), pausedProcesses: new Set() }]));
-  const of = (name: NodeName) => {
+  const entryOf = (name: NodeName) => {
     const found = known.get(name);
     if (found === undefined) throw new Error(`no such node: ${name}`);
     return found;
   };
   return {
-    state: (name: NodeName) => of(name).state,
+    state: (name: NodeName) => entryOf(name).state,
     /**
      * Records the state that the operating system reports. If it is unexpected, because the process stopped, started or
      * exited without a fault, returns the expected state.
      */
     observe(name: NodeName, seen: ProcessState): ProcessState | undefined {
-      const node = of(name);
+      const node = entryOf(name);
       const expected = node.state;
       node.state = seen;
       if (seen === 'dead') node.pausedProcesses.clear();
       // A running process proves that its machine is neither frozen nor off, and that it was allowed to start.
       if (seen === 'running')
-        for (const over of [...outOfReach, 'behind'] as const) node.conditions.delete(over);
+        for (const condition of [...outOfReach, 'behind'] as const) node.conditions.delete(condition);
       return expected === seen ? undefined : expected;
     },
-    has: (name: NodeName, condition: Condition) => of(name).conditions.has(condition),
+    has: (name: NodeName, condition: Condition) => entryOf(name).conditions.has(condition),
     /** Whether the action is possible in the last known state. */
     allows: (name: NodeName, action: NodeAction): boolean =>
-      permission(of(name).state, action, (condition) => of(name).conditions.has(condition)).allowed,
+      permission(entryOf(name).state, action, (condition) => entryOf(name).conditions.has(condition)).allowed,
     /** For nodes with several processes: the ones that are paused while the others run. */
-    pausedProcesses: (name: NodeName): Set<string> => of(name).pausedProcesses,
+    pausedProcesses: (name: NodeName): Set<string> => entryOf(name).pausedProcesses,
     /** `behind` is set while the process is down. */
     set: (name: NodeName, condition: 'behind' | 'removed', holds: boolean) =>
-      void (holds ? of(name).conditions.add(condition) : of(name).conditions.delete(condition)),
+      void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */
     trouble(name: NodeName): string | undefined {
-      const { state, conditions } = of(name);
+      const { state, conditions } = entryOf(name);
       if (state !== 'running') return `it is ${state}`;
-      const hindrance = (['removed', 'slow-cpu', ...brokenDisk] as const).find((each) =>
-        conditions.has(each),
-      );
-      return hindrance && present[hindrance];
+      const obstacle = (['removed', 'slow-cpu', ...brokenDisk] as const).find((each) => conditions.has(each));
+      return obstacle && conditionTexts[obstacle];
     },
     /** Why the machine cannot run commands; undefined if it can. */
     outOfReach(name: NodeName): string | undefined {
-      const obstacle = outOfReach.find((condition) => of(name).conditions.has(condition));
-      return obstacle && present[obstacle];
+      const obstacle = outOfReach.find((condition) => entryOf(name).conditions.has(condition));
+      return obstacle && conditionTexts[obstacle];
     },
     /** Called before the action is tried. */
     begin(name: NodeName, action: NodeAction): void {
       const { begins }: Rule = rules[action];
-      if (begins !== undefined) of(name).conditions.add(begins);
+      if (begins !== undefined) entryOf(name).conditions.add(begins);
     },
     /** Called when the action was confirmed. */
     end(name: NodeName, action: NodeAction): void {
       const { ends }: Rule = rules[action];
-      if (ends !== undefined) of(name).conditions.delete(ends);
+      if (ends !== undefined) entryOf(name).conditions.delete(ends);
     },
   };
 }

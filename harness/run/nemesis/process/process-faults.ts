@@ -64,7 +64,7 @@ export const pause = nodeFault({
 });
 
 /** Long enough to hit any point between reading the data and casting the first vote. */
-const MAX_LIFE_MS = 400;
+const MAX_UPTIME_MS = 400;
 
 /** Repeatedly interrupts crash recovery. */
 export const crashLoop = nodeFault({
@@ -83,14 +83,14 @@ export const crashLoop = nodeFault({
     action: 'crash-loop',
     async act(node, context, signal, random) {
       await node.signal('SIGKILL');
-      const lives = { count: 3 + random.integer(3), longestMs: MAX_LIFE_MS };
+      const lives = { count: 3 + random.integer(3), longestMs: MAX_UPTIME_MS };
       return crashAsItStarts(node, context, lives, signal, random);
     },
   },
   heal: { action: 'start', f: 'end-crash-loop', act: startProcess },
 });
 
-interface Lives {
+interface CrashSchedule {
   readonly count: number;
   readonly longestMs: number;
 }
@@ -99,19 +99,19 @@ interface Lives {
 export async function crashAsItStarts(
   node: Node,
   { environment, system, timer }: FaultContext,
-  { count, longestMs }: Lives,
+  { count, longestMs }: CrashSchedule,
   signal: AbortSignal,
   random: Random,
 ): Promise<Details> {
   const lives: string[] = [];
   let endedByItself = 0;
   while (lives.length < count && !signal.aborted) {
-    const begun = timer.now();
+    const startedAt = timer.now();
     await system.start(node, environment.nodes);
     await timer.sleep(random.integer(longestMs), signal);
     if ((await node.state()) === 'dead') endedByItself++;
     else await node.signal('SIGKILL');
-    lives.push(`${elapsedMs(timer, begun)} ms`);
+    lives.push(`${elapsedMs(timer, startedAt)} ms`);
   }
   return { crashes: lives.length, lives, ...(endedByItself > 0 ? { endedByItself } : {}) };
 }

@@ -3,27 +3,27 @@ import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import type { Details, FaultContext } from '../fault-context.ts';
 import { awaitReplication } from './await-replication.ts';
 
-const READY_MS = 3_000;
+const READY_TIMEOUT_MS = 3_000;
 
 /** Starts a node's process on its data, and waits until it is ready. Throws Postponed if its data is outdated and it has to wait. */
 export async function startProcess(node: Node, context: FaultContext, signal: AbortSignal): Promise<Details> {
   const isBehind = context.nodeStates.has(node.name, 'behind');
   const waited = isBehind ? await awaitReplication(context, node, signal) : {};
-  const begun = context.timer.now();
+  const startedAt = context.timer.now();
   await context.system.start(node, context.environment.nodes);
-  return { ...waited, ...(await awaitReady(node, context, signal, begun)) };
+  return { ...waited, ...(await awaitReady(node, context, signal, startedAt)) };
 }
 
 /** A node that is cut off may run without serving. This is recorded, but is not a failure of the start. */
 async function awaitReady(
   node: Node,
-  { system, timer, readyTimeoutMs = READY_MS }: FaultContext,
+  { system, timer, readyTimeoutMs = READY_TIMEOUT_MS }: FaultContext,
   signal: AbortSignal,
-  begun = timer.now(),
+  startedAt = timer.now(),
 ): Promise<Details> {
-  const ready = async (late: AbortSignal) => {
-    await system.awaitReady(node, late);
-    return { ready: true, readyMs: elapsedMs(timer, begun) };
+  const ready = async (timeoutSignal: AbortSignal) => {
+    await system.awaitReady(node, timeoutSignal);
+    return { ready: true, readyMs: elapsedMs(timer, startedAt) };
   };
   return (await withTimeout(timer, readyTimeoutMs, ready, signal).catch(() => undefined)) ?? { ready: false };
 }
