@@ -1,4 +1,4 @@
-// The age of stale reads as distributions, by node and by fault.
+// Distributions of the age of stale reads, by node and by fault.
 
 import type { FaultOfNode } from '../faults/node-faults.ts';
 import type { History } from '../history/history.ts';
@@ -21,12 +21,12 @@ export interface Ages {
 }
 
 export interface AgeStatistics extends Ages {
-  /** The invocation of the oldest one. */
+  /** The invocation index of the stalest read. */
   readonly oldest?: number;
   /** The stale reads at nodes that were cut off from the majority during the read. */
   readonly atIsolatedNodes: number;
   readonly byNode: readonly (Ages & { readonly node: string })[];
-  /** By fault of the node since the newer write; `none` for reads at nodes without one. */
+  /** By the faults on the reading node since the newer write; `none` for reads on nodes without a fault. */
   readonly byFault: readonly (Ages & { readonly fault: string })[];
 }
 
@@ -34,7 +34,7 @@ export function ageStatistics(
   history: History,
   stale: readonly StaleRead[],
   faults: readonly FaultOfNode[],
-  isTimeless: boolean,
+  hasNoTimes: boolean,
 ): AgeStatistics {
   const byNode = new Map<string, StaleRead[]>();
   const byFault = new Map<string, StaleRead[]>();
@@ -43,20 +43,20 @@ export function ageStatistics(
     const node = history.node(read.id);
     if (node !== undefined) pushTo(byNode, node, read);
     const until = history.time(read.id);
-    const met = faults.filter(
+    const overlapping = faults.filter(
       (fault) => fault.node === node && fault.from <= until && fault.to >= until - read.nanos,
     );
-    if (met.some(({ kind, to }) => kind === 'cut-off' && to >= until)) atIsolatedNodes++;
-    const names = new Set(met.map(({ fault }) => fault));
+    if (overlapping.some(({ kind, to }) => kind === 'cut-off' && to >= until)) atIsolatedNodes++;
+    const names = new Set(overlapping.map(({ fault }) => fault));
     for (const name of names.size === 0 ? ['none'] : names) pushTo(byFault, name, read);
   }
   const [oldest] = stale.toSorted((a, b) => b.nanos - a.nanos);
   return {
-    ...agesOf(stale, isTimeless),
+    ...agesOf(stale, hasNoTimes),
     ...(oldest && { oldest: oldest.id }),
     atIsolatedNodes,
-    byNode: byName(byNode).map(([node, reads]) => ({ node, ...agesOf(reads, isTimeless) })),
-    byFault: byName(byFault).map(([fault, reads]) => ({ fault, ...agesOf(reads, isTimeless) })),
+    byNode: byName(byNode).map(([node, reads]) => ({ node, ...agesOf(reads, hasNoTimes) })),
+    byFault: byName(byFault).map(([fault, reads]) => ({ fault, ...agesOf(reads, hasNoTimes) })),
   };
 }
 
@@ -64,10 +64,10 @@ function byName(groups: ReadonlyMap<string, StaleRead[]>): [string, StaleRead[]]
   return [...groups].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
 }
 
-function agesOf(reads: readonly StaleRead[], isTimeless: boolean): Ages {
+function agesOf(reads: readonly StaleRead[], hasNoTimes: boolean): Ages {
   return {
     count: reads.length,
-    ...(isTimeless ? {} : { ms: distribution(reads.map(({ nanos }) => Math.round(nanos / 1e4) / 100)) }),
+    ...(hasNoTimes ? {} : { ms: distribution(reads.map(({ nanos }) => Math.round(nanos / 1e4) / 100)) }),
     versions: distribution(reads.map(({ versions }) => versions)),
   };
 }

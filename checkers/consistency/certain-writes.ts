@@ -4,9 +4,9 @@ import type { RegisterReads } from '../transactions/registers/register-reads.ts'
 import { NEVER, type TransactionTable } from '../transactions/transaction-table.ts';
 
 export interface CertainWrites {
-  /** By operation that writes: the event at which it was confirmed or its value had been read, whatever came first. */
+  /** By write: the event at which it was acknowledged or its value was first read, whichever came first. */
   readonly certainAt: Int32Array;
-  /** By operation that writes: the event at which a read completed that saw it, for the last time; -1 if none did. */
+  /** By write: the completion event of the last read that saw it; -1 if none did. */
   readonly lastSeenAt: Int32Array;
 }
 

@@ -28,12 +28,12 @@ export interface ConsistencyReport {
 }
 
 export interface ReportInput extends RecordingSettings {
-  /** The name of the model of the objects. */
+  /** The name of the objects' model. */
   readonly model: string;
   readonly isPartial?: boolean | undefined;
   /** Invocations of reads that certainly missed a write. */
   readonly missedWrites?: ReadonlySet<number> | undefined;
-  /** The times of the history are made up. */
+  /** Whether the history's times are synthetic. */
   readonly isTimeless?: boolean | undefined;
   readonly faults?: readonly FaultBandLike[] | undefined;
 }
@@ -57,12 +57,12 @@ export function consistencyReport(
   const stale = staleReads(history, table, reads, certain, missedWrites);
   const spans = faultSpans(history, faults);
   const healed = Math.max(-1, ...spans.map(({ endIndex }) => endIndex ?? history.length));
-  const agreed = convergence(history, table, reads, certain, healed);
-  const faultsOfNodes = nodeFaults(history, faults, nodesOf(history), history.time(history.length - 1));
+  const convergenceResult = convergence(history, table, reads, certain, healed);
+  const faultsByNode = nodeFaults(history, faults, nodesOf(history), history.time(history.length - 1));
   const parts = {
     guarantees: checkGuarantees(objects, isPartial, budget),
-    ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsOfNodes, isTimeless) }),
-    ...(!isPartial && !isTimeless && agreed.judged > 0 && { convergence: agreed }),
+    ...(stale.length > 0 && { staleReads: ageStatistics(history, stale, faultsByNode, isTimeless) }),
+    ...(!isPartial && !isTimeless && convergenceResult.judged > 0 && { convergence: convergenceResult }),
   };
   return { summary: summarySentences(parts).join(' '), ...parts };
 }

@@ -20,21 +20,21 @@ import { registerKey } from '../objects/register/register-model.ts';
 import { elementsRead } from '../objects/set/elements-read.ts';
 import { followElements, setElements } from '../objects/set/set-elements.ts';
 import { plural } from '../plural.ts';
-import { faultIsOpen } from './last-fault.ts';
+import { isFaultActiveAtEnd } from './last-fault.ts';
 
-function promise(total: Total): string {
+function describeGuarantee(total: Total): string {
   const silent = total('silentNodes');
   if (silent === 0) return 'all nodes converged on everything that was added';
   return `the final reads agree on everything that was added, but ${plural(silent, 'node')} did not answer any`;
 }
 
-/** By the model of the objects. */
+/** The analyses by model name. */
 export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
   set: {
     name: 'convergence',
     kinds: ['lost', 'unexpected', 'apart', 'duplicated'],
     counts: ['elements', 'finalReads', 'silentNodes', 'unpropagated'],
-    promise,
+    promise: describeGuarantee,
     refuses: setElements.refuses,
     analyse: analyseSet,
   },
@@ -42,7 +42,7 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
     name: 'convergence',
     kinds: ['impossible', 'apart'],
     counts: ['finalReads', 'silentNodes'],
-    promise,
+    promise: describeGuarantee,
     refuses: counterCalls,
     analyse: analyseCounter,
   },
@@ -50,13 +50,16 @@ export const convergedObjects: Readonly<Record<string, ObjectAnalysis>> = {
 
 const afterLastChange = 'the final reads began after the last acknowledged add, and no fault was active';
 
-/** The longest time that nodes get to catch up; in shorter histories a tenth of them. */
+/** The maximum time that nodes get to catch up. In a short history they get a tenth of its duration. */
 const settlingNanos = 1e9;
 
-/** The last read of each node, if it came after the last change and the last fault. A text says why there is none. */
+/**
+ * Each node's last read, if it came after the last change and the last fault; or the reason why there are
+ * none.
+ */
 function finalReads(object: ObjectOperations): readonly Operation[] | string {
   const { history, operations } = object;
-  if (faultIsOpen(history)) return 'the last fault was not healed';
+  if (isFaultActiveAtEnd(history)) return 'the last fault was not healed';
   const changed = operations.reduce(
     (last, operation) => Math.max(last, changedAt(operation)),
     lastNemesisEvent(history),
@@ -110,13 +113,13 @@ function lastNemesisEvent(history: History): number {
 }
 
 function analyseSet(object: ObjectOperations, found: Anomalies): string | undefined {
-  const whole = new Anomalies();
-  const latencies = followElements(object, whole);
+  const allAnomalies = new Anomalies();
+  const latencies = followElements(object, allAnomalies);
   if (typeof latencies === 'string') return latencies;
-  found.count('elements', whole.counts.get('elements'));
+  found.count('elements', allAnomalies.counts.get('elements'));
   for (const kind of ['unexpected', 'duplicated']) {
-    const first = whole.first.get(kind);
-    if (first !== undefined) found.find(kind, () => first, whole.counts.get(kind));
+    const first = allAnomalies.first.get(kind);
+    if (first !== undefined) found.find(kind, () => first, allAnomalies.counts.get(kind));
   }
   const reads = finalReads(object);
   if (typeof reads === 'string') return reads;
@@ -139,7 +142,8 @@ function analyseSet(object: ObjectOperations, found: Anomalies): string | undefi
     if (lacking === undefined) continue;
     latencies.delete(registerKey(value));
     if (holder !== undefined || add.result !== undefined) found.count('unpropagated');
-    if (holder !== undefined) found.find('apart', () => elementApart(add, value, holder.read, lacking.read));
+    if (holder !== undefined)
+      found.find('apart', () => disagreementOnElement(add, value, holder.read, lacking.read));
     else if (add.result !== undefined)
       found.find('lost', () => lostElement(object, add, value, lacking.read));
   }
@@ -158,16 +162,16 @@ function lostElement(object: ObjectOperations, add: Operation, value: Json, read
   };
 }
 
-function elementApart(add: Operation, value: Json, holder: Operation, lacking: Operation): Anomaly {
+function disagreementOnElement(add: Operation, value: Json, holder: Operation, lacking: Operation): Anomaly {
   return {
-    ...apart,
+    ...disagreement,
     happened: `in the final reads, ${actor(holder)} has ${valueText(value)} but ${actor(lacking)} does not`,
     operations: [add, holder, lacking],
     evidence: { element: value, addedBy: add, fault: 'lost' },
   };
 }
 
-const apart = {
+const disagreement = {
   shape: 'reads-disagree' as ViolationShape,
   title: 'nodes disagree',
   because: [afterLastChange],
@@ -178,31 +182,33 @@ function analyseCounter(object: ObjectOperations, found: Anomalies): string | un
   if (typeof reads === 'string') return reads;
   countFinalReads(object, reads, found);
   const sums = possibleSums(object.operations);
-  const [least, most] = [Math.min(...sums), Math.max(...sums)];
+  const [min, max] = [Math.min(...sums), Math.max(...sums)];
   const sumOf = ({ result }: Operation) => countRead(result ?? {});
   for (const read of reads) {
     const sum = sumOf(read);
     if (typeof sum === 'number' && sums.has(sum)) continue;
-    const isInGap = typeof sum === 'number' && sum > least && sum < most;
-    const range = least === most ? `${least}` : `between ${least} and ${most}`;
-    const but = isInGap ? 'no combination of the adds gives that sum' : `the sum of the adds is ${range}`;
+    const isInGap = typeof sum === 'number' && sum > min && sum < max;
+    const range = min === max ? `${min}` : `between ${min} and ${max}`;
+    const objection = isInGap
+      ? 'no combination of the adds gives that sum'
+      : `the sum of the adds is ${range}`;
     found.find('impossible', () => ({
       shape: 'impossible-count',
       title: 'wrong sum',
-      happened: `in the final reads, ${actor(read)} has ${valueText(sum)}, but ${but}`,
+      happened: `in the final reads, ${actor(read)} has ${valueText(sum)}, but ${objection}`,
       because: [afterLastChange],
       operations: [read],
-      evidence: { found: JSON.stringify(sum), least, most },
+      evidence: { found: JSON.stringify(sum), least: min, most: max },
     }));
   }
   const [first] = reads;
   const other = reads.find((read) => sumOf(read) !== sumOf(first!));
   if (first !== undefined && other !== undefined) {
     found.find('apart', () => ({
-      ...apart,
+      ...disagreement,
       happened: `in the final reads, ${actor(first)} has ${valueText(sumOf(first))} but ${actor(other)} has ${valueText(sumOf(other))}`,
       operations: [first, other],
-      evidence: { found: JSON.stringify(sumOf(other)), least, most },
+      evidence: { found: JSON.stringify(sumOf(other)), least: min, most: max },
     }));
   }
   return undefined;

@@ -8,14 +8,16 @@ import type { CertainWrites } from './certain-writes.ts';
 export interface Convergence {
   /** The objects that several nodes read at the end. */
   readonly judged: number;
-  /** The keys of those on which the last reads of two nodes differ, with these reads. */
+  /** The keys on which two nodes' last reads differ, with those reads. */
   readonly apart: readonly { readonly key: string | undefined; readonly reads: readonly [number, number] }[];
 }
 
 /** The time that nodes get to catch up. */
 const settlingNanos = 1e9;
 
-/** `healed`: the event after which no fault was active. If nodes are unknown, clients are compared instead. */
+/**
+ * `healed` is the event after which no fault was active. If nodes are unknown, clients are compared instead.
+ */
 export function convergence(
   history: History,
   { size, firstOp, isWrite, invoked, completed, process }: TransactionTable,

@@ -19,7 +19,10 @@ export interface ElementTable {
   readonly shownBy: readonly number[];
 }
 
-/** `initial`: elements that were there before the history; they are left out. Undefined if the elements are too many. */
+/**
+ * Elements in `initial` predate the history and are left out. Returns undefined if there are too many
+ * elements.
+ */
 export function elementTable(
   history: History,
   kind: 'set' | 'list',
@@ -28,12 +31,12 @@ export function elementTable(
   const table = new TransactionTable('registers');
   table.events = history.length;
   const { codes } = table;
-  const old = new Set(initial.map((element) => codes.of(element)));
+  const initialCodes = new Set(initial.map((element) => codes.of(element)));
   /** By object: the register of each element, by the code of the element. */
   const objects = new Map<string | undefined, Map<number, number>>();
   const registerOf = (key: string | undefined, element: Json): number | undefined => {
     const code = codes.of(element);
-    if (old.has(code)) return undefined;
+    if (initialCodes.has(code)) return undefined;
     const registers = objects.get(key) ?? new Map<number, number>();
     objects.set(key, registers);
     const register = registers.get(code) ?? table.keyRow([key ?? null, element]);
@@ -55,8 +58,8 @@ export function elementTable(
   if (operations > maxOperations) return undefined;
 
   const addedBy = new Map<number, number>();
-  /** By register, and the one right behind it: the first read that shows this. */
-  const behind = new Map<number, Map<number, number>>();
+  /** By register and its successor in a list: the first read that shows them adjacent. */
+  const successors = new Map<number, Map<number, number>>();
   const present = new Set<number>();
   visitOperations(history, (invocation, completion) => {
     if (completion !== ABSENT && history.type(completion) !== 'ok') return;
@@ -77,7 +80,7 @@ export function elementTable(
   });
   const inOrder: (readonly [number, number])[] = [];
   const shownBy: number[] = [];
-  for (const [first, others] of behind) {
+  for (const [first, others] of successors) {
     for (const [second, reader] of others) {
       const [a, b] = [addedBy.get(first), addedBy.get(second)];
       if (a === undefined || b === undefined) continue;
@@ -94,8 +97,8 @@ export function elementTable(
       const register = registerOf(key, element);
       if (register === undefined) continue;
       if (kind === 'list' && last !== undefined) {
-        const next = behind.get(last) ?? new Map<number, number>();
-        behind.set(last, next);
+        const next = successors.get(last) ?? new Map<number, number>();
+        successors.set(last, next);
         if (!next.has(register)) next.set(register, table.size);
       }
       last = register;

@@ -9,7 +9,7 @@ export interface SmallOperation {
   readonly process: number;
   readonly f: 'read' | 'write' | 'cas' | 'add' | 'append';
   readonly key: string;
-  /** Written. Values are unique; 0 is the initial value of a register. */
+  /** The value written. Values are unique; 0 is a register's initial value. */
   readonly value?: number;
   /** A cas: the value that it expects. */
   readonly from?: number;
@@ -21,7 +21,7 @@ export interface SmallOperation {
 }
 
 /** Most reads return a state of the recent past, as lagging replicas do. */
-export function randomOperations(seed: number, kind: ObjectKind, most = 7): SmallOperation[] {
+export function randomOperations(seed: number, kind: ObjectKind, maxOperations = 7): SmallOperation[] {
   const random = randomNumbers(seed);
   const below = (limit: number): number => Math.floor(random() * limit);
   const keys = ['x', 'y'].slice(0, 1 + below(2));
@@ -32,7 +32,7 @@ export function randomOperations(seed: number, kind: ObjectKind, most = 7): Smal
   let event = 0;
   let value = 1;
   const freeAt = clients.map(() => 0);
-  for (let count = 2 + below(most - 1); count > 0; count--) {
+  for (let count = 2 + below(maxOperations - 1); count > 0; count--) {
     const client = below(clients.length);
     const key = keys[below(keys.length)]!;
     const written = versions.get(key)!;
@@ -85,7 +85,7 @@ export function historyOf(operations: readonly SmallOperation[], kind: ObjectKin
 
 const writes = ({ f }: SmallOperation): boolean => f !== 'read';
 
-/** The writes that a read or cas shows: one of a register, or all elements. */
+/** The writes that a read or cas observed: one for a register, or one per element. */
 function sources(reader: SmallOperation, all: readonly SmallOperation[]): SmallOperation[] {
   const values = reader.f === 'cas' ? [reader.from!] : (reader.seen ?? []);
   return all.filter((other) => writes(other) && other.key === reader.key && values.includes(other.value!));
@@ -109,7 +109,7 @@ function forSomeOutcome(
   ).some((happened) => happened.every((each) => isExplained(each, happened)) && holds(happened));
 }
 
-/** Whether everything that it read was written. */
+/** Whether every value that the reader returned was written. */
 function isExplained(reader: SmallOperation, happened: readonly SmallOperation[]): boolean {
   const values = reader.f === 'cas' ? [reader.from!] : (reader.seen ?? []);
   return values.every(
@@ -138,14 +138,15 @@ export function keepsByDefinition(
           add(happened.filter((own) => writes(own) && isEarlier(own, reader)));
         }
         if (guarantees.includes('monotonic-reads')) {
-          for (const [other, its] of seen) if (isEarlier(other, reader)) add(its);
+          for (const [other, visibleToOther] of seen) if (isEarlier(other, reader)) add(visibleToOther);
         }
         for (const write of Array.from(visible)) {
           if (guarantees.includes('monotonic-writes')) {
             add(happened.filter((other) => writes(other) && isEarlier(other, write)));
           }
           if (guarantees.includes('writes-follow-reads')) {
-            for (const [other, its] of seen) if (other === write || isEarlier(other, write)) add(its);
+            for (const [other, visibleToOther] of seen)
+              if (other === write || isEarlier(other, write)) add(visibleToOther);
           }
         }
       }
@@ -157,10 +158,10 @@ export function keepsByDefinition(
     return someOrder(happened, (order) =>
       [...seen].every(([reader, visible]) => {
         const shown = sources(reader, happened);
-        const places = (reader.seen ?? []).map((value) =>
+        const positions = (reader.seen ?? []).map((value) =>
           order.findIndex((write) => write.key === reader.key && write.value === value),
         );
-        if (isOrdered && places.some((place, i) => i > 0 && place < places[i - 1]!)) return false;
+        if (isOrdered && positions.some((position, i) => i > 0 && position < positions[i - 1]!)) return false;
         return [...visible].every((write) => {
           if (write.key !== reader.key || shown.includes(write)) return true;
           return kind === 'register' && shown.length > 0 && order.indexOf(write) < order.indexOf(shown[0]!);

@@ -11,7 +11,7 @@ import { type Guarantee, guaranteeNames } from './guarantees.ts';
 import type { Objects } from './objects.ts';
 import type { Reading } from './unknown-start.ts';
 
-/** `readings`: a violation for each possible reading of the history. */
+/** `readings` holds a violation for each possible interpretation of the history. */
 export function explainBroken(
   history: History,
   objects: Objects,
@@ -19,7 +19,7 @@ export function explainBroken(
   readings: readonly Reading[],
 ): Counterexample {
   const { table } = objects;
-  const rows = withProofs(objects, new Set(readings.flatMap(({ violation }) => violation.rows)));
+  const rows = withWitnesses(objects, new Set(readings.flatMap(({ violation }) => violation.rows)));
   const ids = [...rows].map((t) => table.invoked[t]!).sort((a, b) => a - b);
   const operations = ids.flatMap((id) => history.operation(id) ?? []);
   const ends = operations.map(({ id }) => Math.max(id, history.partner(id)));
@@ -47,9 +47,9 @@ export function explainBroken(
 }
 
 /** Adds a reader for each operation of unknown outcome, because only the read shows that it took effect. */
-function withProofs({ table, reads }: Objects, rows: Set<number>): ReadonlySet<number> {
+function withWitnesses({ table, reads }: Objects, rows: Set<number>): ReadonlySet<number> {
   const { source, transactionOf } = reads;
-  // The set grows meanwhile: the reader may itself have an unknown outcome.
+  // The set grows during the loop: the reader may itself have an unknown outcome.
   for (const row of rows) {
     if (table.completed[row] !== NEVER) continue;
     const readers = [...source.keys()].filter((op) => source[op]! >= 0 && transactionOf[source[op]!] === row);
@@ -61,7 +61,7 @@ function withProofs({ table, reads }: Objects, rows: Set<number>): ReadonlySet<n
 }
 
 /** `if operation 3 read the 1 that was there before the history: …, but …`. */
-function readingText({ violation, older }: Reading, { table, reads }: Objects): string {
+function readingText({ violation, initialReads: older }: Reading, { table, reads }: Objects): string {
   const clauses = violation.steps.map(({ because }) => because);
   const contradiction = [clauses.slice(0, -1).join(', and '), clauses.at(-1)].join(', but ');
   if (older.length === 0) return contradiction;

@@ -16,21 +16,24 @@ import { isNeverSequential } from './sequential.ts';
 
 export interface Violation {
   readonly rows: readonly number[];
-  /** The cycle in which they would have to follow each other; empty if a value came from nowhere. */
+  /**
+   * The cycle that their order would have to form; empty if a read returned a value that was never written.
+   */
   readonly steps: readonly CycleStep[];
 }
 
-/** Undefined if the start is unknown and this reading does not break the guarantee. */
+/** Undefined if the initial state is unknown and this interpretation does not violate the guarantee. */
 export function findViolation(
   objects: Objects,
   guarantee: Guarantee,
-  isOver: () => boolean,
+  shouldStop: () => boolean,
 ): Violation | undefined {
   const { table, reads } = objects;
-  const unwritten = readFromNowhere(objects);
+  const unwritten = findGarbageRead(objects);
   if (unwritten.length > 0) return { rows: unwritten, steps: [] };
   const checked = guaranteesWith(objects, guarantee);
-  const isBrokenBy = (rows: readonly number[]): boolean => isBroken(select(objects, rows), checked, isOver);
+  const isBrokenBy = (rows: readonly number[]): boolean =>
+    isBroken(select(objects, rows), checked, shouldStop);
   const all = Array.from({ length: table.size }, (_, t) => t).filter((t) => reads.committed[t] === 1);
   if (objects.anyStart !== undefined && !isBrokenBy(all)) return undefined;
   const rows = shrinkViolation(all, isBrokenBy);
@@ -54,9 +57,9 @@ interface Selection extends ElementTable {
 }
 
 function select({ table, reads, inOrder, shownBy }: Objects, rows: readonly number[]): Selection {
-  const places = new Map(rows.map((row, place) => [row, place]));
+  const indexes = new Map(rows.map((row, index) => [row, index]));
   const shown = inOrder.flatMap(([first, second], i) => {
-    const [a, b, reader] = [first, second, shownBy[i]!].map((row) => places.get(row));
+    const [a, b, reader] = [first, second, shownBy[i]!].map((row) => indexes.get(row));
     return a === undefined || b === undefined || reader === undefined ? [] : [{ a, b, reader }];
   });
   return {
@@ -67,8 +70,11 @@ function select({ table, reads, inOrder, shownBy }: Objects, rows: readonly numb
   };
 }
 
-/** A read of what no operation wrote, with one that shows what was there before, if that was unknown. */
-function readFromNowhere({ table, reads, anyStart }: Objects): readonly number[] {
+/**
+ * The rows of a read of a never-written value and, if the initial value is unknown, of a read that reveals
+ * it.
+ */
+function findGarbageRead({ table, reads, anyStart }: Objects): readonly number[] {
   const { source, transactionOf, anomalies } = reads;
   const [name] = anomalies.names;
   const read = name === undefined ? undefined : anomalies.examples(name)[0]?.read;
@@ -86,21 +92,21 @@ function guaranteesWith(
 ): 'sequential' | readonly SessionGuarantee[] {
   if (guarantee === 'sequential') return guarantee;
   if (guarantee === 'causal') return sessionGuarantees;
-  const kept: SessionGuarantee[] = [];
+  const holding: SessionGuarantee[] = [];
   for (const each of sessionGuarantees.slice(0, sessionGuarantees.indexOf(guarantee))) {
-    if (keepsGuarantees(table, reads, [...kept, each], inOrder) === true) kept.push(each);
+    if (keepsGuarantees(table, reads, [...holding, each], inOrder) === true) holding.push(each);
   }
-  return [...kept, guarantee];
+  return [...holding, guarantee];
 }
 
 function isBroken(
   { table, inOrder }: Selection,
   checked: 'sequential' | readonly SessionGuarantee[],
-  isOver: () => boolean,
+  shouldStop: () => boolean,
 ): boolean {
   const reads = registerReads(table);
   return checked === 'sequential'
-    ? isNeverSequential({ table, inOrder }, reads, isOver)
+    ? isNeverSequential({ table, inOrder }, reads, shouldStop)
     : keepsGuarantees(table, reads, checked, inOrder) === false;
 }
 
@@ -109,7 +115,7 @@ function explainEdge(
   { table, kind }: Objects,
   { from, to, kind: edge, about }: CycleEdge,
 ): string {
-  const nameOf = (place: number): string => `operation ${table.invoked[rows[place]!]}`;
+  const nameOf = (index: number): string => `operation ${table.invoked[rows[index]!]}`;
   const [a, b] = [nameOf(from), nameOf(to)];
   if (edge === PROCESS) return `the same client issued ${b} after ${a}`;
   if (about < 0) {

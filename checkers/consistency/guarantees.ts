@@ -40,7 +40,7 @@ export type RequiredGuarantee = (typeof requiredGuarantees)[number];
 
 export interface GuaranteeVerdict {
   readonly verdict: 'holds' | 'broken' | 'unknown';
-  /** Why it is unknown, as a clause that fits after "because". */
+  /** Why the verdict is unknown, as a clause that fits after "because". */
   readonly reason?: string;
 }
 

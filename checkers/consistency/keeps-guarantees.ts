@@ -1,5 +1,4 @@
-// Whether operations keep session guarantees. These say which writes a client must have seen:
-//
+// Checks session guarantees, which specify the writes that a client must have seen:
 // - read your writes: its earlier writes
 // - monotonic reads: all that it had seen before
 // - monotonic writes: with a write, the earlier writes of the same client
@@ -12,15 +11,15 @@ import type { TransactionTable } from '../transactions/transaction-table.ts';
 import type { SessionGuarantee } from './guarantees.ts';
 
 /**
- * `shown`: writes of which a read shows that the first came before the second. This matters only where writes have an order. `isOver`
- * is polled; the result is then undefined.
+ * `shown` holds pairs of writes whose order a read revealed, which matters only where writes have an order.
+ * Returns undefined once `shouldStop` returns true.
  */
 export function keepsGuarantees(
   table: TransactionTable,
   reads: RegisterReads,
   guarantees: readonly SessionGuarantee[],
   shown: readonly (readonly [number, number])[] = [],
-  isOver?: () => boolean,
+  shouldStop?: () => boolean,
 ): boolean | undefined {
   const { size, isWrite, firstOp } = table;
   const { source, transactionOf, committed } = reads;
@@ -32,7 +31,7 @@ export function keepsGuarantees(
   ];
   const before = sessionPredecessors(table, committed);
   const known = seesWritesBefore || seesReadsBefore ? shown : [];
-  return keepsVisibility(table, reads, { before, known, visibilityIn, isOver });
+  return keepsVisibility(table, reads, { before, known, visibilityIn, shouldStop });
 
   function visibilityIn(position: Int32Array): Visibility {
     /** By row: the last reader that must have seen it. */
@@ -44,33 +43,33 @@ export function keepsGuarantees(
 
     /** Marks the writes that `t` must have seen, back to position `from`. */
     function enter(t: number, from: number): void {
-      const see = (writer: number): void => {
+      const markSeen = (writer: number): void => {
         if (seenBy[writer] === t || position[writer]! < from) return;
         seenBy[writer] = t;
         if (seesWritesBefore || seesReadsBefore) stack.push(writer);
       };
-      const seeSources = (reader: number): boolean => {
+      const markSourcesSeen = (reader: number): boolean => {
         let hasRead = false;
         for (let op = firstOp[reader]!; op < firstOp[reader + 1]!; op++) {
           if (isWrite[op] === 1) continue;
           hasRead = true;
-          if (source[op]! >= 0) see(transactionOf[source[op]!]!);
+          if (source[op]! >= 0) markSeen(transactionOf[source[op]!]!);
         }
         return hasRead;
       };
-      seeSources(t);
+      markSourcesSeen(t);
       for (let own = before[t]!; own >= 0 && position[own]! >= from; own = before[own]!) {
-        if (seesWrites && writes(own)) see(own);
-        if (seesReads) seeSources(own);
+        if (seesWrites && writes(own)) markSeen(own);
+        if (seesReads) markSourcesSeen(own);
       }
       while (stack.length > 0) {
         const writer = stack.pop()!;
-        let isBeforeRead = seesReadsBefore && seeSources(writer);
+        let isBeforeRead = seesReadsBefore && markSourcesSeen(writer);
         for (let v = before[writer]!; v >= 0 && position[v]! >= from; v = before[v]!) {
           if (visitedFor[v] === 2 * t + 1 || visitedFor[v] === 2 * t + Number(isBeforeRead)) break;
           visitedFor[v] = 2 * t + Number(isBeforeRead);
-          if (writes(v) && (seesWritesBefore || (isBeforeRead && seesWrites))) see(v);
-          if (seesReadsBefore && seeSources(v)) isBeforeRead = true;
+          if (writes(v) && (seesWritesBefore || (isBeforeRead && seesWrites))) markSeen(v);
+          if (seesReadsBefore && markSourcesSeen(v)) isBeforeRead = true;
         }
       }
     }

@@ -18,7 +18,7 @@ import { checkReadings } from './unknown-start.ts';
 
 const consistencyChecker = 'consistency';
 
-/** `model`: of the objects. */
+/** `model` is the name of the objects' model. */
 export function keepsConsistency(
   model: string,
   level: RequiredGuarantee,
@@ -35,8 +35,8 @@ export function keepsLevel(model: string, level: Guarantee, settings: RecordingS
     name: consistencyChecker,
     async check(history, budget): Promise<CheckResult> {
       const result = checkLevel(history, model, level, settings, budget);
-      const isOpen = result.validity === 'unknown' && budget.giveUp(0) === undefined;
-      if (!isOpen || !(await isStronger(history, model, settings, budget))) return result;
+      const isUndecided = result.validity === 'unknown' && budget.giveUp(0) === undefined;
+      if (!isUndecided || !(await isLinearizableWith(history, model, settings, budget))) return result;
       return {
         validity: 'valid',
         summary: `${guaranteeNames[level]} holds: the history is linearizable, which is stronger`,
@@ -91,12 +91,12 @@ function checkLevel(
       counterexamples: [counterexample],
     };
   }
-  const isLate = budget.giveUp(0) === 'time';
+  const isOutOfTime = budget.giveUp(0) === 'time';
   return {
     validity: 'unknown',
     summary: `could not decide whether ${guaranteeNames[level]} holds, because ${reason}`,
     details,
-    ...(isLate ? { lacks: [{ of: 'time' as const }] } : {}),
+    ...(isOutOfTime ? { lacks: [{ of: 'time' as const }] } : {}),
   };
 
   function checkReading(reading: Objects): Violation | 'holds' | 'unknown' {
@@ -108,7 +108,7 @@ function checkLevel(
 }
 
 /** Whether the history is linearizable under the same settings. This also decides objects that the weaker guarantees cannot. */
-async function isStronger(
+async function isLinearizableWith(
   history: History,
   name: string,
   { initial, nilReads }: RecordingSettings,

@@ -32,8 +32,8 @@ export function laggingReplicas({ seed, operations, isWaiting }: LaggingReplicas
     };
     if (random() < 0.5) {
       // Concurrent writes do not always take effect in the order of their invocations.
-      const place = Math.max(log.length - below(4), ...applied);
-      log.splice(place, 0, { key: call.key, value });
+      const position = Math.max(log.length - below(4), ...applied);
+      log.splice(position, 0, { key: call.key, value });
       if (isWaiting) applied[process] = log.length;
       add('write', [{ value }, { value }]);
     } else {

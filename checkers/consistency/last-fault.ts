@@ -3,9 +3,9 @@
 
 import type { History } from '../history/history.ts';
 
-const begins = /^(?:start-|kill|pause|partition|cut|isolate|slow|flaky|bump|strobe|split)/;
+const faultStartPattern = /^(?:start-|kill|pause|partition|cut|isolate|slow|flaky|bump|strobe|split)/;
 
-export function faultIsOpen(history: History): boolean {
+export function isFaultActiveAtEnd(history: History): boolean {
   let last: string | undefined;
   let hasKills = false;
   for (let index = 0; index < history.length; index++) {
@@ -13,6 +13,6 @@ export function faultIsOpen(history: History): boolean {
     last = history.f(index);
     hasKills ||= last === 'kill';
   }
-  // Jepsen's `start` begins a partition, or starts what was killed.
-  return last !== undefined && (begins.test(last) || (last === 'start' && !hasKills));
+  // Jepsen's `start` either begins a partition or restarts killed nodes.
+  return last !== undefined && (faultStartPattern.test(last) || (last === 'start' && !hasKills));
 }

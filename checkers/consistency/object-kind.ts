@@ -30,7 +30,7 @@ const callsOf: Readonly<Record<ObjectKind, readonly string[]>> = {
 };
 
 /** Why the history has operations that cannot be checked, as a clause that fits after "because". */
-export function refusedCall(history: History, kind: ObjectKind): string | undefined {
+export function findUnsupportedCall(history: History, kind: ObjectKind): string | undefined {
   const calls = new Set(callsOf[kind]);
   for (let index = 0; index < history.length; index++) {
     if (history.isNemesis(index) || history.type(index) !== 'invoke') continue;
@@ -51,7 +51,9 @@ export function refusedCall(history: History, kind: ObjectKind): string | undefi
   return undefined;
 }
 
-/** What a read of a set or list returned. No value means no elements, and so does null, as in the models. */
+/**
+ * The elements that a set or list read returned. As in the models, an absent value or null means no elements.
+ */
 export function elementsOf(result: Json | undefined): readonly Json[] | undefined {
   return (result ?? null) === null ? [] : elementsRead(result);
 }

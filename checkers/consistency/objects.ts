@@ -9,17 +9,17 @@ import type { TransactionTable } from '../transactions/transaction-table.ts';
 import { withoutKeys } from '../transactions/without-repeated-writes.ts';
 import { Writers } from '../transactions/writers.ts';
 import { type ElementTable, elementTable } from './element-table.ts';
-import { type ObjectKind, refusedCall } from './object-kind.ts';
+import { findUnsupportedCall, type ObjectKind } from './object-kind.ts';
 import { registerTable } from './register-table.ts';
 import { findInitialValues } from './unknown-start.ts';
 
-/** What a recording leaves open. The same settings decide whether it is linearizable. */
+/** Assumptions about what a recording does not specify. The linearizability check uses the same settings. */
 export interface RecordingSettings {
   /** The content of each object before the history, as the model takes it. Absent: none. */
   readonly initial?: { readonly value: Json } | 'unknown' | undefined;
   /** The meaning of a read that returned nothing. */
   readonly nilReads?: 'absent' | 'unknown' | undefined;
-  /** The processes do not tell which client made a call. */
+  /** Whether process numbers fail to identify the client that made a call. */
   readonly areClientsUnknown?: boolean | undefined;
 }
 
@@ -27,10 +27,16 @@ export interface Objects extends ElementTable {
   readonly kind: ObjectKind;
   /** Which write each read saw. */
   readonly reads: RegisterReads;
-  /** If the start is unknown: the registers that may have held anything before the history, even a value that it writes. */
+  /**
+   * If the initial state is unknown: the registers that may have started with any value, even one that the
+   * history writes.
+   */
   readonly anyStart?: ReadonlySet<number>;
-  /** Why what these operations keep may not hold for the whole history, as a clause that fits after "because". */
-  readonly doubt?: string;
+  /**
+   * Why a guarantee that holds for these operations may not hold for the whole history, as a clause that fits
+   * after "because".
+   */
+  readonly caveat?: string;
 }
 
 /** Returns the reason if nothing can be checked. */
@@ -40,7 +46,7 @@ export function objectsOf(
   { initial, nilReads, areClientsUnknown = false }: RecordingSettings = {},
 ): Objects | string {
   const history = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
-  const refusal = refusedCall(history, kind);
+  const refusal = findUnsupportedCall(history, kind);
   if (refusal !== undefined) return refusal;
   const start = typeof initial === 'object' ? initial.value : undefined;
   const whole =
@@ -50,9 +56,9 @@ export function objectsOf(
   if (whole === undefined) return 'there are too many elements';
   const { repeated, ...known } = withoutRepeatedWrites(whole, kind);
   const { table } = known;
-  // Nothing is known to be required of calls whose client is unknown.
+  // Without known clients there are no sessions, so each call gets its own process.
   if (areClientsUnknown) for (let t = 0; t < table.size; t++) table.process[t] = t;
-  const doubt =
+  const caveat =
     repeated ??
     (areClientsUnknown ? 'the history does not identify its clients (add a process column)' : undefined);
   return {
@@ -60,7 +66,7 @@ export function objectsOf(
     kind,
     ...(initial === 'unknown' ? { anyStart: findInitialValues(table) } : {}),
     reads: registerReads(table),
-    ...(doubt === undefined ? {} : { doubt }),
+    ...(caveat === undefined ? {} : { caveat }),
   };
 }
 
@@ -84,7 +90,10 @@ function withoutRepeatedWrites(
   };
 }
 
-/** A value that was written twice, or was there before, does not tell which write a read saw. */
+/**
+ * Finds writes of a value that was written before or is the initial value: a read of it does not identify its
+ * writer.
+ */
 function repeatedWrites(table: TransactionTable): readonly number[] {
   const repeated = [...new Writers(table).repeated];
   for (let op = 0; op < table.opCount; op++) {

@@ -5,7 +5,8 @@ import { ABSENT } from '../history/value-dictionary.ts';
 import { NEVER, OK, type TransactionTable, UNKNOWN } from '../transactions/transaction-table.ts';
 
 /**
- * Calls `visit` with each operation by completion, then with those whose outcome is unknown. These have ABSENT as their completion.
+ * Calls `visit` for each operation in completion order, then for those with an unknown outcome, whose
+ * completion is ABSENT.
  */
 export function visitOperations(
   history: History,
@@ -22,7 +23,7 @@ export function visitOperations(
   for (const index of unknown) visit(index, ABSENT);
 }
 
-/** Ends the row of an operation. `isCertain`: it took effect. */
+/** Ends an operation's row. `isCertain` means that the operation took effect. */
 export function endRow(
   table: TransactionTable,
   history: History,

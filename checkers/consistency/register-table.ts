@@ -6,7 +6,7 @@ import type { Json } from '../json.ts';
 import { NIL, TransactionTable } from '../transactions/transaction-table.ts';
 import { endRow, visitOperations } from './operation-rows.ts';
 
-/** The code of an absent value where the registers had one at first. No operation writes it. */
+/** The code of an absent value in registers that started with a value. No operation writes it. */
 export const REMOVED = -3;
 
 /** `initial`: the value of every register before the history; absent if it had none. */
@@ -62,7 +62,7 @@ function observedCas(history: History, table: TransactionTable): ReadonlySet<num
     if (result !== undefined) seen.add(identity(invocation, result));
   });
   const observed = new Set<number>();
-  // The set grows meanwhile: what an observed cas expected was there too.
+  // The set grows during the loop: the value that an observed cas expected must have been present too.
   for (const value of seen) {
     const cas = open.get(value);
     if (cas === undefined) continue;

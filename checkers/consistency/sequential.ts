@@ -10,22 +10,22 @@ import type { ElementTable } from './element-table.ts';
 import type { GuaranteeVerdict } from './guarantees.ts';
 import { SessionOrder } from './session-order.ts';
 
-/** Up to this number of operations, all orders of the writes are tried. */
-const maxForEveryOrder = 600;
+/** Up to this many operations, all orders of the writes are tried. */
+const maxExhaustiveOperations = 600;
 
 export function decideSequential(
   { table, inOrder }: Pick<ElementTable, 'table' | 'inOrder'>,
   reads: RegisterReads,
-  isOver: () => boolean,
+  shouldStop: () => boolean,
 ): GuaranteeVerdict {
-  const sessions = SessionOrder.of(table, reads, inOrder, isOver);
+  const sessions = SessionOrder.of(table, reads, inOrder, shouldStop);
   if (sessions === undefined) return { verdict: 'unknown', reason: 'the history has too many clients' };
   const certain = sessions.infer();
   if (certain === 'broken') return { verdict: 'broken' };
   const found = certain === 'late' ? certain : placeReads(sessions, certain, table, reads);
   if (found === 'holds') return { verdict: 'holds' };
   if (found === 'late') return { verdict: 'unknown', reason: 'time ran out' };
-  const verdict = tryEveryOrder(table, reads, isOver);
+  const verdict = tryEveryOrder(table, reads, shouldStop);
   return verdict === 'unknown'
     ? {
         verdict,
@@ -38,21 +38,25 @@ export function decideSequential(
 export function isNeverSequential(
   { table, inOrder }: Pick<ElementTable, 'table' | 'inOrder'>,
   reads: RegisterReads,
-  isOver: () => boolean,
+  shouldStop: () => boolean,
 ): boolean {
   return (
-    SessionOrder.of(table, reads, inOrder, isOver)?.infer() === 'broken' ||
-    tryEveryOrder(table, reads, isOver) === 'broken'
+    SessionOrder.of(table, reads, inOrder, shouldStop)?.infer() === 'broken' ||
+    tryEveryOrder(table, reads, shouldStop) === 'broken'
   );
 }
 
-function tryEveryOrder(table: TransactionTable, reads: RegisterReads, isOver: () => boolean): LevelVerdict {
-  return table.size <= maxForEveryOrder
-    ? decideLevel(table, reads, 'strong-session-serializable', isOver)
+function tryEveryOrder(
+  table: TransactionTable,
+  reads: RegisterReads,
+  shouldStop: () => boolean,
+): LevelVerdict {
+  return table.size <= maxExhaustiveOperations
+    ? decideLevel(table, reads, 'strong-session-serializable', shouldStop)
     : 'unknown';
 }
 
-/** Lets reads that do not fit into the order come before the write that replaced their value. */
+/** Repairs the order by moving each misplaced read before the write that replaced its value. */
 function placeReads(
   sessions: SessionOrder,
   certain: Int32Array,
@@ -63,13 +67,13 @@ function placeReads(
   for (let max = Infinity; ; ) {
     const misplaced = misplacedReads(order, table, reads);
     if (misplaced.length === 0) return 'holds';
-    const some = misplaced.slice(0, max);
-    let next = sessions.inferWith(some.map(({ reader, newer }) => [reader, newer]));
-    if (next === 'broken' && some.length > 1) {
-      max = Math.ceil(some.length / 8);
+    const batch = misplaced.slice(0, max);
+    let next = sessions.inferWith(batch.map(({ reader, newer }) => [reader, newer]));
+    if (next === 'broken' && batch.length > 1) {
+      max = Math.ceil(batch.length / 8);
       continue;
     }
-    const { newer, writer } = some[0]!;
+    const { newer, writer } = batch[0]!;
     if (next === 'broken') next = writer < 0 ? next : sessions.inferWith([[newer, writer]]);
     if (next === 'broken') return 'no order';
     if (next === 'late') return next;
@@ -82,7 +86,7 @@ interface MisplacedRead {
   readonly reader: number;
   /** The row that wrote the value which the read returned; -1 for the initial value. */
   readonly writer: number;
-  /** The row that wrote the newest value at the place of the read. */
+  /** The row that wrote the newest value at the read's position. */
   readonly newer: number;
 }
 

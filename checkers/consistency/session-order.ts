@@ -1,8 +1,6 @@
-// Finds out in which order the operations of all clients must have run, if they ran in one order that keeps the order of each client.
-//
-// What each operation must follow is kept as one number for each client. Two rules extend it until nothing changes. For a read and
-// another write of its key:
-//
+// Infers the order in which the operations of all clients must have run, if they ran in one total order that
+// preserves each client's order. Each operation's predecessors are stored as a vector clock. Two rules extend
+// the order until nothing changes. For a read and another write of its key:
 // - a write that comes before the read comes before the write that was read
 // - a write that comes after the write that was read comes after the read
 
@@ -14,71 +12,77 @@ import { sessionPredecessors } from '../transactions/session-order.ts';
 import type { TransactionTable } from '../transactions/transaction-table.ts';
 
 /** The writes that one client made to one key, oldest first. */
-interface WritesOfClient {
+interface ClientWrites {
   readonly client: number;
   readonly writes: number[];
 }
 
 /** Larger tables take more than 200 MB. */
-const maxNumbers = 50_000_000;
+const maxClockEntries = 50_000_000;
 
 export class SessionOrder {
   readonly #table: TransactionTable;
   readonly #reads: RegisterReads;
   readonly #before: Int32Array;
-  readonly #others = new Map<number, number[]>();
-  /** The second row of each pair in `#others`, in the order in which they were added. */
+  readonly #predecessors = new Map<number, number[]>();
+  /** The second row of each pair in `#predecessors`, in the order in which they were added. */
   readonly #links: number[] = [];
-  readonly #isOver: () => boolean;
-  /** By row: its client, and its place among the operations of that client, from 1. */
+  readonly #shouldStop: () => boolean;
+  /** By row: its client, and its 1-based sequence number among that client's operations. */
   readonly #client: Int32Array;
-  readonly #place: Int32Array;
+  readonly #sequence: Int32Array;
   readonly #clients: number;
-  /** By row and client: the place of the last operation that comes before the row or is the row. */
-  readonly #last: Int32Array;
-  readonly #writesOf: WritesOfClient[][];
+  /** By row and client: the sequence number of the client's last operation at or before the row. */
+  readonly #clocks: Int32Array;
+  readonly #writesOf: ClientWrites[][];
 
-  /** `known`: rows of which the first comes before the second. Undefined if the clients are too many. */
+  /**
+   * In each pair of `known`, the first row comes before the second. Returns undefined if there are too many
+   * clients.
+   */
   static of(
     table: TransactionTable,
     reads: RegisterReads,
     known: readonly (readonly [number, number])[],
-    isOver: () => boolean,
+    shouldStop: () => boolean,
   ): SessionOrder | undefined {
     const clients = new Set(table.process.subarray(0, table.size)).size;
-    if (clients * table.size > maxNumbers) return undefined;
-    return new SessionOrder(table, reads, known, isOver, clients);
+    if (clients * table.size > maxClockEntries) return undefined;
+    return new SessionOrder(table, reads, known, shouldStop, clients);
   }
 
   private constructor(
     table: TransactionTable,
     reads: RegisterReads,
     known: readonly (readonly [number, number])[],
-    isOver: () => boolean,
+    shouldStop: () => boolean,
     clients: number,
   ) {
     this.#table = table;
     this.#reads = reads;
-    this.#isOver = isOver;
+    this.#shouldStop = shouldStop;
     this.#clients = clients;
     this.#before = sessionPredecessors(table, reads.committed);
     this.#client = new Int32Array(table.size);
-    this.#place = new Int32Array(table.size);
-    this.#last = new Int32Array(table.size * clients);
+    this.#sequence = new Int32Array(table.size);
+    this.#clocks = new Int32Array(table.size * clients);
     this.#writesOf = Array.from({ length: table.keyCount }, () => []);
     for (const [first, second] of known) this.#link(first, second);
     this.#indexClients();
   }
 
-  /** Returns an order that keeps everything that is known. `broken`: there is none. */
+  /**
+   * Returns an order that satisfies all known constraints, `broken` if there is none, or `late` if time ran
+   * out.
+   */
   infer(): Int32Array | 'broken' | 'late' {
     for (;;) {
-      const order = orderByReads(this.#table, this.#reads, this.#before, this.#others);
+      const order = orderByReads(this.#table, this.#reads, this.#before, this.#predecessors);
       if (order === undefined) return 'broken';
-      if (this.#isOver()) return 'late';
-      for (const row of order) this.#follow(row);
+      if (this.#shouldStop()) return 'late';
+      for (const row of order) this.#mergeClocks(row);
       let isChanged = false;
-      // From the end, because what the last read of a client precedes, the earlier ones do too.
+      // Go backwards: whatever a client's last read precedes, its earlier reads precede too.
       for (let i = order.length - 1; i >= 0; i--) {
         const found = this.#inferFrom(order[i]!);
         if (found === 'broken') return 'broken';
@@ -88,15 +92,18 @@ export class SessionOrder {
     }
   }
 
-  /** Adds pairs of rows of which the first comes before the second, and infers what follows. Adds nothing if that is contradictory. */
+  /**
+   * Orders the first row of each pair before the second and infers the consequences. Rolls back on a
+   * contradiction.
+   */
   inferWith(pairs: readonly (readonly [number, number])[]): Int32Array | 'broken' | 'late' {
-    const last = this.#last.slice();
+    const last = this.#clocks.slice();
     const links = this.#links.length;
-    for (const [first, second] of pairs) this.#precede(first, second);
+    for (const [first, second] of pairs) this.#addOrder(first, second);
     const order = this.infer();
     if (order !== 'broken') return order;
-    this.#last.set(last);
-    while (this.#links.length > links) this.#others.get(this.#links.pop()!)!.pop();
+    this.#clocks.set(last);
+    while (this.#links.length > links) this.#predecessors.get(this.#links.pop()!)!.pop();
     return order;
   }
 
@@ -110,8 +117,8 @@ export class SessionOrder {
       const client = numbers.get(process[row]!) ?? numbers.size;
       numbers.set(process[row]!, client);
       this.#client[row] = client;
-      this.#place[row] = ++counts[client]!;
-      this.#last[row * this.#clients + client] = this.#place[row]!;
+      this.#sequence[row] = ++counts[client]!;
+      this.#clocks[row * this.#clients + client] = this.#sequence[row]!;
       for (let op = firstOp[row]!; op < firstOp[row + 1]!; op++) {
         if (isWrite[op] === 0 || source[op] === SKIP) continue;
         const lists = this.#writesOf[opKey[op]!]!;
@@ -122,21 +129,21 @@ export class SessionOrder {
     }
   }
 
-  /** Takes over what the direct predecessors follow. */
-  #follow(row: number): void {
+  /** Merges the vector clocks of the row's direct predecessors into its own. */
+  #mergeClocks(row: number): void {
     const { firstOp, isWrite } = this.#table;
     const { source, transactionOf } = this.#reads;
-    const take = (other: number): void => {
+    const merge = (other: number): void => {
       const [to, from] = [row * this.#clients, other * this.#clients];
       for (let i = 0; i < this.#clients; i++) {
-        if (this.#last[from + i]! > this.#last[to + i]!) this.#last[to + i] = this.#last[from + i]!;
+        if (this.#clocks[from + i]! > this.#clocks[to + i]!) this.#clocks[to + i] = this.#clocks[from + i]!;
       }
     };
-    if (this.#before[row]! >= 0) take(this.#before[row]!);
+    if (this.#before[row]! >= 0) merge(this.#before[row]!);
     for (let op = firstOp[row]!; op < firstOp[row + 1]!; op++) {
-      if (isWrite[op] === 0 && source[op]! >= 0) take(transactionOf[source[op]!]!);
+      if (isWrite[op] === 0 && source[op]! >= 0) merge(transactionOf[source[op]!]!);
     }
-    for (const other of this.#others.get(row) ?? []) take(other);
+    for (const other of this.#predecessors.get(row) ?? []) merge(other);
   }
 
   /** Applies both rules to the reads of a row. */
@@ -148,26 +155,29 @@ export class SessionOrder {
       if (isWrite[op] === 1 || source[op] === SKIP) continue;
       const writer = source[op] === INITIAL ? -1 : transactionOf[source[op]!]!;
       for (const { client, writes } of this.#writesOf[opKey[op]!]!) {
-        const seen = this.#last[row * this.#clients + client]! - Number(this.#client[row] === client);
+        const seen = this.#clocks[row * this.#clients + client]! - Number(this.#client[row] === client);
         const earlier = transactionOf[writes[this.#firstAfter(writes, seen) - 1]!] ?? -1;
         if (earlier >= 0 && earlier !== writer) {
           if (writer < 0) return 'broken';
-          isChanged = this.#precede(earlier, writer) || isChanged;
+          isChanged = this.#addOrder(earlier, writer) || isChanged;
         }
-        const later = transactionOf[writes[writer < 0 ? 0 : this.#firstBehind(writes, writer)]!] ?? -1;
-        if (later >= 0 && later !== row) isChanged = this.#precede(row, later) || isChanged;
+        const later = transactionOf[writes[writer < 0 ? 0 : this.#firstOrderedAfter(writes, writer)]!] ?? -1;
+        if (later >= 0 && later !== row) isChanged = this.#addOrder(row, later) || isChanged;
       }
     }
     return isChanged;
   }
 
-  /** The index of the first write of a client after this place. */
-  #firstAfter(writes: readonly number[], place: number): number {
-    return firstIndex(writes.length, (i) => this.#place[this.#reads.transactionOf[writes[i]!]!]! > place);
+  /** The index of a client's first write after this sequence number. */
+  #firstAfter(writes: readonly number[], sequence: number): number {
+    return firstIndex(
+      writes.length,
+      (i) => this.#sequence[this.#reads.transactionOf[writes[i]!]!]! > sequence,
+    );
   }
 
   /** The index of the first write of a client that certainly comes after `writer`. */
-  #firstBehind(writes: readonly number[], writer: number): number {
+  #firstOrderedAfter(writes: readonly number[], writer: number): number {
     return firstIndex(writes.length, (i) => {
       const row = this.#reads.transactionOf[writes[i]!]!;
       return row !== writer && this.#isBefore(writer, row);
@@ -175,19 +185,19 @@ export class SessionOrder {
   }
 
   #isBefore(first: number, second: number): boolean {
-    return this.#last[second * this.#clients + this.#client[first]!]! >= this.#place[first]!;
+    return this.#clocks[second * this.#clients + this.#client[first]!]! >= this.#sequence[first]!;
   }
 
-  /** Returns whether this was new. */
-  #precede(first: number, second: number): boolean {
+  /** Orders `first` before `second`, and returns whether that was new. */
+  #addOrder(first: number, second: number): boolean {
     if (this.#isBefore(first, second)) return false;
-    this.#last[second * this.#clients + this.#client[first]!] = this.#place[first]!;
+    this.#clocks[second * this.#clients + this.#client[first]!] = this.#sequence[first]!;
     this.#link(first, second);
     return true;
   }
 
   #link(first: number, second: number): void {
     this.#links.push(second);
-    pushTo(this.#others, second, first);
+    pushTo(this.#predecessors, second, first);
   }
 }

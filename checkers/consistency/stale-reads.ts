@@ -8,11 +8,11 @@ import { NEVER, type TransactionTable } from '../transactions/transaction-table.
 import type { CertainWrites } from './certain-writes.ts';
 
 export interface StaleRead {
-  /** The index of its invocation. */
+  /** The index of the read's invocation. */
   readonly id: number;
-  /** Since the first newer write had taken effect. */
+  /** The time since the first newer write took effect. */
   readonly nanos: number;
-  /** Newer writes, up to {@link maxVersions}. */
+  /** The number of newer writes, up to {@link maxVersions}. */
   readonly versions: number;
 }
 

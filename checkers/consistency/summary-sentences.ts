@@ -38,7 +38,7 @@ function guaranteeSentences(verdicts: GuaranteeVerdicts): string[] {
   ];
 }
 
-/** What breaks one of these breaks the stronger guarantees too. */
+/** The violated session guarantees, if any: violating one of them also violates the stronger guarantees. */
 function brokenSessions(verdicts: GuaranteeVerdicts): string[] {
   const sessions = sessionGuarantees.filter((each) => verdicts[each].verdict === 'broken');
   const broken =

@@ -9,8 +9,8 @@ import type { Objects } from './objects.ts';
 import { REMOVED } from './register-table.ts';
 
 /**
- * A value that was read, but that no operation wrote, was there before the history. Marks reads of it as reads of the initial value.
- * Returns the other registers: they may have held anything before.
+ * A value that was read but never written must be the initial value. Marks reads of it accordingly, and
+ * returns the remaining registers, whose initial value could be anything.
  */
 export function findInitialValues(table: TransactionTable): Set<number> {
   const { size, firstOp, isWrite, opKey, opValue, completed } = table;
@@ -32,19 +32,20 @@ export function findInitialValues(table: TransactionTable): Set<number> {
   return open;
 }
 
-/** Readings of the history that are tried before the result is open. */
+/** The number of interpretations to try before the result is unknown. */
 const maxReadings = 100;
 
-/** A violation for one possible reading of the history. */
+/** A violation under one possible interpretation of the history. */
 export interface Reading {
   readonly violation: Violation;
-  /** Reads that returned what was there before the history, though an operation wrote the same value. */
-  readonly older: readonly number[];
+  /** Reads assumed to have returned the initial value, although an operation wrote the same value. */
+  readonly initialReads: readonly number[];
 }
 
 /**
- * Checks each possible reading of the history: a read of a value that an operation wrote may also have returned what was there
- * before. Returns what breaks the guarantee, once for each reading, or that one of them keeps it.
+ * Checks each possible interpretation of the history: a read of a value that an operation wrote may also have
+ * returned the initial value. Returns a violation for each interpretation, or `holds` if the guarantee holds
+ * under one of them.
  */
 export function checkReadings(
   objects: Objects,
@@ -52,8 +53,8 @@ export function checkReadings(
 ): readonly Reading[] | 'holds' | 'unknown' {
   const { table, anyStart = new Set<number>() } = objects;
   const { isWrite, opKey, opValue, firstOp, completed } = table;
-  const older: number[] = [];
-  /** The values of these reads. The table has the initial value in their place. */
+  const initialReads: number[] = [];
+  /** The original values of the reads in `initialReads`, which the table replaces by the initial value. */
   const written = new Map<number, number>();
   const readings: Reading[] = [];
   const verdict = checkFrom(objects);
@@ -62,38 +63,41 @@ export function checkReadings(
   function checkFrom(reading: Objects): GuaranteeVerdict['verdict'] {
     const found = readings.length < maxReadings ? check(reading) : 'unknown';
     if (typeof found === 'string') return found;
-    readings.push({ violation: found, older: [...older] });
+    readings.push({ violation: found, initialReads: [...initialReads] });
     let verdict: GuaranteeVerdict['verdict'] = found.rows.some(isUncertain) ? 'unknown' : 'broken';
     const { source, transactionOf } = reading.reads;
     for (const read of operationsOf(found.rows)) {
       const isSeen = isWrite[read] === 0 && found.rows.includes(transactionOf[source[read]!] ?? -1);
-      if (!isSeen || !mayBeOlder(read)) continue;
-      const other = checkOlder(read);
+      if (!isSeen || !mayReadInitialValue(read)) continue;
+      const other = checkAsInitialRead(read);
       if (other === 'holds') return other;
       if (other === 'unknown') verdict = other;
     }
     return verdict;
   }
 
-  /** Without a completion, only a read of its value shows that it took effect, and that value may have been there before. */
+  /**
+   * An operation without a completion is known to have taken effect only from a read of its value, and that
+   * value may have been the initial one.
+   */
   function isUncertain(row: number): boolean {
     return completed[row] === NEVER && operationsOf([row]).some((op) => anyStart.has(opKey[op]!));
   }
 
-  /** A register had only one value before. */
-  function mayBeOlder(read: number): boolean {
-    const other = older.find((each) => opKey[each] === opKey[read]);
+  /** A register has only one initial value. */
+  function mayReadInitialValue(read: number): boolean {
+    const other = initialReads.find((each) => opKey[each] === opKey[read]);
     return anyStart.has(opKey[read]!) && (other === undefined || written.get(other) === opValue[read]);
   }
 
-  function checkOlder(read: number): GuaranteeVerdict['verdict'] {
+  function checkAsInitialRead(read: number): GuaranteeVerdict['verdict'] {
     const value = opValue[read]!;
     written.set(read, value);
-    older.push(read);
+    initialReads.push(read);
     opValue[read] = NIL;
     const found = checkFrom({ ...objects, reads: registerReads(table) });
     opValue[read] = value;
-    older.pop();
+    initialReads.pop();
     return found;
   }
 

@@ -6,10 +6,10 @@ import type { ReportInput } from './consistency-report.ts';
 
 const maxMs = 10_000;
 /** Longer histories take a second or more, and are left out if the time is up. */
-const maxEventsInVain = 500_000;
+const maxEventsAfterDeadline = 500_000;
 
 /** The checkers whose violations mean that the history is not linearizable. */
-const strict = ['linearizable', 'set'];
+const linearizabilityCheckers = ['linearizable', 'set'];
 
 export async function withConsistency(
   result: CheckResult,
@@ -17,10 +17,10 @@ export async function withConsistency(
   input: ReportInput,
   budget: Budget,
 ): Promise<CheckResult> {
-  const isViolated = strict.some((name) => result.parts?.[name]?.validity === 'invalid');
+  const isViolated = linearizabilityCheckers.some((name) => result.parts?.[name]?.validity === 'invalid');
   if (!isViolated) return result;
-  if (history.length > maxEventsInVain && budget.giveUp(0) !== undefined) return result;
-  // Loaded when used, because most histories are valid.
+  if (history.length > maxEventsAfterDeadline && budget.giveUp(0) !== undefined) return result;
+  // Loaded lazily, because most histories are valid.
   const { consistencyReport } = await import('./consistency-report.ts');
   const missedWrites = new Set(
     (result.counterexamples ?? []).flatMap(({ shape, culprit }) => (shape === 'stale-read' ? [culprit] : [])),

@@ -27,11 +27,11 @@ export const weakestBrokenBy: Readonly<Record<DirectAnomalyName, readonly Level[
 export interface DirectAnomaly {
   readonly name: DirectAnomalyName;
   readonly key: number;
-  /** The code of the value that shows it. */
+  /** The code of the value that shows the anomaly. */
   readonly value: number;
-  /** The operation that read it; absent for what only the version order shows. */
+  /** The operation that read the value; absent if only the version order shows the anomaly. */
   readonly read?: number;
-  /** The operation that wrote it. */
+  /** The operation that wrote the value. */
   readonly write?: number;
   /** Another operation that contradicts the read: an earlier one of the same transaction, or another read of the key. */
   readonly other?: number;

@@ -14,23 +14,23 @@ export interface LevelCycle {
 }
 
 export interface AssumedCycle {
-  /** The writers of a key that are taken to be in this order. */
+  /** The assumed order of a key's writers. */
   readonly assumed: readonly CycleEdge[];
   readonly edges: readonly CycleEdge[];
 }
 
 export interface IsolationAnalysis {
-  /** What was checked, with the same rows as the whole table. */
+  /** The table that was checked, with the same rows as the whole table. */
   readonly table: TransactionTable;
   readonly verdicts: LevelVerdicts;
   readonly anomalies: AnomalyList;
   readonly cycles: readonly LevelCycle[];
-  /** The write that an edge is about; undefined for edges of time. */
+  /** The write that an edge is about; undefined for process and real-time edges. */
   readonly writeOf: (edge: CycleEdge) => number | undefined;
   /** A serial order of the transactions that respects real time, if there is one. */
   readonly order?: Int32Array;
   /** Why some levels have no verdict. */
   readonly reason?: string;
-  /** Whether more time could give them one. */
+  /** Whether more time could decide the remaining levels. */
   readonly isOutOfTime?: boolean;
 }

@@ -19,8 +19,8 @@ export type Level = (typeof levels)[number];
 export type LevelVerdict = 'holds' | 'broken' | 'unknown';
 
 /**
- * The next weaker levels. Read atomic and causal consistency include the order of each session, which serializability and
- * snapshot isolation alone do not promise.
+ * The next weaker levels. Read atomic and causal consistency include session order, which serializability and
+ * snapshot isolation alone do not guarantee.
  */
 const directlyImplied: Readonly<Record<Level, readonly Level[]>> = {
   'read-uncommitted': [],

@@ -23,7 +23,7 @@ export class TransactionError extends Error {
   }
 }
 
-/** Keywords of EDN are strings with a colon. */
+/** The accepted names, without the colon of an EDN keyword. */
 const names: Readonly<Record<string, MicroOperation['name']>> = {
   r: 'r',
   read: 'r',
@@ -98,7 +98,7 @@ function nameOf(name: Json | undefined): MicroOperation['name'] | undefined {
 
 const allowed = 'expected a list of ["r", key, result], ["append", key, element] or ["w", key, value]';
 
-/** Without the colon that names have in EDN and in memory. */
+/** Formats a micro-operation without the colon that its name has in EDN and in memory. */
 function operationText(item: Json): string {
   if (!Array.isArray(item) || typeof item[0] !== 'string') return shortText(item);
   return shortText([item[0].replace(/^:/, ''), ...(item as readonly Json[]).slice(1)]);
@@ -109,7 +109,7 @@ function shortText(value: Json): string {
   return text.length > 80 ? `${text.slice(0, 80)}…` : text;
 }
 
-/** The type of data that an operation is for; undefined for a read without a result. */
+/** The data type that an operation implies; undefined for a read without a result. */
 export function dataTypeOf({ name, value }: MicroOperation): DataType | undefined {
   if (name === 'append') return 'lists';
   if (name === 'w') return 'registers';

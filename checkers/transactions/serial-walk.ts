@@ -12,7 +12,7 @@ export abstract class SerialWalk {
   readonly order: Int32Array;
   done = 0;
   readonly hasRun: Uint8Array;
-  /** The event that the walk has come to. */
+  /** The event that the walk has reached. */
   protected now = 0;
   protected readonly table: TransactionTable;
   /** By operation: the version that it wrote or read, or NO_VERSION. */

@@ -14,7 +14,7 @@ export const NEVER = 0x7fffffff;
 export const NIL = -1;
 
 /** Integers below this are their own code. */
-const smallCodes = 1 << 28;
+const directCodeLimit = 1 << 28;
 
 /** Maps keys and values to integers. Equal values (as JSON) have equal codes. */
 class ValueCodes {
@@ -22,12 +22,12 @@ class ValueCodes {
   readonly #values: Json[] = [];
 
   of(value: Json): number {
-    if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < smallCodes)
+    if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < directCodeLimit)
       return value;
     const identity = typeof value === 'number' ? value : canonicalJson(value);
     const known = this.#codes.get(identity);
     if (known !== undefined) return known;
-    const code = smallCodes + this.#values.length;
+    const code = directCodeLimit + this.#values.length;
     this.#codes.set(identity, code);
     this.#values.push(value);
     return code;
@@ -35,12 +35,12 @@ class ValueCodes {
 
   valueOf(code: number): Json {
     if (code === NIL) return null;
-    return code < smallCodes ? code : (this.#values[code - smallCodes] as Json);
+    return code < directCodeLimit ? code : (this.#values[code - directCodeLimit] as Json);
   }
 }
 
-/** Returns the column with room for `size` rows, in at least twice the memory if it has to grow. */
-export function withRoom<Column extends Int32Array | Uint8Array | Float64Array>(
+/** Returns the column, or a copy at least twice as large if it has no room for `size` rows. */
+export function withCapacity<Column extends Int32Array | Uint8Array | Float64Array>(
   column: Column,
   size: number,
 ): Column {
@@ -80,8 +80,8 @@ export class TransactionTable {
   /** By operation: the row of its key. */
   opKey = new Int32Array(4096);
   /**
-   * A write: the code of the value. A read of a register: the code, or NIL. A read of a list: its length if it is a prefix of the
-   * longest list of the key, otherwise -2 - its place in `divergentReads`.
+   * For a write, the code of the value. For a register read, the code or NIL. For a list read, its length if
+   * it is a prefix of the key's longest list, otherwise -2 minus its index in `divergentReads`.
    */
   opValue = new Int32Array(4096);
 
@@ -102,7 +102,7 @@ export class TransactionTable {
     return this.#keys.length;
   }
 
-  /** Returns the row of a key, which starts at 0 and has no gaps. */
+  /** Returns a key's row. Rows are numbered consecutively from 0. */
   keyRow(key: Json): number {
     return this.keyRowOf(this.codes.of(key));
   }
@@ -124,9 +124,9 @@ export class TransactionTable {
   addOp(isWrite: 0 | 1, key: number, value: number): void {
     const op = this.opCount++;
     if (op === this.opKey.length) {
-      this.isWrite = withRoom(this.isWrite, op + 1);
-      this.opKey = withRoom(this.opKey, op + 1);
-      this.opValue = withRoom(this.opValue, op + 1);
+      this.isWrite = withCapacity(this.isWrite, op + 1);
+      this.opKey = withCapacity(this.opKey, op + 1);
+      this.opValue = withCapacity(this.opValue, op + 1);
     }
     this.isWrite[op] = isWrite;
     this.opKey[op] = key;
@@ -151,7 +151,7 @@ export class TransactionTable {
   /** Adds the transaction whose operations were added since the last call. */
   endTransaction(status: number, process: number, invoked: number, completed: number): void {
     const row = this.size++;
-    if (row === this.status.length) this.expect(row + 1);
+    if (row === this.status.length) this.reserve(row + 1);
     this.status[row] = status;
     this.process[row] = process;
     this.invoked[row] = invoked;
@@ -160,15 +160,15 @@ export class TransactionTable {
   }
 
   /** Makes room for this many transactions, so that the columns grow only once. */
-  expect(transactions: number): void {
-    this.status = withRoom(this.status, transactions);
-    this.process = withRoom(this.process, transactions);
-    this.invoked = withRoom(this.invoked, transactions);
-    this.completed = withRoom(this.completed, transactions);
-    this.firstOp = withRoom(this.firstOp, this.status.length + 1);
-    this.isWrite = withRoom(this.isWrite, transactions * 3);
-    this.opKey = withRoom(this.opKey, transactions * 3);
-    this.opValue = withRoom(this.opValue, transactions * 3);
+  reserve(transactions: number): void {
+    this.status = withCapacity(this.status, transactions);
+    this.process = withCapacity(this.process, transactions);
+    this.invoked = withCapacity(this.invoked, transactions);
+    this.completed = withCapacity(this.completed, transactions);
+    this.firstOp = withCapacity(this.firstOp, this.status.length + 1);
+    this.isWrite = withCapacity(this.isWrite, transactions * 3);
+    this.opKey = withCapacity(this.opKey, transactions * 3);
+    this.opValue = withCapacity(this.opValue, transactions * 3);
   }
 
   /** The elements that a read of a list returned, as codes. */

@@ -14,7 +14,7 @@ import { type Level, LevelVerdicts, levels } from './levels.ts';
 import { checkLists } from './lists/check-lists.ts';
 import { listVersions } from './lists/list-versions.ts';
 import { TransactionError } from './micro-operation.ts';
-import { checkLevelOfRegisters, checkRegisters, isOverIn } from './registers/check-registers.ts';
+import { checkRegisterLevel, checkRegisters, stopConditionOf } from './registers/check-registers.ts';
 import { registerReads } from './registers/register-reads.ts';
 import { tableOfHistory } from './table-of-history.ts';
 import type { TransactionTable } from './transaction-table.ts';
@@ -26,7 +26,7 @@ import { Writers } from './writers.ts';
 export const transactionChecker = 'transactions';
 
 export interface TransactionOptions {
-  /** The level that the history has to keep. By default the strongest one. */
+  /** The level that the history must satisfy. By default the strongest one. */
   readonly consistency?: Level | undefined;
   /** The value of every register before the history; by default none was written. */
   readonly initial?: Json | undefined;
@@ -51,57 +51,57 @@ function checkHistory(history: History, options: TransactionOptions, budget: Bud
 
 const unlimited: Budget = { giveUp: () => undefined };
 
-/** `wanted` is decided first. Without a budget it takes as long as it needs. */
+/** The `requested` level is decided first. Without a budget there is no time limit. */
 export function checkTransactions(
   table: TransactionTable,
-  wanted = strongestLevel(table),
+  requested = strongestLevel(table),
   budget = unlimited,
 ): IsolationAnalysis {
-  const analysis = checkEvents(table, wanted, budget);
+  const analysis = checkEvents(table, requested, budget);
   return table.hasRealTime ? analysis : withoutRealTime(analysis);
 }
 
 /** Treats the order of events as real-time order. */
-function checkEvents(table: TransactionTable, wanted: Level, budget: Budget): IsolationAnalysis {
+function checkEvents(table: TransactionTable, requested: Level, budget: Budget): IsolationAnalysis {
   const writers = new Writers(table);
   const [repeated] = writers.repeated;
   if (repeated === undefined) {
     return table.dataType === 'lists'
-      ? checkLists(table, listVersions(table, writers), isOverIn(budget))
-      : checkRegisters(table, registerReads(table, writers), wanted, budget);
+      ? checkLists(table, listVersions(table, writers), stopConditionOf(budget))
+      : checkRegisters(table, registerReads(table, writers), requested, budget);
   }
   const analysis = checkEvents(
     withoutKeys(table, new Set(writers.repeated.map((op) => table.opKey[op]!))),
-    wanted,
+    requested,
     budget,
   );
-  // What the other keys violate is certain, but what they keep is not.
+  // Violations on the other keys are certain, but a level that holds for them may not hold for all keys.
   const verdicts = new LevelVerdicts();
   for (const level of analysis.verdicts.weakestBroken) verdicts.set(level, 'broken');
   return { ...analysis, verdicts, reason: repeatedWriteText(table, writers, repeated) };
 }
 
 /**
- * The same for a recording that does not name the clients. What needs the order of their transactions is broken or unknown, unless
- * a level holds that implies it.
+ * Like {@link checkTransactions}, for a recording that does not identify its clients. Levels that depend on
+ * session order are violated or unknown, unless a stronger level holds.
  */
 export function checkWithoutClients(
   table: TransactionTable,
-  wanted: Level = 'strict-serializable',
+  requested: Level = 'strict-serializable',
   budget = unlimited,
 ): IsolationAnalysis {
   for (let t = 0; t < table.size; t++) table.process[t] = t;
-  const analysis = checkTransactions(table, wanted, budget);
+  const analysis = checkTransactions(table, requested, budget);
   const verdicts = new LevelVerdicts();
   for (const level of levels) {
     const verdict = analysis.verdicts.get(level);
     if (verdict === 'broken' || !needsSessions.includes(level)) verdicts.set(level, verdict);
   }
-  const isLost = verdicts.isOpen(wanted) && !analysis.verdicts.isOpen(wanted);
+  const needsClients = verdicts.isOpen(requested) && !analysis.verdicts.isOpen(requested);
   return {
     ...analysis,
     verdicts,
-    ...(isLost ? { reason: 'the history does not identify its clients (add a process column)' } : {}),
+    ...(needsClients ? { reason: 'the history does not identify its clients (add a process column)' } : {}),
   };
 }
 
@@ -125,7 +125,7 @@ export function cannotBeChecked(history: History, { event, message }: Transactio
 /** Whether the transactions certainly violate the level. For registers this is cheaper than a whole check. */
 export function isBroken(table: TransactionTable, level: Level, budget: Budget): boolean {
   if (table.dataType === 'lists') return checkTransactions(table).verdicts.get(level) === 'broken';
-  return checkLevelOfRegisters(table, registerReads(table), level, isOverIn(budget)) === 'broken';
+  return checkRegisterLevel(table, registerReads(table), level, stopConditionOf(budget)) === 'broken';
 }
 
 function repeatedWriteText(table: TransactionTable, writers: Writers, write: number): string {
@@ -157,7 +157,7 @@ export function violatingTransactions(analysis: IsolationAnalysis): Set<number> 
   ]);
 }
 
-/** `history`: for the operations of the counterexamples. */
+/** `history` supplies the operations of the counterexamples. */
 export function resultOf(
   history: History,
   analysis: IsolationAnalysis,
@@ -173,24 +173,24 @@ export function resultOf(
   };
   const others = otherLevels(verdicts, level);
   const count = groupedDigits(table.size);
-  const keeps = table.size === 1 ? '1 transaction is' : `${count} transactions are`;
+  const subject = table.size === 1 ? '1 transaction is' : `${count} transactions are`;
   if (verdict === 'holds') {
     return {
       validity: 'valid',
-      summary: `${keeps} ${adjectives[level]}${inBrackets(others)}`,
+      summary: `${subject} ${adjectives[level]}${inParentheses(others)}`,
       details,
     };
   }
   if (verdict === 'unknown') {
     return {
       validity: 'unknown',
-      summary: `could not decide whether the transactions are ${adjectives[level]}${reason === undefined ? '' : `: ${reason}`}${inBrackets(others)}`,
+      summary: `could not decide whether the transactions are ${adjectives[level]}${reason === undefined ? '' : `: ${reason}`}${inParentheses(others)}`,
       details,
       ...(analysis.isOutOfTime === true && { lacks: [{ of: 'time' }] }),
     };
   }
   const counterexamples = counterexamplesOf(history, analysis, level);
-  // What happened comes first: it needs no name of a level.
+  // Lead with what happened, which readers can follow without knowing the levels.
   const sentences = [
     counterexamples[0]?.sentence,
     `not ${adjectives[level]}${withSessions(verdicts, level) === level ? '' : ' within sessions'}`,
@@ -204,7 +204,7 @@ export function resultOf(
   };
 }
 
-/** The strongest levels that hold and the weakest that are broken, as far as the verdict on `level` does not say it. */
+/** The strongest levels that hold and the weakest that are violated, apart from `level` itself. */
 function otherLevels(verdicts: LevelVerdicts, level: Level): string | undefined {
   const strongest = verdicts.strongest.filter((each) => each !== level);
   const broken = [...new Set(verdicts.weakestBroken.map((each) => withSessions(verdicts, each)))].filter(
@@ -220,8 +220,8 @@ function otherLevels(verdicts: LevelVerdicts, level: Level): string | undefined 
 }
 
 /**
- * Read atomic and causal consistency include the order of each session. Where snapshot isolation holds, only this order breaks them,
- * which the name of a stronger level says.
+ * Read atomic and causal consistency include session order. If snapshot isolation holds, only session order
+ * can violate them, which the name of the strong session level conveys better.
  */
 function withSessions(verdicts: LevelVerdicts, broken: Level): Level {
   const isSessionOnly = verdicts.get('snapshot-isolation') === 'holds';
@@ -230,16 +230,16 @@ function withSessions(verdicts: LevelVerdicts, broken: Level): Level {
     : broken;
 }
 
-function inBrackets(text: string | undefined): string {
+function inParentheses(text: string | undefined): string {
   return text === undefined ? '' : ` (${text})`;
 }
 
-/** A level in sentences. */
+/** A level's name as used in sentences. */
 function levelText(level: Level): string {
   return level.replaceAll('-', ' ');
 }
 
-/** After "the transactions are". */
+/** Each completes the sentence "the transactions are …". */
 const adjectives: Readonly<Record<Level, string>> = {
   'read-uncommitted': 'read uncommitted',
   'read-committed': 'read committed',

@@ -15,12 +15,12 @@ export function hasRealTime(history: History): boolean {
   return true;
 }
 
-/** The strongest level that the history can keep, as far as it is known. */
+/** The strongest level that can be checked for the history. */
 export function strongestLevel({ hasRealTime }: TransactionTable): Level {
   return hasRealTime ? 'strict-serializable' : 'strong-session-serializable';
 }
 
-/** Levels with real time are then broken only if a weaker one is. */
+/** Discards the verdicts on real-time levels, which are then violated only if a weaker level is. */
 export function withoutRealTime(analysis: IsolationAnalysis): IsolationAnalysis {
   const verdicts = new LevelVerdicts();
   for (const level of levels) if (!timedLevels.has(level)) verdicts.set(level, analysis.verdicts.get(level));

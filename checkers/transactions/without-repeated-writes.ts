@@ -2,7 +2,7 @@
 
 import { NIL, TransactionTable } from './transaction-table.ts';
 
-/** The same transactions without their operations on these keys. */
+/** A copy of the table without the operations on these keys. */
 export function withoutKeys(table: TransactionTable, keys: ReadonlySet<number>): TransactionTable {
   const { firstOp, isWrite, opKey, opValue, status, process, invoked, completed } = table;
   const rest = new TransactionTable(table.dataType, table.codes);

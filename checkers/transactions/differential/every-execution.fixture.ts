@@ -1,4 +1,4 @@
-// Decides isolation levels by trying every execution. The definitions are written down as they are, without any graph.
+// Decides isolation levels by trying every execution. It follows the definitions literally and uses no graph.
 
 import { KEYS } from './random-transactions.fixture.ts';
 import type { ScriptedOperation, ScriptedTransaction } from './scripted-transactions.fixture.ts';
@@ -6,10 +6,10 @@ import type { ScriptedOperation, ScriptedTransaction } from './scripted-transact
 /** By key: all values written, in order. The last one is the value of a register. */
 type State = readonly (readonly number[])[];
 
-/** Which transactions have to be over before another one may start. */
+/** Which transactions must complete before another one may start. */
 export type TimeRule = 'none' | 'sessions' | 'real time';
 
-const isOver = {
+const completesBefore = {
   none: () => false,
   sessions: (a: ScriptedTransaction, b: ScriptedTransaction) =>
     a.process === b.process && a.completed < b.invoked,
@@ -38,7 +38,7 @@ function isResult({ result }: ScriptedOperation, values: readonly number[]): boo
 export function isSerializable(all: readonly ScriptedTransaction[], rule: TimeRule): boolean {
   const transactions = all.filter(({ type }) => type !== 'fail');
   const done = new Set<ScriptedTransaction>();
-  const mustPrecede = isOver[rule];
+  const mustPrecede = completesBefore[rule];
   const run = (state: State): boolean => {
     if (transactions.every((each) => each.type === 'info' || done.has(each))) return true;
     return transactions.some((next) => {
@@ -61,7 +61,7 @@ export function isSnapshotIsolated(all: readonly ScriptedTransaction[], rule: Ti
   const transactions = all.filter(({ type }) => type !== 'fail');
   const snapshots = new Map<ScriptedTransaction, State>();
   const committed = new Set<ScriptedTransaction>();
-  const mustPrecede = isOver[rule];
+  const mustPrecede = completesBefore[rule];
   const run = (state: State): boolean => {
     if (transactions.every((each) => each.type === 'info' || committed.has(each))) return true;
     return transactions.some((next) => {

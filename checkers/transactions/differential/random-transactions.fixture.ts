@@ -6,10 +6,14 @@ import type { ScriptedOperation, ScriptedTransaction } from './scripted-transact
 
 export const KEYS = [0, 1];
 
-export function randomTransactions(seed: number, dataType: DataType, most = 5): ScriptedTransaction[] {
+export function randomTransactions(
+  seed: number,
+  dataType: DataType,
+  maxTransactions = 5,
+): ScriptedTransaction[] {
   const random = randomNumbers(seed);
   const below = (limit: number): number => Math.floor(random() * limit);
-  const count = 2 + below(most - 1);
+  const count = 2 + below(maxTransactions - 1);
   const nextValue = [1, 1];
   const calls = Array.from(
     { length: count },

@@ -36,7 +36,7 @@ export function historyOf(transactions: readonly ScriptedTransaction[], dataType
   return History.of(ops);
 }
 
-/** Concurrent transactions, one a process, as they are in a history; those in `failed` did not commit. */
+/** A history of concurrent transactions, one per process. Those in `failed` did not commit. */
 export function concurrent(
   transactions: readonly (readonly Json[])[],
   { failed = [] }: { readonly failed?: readonly number[] } = {},

@@ -1,4 +1,4 @@
-// The violations of a level as counterexamples, weakest level first.
+// Turns the violations of an isolation level into counterexamples, weakest level first.
 
 import type { Counterexample, CycleEvidence } from '../../counterexample.ts';
 import type { History } from '../../history/history.ts';
@@ -17,26 +17,26 @@ import { explainEdge, TransactionNames, witnessesOf } from './explain-edge.ts';
 import { transactionOf } from './transaction-of.ts';
 import { keyName } from './value-text.ts';
 
-/** The violations of `level` and of all that it implies. */
+/** The violations of `level` and of every level that it implies. */
 export function counterexamplesOf(
   history: History,
   analysis: IsolationAnalysis,
   level: Level,
 ): Counterexample[] {
   const { anomalies, cycles } = analysis;
-  const ofCycles = cycles
+  const fromCycles = cycles
     .filter((cycle) => impliedBy[level].has(cycle.level))
     .map((cycle) => ({ weakest: cycle.level, counterexample: explainCycle(history, analysis, cycle) }));
   const direct = anomalies.names.flatMap((name) => {
-    // A cycle of the same level says more.
+    // A cycle at the same level is more informative.
     const weakest = weakestBrokenBy[name].findLast((each) => impliedBy[level].has(each));
     const [example] = anomalies.examples(name);
     if (weakest === undefined || example === undefined) return [];
-    return [{ weakest, counterexample: explainDirectly(history, analysis, example) }];
+    return [{ weakest, counterexample: explainDirectAnomaly(history, analysis, example) }];
   });
   // The same transactions may violate several levels in the same way.
   const seen = new Set<string>();
-  return [...ofCycles, ...direct]
+  return [...fromCycles, ...direct]
     .sort((a, b) => levels.indexOf(a.weakest) - levels.indexOf(b.weakest))
     .map(({ counterexample }) => counterexample)
     .filter(({ evidence, observed }) => {
@@ -114,11 +114,11 @@ function meaningOf(
   if (edges.length !== 2 || missed === undefined) return '';
   const [reader, writer] = [names.of(missed.from), names.of(missed.to)];
   if (name === 'lost update') return `, in which ${reader} changed ${key} without seeing ${writer}'s change`;
-  const isPart = name === 'read skew' && edges.some(({ kind }) => kind === WR);
-  return isPart ? `, in which ${reader} saw only part of what ${writer} wrote` : '';
+  const isPartialRead = name === 'read skew' && edges.some(({ kind }) => kind === WR);
+  return isPartialRead ? `, in which ${reader} saw only part of what ${writer} wrote` : '';
 }
 
-function explainDirectly(
+function explainDirectAnomaly(
   history: History,
   analysis: IsolationAnalysis,
   anomaly: DirectAnomaly,
@@ -165,7 +165,10 @@ function firstReader(table: TransactionTable, { name, key, value }: DirectAnomal
   return undefined;
 }
 
-/** A read that has another element at the first place where the list of an anomaly differs from the others. */
+/**
+ * Another read of the key that reaches the first position at which the anomalous list differs from the
+ * longest one.
+ */
 function otherReader(table: TransactionTable, { key, read }: DirectAnomaly): number | undefined {
   const list = read === undefined ? [] : table.listRead(read);
   const length = 1 + list.findIndex((value, i) => value !== table.longest[key]![i]);

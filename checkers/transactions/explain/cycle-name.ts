@@ -24,7 +24,7 @@ function dataName(edges: readonly CycleEdge[]): string {
   return isRw.some((rw, i) => rw && isRw[(i + 1) % isRw.length]) ? 'G2-item' : 'G-nonadjacent';
 }
 
-/** A common name that says more, if there is one. */
+/** A more descriptive common name, if there is one. */
 export function commonName(
   analysis: IsolationAnalysis,
   edges: readonly CycleEdge[],
@@ -49,12 +49,12 @@ const commonNames: Readonly<Record<string, string>> = {
   'G1c-process': 'future read in a session',
 };
 
-/** Reads after a write that have to miss it until it counts as lost: one may have asked a replica that is late. */
-const missingReads = 2;
+/** One read that misses a write is not enough to call it lost: it may have hit a lagging replica. */
+const minReadsMissingWrite = 2;
 
 /**
- * Whether a write that a transaction missed, though it was acknowledged before, was never returned by any read: by none of several later
- * ones, or by a list that has what was appended after it.
+ * Whether an acknowledged write that a transaction missed was never returned by any read: neither by several
+ * later reads, nor in a list that contains later appends.
  */
 function isLostWrite({ table, writeOf }: IsolationAnalysis, edges: readonly CycleEdge[]): boolean {
   const { isWrite, opKey, opValue, invoked, completed, longest } = table;
@@ -76,7 +76,7 @@ function isLostWrite({ table, writeOf }: IsolationAnalysis, edges: readonly Cycl
   if (seen.has(value)) return false;
   // A later write replaces a value, but only adds to a list.
   if (isList && [...later].some((each) => seen.has(each))) return true;
-  return reads >= missingReads && (isList || later.size === 0);
+  return reads >= minReadsMissingWrite && (isList || later.size === 0);
 }
 
 /** Whether a transaction replaced a version of a key that it had not read: the other one's update is lost. */

@@ -1,4 +1,4 @@
-// Anomalies that need no cycle, in words.
+// Describes the anomalies that need no cycle.
 
 import type { DirectAnomaly, DirectAnomalyName } from '../anomalies.ts';
 import type { TransactionTable } from '../transaction-table.ts';
@@ -16,19 +16,19 @@ export const directAnomalyTitles: Readonly<Record<DirectAnomalyName, string>> = 
   'dirty update': 'dirty update',
 };
 
-interface AnomalyWords {
+interface AnomalyClauses {
   /** What was seen, as a clause. */
   readonly seen: string;
   /** Why it is impossible, as a clause. */
   readonly but: string;
 }
 
-/** `nameOf`: the names of the transactions of an operation. */
+/** `nameOf` returns the name of an operation's transaction. */
 export function explainAnomaly(
   table: TransactionTable,
   { name, key: row, value: code, read, write, other }: DirectAnomaly,
   nameOf: (op: number) => string,
-): AnomalyWords {
+): AnomalyClauses {
   const { codes, opValue } = table;
   const isList = table.dataType === 'lists';
   const key = keyName(table.keyName(row));
@@ -78,7 +78,7 @@ export function explainAnomaly(
     return listText(op === undefined ? [] : table.listRead(op).map((each) => codes.valueOf(each)));
   }
 
-  /** What the transaction's earlier operations on the list make of it. */
+  /** Describes what the list must contain, given the transaction's earlier operations on it. */
   function ownListText(op: number): string {
     const { firstOp, isWrite, opKey } = table;
     let list: number[] | undefined;

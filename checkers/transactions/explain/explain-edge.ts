@@ -21,7 +21,7 @@ export class TransactionNames {
   }
 }
 
-/** `isBrief`: without the reasons for an inferred order of writes. */
+/** With `isBrief`, omits the reasons for an inferred write order. */
 export function explainEdge(
   analysis: IsolationAnalysis,
   edge: CycleEdge,
@@ -38,7 +38,7 @@ export function explainEdge(
   const value = keyText(table.codes.valueOf(table.opValue[write]!));
   const isList = table.dataType === 'lists';
   const reasons = inferredFrom.map((each) => explainEdge(analysis, each, names));
-  const inBrackets = isBrief || reasons.length === 0 ? '' : ` (${list(reasons)})`;
+  const parenthetical = isBrief || reasons.length === 0 ? '' : ` (${list(reasons)})`;
   switch (kind) {
     case WR:
       return isList
@@ -47,10 +47,10 @@ export function explainEdge(
     case RW:
       return isList
         ? `${a} read ${key} without the ${value} that ${b} appended`
-        : `${a} read ${key} as ${readBy(table, from, write)}, without the ${value} that ${b} wrote${inBrackets === '' ? '' : ` after it${inBrackets}`}`;
+        : `${a} read ${key} as ${readBy(table, from, write)}, without the ${value} that ${b} wrote${parenthetical === '' ? '' : ` after it${parenthetical}`}`;
     case WW_UNREAD:
     case WW: {
-      const reader = readerOfOrder(table, edge, write);
+      const reader = orderWitness(table, edge, write);
       const shown = reader === undefined ? 'a transaction' : names.of(reader);
       const before = appendedBy(table, from, write);
       if (kind === WW_UNREAD)
@@ -59,16 +59,16 @@ export function explainEdge(
       const last = inferredFrom.at(-1);
       return last === undefined
         ? `${a} wrote ${key} before ${b}`
-        : `${names.of(last.to)} still read ${key} as ${value}, which ${b} wrote, after ${a} had changed it${inBrackets}`;
+        : `${names.of(last.to)} still read ${key} as ${value}, which ${b} wrote, after ${a} had changed it${parenthetical}`;
     }
     default:
       return `${a} and ${b} both changed ${key}, and ${a} had read it without the ${value} from ${b}`;
   }
 }
 
-/** The transactions that an explanation names besides the two. */
+/** The transactions that an edge's explanation names besides its two ends. */
 export function witnessesOf(analysis: IsolationAnalysis, edge: CycleEdge): readonly number[] {
-  const reader = readerOfOrder(analysis.table, edge, analysis.writeOf(edge));
+  const reader = orderWitness(analysis.table, edge, analysis.writeOf(edge));
   const others = (edge.inferredFrom ?? []).flatMap((each) => [
     each.from,
     each.to,
@@ -78,7 +78,7 @@ export function witnessesOf(analysis: IsolationAnalysis, edge: CycleEdge): reado
 }
 
 /** The first transaction whose read of a list shows in which order two others appended to it. */
-function readerOfOrder(
+function orderWitness(
   table: TransactionTable,
   { kind, from }: CycleEdge,
   write: number | undefined,
@@ -86,7 +86,7 @@ function readerOfOrder(
   if (write === undefined || table.dataType !== 'lists' || (kind !== WW && kind !== WW_UNREAD))
     return undefined;
   const key = table.opKey[write]!;
-  // An element that was never read comes behind all that were, so a read of the other one is enough.
+  // An element that was never read comes after all that were, so a read of the other element is enough.
   const last = kind === WW ? table.opValue[write] : valuesOf(table, from, write, 1).at(-1);
   const length = 1 + table.longest[key]!.indexOf(last ?? -1);
   if (length === 0) return undefined;
@@ -97,7 +97,7 @@ function readerOfOrder(
   return undefined;
 }
 
-/** The value of a register that the transaction read. `write`: one of the same key. */
+/** The value that transaction `t` read from the register that `write` writes. */
 function readBy(table: TransactionTable, t: number, write: number): string {
   const value = valuesOf(table, t, write, 0)[0];
   return value === undefined || value === NIL ? 'never written' : keyText(table.codes.valueOf(value));

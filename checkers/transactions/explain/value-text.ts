@@ -1,4 +1,4 @@
-// Keys and values in sentences.
+// Formats keys and values for sentences.
 
 import type { Json } from '../../json.ts';
 import { readableJson } from '../../readable-json.ts';
@@ -10,12 +10,12 @@ export function keyText(value: Json): string {
   return text.length <= 60 ? text : `${text.slice(0, 59)}…`;
 }
 
-/** A number alone would look like a value. */
+/** Prefixes a numeric key with "key", because a number alone would look like a value. */
 export function keyName(key: Json): string {
   return typeof key === 'number' ? `key ${key}` : keyText(key);
 }
 
-/** The last elements of a long list matter most. */
+/** Formats a list. A long list is cut to its last elements, which matter most. */
 export function listText(list: readonly Json[]): string {
   const shown = list.slice(-8).map(keyText).join(' ');
   return list.length > 8 ? `[… ${shown}]` : `[${shown}]`;

@@ -1,6 +1,6 @@
-// Edges of a graph in columns, while it is built.
+// The edges of a graph under construction, stored in columns.
 
-import { withRoom } from '../transaction-table.ts';
+import { withCapacity } from '../transaction-table.ts';
 
 export class EdgeList {
   count = 0;
@@ -14,10 +14,10 @@ export class EdgeList {
     if (from === to) return;
     const edge = this.count++;
     if (edge === this.from.length) {
-      this.from = withRoom(this.from, edge + 1);
-      this.to = withRoom(this.to, edge + 1);
-      this.kind = withRoom(this.kind, edge + 1);
-      this.about = withRoom(this.about, edge + 1);
+      this.from = withCapacity(this.from, edge + 1);
+      this.to = withCapacity(this.to, edge + 1);
+      this.kind = withCapacity(this.kind, edge + 1);
+      this.about = withCapacity(this.about, edge + 1);
     }
     this.from[edge] = from;
     this.to[edge] = to;

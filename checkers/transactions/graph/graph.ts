@@ -2,13 +2,19 @@
 
 import type { EdgeList } from './edge-list.ts';
 
-/** The kinds of edges, as bits: one wrote after, read from, or did not yet see the other; or it simply came later. */
+/**
+ * Edge kinds, as bits: write-write, write-read and read-write dependencies, process order and real-time
+ * order.
+ */
 export const WW = 1;
 export const WR = 2;
 export const RW = 4;
 export const PROCESS = 8;
 export const REALTIME = 16;
-/** The order of two writers that holds unless an update is lost. Only snapshot isolation and stronger levels promise it. */
+/**
+ * The order of two writers that holds unless an update is lost. Only snapshot isolation and stronger levels
+ * guarantee it.
+ */
 export const WW_UNLESS_LOST = 32;
 /** The order of a write that was never read: it comes after all that were. */
 export const WW_UNREAD = 64;
@@ -25,7 +31,7 @@ export interface Graph {
   readonly about: Int32Array;
 }
 
-/** `transactions`: of the first vertices. The others are hubs. */
+/** `transactions` holds the transactions of the first vertices. The remaining vertices are hubs. */
 export function graphOf(size: number, transactions: Int32Array, edges: EdgeList): Graph {
   const { count, from, to, kind, about } = edges;
   const start = new Int32Array(size + 1);
@@ -42,10 +48,10 @@ export function graphOf(size: number, transactions: Int32Array, edges: EdgeList)
   };
   graph.transaction.set(transactions);
   for (let edge = 0; edge < count; edge++) {
-    const place = next[from[edge]!]!++;
-    graph.to[place] = to[edge]!;
-    graph.kind[place] = kind[edge]!;
-    graph.about[place] = about[edge]!;
+    const slot = next[from[edge]!]!++;
+    graph.to[slot] = to[edge]!;
+    graph.kind[slot] = kind[edge]!;
+    graph.about[slot] = about[edge]!;
   }
   return graph;
 }

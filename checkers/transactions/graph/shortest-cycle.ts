@@ -3,7 +3,7 @@
 import type { Graph } from './graph.ts';
 
 export interface CycleEdge {
-  /** Transactions. */
+  /** `from` and `to` are transactions. */
   readonly from: number;
   readonly to: number;
   readonly kind: number;
@@ -15,8 +15,8 @@ export interface CycleEdge {
   readonly inferredFrom?: readonly CycleEdge[];
 }
 
-/** Edges that are looked at before the shortest cycle found so far is returned. */
-const patience = 2_000_000;
+/** The number of edges to visit before returning the shortest cycle found so far. */
+const maxEdgeVisits = 2_000_000;
 
 /** Searches breadth first from each transaction of the smallest component. */
 export function shortestCycle(
@@ -34,10 +34,10 @@ export function shortestCycle(
   const depth = new Int32Array(size);
   const reached = new Int32Array(size).fill(-1);
   let shortest: CycleEdge[] | undefined;
-  let left = patience;
+  let remainingVisits = maxEdgeVisits;
   for (const root of component) {
     if (transaction[root] === -1) continue;
-    if (left < 0 && shortest !== undefined) break;
+    if (remainingVisits < 0 && shortest !== undefined) break;
     const last = search(root);
     if (last === -1) continue;
     const cycle = cycleTo(root, last);
@@ -55,7 +55,7 @@ export function shortestCycle(
       const v = queue[i]!;
       for (let edge = start[v]!; edge < start[v + 1]!; edge++) {
         const w = to[edge]!;
-        left--;
+        remainingVisits--;
         if ((kind[edge]! & mask) === 0 || isInside[w] === 0) continue;
         if (w === root) {
           edgeTo[root] = edge;

@@ -17,19 +17,19 @@ import { readsOfLists } from './reads-of-lists.ts';
 import { type Replay, type ReplayRules, replay } from './replay.ts';
 
 const everyKind = 0xff;
-/** Hidden lost updates are no cycles for levels that allow them. */
+/** Leaves out WW_UNLESS_LOST: hidden lost updates are not cycles at levels that allow them. */
 const writes = WW | WW_UNREAD;
 const dependencies = writes | WR | RW;
 
-/** More transactions are not searched for an order of their blind writes where the replay finds none. */
-const maxForSeparation = 50_000;
+/** With more transactions, an order of the blind writes is not searched for when the replay finds none. */
+const maxSeparationTransactions = 50_000;
 
 export function checkLists(
   table: TransactionTable,
   versions: ListVersions = listVersions(table),
-  isOver = (): boolean => false,
+  shouldStop = (): boolean => false,
 ): IsolationAnalysis {
-  return new ListChecker(table, versions).check(isOver);
+  return new ListChecker(table, versions).check(shouldStop);
 }
 
 class ListChecker {
@@ -45,8 +45,8 @@ class ListChecker {
     this.#serial = replay(table, versions);
   }
 
-  /** `isOver` is polled between passes over the table. */
-  check(isOver: () => boolean): IsolationAnalysis {
+  /** `shouldStop` is polled between passes over the table. */
+  check(shouldStop: () => boolean): IsolationAnalysis {
     const { anomalies } = this.#versions;
     for (const name of anomalies.names) {
       for (const level of weakestBrokenBy[name]) this.#verdicts.set(level, 'broken');
@@ -58,9 +58,9 @@ class ListChecker {
       cycles: this.#cycles,
       writeOf: (edge: CycleEdge) => this.#writeOf(edge),
     };
-    const late = { ...analysis, isOutOfTime: true, reason: 'the check ran out of time' };
-    if (isOver()) return late;
-    if (isProof(this.#serial, true) && anomalies.names.length === 0) {
+    const outOfTime = { ...analysis, isOutOfTime: true, reason: 'the check ran out of time' };
+    if (shouldStop()) return outOfTime;
+    if (provesLevel(this.#serial, true) && anomalies.names.length === 0) {
       this.#verdicts.set('strict-serializable', 'holds');
       return { ...analysis, order: this.#serial.order };
     }
@@ -76,13 +76,16 @@ class ListChecker {
       () => this.#checkWeak(),
     ];
     for (const pass of passes) {
-      if (isOver()) return late;
+      if (shouldStop()) return outOfTime;
       pass();
     }
     return analysis;
   }
 
-  /** A write to the same key of the transaction that wrote the version, or that appended an unread element. */
+  /**
+   * The write operation that an edge is about: the one that wrote the version, or that appended an unread
+   * element.
+   */
   #writeOf({ from, to, kind, about }: CycleEdge): number | undefined {
     if (about < 0) return undefined;
     const writer = kind === WR ? from : to;
@@ -99,7 +102,10 @@ class ListChecker {
     this.#cycles.push({ level, edges });
   }
 
-  /** The levels that promise nothing about time. All their cycles are among the transactions that the replay could not run. */
+  /**
+   * Checks the levels without time constraints. All their cycles are among the transactions that the replay
+   * could not run.
+   */
   #checkUntimed(): void {
     if (this.#serial.done === this.#serial.order.length) {
       this.#verdicts.set('serializable', 'holds');
@@ -118,7 +124,7 @@ class ListChecker {
     if (this.#verdicts.isOpen('read-committed'))
       this.#breakLevel('read-committed', cycleIn(graph, writes | WR));
     const lost = findLostUpdate(this.#table, this.#versions);
-    // A transaction that contradicts itself has often lost an update, which says more.
+    // A transaction that contradicts itself has often lost an update, which is more informative.
     if (this.#verdicts.isOpen('snapshot-isolation') || this.#versions.anomalies.has('internal')) {
       const edges = lost.length > 0 ? lost : cycleIn(withoutAdjacentRw(graph), everyKind);
       this.#breakLevel('snapshot-isolation', edges);
@@ -155,13 +161,17 @@ class ListChecker {
   #checkTimed(level: Level, rules: ReplayRules, realTime = false): void {
     if (!this.#verdicts.isOpen(level)) return;
     const run = replay(this.#table, this.#versions, rules);
-    if (isProof(run, realTime)) {
+    if (provesLevel(run, realTime)) {
       this.#verdicts.set(level, 'holds');
       return;
     }
     const time = realTime ? { realTime } : { sessions: true };
     this.#breakLevel(level, this.#timedCycle(run, rules.snapshots === true, time));
-    if (!this.#verdicts.isOpen(level) || rules.snapshots !== true || run.order.length > maxForSeparation)
+    if (
+      !this.#verdicts.isOpen(level) ||
+      rules.snapshots !== true ||
+      run.order.length > maxSeparationTransactions
+    )
       return;
     const all = Int32Array.from(this.#versions.committed.keys()).filter(
       (t) => this.#versions.committed[t] === 1,
@@ -170,8 +180,11 @@ class ListChecker {
   }
 
   #separateBlindWriters(level: Level, graph: Graph): void {
-    const answer = canSeparate(withoutAdjacentRw(graph), blindWriters(this.#table, this.#versions, graph));
-    if (answer !== undefined) this.#verdicts.set(level, answer ? 'holds' : 'broken');
+    const isSeparable = canSeparate(
+      withoutAdjacentRw(graph),
+      blindWriters(this.#table, this.#versions, graph),
+    );
+    if (isSeparable !== undefined) this.#verdicts.set(level, isSeparable ? 'holds' : 'broken');
   }
 
   #timedCycle(run: Replay, snapshots: boolean, time: TimeEdges): CycleEdge[] {
@@ -181,8 +194,8 @@ class ListChecker {
   }
 
   /**
-   * Besides those that never ran: what forced the first late transaction to wait. It had not committed when the late one completed,
-   * and was invoked before the late one ran.
+   * The transactions that never ran, plus those that forced the first late transaction to wait: they had not
+   * committed when it completed, and were invoked before it ran.
    */
   #lateOrNotRun(run: Replay): Int32Array {
     const { order, done, doneBeforeLate, late, lateUntil } = run;
@@ -199,11 +212,14 @@ class ListChecker {
   }
 }
 
-function isProof({ order, done, late }: Replay, realTime: boolean): boolean {
+function provesLevel({ order, done, late }: Replay, realTime: boolean): boolean {
   return done === order.length && (!realTime || late < 0);
 }
 
-/** A read that misses a write says more than the order that follows from it, so cycles without that order come first. */
+/**
+ * A read that misses a write is more informative than the order inferred from it, so cycles without that
+ * order come first.
+ */
 function cycleIn(graph: Graph, mask: number): CycleEdge[] {
   for (const kinds of (mask & RW) === 0 ? [mask] : [mask & ~WW_UNREAD, mask]) {
     const found = components(graph, kinds);

@@ -22,7 +22,7 @@ export interface TimeEdges {
   readonly realTime?: boolean;
 }
 
-/** `members`: the transactions, by increasing row. */
+/** `members` holds the transactions' rows in increasing order. */
 export function dependencyGraph(
   table: TransactionTable,
   versions: ListVersions,
@@ -106,13 +106,13 @@ function addUnread(
     const hub = size++;
     for (const vertex of both) edges.add(vertex, hub, kind, about);
     for (const writer of others) edges.add(hub, writer, kind, about);
-    // Two that did both are a lost update: each precedes the other.
+    // Two transactions that did both are a lost update: each precedes the other.
     for (const [i, vertex] of both.entries()) edges.add(vertex, both[(i + 1) % both.length]!, kind, about);
   }
   return size;
 }
 
-/** A hub for each completion, in a chain, so that the edges are linear in number. Returns the new size. */
+/** Adds a chain of hubs, one per completion, so that the number of edges is linear. Returns the new size. */
 function addRealTime(
   edges: EdgeList,
   size: number,
@@ -127,10 +127,11 @@ function addRealTime(
     edges.add(vertexOf.get(t)!, size + i, REALTIME, -1);
     if (i > 0) edges.add(size + i - 1, size + i, REALTIME, -1);
   }
-  let over = 0;
+  let completedCount = 0;
   for (const t of members.slice().sort((a, b) => invoked[a]! - invoked[b]!)) {
-    while (over < completions.length && completed[completions[over]!]! < invoked[t]!) over++;
-    if (over > 0) edges.add(size + over - 1, vertexOf.get(t)!, REALTIME, -1);
+    while (completedCount < completions.length && completed[completions[completedCount]!]! < invoked[t]!)
+      completedCount++;
+    if (completedCount > 0) edges.add(size + completedCount - 1, vertexOf.get(t)!, REALTIME, -1);
   }
   return size + completions.length;
 }

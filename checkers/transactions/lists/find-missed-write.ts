@@ -7,8 +7,8 @@ import { sessionPredecessors } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import type { ListVersions } from './list-versions.ts';
 
-/** Earlier transactions that are looked at for each reader. The nearest ones come first. */
-const maxEarlier = 2_000;
+/** The number of earlier transactions to examine for each reader, nearest first. */
+const maxPredecessors = 2_000;
 
 /**
  * The cycle of a transaction that missed a write, and how the write came before it: for `read-atomic` in its own session or by a
@@ -35,28 +35,28 @@ export function findMissedWrite(
       const key = opKey[op]!;
       if (isWrite[op] === 0 && opVersion[op] !== NO_VERSION && !seen.has(key)) seen.set(key, opVersion[op]!);
     }
-    /** By earlier transaction: the edge to the next one on the way to the reader. */
-    const way = new Map<number, CycleEdge>();
+    /** By earlier transaction: the next edge on its path to the reader. */
+    const edgeFrom = new Map<number, CycleEdge>();
     const queue = seen.size === 0 ? [] : [reader];
     for (const t of queue) {
-      if (way.size > maxEarlier) break;
+      if (edgeFrom.size > maxPredecessors) break;
       for (const edge of edgesTo(t)) {
-        if (edge.from === reader || way.has(edge.from)) continue;
-        way.set(edge.from, edge);
+        if (edge.from === reader || edgeFrom.has(edge.from)) continue;
+        edgeFrom.set(edge.from, edge);
         const about = missedWriteOf(edge.from, seen);
-        if (about !== undefined) return [{ from: reader, to: edge.from, kind: RW, about }, ...wayFrom(edge)];
+        if (about !== undefined) return [{ from: reader, to: edge.from, kind: RW, about }, ...pathFrom(edge)];
         if (level === 'causal') queue.push(edge.from);
       }
     }
     return [];
 
-    function wayFrom(edge: CycleEdge): CycleEdge[] {
-      const next = way.get(edge.to);
-      return next === undefined ? [edge] : [edge, ...wayFrom(next)];
+    function pathFrom(edge: CycleEdge): CycleEdge[] {
+      const next = edgeFrom.get(edge.to);
+      return next === undefined ? [edge] : [edge, ...pathFrom(next)];
     }
   }
 
-  /** What directly comes before the transaction: what it read from, and its session. */
+  /** The edges into a transaction: from the transactions that it read from, and from its session. */
   function* edgesTo(to: number): Generator<CycleEdge> {
     for (let op = firstOp[to]!; op < firstOp[to + 1]!; op++) {
       const version = opVersion[op]!;
@@ -68,7 +68,7 @@ export function findMissedWrite(
     }
   }
 
-  /** A version that it wrote after one that was seen. */
+  /** A version that transaction `t` wrote after the version that the reader saw. */
   function missedWriteOf(t: number, seen: ReadonlyMap<number, number>): number | undefined {
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       const version = opVersion[op]!;

@@ -36,7 +36,7 @@ class VersionNumbers implements ListVersions {
   readonly #transactionOf: Int32Array;
   /** By version: whether the transaction that wrote it appended to the key again later. */
   readonly #isIntermediate: Uint8Array;
-  /** By key: the write of the first element of an aborted transaction, and its place in the list. */
+  /** By key: the first element written by an aborted transaction, and its index in the list. */
   readonly #aborted = new Map<number, { readonly at: number; readonly write: number }>();
 
   constructor(table: TransactionTable, writers: Writers) {
@@ -156,7 +156,7 @@ class VersionNumbers implements ListVersions {
             other: before,
           });
         }
-        // After an anomaly it still orders this transaction against those that wrote what it saw.
+        // Even an anomalous read orders this transaction relative to the writers of what it saw.
         opVersion[op] = version;
         if (length > 0) this.#findUncommitted(op, t, length);
       }
@@ -164,7 +164,7 @@ class VersionNumbers implements ListVersions {
     }
   }
 
-  /** A read of an intermediate version, or of an element of an aborted transaction. */
+  /** Records a read of an intermediate version, or of an aborted transaction's element. */
   #findUncommitted(read: number, t: number, length: number): void {
     const key = this.#table.opKey[read]!;
     const version = this.opVersion[read]!;
@@ -193,7 +193,7 @@ class VersionNumbers implements ListVersions {
     return true;
   }
 
-  /** A read that already shows an element that the same transaction appends later. */
+  /** Records a read that already shows an element that the same transaction appends later. */
   #findFutureRead(t: number): void {
     const { firstOp, isWrite, opKey, opValue, longest } = this.#table;
     const start = firstOp[t]!;
@@ -210,15 +210,15 @@ class VersionNumbers implements ListVersions {
     }
   }
 
-  /** Adds the anomalies of a read that is no prefix of the longest one. */
+  /** Adds the anomalies of a read that is not a prefix of the longest one. */
   #addDivergentRead(read: number, t: number, before: number): void {
     const { anomalies } = this;
     const { opKey, longest, status } = this.#table;
     const key = opKey[read]!;
     const list = this.#table.listRead(read);
     if (before >= 0) anomalies.add({ name: 'internal', key, value: list.at(-1) ?? -1, read, other: before });
-    const place = list.findIndex((value, i) => value !== longest[key]![i]);
-    anomalies.add({ name: 'incompatible order', key, value: list[place] ?? -1, read });
+    const index = list.findIndex((value, i) => value !== longest[key]![i]);
+    anomalies.add({ name: 'incompatible order', key, value: list[index] ?? -1, read });
     const seen = new Set<number>();
     for (const value of list) {
       const write = this.#writers.find(key, value);

@@ -8,7 +8,7 @@ import type { ListVersions } from './list-versions.ts';
 
 interface ListReads {
   readonly reads: RegisterReads;
-  /** Transactions of which the first wrote a version, and the second the next one. */
+  /** Pairs of transactions that wrote consecutive versions. */
   readonly known: readonly (readonly [number, number])[];
 }
 

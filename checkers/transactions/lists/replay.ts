@@ -26,7 +26,7 @@ export interface Replay {
   readonly late: number;
   /** The length of the order when the first late transaction completed. */
   readonly doneBeforeLate: number;
-  /** The event at which it ran; the number of events if it never did. */
+  /** The event at which the late transaction ran; the number of events if it never did. */
   readonly lateUntil: number;
 }
 
@@ -77,13 +77,13 @@ class SerialReplay extends SerialWalk implements Replay {
   }
 
   protected override tryToRun(t: number): void {
-    if (!this.canRead(t) || !this.canWrite(t)) return;
+    if (!this.checkReadsOrWait(t) || !this.checkWritesOrWait(t)) return;
     this.read(t);
     this.write(t);
   }
 
-  /** Whether all versions that it reads and replaces exist. Otherwise it waits. */
-  protected canRead(t: number): boolean {
+  /** Whether all versions that the transaction reads and replaces exist. If not, queues it to wait. */
+  protected checkReadsOrWait(t: number): boolean {
     const before = this.#before?.[t] ?? -1;
     if (before >= 0 && this.hasRun[before] === 0) {
       this.wait(t, this.#writer.length + before);
@@ -101,8 +101,11 @@ class SerialReplay extends SerialWalk implements Replay {
     return true;
   }
 
-  /** Whether no other transaction still has to read a version that it replaces. Otherwise it waits. */
-  protected canWrite(t: number, hasRead = false): boolean {
+  /**
+   * Whether no other transaction still has to read a version that this one replaces. If one does, queues it
+   * to wait.
+   */
+  protected checkWritesOrWait(t: number, hasRead = false): boolean {
     const { firstOp, isWrite } = this.table;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 0 || this.versionOf[op] === NO_VERSION) continue;
@@ -140,7 +143,7 @@ class SnapshotReplay extends SerialReplay {
 
   protected override handleLate(t: number): number {
     if (this.#awaitsReaders[t] === 1 && this.#hasRead[t] === 0 && this.#writtenBlindly(t) === undefined) {
-      // It has to have read by now. Others may wait for that, and it for them.
+      // The transaction must have read by now. Others may be waiting for that, while it waits for them.
       this.read(t);
       this.runReady();
     }
@@ -150,10 +153,10 @@ class SnapshotReplay extends SerialReplay {
   protected override tryToRun(t: number): void {
     this.#awaitsReaders[t] = 0;
     if (this.#hasRead[t] === 0) {
-      if (!this.canRead(t)) return;
+      if (!this.checkReadsOrWait(t)) return;
       if (this.#blindWrites(t).length === 0) this.read(t);
     }
-    if (!this.canWrite(t, this.#hasRead[t] === 1)) {
+    if (!this.checkWritesOrWait(t, this.#hasRead[t] === 1)) {
       this.#awaitsReaders[t] = 1;
       return;
     }
@@ -161,8 +164,8 @@ class SnapshotReplay extends SerialReplay {
     this.write(t);
   }
 
-  protected override canRead(t: number): boolean {
-    if (!super.canRead(t)) return false;
+  protected override checkReadsOrWait(t: number): boolean {
+    if (!super.checkReadsOrWait(t)) return false;
     const version = this.#writtenBlindly(t);
     if (version !== undefined) this.wait(t, version);
     return version === undefined;
@@ -179,15 +182,15 @@ class SnapshotReplay extends SerialReplay {
     for (const version of this.#blindWrites(t)) this.#blindWriter[version] = -1;
   }
 
-  /** A placeholder of a key that it writes, while another transaction is about to write the key blindly. */
+  /** The placeholder of a key that both this transaction and another one are about to write blindly. */
   #writtenBlindly(t: number): number | undefined {
     return this.#blindWrites(t).find((version) => this.#blindWriter[version]! >= 0);
   }
 
-  /** The placeholders of the keys to which it appends elements that were never read. */
+  /** The placeholders of the keys to which the transaction appends elements that were never read. */
   #blindWrites(t: number): readonly number[] {
     const { firstOp, isWrite } = this.table;
-    let blind = none;
+    let blind = noVersions;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       const version = this.versionOf[op]!;
       if (isWrite[op] === 1 && this.isUnread[version] === 1) blind = [...blind, version];
@@ -196,4 +199,4 @@ class SnapshotReplay extends SerialReplay {
   }
 }
 
-const none: readonly number[] = [];
+const noVersions: readonly number[] = [];

@@ -1,10 +1,10 @@
-// The events of a history without their values, in columns, and the history that reports show of them.
+// A history's events without their values, stored in columns, and their conversion to a history for reports.
 
 import { types } from '../../history/columns.ts';
 import { History } from '../../history/history.ts';
 import { ABSENT, Dictionary } from '../../history/value-dictionary.ts';
 import type { Json } from '../../json.ts';
-import { NIL, type TransactionTable, withRoom } from '../transaction-table.ts';
+import { NIL, type TransactionTable, withCapacity } from '../transaction-table.ts';
 
 export class EventColumns {
   count = 0;
@@ -12,13 +12,13 @@ export class EventColumns {
   process = new Int32Array(1024);
   partner = new Int32Array(1024);
   time = new Float64Array(1024);
-  /** The functions of the nemesis by event. All other events are transactions. */
+  /** The nemesis functions by event. All other events are transactions. */
   readonly nemesis = new Map<number, string>();
 
   /** `partner`: the invocation of a completion, or ABSENT. */
   add(type: number, process: number, partner: number, time: number): void {
     const event = this.count++;
-    if (event === this.type.length) this.expect(event + 1);
+    if (event === this.type.length) this.reserve(event + 1);
     this.type[event] = type;
     this.process[event] = process;
     this.time[event] = time;
@@ -27,11 +27,11 @@ export class EventColumns {
   }
 
   /** Makes room for this many events. */
-  expect(events: number): void {
-    this.type = withRoom(this.type, events);
-    this.process = withRoom(this.process, events);
-    this.partner = withRoom(this.partner, events);
-    this.time = withRoom(this.time, events);
+  reserve(events: number): void {
+    this.type = withCapacity(this.type, events);
+    this.process = withCapacity(this.process, events);
+    this.partner = withCapacity(this.partner, events);
+    this.time = withCapacity(this.time, events);
   }
 }
 

@@ -1,10 +1,13 @@
-// The text of the longest list that was read of a key. Most reads are a prefix of it or continue it, so that their bytes are
-// compared and only new elements are parsed.
+// The text of the longest list read from a key. Most reads are a prefix or an extension of it, so their bytes
+// are only compared, and only new elements are parsed.
 
-import { withRoom } from '../transaction-table.ts';
+import { withCapacity } from '../transaction-table.ts';
 
 export class LongestListText {
-  /** Each byte, and above it the number of elements up to it. A second column would double the cost of a key. */
+  /**
+   * Each entry holds a byte and, in its upper bits, the number of elements up to it. A second column would
+   * double the cost of a key.
+   */
   #bytes = new Int32Array(96);
   length = 0;
 
@@ -27,10 +30,10 @@ export class LongestListText {
     return length === this.length || isSeparator(this.#bytes[length]! & 0xff);
   }
 
-  /** Takes over the bytes of a longer list, which has `count` elements up to `to`. */
+  /** Copies the additional bytes of a longer list, which has `count` elements up to `to`. */
   extend(text: Uint8Array, from: number, to: number, count: number): void {
     const length = to - from;
-    this.#bytes = withRoom(this.#bytes, length);
+    this.#bytes = withCapacity(this.#bytes, length);
     for (let i = this.length; i < length; i++) this.#bytes[i] = (count << 8) | text[from + i]!;
     this.length = length;
   }

@@ -14,7 +14,7 @@ import {
   OK,
   TransactionTable,
   UNKNOWN,
-  withRoom,
+  withCapacity,
 } from '../transaction-table.ts';
 import { EventColumns } from './event-columns.ts';
 import { isSeparator, LongestListText } from './longest-list-text.ts';
@@ -22,23 +22,23 @@ import { isSeparator, LongestListText } from './longest-list-text.ts';
 export interface TransactionLines {
   readonly table: TransactionTable;
   readonly events: EventColumns;
-  /** The number of the last line, if the end of the file cuts it off. */
+  /** The number of the last line, if it is truncated. */
   readonly cutLine?: number;
 }
 
 const newline = 10;
 const quote = 34;
 const colon = 58;
-const open = 91;
-const close = 93;
+const openBracket = 91;
+const closeBracket = 93;
 const openBrace = 123;
 const closeBrace = 125;
 const backslash = 92;
 
-/** Larger numbers of processes are left to the general readers. */
+/** Higher process numbers are left to the general readers. */
 const maxProcesses = 1 << 24;
 
-/** Thrown within this file at the first byte that it does not expect. */
+/** Thrown at the first byte that the fast path cannot handle. Never escapes this module. */
 class UnsupportedText extends Error {}
 
 export class TransactionLineReader {
@@ -51,15 +51,15 @@ export class TransactionLineReader {
   readonly #events = new EventColumns();
   readonly #longest: LongestListText[] = [];
   #list = new Int32Array(1024);
-  /** By process: the event of its open invocation (-1: none), and where the value of that stands in the bytes. */
+  /** By process: the event of its open invocation (-1: none), and the offset of that invocation's value. */
   #openEvent = new Int32Array(1024).fill(-1);
   #openValue = new Int32Array(1024);
   #isRetired = new Uint8Array(1024);
-  /** Values of open invocations whose bytes are no longer there. */
-  readonly #kept = new Map<number, Buffer>();
+  /** Copies of open invocations' values whose bytes have left the buffer. */
+  readonly #savedValues = new Map<number, Buffer>();
   readonly #keyRows = new Map<number, number>();
 
-  /** `totalBytes`: of the whole text, if they are known. Saves time in large files. */
+  /** `totalBytes` is the length of the whole text, if known. It saves time in large files. */
   constructor(totalBytes = 0) {
     this.#totalBytes = totalBytes;
   }
@@ -75,25 +75,25 @@ export class TransactionLineReader {
     this.#length += chunk.length;
     this.#table ??= tableFor(this.#bytes.subarray(0, this.#length));
     const isFirst = this.#lines === 0;
-    const isSupported = this.#isSupported(() =>
+    const isSupported = this.#tryRead(() =>
       this.#readLines(this.#bytes.lastIndexOf(newline, this.#length - 1) + 1),
     );
-    if (isFirst) this.#makeRoom(this.#totalBytes / chunk.length);
+    if (isFirst) this.#reserve(this.#totalBytes / chunk.length);
     return isSupported;
   }
 
-  /** `share`: how many times as long as the text so far the whole one is. */
-  #makeRoom(share: number): void {
-    const spare = 1.1;
-    this.#table?.expect(Math.ceil(this.#table.size * share * spare));
-    this.#events.expect(Math.ceil(this.#events.count * share * spare));
+  /** `scale` is the ratio of the whole text's length to the length read so far. */
+  #reserve(scale: number): void {
+    const headroom = 1.1;
+    this.#table?.reserve(Math.ceil(this.#table.size * scale * headroom));
+    this.#events.reserve(Math.ceil(this.#events.count * scale * headroom));
   }
 
-  /** Undefined if the text has another form. A last line that is cut off has one. */
+  /** Undefined if the text is not in the supported form. A truncated last line is supported. */
   end(): TransactionLines | undefined {
-    const isCut = this.#length > 0 && this.#bytes[this.#length - 1] !== closeBrace;
-    const isSupported = this.#isSupported(() => {
-      if (isCut) this.#length = 0;
+    const isTruncated = this.#length > 0 && this.#bytes[this.#length - 1] !== closeBrace;
+    const isSupported = this.#tryRead(() => {
+      if (isTruncated) this.#length = 0;
       else if (this.#length > 0) this.#bytes[this.#length++] = newline;
       this.#readLines(this.#length);
       this.#addUncompleted();
@@ -101,10 +101,10 @@ export class TransactionLineReader {
     const table = this.#table;
     if (!isSupported || table === undefined || table.size === 0) return undefined;
     table.events = this.#events.count;
-    return { table, events: this.#events, ...(isCut && { cutLine: this.#lines + 1 }) };
+    return { table, events: this.#events, ...(isTruncated && { cutLine: this.#lines + 1 }) };
   }
 
-  #isSupported(read: () => void): boolean {
+  #tryRead(read: () => void): boolean {
     try {
       read();
       return true;
@@ -117,13 +117,13 @@ export class TransactionLineReader {
   #readLines(end: number): void {
     this.#at = 0;
     while (this.#at < end) this.#line();
-    // The bytes are replaced by the next ones.
+    // The next chunk overwrites these bytes, so save the values of open invocations.
     for (let process = 0; process < this.#openEvent.length; process++) {
       const value = this.#openValue[process]!;
       if (this.#openEvent[process] === -1 || value === -1) continue;
       this.#at = value;
       this.#skipValue();
-      this.#kept.set(process, Buffer.from(this.#bytes.subarray(value, this.#at)));
+      this.#savedValues.set(process, Buffer.from(this.#bytes.subarray(value, this.#at)));
       this.#openValue[process] = -1;
     }
     this.#bytes.copyWithin(0, end, this.#length);
@@ -195,18 +195,18 @@ export class TransactionLineReader {
   #invoke(process: number, value: number, time: number): void {
     if (process >= this.#openEvent.length) {
       const before = this.#openEvent.length;
-      this.#openEvent = withRoom(this.#openEvent, process + 1).fill(-1, before);
-      this.#openValue = withRoom(this.#openValue, this.#openEvent.length);
-      this.#isRetired = withRoom(this.#isRetired, this.#openEvent.length);
+      this.#openEvent = withCapacity(this.#openEvent, process + 1).fill(-1, before);
+      this.#openValue = withCapacity(this.#openValue, this.#openEvent.length);
+      this.#isRetired = withCapacity(this.#isRetired, this.#openEvent.length);
     }
     if (this.#openEvent[process] !== -1 || this.#isRetired[process] === 1) throw new UnsupportedText();
     this.#openEvent[process] = this.#events.count;
     this.#openValue[process] = value;
-    this.#kept.delete(process);
+    this.#savedValues.delete(process);
     this.#events.add(INVOKE, process, ABSENT, time);
   }
 
-  /** The operations are in the table. */
+  /** Call after the transaction's operations have been added to the table. */
   #complete(type: number, process: number, time: number): void {
     const invocation = process < this.#openEvent.length ? this.#openEvent[process]! : -1;
     if (invocation === -1) throw new UnsupportedText();
@@ -221,15 +221,15 @@ export class TransactionLineReader {
 
   /** The operations that were just added must match the invocation's. Only a completion that is ok adds reads. */
   #checkRequest(process: number, hasReads: boolean): void {
-    const table = this.#table ?? this.#unusual();
+    const table = this.#table ?? this.#unsupported();
     const [bytes, after] = [this.#bytes, this.#at];
     this.#at = this.#openValue[process]!;
-    if (this.#at === -1) [this.#bytes, this.#at] = [this.#kept.get(process)!, 0];
+    if (this.#at === -1) [this.#bytes, this.#at] = [this.#savedValues.get(process)!, 0];
     const write = table.dataType === 'lists' ? APPEND : WRITE;
     let op = table.firstOp[table.size]!;
-    this.#expect(open);
-    for (this.#skipSeparators(); this.#bytes[this.#at] !== close; this.#skipSeparators()) {
-      this.#expect(open);
+    this.#expect(openBracket);
+    for (this.#skipSeparators(); this.#bytes[this.#at] !== closeBracket; this.#skipSeparators()) {
+      this.#expect(openBracket);
       this.#skipSeparators();
       const name = this.#operationName();
       this.#skipSeparators();
@@ -242,14 +242,14 @@ export class TransactionLineReader {
         if (name !== added || key !== table.opKey[op++]) throw new UnsupportedText();
       }
       this.#skipSeparators();
-      this.#expect(close);
+      this.#expect(closeBracket);
     }
     if (op !== table.opCount) throw new UnsupportedText();
     [this.#bytes, this.#at] = [bytes, after];
   }
 
   #addUncompleted(): void {
-    for (const [process, text] of this.#kept) {
+    for (const [process, text] of this.#savedValues) {
       const invocation = this.#openEvent[process]!;
       if (invocation === -1) continue;
       this.#bytes = Buffer.concat([text, Buffer.of(newline)]);
@@ -262,11 +262,11 @@ export class TransactionLineReader {
   /** `[[:r 1 [2 3]] [:append 1 4]]`. */
   #operations(isOk: boolean): void {
     const bytes = this.#bytes;
-    this.#expect(open);
+    this.#expect(openBracket);
     for (;;) {
       this.#skipSeparators();
-      if (bytes[this.#at] === close) break;
-      this.#expect(open);
+      if (bytes[this.#at] === closeBracket) break;
+      this.#expect(openBracket);
       this.#skipSeparators();
       const name = this.#operationName();
       this.#skipSeparators();
@@ -280,19 +280,19 @@ export class TransactionLineReader {
       } else if (isOk) this.#read(code);
       else this.#skipValue();
       this.#skipSeparators();
-      this.#expect(close);
+      this.#expect(closeBracket);
     }
     this.#at++;
   }
 
   #read(keyCode: number): void {
-    if (this.#bytes[this.#at] === open) {
+    if (this.#bytes[this.#at] === openBracket) {
       const table = this.#tableOf('lists');
       this.#readList(table, this.#keyRow(table, keyCode));
       return;
     }
     const value = this.#atom();
-    const table = value === NIL ? (this.#table ?? this.#unusual()) : this.#tableOf('registers');
+    const table = value === NIL ? (this.#table ?? this.#unsupported()) : this.#tableOf('registers');
     if (table.dataType === 'lists') table.addOp(0, this.#keyRow(table, keyCode), 0);
     else table.addOp(0, this.#keyRow(table, keyCode), value);
   }
@@ -303,7 +303,7 @@ export class TransactionLineReader {
     const text = (this.#longest[key] ??= new LongestListText());
     const common = text.commonLength(bytes, from);
     const next = bytes[from + common]!;
-    if (next === close && text.endsElementAt(common)) {
+    if (next === closeBracket && text.endsElementAt(common)) {
       table.addOp(0, key, text.countAt(common));
       this.#at = from + common + 1;
       return;
@@ -321,8 +321,8 @@ export class TransactionLineReader {
     let length = 0;
     for (;;) {
       this.#skipSeparators();
-      if (bytes[this.#at] === close) break;
-      this.#list = withRoom(this.#list, length + 1);
+      if (bytes[this.#at] === closeBracket) break;
+      this.#list = withCapacity(this.#list, length + 1);
       this.#list[length++] = this.#atom();
     }
     this.#at++;
@@ -343,10 +343,10 @@ export class TransactionLineReader {
         digit = bytes[++at]! - 48;
       }
       const next = bytes[at]!;
-      if (at === digits || at > digits + 8 || (next !== close && !isSeparator(next))) return false;
+      if (at === digits || at > digits + 8 || (next !== closeBracket && !isSeparator(next))) return false;
       longest.push(value);
       text.extend(bytes, from, at, longest.length);
-      if (next === close) break;
+      if (next === closeBracket) break;
     }
     this.#at = at + 1;
     return true;
@@ -360,13 +360,13 @@ export class TransactionLineReader {
     return row;
   }
 
-  /** A history that mixes types is unusual. */
+  /** Histories that mix data types are left to the general readers. */
   #tableOf(dataType: DataType): TransactionTable {
-    const table = this.#table ?? this.#unusual();
-    return table.dataType === dataType ? table : this.#unusual();
+    const table = this.#table ?? this.#unsupported();
+    return table.dataType === dataType ? table : this.#unsupported();
   }
 
-  #unusual(): never {
+  #unsupported(): never {
     throw new UnsupportedText();
   }
 
@@ -375,7 +375,7 @@ export class TransactionLineReader {
     this.#at++;
   }
 
-  /** Spaces, commas, and the colons after names of JSON. */
+  /** Skips spaces and commas. */
   #skipSeparators(): void {
     const bytes = this.#bytes;
     while (isSeparator(bytes[this.#at]!)) this.#at++;
@@ -415,13 +415,13 @@ export class TransactionLineReader {
     const byte = this.#bytes[start]!;
     if (byte >= 48 && byte <= 57) {
       const process = this.#integer();
-      return process < maxProcesses ? process : this.#unusual();
+      return process < maxProcesses ? process : this.#unsupported();
     }
     this.#skipValue();
-    return this.#text(start) === 'nemesis' ? NEMESIS : this.#unusual();
+    return this.#text(start) === 'nemesis' ? NEMESIS : this.#unsupported();
   }
 
-  /** The string or keyword from `start` to the current place. */
+  /** The string or keyword from `start` to the current offset. */
   #text(start: number): string {
     return this.#bytes.toString('utf8', start, this.#at).replaceAll(/^[:"]|"$/gu, '');
   }
@@ -472,10 +472,10 @@ export class TransactionLineReader {
   }
 
   #codeOf(value: number | string): number {
-    return (this.#table ?? this.#unusual()).codes.of(value);
+    return (this.#table ?? this.#unsupported()).codes.of(value);
   }
 
-  /** Moves behind any value. */
+  /** Moves past any value. */
   #skipValue(): void {
     const bytes = this.#bytes;
     let depth = 0;
@@ -490,10 +490,10 @@ export class TransactionLineReader {
         }
         at++;
         if (depth === 0) break;
-      } else if (byte === open || byte === openBrace) {
+      } else if (byte === openBracket || byte === openBrace) {
         depth++;
         at++;
-      } else if (byte === close || byte === closeBrace) {
+      } else if (byte === closeBracket || byte === closeBrace) {
         if (depth === 0) break;
         at++;
         if (--depth === 0) break;
@@ -508,7 +508,10 @@ export class TransactionLineReader {
   }
 }
 
-/** The first write of the text tells the type of the data; undefined if there is none, or if events have no order of real time. */
+/**
+ * Infers the data type from the text's first write; undefined if there is none, or if the events have no
+ * real-time order.
+ */
 function tableFor(bytes: Buffer): TransactionTable | undefined {
   if (bytes.subarray(0, 1 << 16).includes(marks.order)) return undefined;
   const match = /\[\s*(?::|")(append|w)["\s]/u.exec(bytes.toString('latin1', 0, 1 << 16));
@@ -530,10 +533,10 @@ const FIELD_UNUSED = 6;
 
 /** By byte: whether it has no meaning within a value. */
 const isPlain = Uint8Array.from({ length: 256 }, (_, byte) =>
-  Number(![newline, quote, open, close, openBrace, closeBrace, 32, 44].includes(byte)),
+  Number(![newline, quote, openBracket, closeBracket, openBrace, closeBrace, 32, 44].includes(byte)),
 );
 
-/** By code of the type. */
+/** Indexed by type code. */
 const typeNames = types.map((type) => Buffer.from(type));
 const transactionName = Buffer.from('txn');
 const appendName = Buffer.from('append');
@@ -565,5 +568,5 @@ function fieldOf(bytes: Uint8Array, start: number, end: number): number {
 
 /** Whether a number may end before this byte. */
 function isEnd(byte: number): boolean {
-  return isSeparator(byte) || byte === close || byte === closeBrace || byte === newline;
+  return isSeparator(byte) || byte === closeBracket || byte === closeBrace || byte === newline;
 }

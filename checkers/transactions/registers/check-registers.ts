@@ -10,10 +10,10 @@ import {
   brokenRowsAround,
   decideLevel,
   decideStrict,
-  type IsOver,
   isSearched,
   maxForVersionOrders,
   rulesOf,
+  type ShouldStop,
 } from './decide-level.ts';
 import { findBrokenWindow, findWindow } from './find-broken-window.ts';
 import { inferCases } from './infer-cases.ts';
@@ -23,8 +23,8 @@ import type { Rows } from './search-version-orders.ts';
 import { selectTransactions } from './select-transactions.ts';
 import { shrinkViolation } from './shrink-violation.ts';
 
-/** A strong level comes first where it implies the others if it holds. */
-const inOrder: readonly Level[] = [
+/** Strong levels come first, because one that holds implies the weaker ones. */
+const levelsInCheckOrder: readonly Level[] = [
   'strict-serializable',
   'strong-session-serializable',
   'serializable',
@@ -37,20 +37,20 @@ const inOrder: readonly Level[] = [
   'snapshot-isolation',
 ];
 
-/** For the levels that were not asked for, and for the explanation. */
-const othersMs = 10_000;
-/** After the time is up, levels without a search still get this long, and then the explanation as long again. */
-const moreMs = 400;
-/** Transactions that are looked at together for a contradiction that needs no search. */
-const neighbours = 1_000;
-/** Transactions among which a cycle is looked for. More are left only if the time ended. */
-const maxToExplain = 600;
+/** The time limit for the levels that were not requested, and for the explanation. */
+const secondaryTimeoutMs = 10_000;
+/** After the deadline, levels that need no search get this long, and the explanation as long again. */
+const graceMs = 400;
+/** The number of transactions examined together for a contradiction that needs no search. */
+const windowSize = 1_000;
+/** The maximum number of transactions to search for a cycle. Shrinking leaves more only if time ran out. */
+const maxExplainedTransactions = 600;
 
-/** `wanted` is decided first, and gets all the time of the budget. */
+/** The `requested` level is decided first, and gets the whole time budget. */
 export function checkRegisters(
   table: TransactionTable,
   reads: RegisterReads,
-  wanted: Level,
+  requested: Level,
   budget: Budget,
 ): IsolationAnalysis {
   const { anomalies } = reads;
@@ -59,21 +59,22 @@ export function checkRegisters(
   for (const name of anomalies.names) {
     for (const level of weakestBrokenBy[name]) verdicts.set(level, 'broken');
   }
-  const isOver = isOverIn(budget);
-  const isOverForWeak = isOverIn(withMoreTime(moreMs, budget));
-  const withMore = withMoreTime(2 * moreMs, budget);
+  const shouldStop = stopConditionOf(budget);
+  const shouldStopWeak = stopConditionOf(withMoreTime(graceMs, budget));
+  const extendedBudget = withMoreTime(2 * graceMs, budget);
   let furthest: number | undefined;
-  decide(wanted, isOver);
-  const isLate = isOver();
-  const isOverForOthers = isOverIn(withDeadline(othersMs, budget));
-  for (const level of inOrder) decide(level, isSearched(level) ? isOverForOthers : isOverForWeak);
+  decide(requested, shouldStop);
+  const isOutOfTime = shouldStop();
+  const shouldStopOthers = stopConditionOf(withDeadline(secondaryTimeoutMs, budget));
+  for (const level of levelsInCheckOrder)
+    decide(level, isSearched(level) ? shouldStopOthers : shouldStopWeak);
   const shown = new Set(anomalies.names.flatMap((name) => weakestBrokenBy[name]));
   const explained = verdicts.weakestBroken.filter(
-    (level) => impliedBy[wanted].has(level) && !shown.has(level),
+    (level) => impliedBy[requested].has(level) && !shown.has(level),
   );
-  const isOverForCycles = isOverIn(withDeadline(othersMs, withMore));
+  const shouldStopCycles = stopConditionOf(withDeadline(secondaryTimeoutMs, extendedBudget));
   const cycles = explained.flatMap(
-    (level) => explainLevel(table, reads, level, furthest, isOverForCycles) ?? [],
+    (level) => explainLevel(table, reads, level, furthest, shouldStopCycles) ?? [],
   );
   return {
     table,
@@ -81,42 +82,43 @@ export function checkRegisters(
     anomalies,
     cycles,
     writeOf: ({ about }) => (about < 0 ? undefined : about),
-    ...(verdicts.isOpen(wanted) && {
-      isOutOfTime: isLate,
-      reason: isLate
+    ...(verdicts.isOpen(requested) && {
+      isOutOfTime,
+      reason: isOutOfTime
         ? 'the check ran out of time'
         : `registers do not reveal the order of their writes, and with more than ${maxForVersionOrders.toLocaleString('en-US')} transactions there are too many orders to try; list-append histories can always be decided`,
     }),
   };
 
-  function decide(level: Level, isOver: IsOver): void {
-    if (!verdicts.isOpen(level) || isOver()) return;
+  function decide(level: Level, shouldStop: ShouldStop): void {
+    if (!verdicts.isOpen(level) || shouldStop()) return;
     if (level === 'strict-serializable') {
-      const strict = decideStrict(table, reads, isOver);
+      const strict = decideStrict(table, reads, shouldStop);
       furthest = strict.furthest;
       verdicts.set(level, strict.verdict);
       return;
     }
     // The search for a strict order got stuck where the transactions contradict each other.
-    const rows = furthest === undefined ? undefined : brokenRowsAround(table, reads, furthest, level, isOver);
-    verdicts.set(level, rows === undefined ? decideLevel(table, reads, level, isOver) : 'broken');
+    const rows =
+      furthest === undefined ? undefined : brokenRowsAround(table, reads, furthest, level, shouldStop);
+    verdicts.set(level, rows === undefined ? decideLevel(table, reads, level, shouldStop) : 'broken');
   }
 }
 
-export function isOverIn(budget: Budget): IsOver {
+export function stopConditionOf(budget: Budget): ShouldStop {
   return () => budget.giveUp(0) !== undefined;
 }
 
 /** Decides a single level, which is cheaper. */
-export function checkLevelOfRegisters(
+export function checkRegisterLevel(
   table: TransactionTable,
   reads: RegisterReads,
   level: Level,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): LevelVerdict {
   const broken = reads.anomalies.names.flatMap((name) => weakestBrokenBy[name]);
   if (broken.some((each) => impliedBy[level].has(each))) return 'broken';
-  return decideLevel(table, reads, level, isOver);
+  return decideLevel(table, reads, level, shouldStop);
 }
 
 const cycleRules: Partial<Readonly<Record<Level, CycleRules>>> = {
@@ -129,28 +131,29 @@ const cycleRules: Partial<Readonly<Record<Level, CycleRules>>> = {
   'strict-serializable': { snapshots: false, time: 'real time' },
 };
 
-/** A cycle of few transactions that alone violate the level. */
+/** Finds a cycle of a few transactions that violate the level on their own. */
 function explainLevel(
   table: TransactionTable,
   reads: RegisterReads,
   level: Level,
   furthest: number | undefined,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): LevelCycle | undefined {
   const committedIn = ({ from, to }: Rows): readonly number[] =>
     Array.from({ length: to - from }, (_, i) => from + i).filter((t) => reads.committed[t] === 1);
-  const isBroken = (some: readonly number[]): boolean => {
-    if (isOver()) return false;
-    const selected = selectTransactions(table, reads, some);
-    return decideLevel(selected, registerReads(selected), level, isOver) === 'broken';
+  const isBroken = (subset: readonly number[]): boolean => {
+    if (shouldStop()) return false;
+    const selected = selectTransactions(table, reads, subset);
+    return decideLevel(selected, registerReads(selected), level, shouldStop) === 'broken';
   };
-  const around = furthest === undefined ? undefined : brokenRowsAround(table, reads, furthest, level, isOver);
+  const around =
+    furthest === undefined ? undefined : brokenRowsAround(table, reads, furthest, level, shouldStop);
   const window = isSearched(level)
-    ? (around ?? findBrokenWindow(table, reads, rulesOf[level], isOver))
-    : findWindow(table.size, neighbours, (rows) => isBroken(committedIn(rows)), isOver);
-  if (isOver()) return undefined;
+    ? (around ?? findBrokenWindow(table, reads, rulesOf[level], shouldStop))
+    : findWindow(table.size, windowSize, (rows) => isBroken(committedIn(rows)), shouldStop);
+  if (shouldStop()) return undefined;
   const rows = shrinkViolation(committedIn(window ?? { from: 0, to: table.size }), isBroken);
-  if (rows.length > maxToExplain) return undefined;
+  if (rows.length > maxExplainedTransactions) return undefined;
   const selected = selectTransactions(table, reads, rows);
   const selectedReads = registerReads(selected);
   const cases = inferCases(selected, selectedReads, cycleRules[level] ?? { snapshots: false }).map(

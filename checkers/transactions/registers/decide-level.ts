@@ -12,16 +12,16 @@ import { splitTransactions } from './split-transactions.ts';
 
 /** Up to this number of transactions, all version orders are searched. */
 export const maxForVersionOrders = 2_000;
-/** Attempts of the search for a serial order: some seconds. */
-const attempts = 50_000_000;
-const fewAttempts = 5_000_000;
-/** The number of transactions that the first search takes back before it gives up. */
-const patience = 20_000;
-/** The step limit for levels whose other searches are slower: a second or two. */
-const maxStepsOfSlowLevels = 200_000;
+/** The attempt limit of the search for a serial order: a few seconds. */
+const maxAttempts = 50_000_000;
+const maxQuickAttempts = 5_000_000;
+/** The number of transactions that the first search undoes before it gives up. */
+const maxQuickBacktracks = 20_000;
+/** The backtracking limit for levels whose other searches are slower: a second or two. */
+const maxSlowLevelBacktracks = 200_000;
 
-/** Whether the time for the whole check has passed. */
-export type IsOver = () => boolean;
+/** Returns true once the time for the whole check has run out. */
+export type ShouldStop = () => boolean;
 
 type SearchedLevel = Exclude<Level, 'read-uncommitted' | WeakLevel>;
 
@@ -40,26 +40,26 @@ export function decideLevel(
   table: TransactionTable,
   reads: RegisterReads,
   level: Level,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): LevelVerdict {
   // Without a known version order, the writes alone contradict nothing.
   if (level === 'read-uncommitted') return 'holds';
-  if (level === 'strict-serializable') return decideStrict(table, reads, isOver).verdict;
-  if (isSearched(level)) return decideSearched(table, reads, rulesOf[level], isOver);
-  const isKept = keepsWeakLevel(table, reads, level, { isOver });
-  return isKept === undefined ? 'unknown' : isKept ? 'holds' : 'broken';
+  if (level === 'strict-serializable') return decideStrict(table, reads, shouldStop).verdict;
+  if (isSearched(level)) return decideSearched(table, reads, rulesOf[level], shouldStop);
+  const holds = keepsWeakLevel(table, reads, level, { shouldStop });
+  return holds === undefined ? 'unknown' : holds ? 'holds' : 'broken';
 }
 
 function decideSearched(
   table: TransactionTable,
   reads: RegisterReads,
   rules: SearchRules,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): LevelVerdict {
-  const searched = searchOrder(table, reads, rules, isOver);
+  const searched = searchOrder(table, reads, rules, shouldStop);
   if (searched !== 'unknown') return searched;
-  if (table.size <= maxForVersionOrders) return searchVersionOrders(table, reads, rules, { isOver });
-  return findBrokenWindow(table, reads, rules, isOver) === undefined ? 'unknown' : 'broken';
+  if (table.size <= maxForVersionOrders) return searchVersionOrders(table, reads, rules, { shouldStop });
+  return findBrokenWindow(table, reads, rules, shouldStop) === undefined ? 'unknown' : 'broken';
 }
 
 /** Looks for a serial order of the transactions, or of their halves. */
@@ -67,26 +67,27 @@ function searchOrder(
   table: TransactionTable,
   reads: RegisterReads,
   { snapshots = false, time }: SearchRules,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): LevelVerdict {
   // A serial order of whole transactions is found sooner, and proves snapshot isolation too.
-  if (snapshots && searchOrder(table, reads, { time }, isOver) === 'holds') return 'holds';
+  if (snapshots && searchOrder(table, reads, { time }, shouldStop) === 'holds') return 'holds';
   const search = (sessions: boolean, early?: 'stale' | 'all'): LevelVerdict => {
-    const split = splitTransactions(table, reads, { snapshots, sessions }, isOver);
+    const split = splitTransactions(table, reads, { snapshots, sessions }, shouldStop);
     if (split === undefined) return 'unknown';
     const { table: parts, marks } = split;
-    const readsOfParts = registerReads(parts);
-    if (early !== undefined && !isOver()) ignoreRealTime(parts, readsOfParts, early);
-    if (isOver()) return 'unknown';
+    const partReads = registerReads(parts);
+    if (early !== undefined && !shouldStop()) ignoreRealTime(parts, partReads, early);
+    if (shouldStop()) return 'unknown';
     const limits = {
-      attempts: early === 'all' ? fewAttempts : attempts,
-      patience: maxStepsOfSlowLevels,
-      isOver,
+      maxAttempts: early === 'all' ? maxQuickAttempts : maxAttempts,
+      maxBacktracks: maxSlowLevelBacktracks,
+      shouldStop,
     };
-    return searchSerialOrder(parts, readsOfParts, limits, marks).verdict;
+    return searchSerialOrder(parts, partReads, limits, marks).verdict;
   };
   if (time === 'real time') return search(false);
-  // An order that also respects real time or sessions is found sooner, and proves the level too. But no violation is proved.
+  // An order that also respects real time or sessions is found sooner, and proves the level too. Not finding
+  // one proves nothing.
   const holds =
     search(false) === 'holds' ||
     search(true, 'stale') === 'holds' ||
@@ -95,12 +96,20 @@ function searchOrder(
 }
 
 /** Searches with a small budget, checks whether the transactions around the dead end contradict each other, then continues. */
-export function decideStrict(table: TransactionTable, reads: RegisterReads, isOver: IsOver): SerialSearch {
-  const quick = searchSerialOrder(table, reads, { attempts, patience, isOver });
-  if (quick.verdict !== 'unknown' || isOver()) return quick;
-  if (brokenRowsAround(table, reads, quick.furthest, 'strict-serializable', isOver) !== undefined)
+export function decideStrict(
+  table: TransactionTable,
+  reads: RegisterReads,
+  shouldStop: ShouldStop,
+): SerialSearch {
+  const quick = searchSerialOrder(table, reads, {
+    maxAttempts,
+    maxBacktracks: maxQuickBacktracks,
+    shouldStop,
+  });
+  if (quick.verdict !== 'unknown' || shouldStop()) return quick;
+  if (brokenRowsAround(table, reads, quick.furthest, 'strict-serializable', shouldStop) !== undefined)
     return { ...quick, verdict: 'broken' };
-  return searchSerialOrder(table, reads, { attempts, patience: Infinity, isOver });
+  return searchSerialOrder(table, reads, { maxAttempts, maxBacktracks: Infinity, shouldStop });
 }
 
 /** Transactions around this event that alone violate the level. */
@@ -109,7 +118,7 @@ export function brokenRowsAround(
   reads: RegisterReads,
   event: number,
   level: Level,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): Rows | undefined {
   const rules = isSearched(level) ? rulesOf[level] : undefined;
   if (rules === undefined) return undefined;
@@ -119,7 +128,9 @@ export function brokenRowsAround(
   if (middle === -1) middle = table.size;
   return [100, 300]
     .map((width) => ({ from: Math.max(0, middle - width), to: Math.min(table.size, middle + width) }))
-    .find((rows) => searchVersionOrders(table, reads, rules, { rows, orders: 2_000, isOver }) === 'broken');
+    .find(
+      (rows) => searchVersionOrders(table, reads, rules, { rows, orders: 2_000, shouldStop }) === 'broken',
+    );
 }
 
 export function isSearched(level: Level): level is SearchedLevel {

@@ -2,7 +2,7 @@
 // the whole history.
 
 import type { TransactionTable } from '../transaction-table.ts';
-import type { IsOver } from './decide-level.ts';
+import type { ShouldStop } from './decide-level.ts';
 import type { RegisterReads } from './register-reads.ts';
 import { type Rows, type SearchRules, searchVersionOrders } from './search-version-orders.ts';
 
@@ -14,14 +14,14 @@ export function findBrokenWindow(
   table: TransactionTable,
   reads: RegisterReads,
   rules: SearchRules,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): Rows | undefined {
   return findWindow(
     table.size,
     width,
     (rows) =>
-      searchVersionOrders(table, reads, rules, { rows, orders: ordersPerWindow, isOver }) === 'broken',
-    isOver,
+      searchVersionOrders(table, reads, rules, { rows, orders: ordersPerWindow, shouldStop }) === 'broken',
+    shouldStop,
   );
 }
 
@@ -30,9 +30,9 @@ export function findWindow(
   size: number,
   width: number,
   isBroken: (rows: Rows) => boolean,
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): Rows | undefined {
-  for (let from = 0; from < size && !isOver(); from += width / 2) {
+  for (let from = 0; from < size && !shouldStop(); from += width / 2) {
     const rows = { from, to: Math.min(size, from + width) };
     if (isBroken(rows)) return rows;
   }

@@ -4,7 +4,7 @@ import { transactionsByEvent } from '../session-order.ts';
 import { NEVER, type TransactionTable } from '../transaction-table.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 
-/** By transaction: 1 if it did. */
+/** By transaction: 1 if it has a stale read. */
 export function findStaleReaders(table: TransactionTable, reads: RegisterReads): Uint8Array {
   const { size, opCount, events, firstOp, isWrite, opKey, invoked, completed } = table;
   const { source, transactionOf, committed } = reads;

@@ -7,9 +7,9 @@ import { findStaleReaders } from './find-stale-readers.ts';
 import type { RegisterReads } from './register-reads.ts';
 
 /**
- * Moves invocations to those of the transactions that were read from. Running early harms nothing if each write replaces a value that
- * the transaction has read, or is never read. Others are moved only after a stale read, because real time tells the likely order of
- * their writes, or with `all`.
+ * Moves each invocation back to that of the transactions that it read from. Running early is harmless if each
+ * write replaces a value that the transaction has read, or is never read. Other transactions are moved only
+ * after a stale read, or with `all`, because real time gives the likely order of their writes.
  */
 export function ignoreRealTime(table: TransactionTable, reads: RegisterReads, early: 'stale' | 'all'): void {
   const { size, invoked, completed, events } = table;
@@ -31,19 +31,19 @@ export function ignoreRealTime(table: TransactionTable, reads: RegisterReads, ea
     movedBefore[from + 1]!++;
   }
   for (let event = 0; event <= events; event++) movedBefore[event + 1]! += movedBefore[event]!;
-  const placeOf = (event: number): number => event + movedBefore[event + 1]!;
+  const positionOf = (event: number): number => event + movedBefore[event + 1]!;
   const next = movedBefore.slice();
-  table.events = placeOf(events);
+  table.events = positionOf(events);
   table.completed = completed.map((event, t) =>
-    event === NEVER || isWithoutEffect(t) ? NEVER : placeOf(event),
+    event === NEVER || isWithoutEffect(t) ? NEVER : positionOf(event),
   );
   table.invoked = invoked.slice();
   for (const t of rows) {
     const from = eventsBefore[t]!;
-    table.invoked[t] = isMoved[t] === 1 ? from + next[from]!++ : placeOf(invoked[t]!);
+    table.invoked[t] = isMoved[t] === 1 ? from + next[from]!++ : positionOf(invoked[t]!);
   }
 
-  /** No other transaction notices it if it comes last. */
+  /** Whether the transaction could run last without any other transaction noticing. */
   function isWithoutEffect(t: number): boolean {
     for (let op = table.firstOp[t]!; op < table.firstOp[t + 1]!; op++) {
       if (table.isWrite[op] === 0 || isRead[op] === 1) return false;
@@ -61,7 +61,7 @@ export function ignoreRealTime(table: TransactionTable, reads: RegisterReads, ea
   }
 }
 
-/** Whether others read a value that it wrote without having read the one before. */
+/** Whether others read a value that the transaction wrote without reading the key first. */
 function writesBlindly(
   { firstOp, isWrite, opKey }: TransactionTable,
   isRead: Uint8Array,

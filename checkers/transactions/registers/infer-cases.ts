@@ -31,7 +31,7 @@ export function inferCases(
   return best;
 }
 
-/** Both orders of each two transactions that wrote the same key. */
+/** Both orders of every pair of transactions that wrote the same key. */
 function* openPairs(
   { opCount, isWrite, opKey }: TransactionTable,
   { source, transactionOf }: RegisterReads,

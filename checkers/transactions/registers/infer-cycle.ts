@@ -1,5 +1,6 @@
-// A cycle that proves why a few transactions of registers have no order. The order of two writers of a key follows from their
-// readers: a write that a reader comes after, but did not see, precedes the one that it saw.
+// Finds a cycle that proves that a few register transactions have no order. The order of two writers of a key
+// follows from their readers: a write that a reader comes after, but did not see, precedes the one that it
+// saw.
 
 import { EdgeList } from '../graph/edge-list.ts';
 import {
@@ -22,12 +23,12 @@ import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 export interface CycleRules {
   readonly snapshots: boolean;
   readonly time?: 'sessions' | 'real time' | undefined;
-  /** Edges that are known besides. */
+  /** Additional edges that are already known. */
   readonly known?: readonly CycleEdge[] | undefined;
 }
 
-/** By transaction that can be reached: the last edge on the shortest way to it. */
-type Ways = ReadonlyMap<number, CycleEdge>;
+/** By reachable transaction: the last edge on the shortest path to it. */
+type Paths = ReadonlyMap<number, CycleEdge>;
 
 interface MissedWrite {
   readonly reader: number;
@@ -50,13 +51,13 @@ export function inferCycle(
   const edges = new InferredEdges();
   for (const { from, to, kind, about } of given) edges.infer(from, to, kind, about);
   const writesOf = new Map<number, number[]>();
-  const sawOps: number[] = [];
+  const readOps: number[] = [];
   for (let op = 0; op < table.opCount; op++) {
     if (source[op] === SKIP) continue;
-    if (isWrite[op] === 0) sawOps.push(op);
+    if (isWrite[op] === 0) readOps.push(op);
     else writesOf.set(opKey[op]!, [...(writesOf.get(opKey[op]!) ?? []), op]);
   }
-  for (const read of sawOps) {
+  for (const read of readOps) {
     const write = source[read]!;
     const reader = transactionOf[read]!;
     if (write !== INITIAL) edges.infer(transactionOf[write]!, reader, WR, write);
@@ -85,7 +86,7 @@ export function inferCycle(
     if (!inferOrders(graph)) return [];
   }
 
-  /** `reader` did not see the write. Returns whether this was new. */
+  /** Adds the edges implied by `reader` not seeing the write. Returns whether they were new. */
   function addMissed(reader: number, write: number, reasons?: () => readonly CycleEdge[]): boolean {
     const t = transactionOf[write]!;
     const isOverwritten = writesOf.get(opKey[write]!)!.some((other) => transactionOf[other] === reader);
@@ -99,31 +100,31 @@ export function inferCycle(
    * writers needs a reader that the cycle may not show.
    */
   function inferOrders(graph: Graph): boolean {
-    const ways = Array.from({ length: size }, (_, t) => waysFrom(graph, t, snapshots));
-    return inferAntiDependencies(ways) || inferWriteOrder(ways);
+    const paths = Array.from({ length: size }, (_, t) => pathsFrom(graph, t, snapshots));
+    return inferAntiDependencies(paths) || inferWriteOrder(paths);
   }
 
-  function inferAntiDependencies(ways: readonly Ways[]): boolean {
+  function inferAntiDependencies(paths: readonly Paths[]): boolean {
     let isChanged = false;
     for (const { reader, writer, other, t } of missedWrites()) {
-      if (!ways[writer]!.has(t)) continue;
-      isChanged = addMissed(reader, other, () => edges.wayTo(t, writer, ways[writer]!)) || isChanged;
+      if (!paths[writer]!.has(t)) continue;
+      isChanged = addMissed(reader, other, () => edges.pathTo(t, writer, paths[writer]!)) || isChanged;
     }
     return isChanged;
   }
 
   /** One at a time, so that anti-dependencies close the cycle where they can. */
-  function inferWriteOrder(ways: readonly Ways[]): boolean {
+  function inferWriteOrder(paths: readonly Paths[]): boolean {
     for (const { reader, writer, write, t } of missedWrites()) {
-      const isAfter = ways[t]!.has(reader);
-      if (isAfter && edges.infer(t, writer, WW, write, () => edges.wayTo(reader, t, ways[t]!))) return true;
+      const isAfter = paths[t]!.has(reader);
+      if (isAfter && edges.infer(t, writer, WW, write, () => edges.pathTo(reader, t, paths[t]!))) return true;
     }
     return false;
   }
 
   /** Each read with each write of its key that it did not return. `t` is the transaction of `other`. */
   function* missedWrites(): Generator<MissedWrite> {
-    for (const read of sawOps) {
+    for (const read of readOps) {
       const write = source[read]!;
       if (write === INITIAL) continue;
       const writer = transactionOf[write]!;
@@ -137,7 +138,7 @@ export function inferCycle(
 }
 
 class InferredEdges extends EdgeList {
-  /** By edge: what it is inferred from; empty for what is certain. */
+  /** By edge: the edges that it is inferred from; empty if it is certain. */
   readonly #reasons = new Map<string, readonly CycleEdge[]>();
 
   /** Returns whether the edge is new. */
@@ -160,16 +161,16 @@ class InferredEdges extends EdgeList {
     return inferredFrom.length === 0 ? edge : { ...edge, inferredFrom };
   }
 
-  wayTo(to: number, from: number, ways: Ways): CycleEdge[] {
-    const way: CycleEdge[] = [];
-    for (let at = to; way.length === 0 || at !== from; at = way[0]!.from)
-      way.unshift(this.withReasons(ways.get(at)!));
-    return way;
+  pathTo(to: number, from: number, paths: Paths): CycleEdge[] {
+    const path: CycleEdge[] = [];
+    for (let at = to; path.length === 0 || at !== from; at = path[0]!.from)
+      path.unshift(this.withReasons(paths.get(at)!));
+    return path;
   }
 }
 
 /** With snapshots, a path through an anti-dependency does not make a write visible. */
-function waysFrom(graph: Graph, from: number, snapshots: boolean): Ways {
+function pathsFrom(graph: Graph, from: number, snapshots: boolean): Paths {
   const found = new Map<number, CycleEdge>();
   const queue = [from];
   for (const v of queue) {

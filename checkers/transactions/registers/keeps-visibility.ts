@@ -1,8 +1,7 @@
-// Whether the transactions have one order in which each read returns the newest of all writes that must be visible to it (AWDIT).
-// Levels and session guarantees differ only in which writes these are.
-//
-// An order is guessed, and only reads that do not return the newest write in it are examined. A visible write in between corrects the
-// order.
+// Checks whether the transactions have one order in which each read returns the newest of all writes that
+// must be visible to it (AWDIT). Levels and session guarantees differ only in which writes these are. An
+// order is guessed, and only reads that do not return the newest write in it are examined. A visible write in
+// between corrects the order.
 
 import { pushTo } from '../../push-to.ts';
 import type { TransactionTable } from '../transaction-table.ts';
@@ -23,14 +22,14 @@ interface VisibilityRules {
   readonly known?: Iterable<readonly [before: number, after: number]> | undefined;
   /** By transaction: its position in the guessed order. Called for each guess. */
   readonly visibilityIn: (position: Int32Array) => Visibility;
-  readonly isOver?: (() => boolean) | undefined;
+  readonly shouldStop?: (() => boolean) | undefined;
 }
 
-/** Undefined if `isOver` ended the search. */
+/** Undefined if `shouldStop` ended the search. */
 export function keepsVisibility(
   table: TransactionTable,
   reads: RegisterReads,
-  { before, known = [], visibilityIn, isOver }: VisibilityRules,
+  { before, known = [], visibilityIn, shouldStop }: VisibilityRules,
 ): boolean | undefined {
   const { size, isWrite, opKey, firstOp } = table;
   const { source, transactionOf } = reads;
@@ -49,12 +48,12 @@ export function keepsVisibility(
     const visibility = visibilityIn(position);
     let corrections = 0;
     for (let i = 0; i < order.length; i++) {
-      if (i % 256 === 0 && isOver?.() === true) return undefined;
+      if (i % 256 === 0 && shouldStop?.() === true) return undefined;
       const t = order[i]!;
       const oldest = oldestMissed(t, i);
       if (oldest < i) {
         visibility.enter?.(t, oldest);
-        const added = correct(t, visibility);
+        const added = addCorrections(t, visibility);
         if (added === -1) return false;
         corrections += added;
       }
@@ -75,9 +74,9 @@ export function keepsVisibility(
     );
   }
 
-  /** The lowest position of a write that a read of `t` missed; `place` if there is none. */
-  function oldestMissed(t: number, place: number): number {
-    let oldest = place;
+  /** The lowest position of a write that a read of `t` missed; `current` if there is none. */
+  function oldestMissed(t: number, current: number): number {
+    let oldest = current;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 1 || source[op] === SKIP) continue;
       for (let write = newest[opKey[op]!]!; isMissed(write, op); write = older[write]!) {
@@ -88,7 +87,7 @@ export function keepsVisibility(
   }
 
   /** Returns the number of new pairs, or -1 for a read of the initial value after a visible write. */
-  function correct(t: number, { isVisible }: Visibility): number {
+  function addCorrections(t: number, { isVisible }: Visibility): number {
     let count = 0;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
       if (isWrite[op] === 1 || source[op] === SKIP) continue;

@@ -2,7 +2,7 @@
 
 import { sessionPredecessors } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
-import type { IsOver } from './decide-level.ts';
+import type { ShouldStop } from './decide-level.ts';
 import { keepsVisibility, type Visibility } from './keeps-visibility.ts';
 import { orderByReads } from './order-by-reads.ts';
 import type { RegisterReads } from './register-reads.ts';
@@ -10,29 +10,29 @@ import type { RegisterReads } from './register-reads.ts';
 export type WeakLevel = 'read-committed' | 'read-atomic' | 'causal';
 
 interface WeakLevelOptions {
-  /** Predecessors that the data prove besides. */
+  /** Additional orderings that the data proves. */
   readonly known?: Iterable<readonly [before: number, after: number]>;
-  readonly isOver?: IsOver;
+  readonly shouldStop?: ShouldStop;
 }
 
-/** Undefined if `isOver` ended the search. */
+/** Undefined if `shouldStop` ended the search. */
 export function keepsWeakLevel(
   table: TransactionTable,
   reads: RegisterReads,
   level: WeakLevel,
-  { known, isOver }: WeakLevelOptions = {},
+  { known, shouldStop }: WeakLevelOptions = {},
 ): boolean | undefined {
-  if (isOver?.() === true) return undefined;
+  if (shouldStop?.() === true) return undefined;
   const { size, isWrite, firstOp, process, invoked } = table;
   const { source, transactionOf, committed } = reads;
-  // Only circular reads are left to break it: versions can have any order that agrees with the reads.
+  // Only circular reads can still violate this level: versions can have any order that agrees with the reads.
   if (level === 'read-committed')
     return orderByReads(table, reads, new Int32Array(size).fill(-1), new Map()) !== undefined;
   const before = sessionPredecessors(table, committed);
   const visibilityIn = level === 'causal' ? causalPast : () => ({ isVisible: isReadFrom });
-  return keepsVisibility(table, reads, { before, known, visibilityIn, isOver });
+  return keepsVisibility(table, reads, { before, known, visibilityIn, shouldStop });
 
-  /** What the transaction itself read from, and the earlier transactions of its session. */
+  /** Whether `t` read from `writer`, or follows it in the same session. */
   function isReadFrom(writer: number, t: number): boolean {
     if (process[writer] === process[t] && invoked[writer]! < invoked[t]!) return true;
     for (let read = firstOp[t]!; read < firstOp[t + 1]!; read++) {
@@ -41,14 +41,14 @@ export function keepsWeakLevel(
     return false;
   }
 
-  /** All that the transaction depends on through reads and sessions. */
+  /** Makes visible everything that a transaction depends on through reads and sessions. */
   function causalPast(position: Int32Array): Visibility {
     const visited = new Int32Array(size).fill(-1);
     const stack: number[] = [];
     return {
       isVisible: (writer, t) => visited[writer] === t,
       enter(t, from) {
-        const see = (other: number): void => {
+        const visit = (other: number): void => {
           if (visited[other] === t || position[other]! < from) return;
           visited[other] = t;
           stack.push(other);
@@ -57,9 +57,9 @@ export function keepsWeakLevel(
         stack.push(t);
         while (stack.length > 0) {
           const v = stack.pop()!;
-          if (before[v]! >= 0) see(before[v]!);
+          if (before[v]! >= 0) visit(before[v]!);
           for (let op = firstOp[v]!; op < firstOp[v + 1]!; op++) {
-            if (isWrite[op] === 0 && source[op]! >= 0) see(transactionOf[source[op]!]!);
+            if (isWrite[op] === 0 && source[op]! >= 0) visit(transactionOf[source[op]!]!);
           }
         }
       },

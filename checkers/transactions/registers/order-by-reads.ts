@@ -15,7 +15,7 @@ export function orderByReads(
 ): Int32Array | undefined {
   const order = new Int32Array(size);
   const state = new Uint8Array(size);
-  const nextPlace = new Int32Array(size);
+  const cursors = new Int32Array(size);
   const path: number[] = [];
   let count = 0;
   for (let root = 0; root < size; root++) {
@@ -38,20 +38,23 @@ export function orderByReads(
   }
   return order.subarray(0, count);
 
-  /** The next one that is not in the order yet; -1: none; -2: one that itself waits for `t`. */
+  /**
+   * The next predecessor that is not in the order yet; -1 if there is none; -2 if it is itself waiting for
+   * `t`.
+   */
   function nextPredecessor(t: number): number {
     const start = firstOp[t]!;
     const ops = firstOp[t + 1]! - start;
     const more = others.size === 0 ? undefined : others.get(t);
     for (;;) {
-      const place = nextPlace[t]!++;
+      const cursor = cursors[t]!++;
       let other = -1;
-      if (place < ops) {
-        const op = start + place;
+      if (cursor < ops) {
+        const op = start + cursor;
         if (isWrite[op] === 0 && source[op]! >= 0) other = transactionOf[source[op]!]!;
-      } else if (place === ops) other = before[t]!;
+      } else if (cursor === ops) other = before[t]!;
       else {
-        const known = more?.[place - ops - 1];
+        const known = more?.[cursor - ops - 1];
         if (known === undefined) return -1;
         other = known;
       }

@@ -5,7 +5,7 @@
 import type { LevelVerdict } from '../levels.ts';
 import { NO_VERSION, SerialWalk } from '../serial-walk.ts';
 import type { TransactionTable } from '../transaction-table.ts';
-import type { IsOver } from './decide-level.ts';
+import type { ShouldStop } from './decide-level.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 import { type SameOrder, WriteOrder } from './write-order.ts';
 
@@ -19,10 +19,10 @@ export interface SerialSearch {
 
 interface SearchLimits {
   /** The number of attempts to run a transaction. */
-  readonly attempts: number;
-  /** The number of transactions taken back without getting further. */
-  readonly patience: number;
-  readonly isOver: IsOver;
+  readonly maxAttempts: number;
+  /** The number of transactions that may be undone without getting further. */
+  readonly maxBacktracks: number;
+  readonly shouldStop: ShouldStop;
 }
 
 export function searchSerialOrder(
@@ -39,16 +39,16 @@ interface Choice {
   readonly event: number;
   readonly done: number;
   /** Transactions that can run next and were not tried, the most urgent last. */
-  readonly left: number[];
+  readonly untried: number[];
   /** Identifies the set of transactions that have run. */
   readonly state: number;
 }
 
-/** Attempts between two looks at the time: some milliseconds. */
-const attemptsPerLook = 2 ** 16;
+/** Attempts between two checks of the deadline: a few milliseconds. */
+const attemptsPerPoll = 2 ** 16;
 
 const BLOCKED = 0;
-/** It can run, but another one may have to go first. */
+/** The transaction can run, but another one may have to go first. */
 const POSSIBLE = 1;
 const FREE = 2;
 
@@ -57,12 +57,12 @@ class RegisterWalk extends SerialWalk {
   furthest = 0;
   readonly #limits: SearchLimits;
   readonly #writeOrder: WriteOrder;
-  /** By key: its version now. And by write: the version that it replaced. */
+  /** The current version by key, and the version that it replaced by write. */
   readonly #current: Int32Array;
   readonly #replaced: Int32Array;
   /** Transactions that were invoked and have not run. */
   #open: number[] = [];
-  readonly #placeInOpen: Int32Array;
+  readonly #indexInOpen: Int32Array;
   /** By open transaction: the result of the last attempt, and the version that it waits for. One that waits is still blocked. */
   readonly #stateOf: Uint8Array;
   readonly #waitsOn: Int32Array;
@@ -70,15 +70,15 @@ class RegisterWalk extends SerialWalk {
   #blockedOn = 0;
 
   #attemptsLeft: number;
-  #nextLook: number;
-  #isOver = false;
+  #nextPoll: number;
+  #isStopped = false;
   readonly #choices: Choice[] = [];
   /** Sets of transactions after which the others cannot all run. */
   readonly #deadEnds = new Set<number>();
   #hash = 0;
   #otherHash = 0;
-  #takenBack = 0;
-  #takenBackBefore = 0;
+  #backtracks = 0;
+  #backtracksAtFurthest = 0;
 
   constructor(table: TransactionTable, reads: RegisterReads, limits: SearchLimits, sameOrder: SameOrder) {
     const { size, opCount, keyCount } = table;
@@ -87,22 +87,22 @@ class RegisterWalk extends SerialWalk {
     this.#writeOrder = new WriteOrder(table, reads, sameOrder);
     this.#current = Int32Array.from({ length: keyCount }, (_, key) => opCount + key);
     this.#replaced = new Int32Array(opCount);
-    this.#placeInOpen = new Int32Array(size);
+    this.#indexInOpen = new Int32Array(size);
     this.#stateOf = new Uint8Array(size);
     this.#waitsOn = new Int32Array(size);
-    this.#attemptsLeft = limits.attempts;
-    this.#nextLook = limits.attempts - attemptsPerLook;
+    this.#attemptsLeft = limits.maxAttempts;
+    this.#nextPoll = limits.maxAttempts - attemptsPerPoll;
   }
 
   protected override enter(t: number): void {
-    this.#placeInOpen[t] = this.#open.length;
+    this.#indexInOpen[t] = this.#open.length;
     this.#open.push(t);
     super.enter(t);
   }
 
   protected override tryToRun(t: number): void {
     this.#spend(1);
-    this.#stateOf[t] = this.#isOver ? BLOCKED : this.#tryState(t);
+    this.#stateOf[t] = this.#isStopped ? BLOCKED : this.#tryState(t);
     if (this.#stateOf[t] === FREE) this.#run(t);
     else {
       this.#waitsOn[t] = this.#blockedOn;
@@ -114,25 +114,26 @@ class RegisterWalk extends SerialWalk {
   protected override handleLate(): number {
     if (this.now > this.furthest) {
       this.furthest = this.now;
-      this.#takenBackBefore = this.#takenBack;
-    } else if (this.#takenBack - this.#takenBackBefore > this.#limits.patience) return this.#end('unknown');
+      this.#backtracksAtFurthest = this.#backtracks;
+    } else if (this.#backtracks - this.#backtracksAtFurthest > this.#limits.maxBacktracks)
+      return this.#end('unknown');
     this.#spend(this.#open.length);
-    if (this.#isOver) return this.#end('unknown');
+    if (this.#isStopped) return this.#end('unknown');
     const state = (this.#hash >>> 0) * 2 ** 21 + (this.#otherHash & (2 ** 21 - 1));
     const next = this.#deadEnds.has(state)
       ? []
       : this.#open.filter((t) => this.#stateOf[t] !== BLOCKED && this.#tryState(t) !== BLOCKED);
     if (next.length > 1) next.sort((a, b) => this.#dueAt(b) - this.#dueAt(a));
     const choices = this.#choices;
-    if (next.length > 0) choices.push({ event: this.now, done: this.done, left: next, state });
+    if (next.length > 0) choices.push({ event: this.now, done: this.done, untried: next, state });
     else {
-      while (choices.at(-1)?.left.length === 0) this.#deadEnds.add(choices.pop()!.state);
+      while (choices.at(-1)?.untried.length === 0) this.#deadEnds.add(choices.pop()!.state);
       if (choices.length === 0) return this.#end('broken');
       if (this.#attemptsLeft < 0) return this.#end('unknown');
     }
     const choice = choices.at(-1)!;
-    if (this.done > choice.done || this.now !== choice.event) this.#takeBack(choice);
-    this.#run(choice.left.pop()!);
+    if (this.done > choice.done || this.now !== choice.event) this.#backtrack(choice);
+    this.#run(choice.untried.pop()!);
     this.runReady();
     return choice.event;
   }
@@ -144,9 +145,9 @@ class RegisterWalk extends SerialWalk {
 
   #spend(attempts: number): void {
     this.#attemptsLeft -= attempts;
-    if (this.#attemptsLeft >= this.#nextLook) return;
-    this.#isOver ||= this.#limits.isOver();
-    this.#nextLook = this.#attemptsLeft - attemptsPerLook;
+    if (this.#attemptsLeft >= this.#nextPoll) return;
+    this.#isStopped ||= this.#limits.shouldStop();
+    this.#nextPoll = this.#attemptsLeft - attemptsPerPoll;
   }
 
   /** Sets `blockedOn` if the transaction is not free. */
@@ -189,12 +190,12 @@ class RegisterWalk extends SerialWalk {
   #leaveOpen(t: number): void {
     const last = this.#open.pop()!;
     if (last === t) return;
-    this.#open[this.#placeInOpen[t]!] = last;
-    this.#placeInOpen[last] = this.#placeInOpen[t]!;
+    this.#open[this.#indexInOpen[t]!] = last;
+    this.#indexInOpen[last] = this.#indexInOpen[t]!;
   }
 
-  #takeBack(choice: Choice): void {
-    for (; this.done > choice.done; this.#takenBack++) this.#open.push(this.#undo());
+  #backtrack(choice: Choice): void {
+    for (; this.done > choice.done; this.#backtracks++) this.#open.push(this.#undo());
     const before = this.#open;
     this.#open = [];
     for (const t of before) {
@@ -203,7 +204,7 @@ class RegisterWalk extends SerialWalk {
     }
   }
 
-  /** Takes back the transaction that ran last. */
+  /** Undoes the transaction that ran last. */
   #undo(): number {
     const { firstOp, isWrite, opKey } = this.table;
     const t = this.order[--this.done]!;
@@ -230,8 +231,8 @@ class RegisterWalk extends SerialWalk {
     const { firstOp, isWrite, completed } = this.table;
     let due = completed[t]!;
     for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
-      const isKept = isWrite[op] === 1 && this.versionOf[op] !== NO_VERSION;
-      if (isKept) due = Math.min(due, this.#writeOrder.firstReadBy[op]!);
+      const isOrderedWrite = isWrite[op] === 1 && this.versionOf[op] !== NO_VERSION;
+      if (isOrderedWrite) due = Math.min(due, this.#writeOrder.firstReadBy[op]!);
     }
     return due;
   }

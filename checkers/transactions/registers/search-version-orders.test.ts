@@ -7,7 +7,7 @@ import { type SearchRules, searchVersionOrders } from './search-version-orders.t
 
 function search(transactions: readonly (readonly Json[])[], rules: SearchRules, orders?: number) {
   const table = tableOfHistory(concurrent(transactions));
-  const limits = { isOver: () => false, ...(orders === undefined ? {} : { orders }) };
+  const limits = { shouldStop: () => false, ...(orders === undefined ? {} : { orders }) };
   return searchVersionOrders(table, registerReads(table), rules, limits);
 }
 

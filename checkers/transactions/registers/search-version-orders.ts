@@ -5,7 +5,7 @@
 import { pushTo } from '../../push-to.ts';
 import type { LevelVerdict } from '../levels.ts';
 import type { TransactionTable } from '../transaction-table.ts';
-import type { IsOver } from './decide-level.ts';
+import type { ShouldStop } from './decide-level.ts';
 import { Reachability } from './reachability.ts';
 import { INITIAL, type RegisterReads, SKIP } from './register-reads.ts';
 
@@ -15,7 +15,7 @@ export interface SearchRules {
   readonly time?: 'sessions' | 'real time' | undefined;
 }
 
-/** The rows to look at. What they violate, the whole history does. */
+/** A range of rows to check. If they violate a level, so does the whole history. */
 export interface Rows {
   readonly from: number;
   readonly to: number;
@@ -30,31 +30,31 @@ interface VersionOrderLimits {
   readonly rows?: Rows;
   /** The number of partial version orders to try before the result is unknown. */
   readonly orders?: number;
-  readonly isOver: IsOver;
+  readonly shouldStop: ShouldStop;
 }
 
-/** Pairs that are decided at the same time. Each keeps a graph, of up to 2 MB. */
-const maxNested = 200;
+/** The maximum recursion depth. Each level keeps a graph of up to 2 MB. */
+const maxDepth = 200;
 
 export function searchVersionOrders(
   table: TransactionTable,
   reads: RegisterReads,
   { snapshots = false, time }: SearchRules,
-  { rows = { from: 0, to: table.size }, orders = 20_000, isOver }: VersionOrderLimits,
+  { rows = { from: 0, to: table.size }, orders = 20_000, shouldStop }: VersionOrderLimits,
 ): LevelVerdict {
   const { process, invoked, completed } = table;
   const { members, writers, readers, initialReaders, pairs } = indexRows(table, reads, rows);
   let budget = orders;
 
   const whole = new DependencyPaths(members.length, snapshots);
-  return isConsistent(whole) ? solve(whole, openPairs()) : 'broken';
+  return addCertainEdges(whole) ? solve(whole, openPairs()) : 'broken';
 
-  /** Adds all that is certain. */
-  function isConsistent(graph: DependencyPaths): boolean {
-    if (!pairs.every(([writer, reader]) => graph.precedes(writer, reader))) return false;
+  /** Adds all edges that are certain. Returns false if they form a cycle. */
+  function addCertainEdges(graph: DependencyPaths): boolean {
+    if (!pairs.every(([writer, reader]) => graph.addPrecedence(writer, reader))) return false;
     for (const [key, list] of initialReaders) {
       for (const writer of writers.get(key) ?? []) {
-        if (!list.every((reader) => graph.misses(reader, writer.vertex))) return false;
+        if (!list.every((reader) => graph.addAntiDependency(reader, writer.vertex))) return false;
       }
     }
     if (time === undefined) return true;
@@ -64,7 +64,7 @@ export function searchVersionOrders(
           time === 'sessions'
             ? process[s] === process[t] && invoked[s]! < invoked[t]!
             : completed[s]! < invoked[t]!;
-        return !isBefore || graph.precedes(a, b);
+        return !isBefore || graph.addPrecedence(a, b);
       }),
     );
   }
@@ -80,15 +80,18 @@ export function searchVersionOrders(
     return (readers.get(a.op) ?? []).every((reader) => !graph.hasAfterMiss(b.vertex, reader));
   }
 
-  function put(graph: DependencyPaths, a: Writer, b: Writer): boolean {
+  function addOrder(graph: DependencyPaths, a: Writer, b: Writer): boolean {
     return (
-      graph.precedes(a.vertex, b.vertex) &&
-      (readers.get(a.op) ?? []).every((reader) => graph.misses(reader, b.vertex))
+      graph.addPrecedence(a.vertex, b.vertex) &&
+      (readers.get(a.op) ?? []).every((reader) => graph.addAntiDependency(reader, b.vertex))
     );
   }
 
-  /** Puts all pairs of which only one order is possible. Returns the others, or undefined if a pair has none. */
-  function settle(
+  /**
+   * Orders all pairs for which only one order is possible. Returns the others, or undefined if a pair has no
+   * order.
+   */
+  function propagate(
     graph: DependencyPaths,
     pairs: (readonly [Writer, Writer])[],
   ): (readonly [Writer, Writer])[] | undefined {
@@ -101,7 +104,7 @@ export function searchVersionOrders(
         const isForward = canPrecede(graph, a, b);
         const isBackward = canPrecede(graph, b, a);
         if (isForward && isBackward) rest.push(pair);
-        else if (!(isForward ? put(graph, a, b) : put(graph, b, a))) return undefined;
+        else if (!(isForward ? addOrder(graph, a, b) : addOrder(graph, b, a))) return undefined;
       }
       open = rest;
     }
@@ -109,23 +112,27 @@ export function searchVersionOrders(
   }
 
   function solve(graph: DependencyPaths, pairs: (readonly [Writer, Writer])[], depth = 0): LevelVerdict {
-    if (budget-- <= 0 || depth > maxNested || isOver()) return 'unknown';
-    const open = settle(graph, pairs);
+    if (budget-- <= 0 || depth > maxDepth || shouldStop()) return 'unknown';
+    const open = propagate(graph, pairs);
     if (open === undefined) return 'broken';
     // Rows are in the order of completion, which is the likely one. The pair that contradicts it is decided next.
     const guess = graph.copy();
-    const conflict = open.find(([a, b]) => !(canPrecede(guess, a, b) ? put(guess, a, b) : put(guess, b, a)));
+    const conflict = open.find(
+      ([a, b]) => !(canPrecede(guess, a, b) ? addOrder(guess, a, b) : addOrder(guess, b, a)),
+    );
     if (conflict === undefined) return 'holds';
     const [a, b] = conflict;
     const rest = open.filter((pair) => pair !== conflict);
     const other = graph.copy();
-    const forward = put(graph, a, b) ? solve(graph, rest, depth + 1) : 'broken';
+    const forward = addOrder(graph, a, b) ? solve(graph, rest, depth + 1) : 'broken';
     if (forward !== 'broken') return forward;
-    return put(other, b, a) ? solve(other, rest, depth + 1) : 'broken';
+    return addOrder(other, b, a) ? solve(other, rest, depth + 1) : 'broken';
   }
 }
 
-/** The writers and readers of committed transactions, whose vertices are their places in `members`. */
+/**
+ * The writers and readers among the committed transactions, whose vertices are their indexes in `members`.
+ */
 function indexRows(
   { size, isWrite, opKey, firstOp }: TransactionTable,
   { source, transactionOf, committed }: RegisterReads,
@@ -150,7 +157,7 @@ function indexRows(
       else if (write === INITIAL) pushTo(initialReaders, opKey[op]!, vertex);
       else {
         const writer = vertexOf.get(transactionOf[write]!);
-        // Outside the rows that are looked at.
+        // The writer is outside the range of rows.
         if (writer === undefined) continue;
         pushTo(readers, write, vertex);
         pairs.push([writer, vertex]);
@@ -177,12 +184,12 @@ class DependencyPaths {
   }
 
   /** Returns false if that would close a cycle. */
-  precedes(a: number, b: number): boolean {
+  addPrecedence(a: number, b: number): boolean {
     return this.#reachability.add(a, b) && (!this.#snapshots || this.#reachability.add(a + this.#count, b));
   }
 
-  /** `reader` did not see the write of `writer`. Returns false if that would close a cycle. */
-  misses(reader: number, writer: number): boolean {
+  /** Records that `reader` did not see `writer`'s write. Returns false if that would close a cycle. */
+  addAntiDependency(reader: number, writer: number): boolean {
     return reader === writer || this.#reachability.add(reader, this.#afterMiss(writer));
   }
 

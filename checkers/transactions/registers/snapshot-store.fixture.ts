@@ -31,7 +31,7 @@ export function snapshotStore(transactions: number, clients: number, seed: numbe
       running.delete(client);
     }
   }
-  // What they committed may have been read.
+  // Finish the running transactions, because their commits may have been read.
   for (const { end } of running.values()) end?.(table.events++);
   return table;
 

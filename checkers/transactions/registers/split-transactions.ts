@@ -8,7 +8,7 @@
 
 import { sessionPredecessors } from '../session-order.ts';
 import { NEVER, NIL, OK, TransactionTable } from '../transaction-table.ts';
-import type { IsOver } from './decide-level.ts';
+import type { ShouldStop } from './decide-level.ts';
 import { type RegisterReads, SKIP } from './register-reads.ts';
 
 interface SplitTransactions {
@@ -17,14 +17,17 @@ interface SplitTransactions {
   readonly marks: readonly (readonly [mark: number, write: number])[];
 }
 
-const transactionsPerLook = 2 ** 12;
+const transactionsPerPoll = 2 ** 12;
 
-/** Only committed transactions. Both halves have the times of the whole. Undefined if the time is over. */
+/**
+ * Splits the committed transactions. Both halves keep the whole transaction's times. Undefined if time ran
+ * out.
+ */
 export function splitTransactions(
   table: TransactionTable,
   { source, committed }: RegisterReads,
   { snapshots, sessions }: { readonly snapshots: boolean; readonly sessions: boolean },
-  isOver: IsOver,
+  shouldStop: ShouldStop,
 ): SplitTransactions | undefined {
   const { firstOp, isWrite, opKey, opValue, process, invoked, completed } = table;
   const before = sessions ? sessionPredecessors(table, committed) : undefined;
@@ -33,7 +36,7 @@ export function splitTransactions(
   split.events = 2 * table.events;
   const marks: (readonly [number, number])[] = [];
   for (let t = 0; t < table.size; t++) {
-    if (t % transactionsPerLook === 0 && isOver()) return undefined;
+    if (t % transactionsPerPoll === 0 && shouldStop()) return undefined;
     if (committed[t] === 0) continue;
     const ops = Array.from({ length: firstOp[t + 1]! - firstOp[t]! }, (_, i) => firstOp[t]! + i).filter(
       (op) => source[op] !== SKIP,

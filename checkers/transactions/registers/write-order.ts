@@ -4,7 +4,10 @@ import { transactionsByEvent } from '../session-order.ts';
 import type { TransactionTable } from '../transaction-table.ts';
 import { type RegisterReads, SKIP } from './register-reads.ts';
 
-/** Pairs of writes of which the first one has the order of the second, about which more is known because it is read more often. */
+/**
+ * Pairs of writes that have the same order within their keys. More is known about the second, which is read
+ * more often.
+ */
 export type SameOrder = readonly (readonly [write: number, model: number])[];
 
 export class WriteOrder {
@@ -15,11 +18,11 @@ export class WriteOrder {
   readonly isBlind: Uint8Array;
   readonly #table: TransactionTable;
   readonly #transactionOf: Int32Array;
-  /** The writes by key and invocation, and the place of each among them. */
+  /** The writes, sorted by key and invocation, and the index of each in that array. */
   readonly #writes: Int32Array;
-  readonly #placeOf: Int32Array;
+  readonly #indexOf: Int32Array;
   /** By key: the position of its first write (the next key's position marks the end), and of its first write that has not run. */
-  readonly #firstPlace: Int32Array;
+  readonly #firstIndex: Int32Array;
   readonly #firstOpen: Int32Array;
 
   constructor(table: TransactionTable, reads: RegisterReads, sameOrder: SameOrder) {
@@ -28,7 +31,7 @@ export class WriteOrder {
     const firstReadBy = new Int32Array(opCount);
     const lastReadFrom = new Int32Array(opCount);
     const isBlind = new Uint8Array(opCount);
-    const firstPlace = new Int32Array(keyCount + 1);
+    const firstIndex = new Int32Array(keyCount + 1);
     const lastRead = new Int32Array(keyCount).fill(-1);
     for (let t = 0; t < size; t++) {
       if (committed[t] === 0) continue;
@@ -42,22 +45,22 @@ export class WriteOrder {
         firstReadBy[op] = completed[t]!;
         lastReadFrom[op] = invoked[t]!;
         isBlind[op] = lastRead[key]! < firstOp[t]! ? 1 : 0;
-        firstPlace[key + 1]!++;
+        firstIndex[key + 1]!++;
       }
     }
-    for (let key = 0; key < keyCount; key++) firstPlace[key + 1]! += firstPlace[key]!;
-    const writes = new Int32Array(firstPlace[keyCount]!);
-    const placeOf = new Int32Array(opCount);
-    const nextPlace = firstPlace.slice();
+    for (let key = 0; key < keyCount; key++) firstIndex[key + 1]! += firstIndex[key]!;
+    const writes = new Int32Array(firstIndex[keyCount]!);
+    const indexOf = new Int32Array(opCount);
+    const nextIndex = firstIndex.slice();
     for (const t of transactionsByEvent(table, committed)) {
       if (t < 0) continue;
       for (let op = firstOp[t]!; op < firstOp[t + 1]!; op++) {
         const write = source[op]!;
         if (write === SKIP) continue;
         if (isWrite[op] === 1) {
-          const place = nextPlace[opKey[op]!]!++;
-          placeOf[op] = place;
-          writes[place] = op;
+          const index = nextIndex[opKey[op]!]!++;
+          indexOf[op] = index;
+          writes[index] = op;
         } else if (write >= 0) {
           if (completed[t]! < firstReadBy[write]!) firstReadBy[write] = completed[t]!;
           if (invoked[t]! > lastReadFrom[write]!) lastReadFrom[write] = invoked[t]!;
@@ -79,9 +82,9 @@ export class WriteOrder {
     this.#lastReadFrom = lastReadFrom;
     this.isBlind = isBlind;
     this.#writes = writes;
-    this.#placeOf = placeOf;
-    this.#firstPlace = firstPlace;
-    this.#firstOpen = firstPlace.slice();
+    this.#indexOf = indexOf;
+    this.#firstIndex = firstIndex;
+    this.#firstOpen = firstIndex.slice();
   }
 
   /** Another write of the key that has to go first, or may have to; or undefined. */
@@ -97,27 +100,27 @@ export class WriteOrder {
       this.#lastReadFrom,
     ];
     const key = opKey[op]!;
-    const end = this.#firstPlace[key + 1]!;
-    let place = this.#firstOpen[key]!;
-    while (place < end && hasRun[transactionOf[writes[place]!]!] === 1) place++;
-    this.#firstOpen[key] = place;
+    const end = this.#firstIndex[key + 1]!;
+    let index = this.#firstOpen[key]!;
+    while (index < end && hasRun[transactionOf[writes[index]!]!] === 1) index++;
+    this.#firstOpen[key] = index;
     let possible: number | undefined;
     const last = Math.max(firstReadBy[op]!, lastReadFrom[op]!);
-    for (; place < end; place++) {
-      const other = writes[place]!;
+    for (; index < end; index++) {
+      const other = writes[index]!;
       const writer = transactionOf[other]!;
       if (invoked[writer]! > last) break;
       if (writer === transactionOf[op] || hasRun[writer] === 1) continue;
-      // It is due before this value has been read for the last time.
+      // The other write is due before this value is read for the last time.
       if (lastReadFrom[op]! > firstReadBy[other]!) return { write: other, isCertain: true };
       if (lastReadFrom[other]! <= firstReadBy[op]!) possible = other;
     }
     return possible === undefined ? undefined : { write: possible, isCertain: false };
   }
 
-  /** Has to be called when the transaction of a write is taken back. */
+  /** Call when a write's transaction is undone. */
   reopen(write: number): void {
     const key = this.#table.opKey[write]!;
-    this.#firstOpen[key] = Math.min(this.#firstOpen[key]!, this.#placeOf[write]!);
+    this.#firstOpen[key] = Math.min(this.#firstOpen[key]!, this.#indexOf[write]!);
   }
 }
