@@ -1,20 +1,20 @@
-// Adds a button to each command that copies it.
+// Adds a copy button to each command.
 
-import { button, make } from './elements.ts';
+import { button, createElement } from './elements.ts';
 
-const toldMs = 2_000;
+const feedbackMs = 2_000;
 
-export function copyButtons(): void {
+export function addCopyButtons(): void {
   for (const command of document.querySelectorAll<HTMLElement>('pre.command')) {
-    const copy = button('Copy', 'Copy this command', () => void copied(command, copy));
-    const box = make('div', { class: 'copied' });
+    const copy = button('Copy', 'Copy this command', () => void copyCommand(command, copy));
+    const box = createElement('div', { class: 'copied' });
     command.replaceWith(box);
     box.append(command, copy);
   }
 }
 
 /** If the browser denies access to the clipboard, the command is selected for copying by hand. */
-async function copied(command: HTMLElement, copy: HTMLButtonElement): Promise<void> {
+async function copyCommand(command: HTMLElement, copy: HTMLButtonElement): Promise<void> {
   try {
     await navigator.clipboard.writeText(command.textContent ?? '');
     copy.textContent = 'Copied';
@@ -22,5 +22,5 @@ async function copied(command: HTMLElement, copy: HTMLButtonElement): Promise<vo
     getSelection()?.selectAllChildren(command);
     copy.textContent = 'Selected';
   }
-  setTimeout(() => (copy.textContent = 'Copy'), toldMs);
+  setTimeout(() => (copy.textContent = 'Copy'), feedbackMs);
 }

@@ -1,10 +1,10 @@
-// The files that can be saved from the page.
+// Buttons that download the run's files from the page.
 
 import type { Operations } from '../timeline/operations.ts';
-import { button, make } from './elements.ts';
+import { button, createElement } from './elements.ts';
 import { historyLines } from './history-lines.ts';
 
-export function downloads(host: HTMLElement, operations: Operations): void {
+export function addDownloadButtons(host: HTMLElement, operations: Operations): void {
   const { leftOut, results, counterexample } = operations.data;
   const files: readonly (readonly [name: string, content: () => string[]])[] = [
     ['history.jsonl', () => historyLines(operations)],
@@ -16,7 +16,7 @@ export function downloads(host: HTMLElement, operations: Operations): void {
       ? 'Times in these files are rounded down to microseconds.'
       : `${leftOut.toLocaleString('en')} operations are missing from these files; all of them are in history.jsonl of the run directory.`;
   host.append(
-    make(
+    createElement(
       'p',
       { class: 'downloads' },
       ...files.flatMap(([name, content]) => [
@@ -24,12 +24,12 @@ export function downloads(host: HTMLElement, operations: Operations): void {
         ' ',
       ]),
     ),
-    make('p', { class: 'quiet' }, note),
+    createElement('p', { class: 'quiet' }, note),
   );
 }
 
 function save(name: string, content: string[]): void {
   const url = URL.createObjectURL(new Blob(content));
-  make('a', { href: url, download: name }).click();
+  createElement('a', { href: url, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }

@@ -1,6 +1,6 @@
-// The help text of the timeline: keys, pointer and search terms.
+// The timeline's help text: keyboard shortcuts, pointer controls and search terms.
 
-import { make } from './elements.ts';
+import { createElement } from './elements.ts';
 
 const keys = {
   '← →': 'pan',
@@ -23,21 +23,26 @@ const searches = {
 };
 
 export function explorerHelp(): HTMLElement {
-  const about =
+  const introduction =
     'Drag to pan, Ctrl+scroll to zoom, or drag over the whole run to select a range. With the timeline in focus: ';
-  return make(
+  return createElement(
     'details',
     {},
-    make('summary', {}, 'Keyboard shortcuts and search syntax'),
-    make('p', { class: 'quiet', id: 'explorer-help' }, about, ...listed(keys)),
-    make('p', { class: 'quiet' }, 'All search terms must match. Find operations: ', ...listed(searches)),
+    createElement('summary', {}, 'Keyboard shortcuts and search syntax'),
+    createElement('p', { class: 'quiet', id: 'explorer-help' }, introduction, ...definitionList(keys)),
+    createElement(
+      'p',
+      { class: 'quiet' },
+      'All search terms must match. Find operations: ',
+      ...definitionList(searches),
+    ),
   );
 }
 
-function listed(entries: Readonly<Record<string, string>>): (Node | string)[] {
+function definitionList(entries: Readonly<Record<string, string>>): (Node | string)[] {
   return Object.entries(entries).flatMap(([text, meaning], i) => [
     i === 0 ? '' : '; ',
-    make('kbd', {}, text),
+    createElement('kbd', {}, text),
     ` ${meaning}`,
   ]);
 }

@@ -1,7 +1,7 @@
 // The controls above the timeline: search, rows and buttons.
 
 import { type RowKind, rowKinds } from '../timeline/rows.ts';
-import { button, make } from './elements.ts';
+import { button, createElement } from './elements.ts';
 import type { ViewState } from './view-state.ts';
 
 export interface ExplorerTools {
@@ -13,15 +13,17 @@ export interface ExplorerTools {
 }
 
 export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonElement[]): ExplorerTools {
-  const names = rowKinds.map((kind) => make('option', { value: kind }, kind === 'thread' ? 'process' : kind));
-  const rows = make('select', { id: 'explorer-rows' }, ...names);
-  const search = make('input', {
+  const names = rowKinds.map((kind) =>
+    createElement('option', { value: kind }, kind === 'thread' ? 'process' : kind),
+  );
+  const rows = createElement('select', { id: 'explorer-rows' }, ...names);
+  const search = createElement('input', {
     type: 'search',
     id: 'explorer-search',
     placeholder: 'key:k1 f:cas outcome:info slower:100',
     'aria-describedby': 'explorer-search-problem',
   });
-  const problem = make('p', { id: 'explorer-search-problem', class: 'bad-text', role: 'status' });
+  const problem = createElement('p', { id: 'explorer-search-problem', class: 'bad-text', role: 'status' });
   rows.addEventListener('change', () => state.setRows(rows.value as RowKind));
   search.addEventListener('input', () => {
     state.setFind(search.value);
@@ -32,12 +34,12 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
     event.preventDefault();
     state.selectMatch(event.shiftKey ? -1 : 1);
   });
-  const zoom = make(
+  const zoom = createElement(
     'span',
     { class: 'tool' },
     button('−', 'Zoom out', () => state.zoom(2)),
     button('+', 'Zoom in', () => state.zoom(0.5)),
-    button('Whole run', 'Show the whole run', () => state.show(0, state.whole)),
+    button('Whole run', 'Show the whole run', () => state.show(0, state.runDuration)),
   );
   const keys = keySelect(state);
   const rowsTool = labelled('Rows', rows);
@@ -45,29 +47,33 @@ export function explorerTools(state: ViewState, ...buttons: readonly HTMLButtonE
     keys.update();
     rowsTool.hidden = zoom.hidden = state.isKeyView;
   };
-  const element = make(
+  const element = createElement(
     'div',
     {},
-    make('div', { class: 'tools' }, labelled('Search', search, 'tool wide'), ...buttons),
+    createElement('div', { class: 'tools' }, labelled('Search', search, 'tool wide'), ...buttons),
     problem,
-    make('div', { class: 'tools' }, labelled('Key', keys.element), rowsTool, zoom),
+    createElement('div', { class: 'tools' }, labelled('Key', keys.element), rowsTool, zoom),
   );
   return { element, search, rows, update };
 }
 
-/** Longer lists are slow to open. Links reach the other keys. */
+/** Longer lists are slow to open. The other keys can be reached through links. */
 const maxListedKeys = 500;
 
 /** The value of an option is the operation to select: the culprit of a violation, or the first one on the key. */
 function keySelect(state: ViewState): { element: HTMLSelectElement; update: () => void } {
   const { operations } = state;
-  const element = make('select', { id: 'explorer-key' }, make('option', { value: '' }, 'all keys'));
+  const element = createElement(
+    'select',
+    { id: 'explorer-key' },
+    createElement('option', { value: '' }, 'all keys'),
+  );
   const options = new Map<string | undefined, HTMLOptionElement>();
   const optionFor = (op: number): HTMLOptionElement => {
     const key = operations.key(op);
     const known = options.get(key);
     if (known !== undefined) return known;
-    const option = make('option', { value: String(op) }, key?.slice(0, 30) ?? '(no key)');
+    const option = createElement('option', { value: String(op) }, key?.slice(0, 30) ?? '(no key)');
     options.set(key, option);
     return element.appendChild(option);
   };
@@ -85,6 +91,11 @@ function keySelect(state: ViewState): { element: HTMLSelectElement; update: () =
   return { element, update };
 }
 
-function labelled(name: string, control: HTMLElement, look = 'tool'): HTMLElement {
-  return make('span', { class: look }, make('label', { for: control.id }, name), control);
+function labelled(name: string, control: HTMLElement, className = 'tool'): HTMLElement {
+  return createElement(
+    'span',
+    { class: className },
+    createElement('label', { for: control.id }, name),
+    control,
+  );
 }

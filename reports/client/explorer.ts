@@ -1,5 +1,5 @@
-// Makes the page's timeline movable and searchable: each change redraws the picture for another window. A table lists the
-// operations in the window.
+// Makes the page's timeline pannable, zoomable and searchable: each change redraws the picture. A table lists
+// the operations in the visible window.
 
 import { operationSentence } from '../timeline/operation-labels.ts';
 import type { Operations } from '../timeline/operations.ts';
@@ -7,7 +7,7 @@ import { type Rows, rowsBy } from '../timeline/rows.ts';
 import { timelinePicture } from '../timeline/timeline-picture.ts';
 import { timelineScale, type Window } from '../timeline/timeline-scale.ts';
 import { parseAddress } from './address.ts';
-import { button, element, make } from './elements.ts';
+import { button, createElement, parseElement } from './elements.ts';
 import { explorerHelp } from './explorer-help.ts';
 import { type ExplorerTools, explorerTools } from './explorer-tools.ts';
 import { KeyView } from './key-view.ts';
@@ -15,21 +15,21 @@ import { operationTable } from './operation-table.ts';
 import { panWithPointer, selectRangeWithPointer } from './pointer.ts';
 import { ViewState } from './view-state.ts';
 
-/** Delay in ms before the table is updated, because it scans every operation in the window. */
-const restMs = 120;
+/** Updating the table is expensive, because it scans every operation in the window. */
+const tableDebounceMs = 120;
 
 export class Explorer {
   readonly #operations: Operations;
   readonly #state: ViewState;
   /** The container of the picture, whose element is replaced with each change. */
   readonly #timeline: HTMLElement;
-  readonly #whole: HTMLElement;
-  readonly #status = make('p', { id: 'explorer-status', class: 'selection', role: 'status' });
-  readonly #table = make('div', { id: 'explorer-table' });
-  readonly #tableHost = make(
+  readonly #overview: HTMLElement;
+  readonly #status = createElement('p', { id: 'explorer-status', class: 'selection', role: 'status' });
+  readonly #table = createElement('div', { id: 'explorer-table' });
+  readonly #tableHost = createElement(
     'details',
     { id: 'explorer-operations' },
-    make('summary', {}, 'Table of operations'),
+    createElement('summary', {}, 'Table of operations'),
     this.#table,
   );
   readonly #keyView: KeyView;
@@ -38,12 +38,12 @@ export class Explorer {
   #violation = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: HTMLElement, whole: HTMLElement, operations: Operations) {
+  constructor(host: HTMLElement, overview: HTMLElement, operations: Operations) {
     this.#operations = operations;
     this.#threads = rowsBy('thread', operations);
     this.#state = new ViewState(operations, () => this.#draw());
     this.#timeline = host.querySelector('.scroll') ?? host;
-    this.#whole = whole;
+    this.#overview = overview;
     this.#keyView = new KeyView(this.#state);
     const next = button('Next violation', 'Show the next violation', () =>
       this.#showViolation(this.#violation + 1),
@@ -61,12 +61,12 @@ export class Explorer {
     }
     host.prepend(this.#tools.element);
     host.append(this.#keyView.element, this.#status);
-    whole.after(this.#tableHost, explorerHelp());
+    overview.after(this.#tableHost, explorerHelp());
     this.#listen();
     const linked = parseAddress(location.hash);
     if (linked !== undefined) this.#restore(linked);
     else this.#showViolation(0);
-    this.#state.changed();
+    this.#state.requestDraw();
   }
 
   get #width(): number {
@@ -79,12 +79,12 @@ export class Explorer {
     this.#keyView.draw();
     this.#timeline.hidden = state.isKeyView;
     if (state.isKeyView) {
-      this.#whole.hidden = true;
+      this.#overview.hidden = true;
       this.#status.textContent = '';
     } else this.#drawAllKeys();
     clearTimeout(this.#timer);
     if (this.#tableHost.open)
-      this.#timer = setTimeout(() => this.#table.replaceChildren(...operationTable(state)), restMs);
+      this.#timer = setTimeout(() => this.#table.replaceChildren(...operationTable(state)), tableDebounceMs);
   }
 
   #drawAllKeys(): void {
@@ -102,10 +102,19 @@ export class Explorer {
       ...filter,
       ...chosen,
     });
-    this.#timeline.replaceChildren(element(picture));
-    const run = { from: 0, to: state.whole, rows: this.#threads, width, framed: { from, to }, ...filter };
-    this.#whole.hidden = from === 0 && to === state.whole;
-    this.#whole.querySelector('.scroll')?.replaceChildren(element(timelinePicture(this.#operations, run)));
+    this.#timeline.replaceChildren(parseElement(picture));
+    const run = {
+      from: 0,
+      to: state.runDuration,
+      rows: this.#threads,
+      width,
+      framed: { from, to },
+      ...filter,
+    };
+    this.#overview.hidden = from === 0 && to === state.runDuration;
+    this.#overview
+      .querySelector('.scroll')
+      ?.replaceChildren(parseElement(timelinePicture(this.#operations, run)));
     this.#status.textContent =
       selected === undefined ? '' : `${operationSentence(this.#operations, selected)}.`;
   }
@@ -117,10 +126,10 @@ export class Explorer {
     this.#state.showViolation(this.#violation);
   }
 
-  #restore(place: NonNullable<ReturnType<typeof parseAddress>>): void {
-    this.#tools.rows.value = place.rows ?? this.#tools.rows.value;
-    this.#tools.search.value = place.find ?? this.#tools.search.value;
-    this.#state.restore(place);
+  #restore(view: NonNullable<ReturnType<typeof parseAddress>>): void {
+    this.#tools.rows.value = view.rows ?? this.#tools.rows.value;
+    this.#tools.search.value = view.find ?? this.#tools.search.value;
+    this.#state.restore(view);
     this.#tools.element.closest('section')?.scrollIntoView();
   }
 
@@ -138,22 +147,23 @@ export class Explorer {
   #listen(): void {
     const state = this.#state;
     const timeline = this.#timeline;
-    addEventListener('resize', () => state.changed());
-    this.#tableHost.addEventListener('toggle', () => state.changed());
-    const follow = (): void => {
-      const place = parseAddress(location.hash);
-      if (place !== undefined) this.#restore(place);
+    addEventListener('resize', () => state.requestDraw());
+    this.#tableHost.addEventListener('toggle', () => state.requestDraw());
+    const restoreFromHash = (): void => {
+      const view = parseAddress(location.hash);
+      if (view !== undefined) this.#restore(view);
     };
-    addEventListener('hashchange', follow);
+    addEventListener('hashchange', restoreFromHash);
     // A link to the current address fires no hashchange event.
     document.addEventListener('click', ({ target }) => {
-      if (target instanceof Element && target.closest('a')?.getAttribute('href') === location.hash) follow();
+      if (target instanceof Element && target.closest('a')?.getAttribute('href') === location.hash)
+        restoreFromHash();
     });
     const timeAt = (window: Window, x: number): number =>
       timelineScale(this.#operations, window, this.#width).timeAt(x);
     panWithPointer(timeline, state, (x) => timeAt(state, x));
-    selectRangeWithPointer(this.#whole.querySelector('.scroll') ?? this.#whole, state, (x) =>
-      timeAt({ from: 0, to: state.whole }, x),
+    selectRangeWithPointer(this.#overview.querySelector('.scroll') ?? this.#overview, state, (x) =>
+      timeAt({ from: 0, to: state.runDuration }, x),
     );
     timeline.addEventListener('keydown', (event) => this.#onKey(event));
     document.addEventListener('keydown', (event) => {
@@ -179,7 +189,7 @@ export class Explorer {
       '+': () => state.zoom(0.5),
       '=': () => state.zoom(0.5),
       '-': () => state.zoom(2),
-      '0': () => state.show(0, state.whole),
+      '0': () => state.show(0, state.runDuration),
       '[': () => this.#selectNeighbor(-1),
       ']': () => this.#selectNeighbor(1),
       Escape: () => state.select(undefined),

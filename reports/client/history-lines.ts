@@ -1,4 +1,4 @@
-// The history of the page as JSON lines, as `faultline check` reads them.
+// Exports the page's history as JSON lines that `faultline check` can read.
 
 import type { Operations } from '../timeline/operations.ts';
 
@@ -7,7 +7,7 @@ interface Event {
   readonly [field: string]: unknown;
 }
 
-/** With the events in the recorded order. */
+/** One line per event, in recorded order. */
 export function historyLines(operations: Operations): string[] {
   const { columns, data, begin, end, length } = operations;
   const events: Event[] = data.others.map(({ ext, ...op }) => ({ ...op, ...ext }));
@@ -15,13 +15,13 @@ export function historyLines(operations: Operations): string[] {
   for (let op = 0; op < length; op++) {
     index += columns.step[op] as number;
     const [f, key, node] = [operations.f(op), operations.key(op), operations.node(op)];
-    const who = { process: columns.process[op], f, key, node };
-    events.push({ index, type: 'invoke', time: begin[op]! * 1000, ...who, ...operations.call(op) });
+    const common = { process: columns.process[op], f, key, node };
+    events.push({ index, type: 'invoke', time: begin[op]! * 1000, ...common, ...operations.call(op) });
     if (columns.span[op] === 0) continue;
     const completion = {
       type: operations.outcome(op),
       time: end[op]! * 1000,
-      ...who,
+      ...common,
       ...operations.answer(op),
     };
     events.push({ index: index + columns.span[op]!, ...completion });

@@ -6,31 +6,31 @@ import { KeyHistory } from '../timeline/key-history.ts';
 import { keyPicture } from '../timeline/key-picture.ts';
 import { operationSentence } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
-import { element, make } from './elements.ts';
+import { createElement, parseElement } from './elements.ts';
 import type { ViewState } from './view-state.ts';
 
 export class KeyView {
-  readonly element = make('div', { id: 'key-view', hidden: '' });
+  readonly element = createElement('div', { id: 'key-view', hidden: '' });
   readonly #state: ViewState;
-  readonly #caption = make('div');
-  readonly #row = make('div', { class: 'key-view' });
-  readonly #scroller = make('div', {
+  readonly #caption = createElement('div');
+  readonly #row = createElement('div', { class: 'key-view' });
+  readonly #scroller = createElement('div', {
     class: 'scroll',
     tabindex: '0',
     role: 'group',
     'aria-label': 'Operations on one key (scrolls sideways)',
   });
-  readonly #status = make('p', { id: 'key-state', class: 'selection', role: 'status' });
+  readonly #status = createElement('p', { id: 'key-state', class: 'selection', role: 'status' });
   #history: KeyHistory | undefined;
 
   constructor(state: ViewState) {
     this.#state = state;
-    this.#row.append(make('span'), this.#scroller);
+    this.#row.append(createElement('span'), this.#scroller);
     this.element.append(this.#caption, this.#row, this.#status);
     this.#scroller.addEventListener('pointerover', (event) =>
-      this.#describe(operationAt(event) ?? state.selected),
+      this.#showDescription(operationAt(event) ?? state.selected),
     );
-    this.#scroller.addEventListener('pointerleave', () => this.#describe(state.selected));
+    this.#scroller.addEventListener('pointerleave', () => this.#showDescription(state.selected));
     this.#scroller.addEventListener('click', (event) => state.select(operationAt(event) ?? state.selected));
   }
 
@@ -41,21 +41,21 @@ export class KeyView {
     const history = (this.#history = new KeyHistory(operations, selected));
     const { names, picture } = keyPicture(history, selected, search.holds);
     this.#caption.replaceChildren(caption(history));
-    this.#row.firstElementChild?.replaceWith(element(names));
-    this.#scroller.replaceChildren(element(picture));
-    this.#describe(selected);
+    this.#row.firstElementChild?.replaceWith(parseElement(names));
+    this.#scroller.replaceChildren(parseElement(picture));
+    this.#showDescription(selected);
     const frame = this.#scroller.getBoundingClientRect();
     const bar = this.#scroller.querySelector('[data-selected]')?.getBoundingClientRect();
     if (bar !== undefined && (bar.left < frame.left || bar.right > frame.right))
       this.#scroller.scrollLeft += bar.left - frame.left - Math.max(8, 0.7 * (frame.width - bar.width));
   }
 
-  #describe(op: number | undefined): void {
+  #showDescription(op: number | undefined): void {
     if (op === undefined) return;
     this.#status.replaceChildren(
       `${operationSentence(this.#state.operations, op)}.`,
-      make('br'),
-      make('strong', {}, this.#history?.stateText(op) ?? ''),
+      createElement('br'),
+      createElement('strong', {}, this.#history?.stateText(op) ?? ''),
     );
   }
 }
@@ -81,5 +81,5 @@ function caption(history: KeyHistory): Element {
     const number = operations.number(op);
     return html`${i === 0 ? ' Violation: ' : ', '}<a href="${formatAddress({ op: number, isKeyView: true })}">operation ${number}</a>`;
   });
-  return element(html`<p class="quiet">${sentences.filter(Boolean).join(' ')}${links}</p>`);
+  return parseElement(html`<p class="quiet">${sentences.filter(Boolean).join(' ')}${links}</p>`);
 }

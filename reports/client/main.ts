@@ -1,11 +1,11 @@
-// The script of the page. It adds a movable timeline, downloads and copy buttons. The page is complete
+// The page's script. It adds an interactive timeline, downloads and copy buttons; the page is complete
 // without it.
 
 import { Operations } from '../timeline/operations.ts';
 import { unpackPage } from '../timeline/packed-page.ts';
-import { copyButtons } from './copy-buttons.ts';
-import { downloads } from './downloads.ts';
-import { make } from './elements.ts';
+import { addCopyButtons } from './copy-buttons.ts';
+import { addDownloadButtons } from './downloads.ts';
+import { createElement } from './elements.ts';
 import { Explorer } from './explorer.ts';
 import { openLinkedSections } from './open-section.ts';
 
@@ -18,33 +18,33 @@ async function unpack(element: HTMLElement): Promise<Operations> {
   return new Operations(unpackPage(await new Response(stream).arrayBuffer()));
 }
 
-/** On a phone, the operation that matters most would be beyond the right edge of its diagram. */
+/** Scrolls each diagram to its culprit, which on a phone would be beyond the right edge. */
 function scrollToCulprits(): void {
   for (const culprit of document.querySelectorAll('[data-culprit]')) {
     const frame = culprit.closest('.scroll');
     if (frame === null) continue;
-    const hidden = culprit.getBoundingClientRect().right - frame.getBoundingClientRect().right;
-    if (hidden > 0) frame.scrollLeft = hidden + 12;
+    const overflow = culprit.getBoundingClientRect().right - frame.getBoundingClientRect().right;
+    if (overflow > 0) frame.scrollLeft = overflow + 12;
   }
 }
 
-async function begin(): Promise<void> {
-  copyButtons();
+async function main(): Promise<void> {
+  addCopyButtons();
   openLinkedSections();
   scrollToCulprits();
   const host = document.getElementById('explorer');
-  const whole = document.getElementById('whole-run');
+  const overview = document.getElementById('whole-run');
   const data = document.getElementById('operations-data');
-  if (host === null || whole === null || data === null) return;
+  if (host === null || overview === null || data === null) return;
   try {
     const operations = await unpack(data);
-    void new Explorer(host, whole, operations);
-    const saves = document.getElementById('saves');
-    if (saves !== null) downloads(saves, operations);
+    void new Explorer(host, overview, operations);
+    const downloadsHost = document.getElementById('saves');
+    if (downloadsHost !== null) addDownloadButtons(downloadsHost, operations);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     host.prepend(
-      make(
+      createElement(
         'p',
         { class: 'note' },
         `The timeline is not interactive because the page’s script failed: ${message}`,
@@ -54,4 +54,4 @@ async function begin(): Promise<void> {
   document.documentElement.dataset['ready'] = String(Math.round(performance.now()));
 }
 
-void begin();
+void main();

@@ -1,4 +1,4 @@
-// Opens a folded section when a link leads to it.
+// Opens a collapsed section when a link leads to it.
 
 export function openLinkedSections(): void {
   const open = (): void => {
@@ -10,7 +10,7 @@ export function openLinkedSections(): void {
     section?.scrollIntoView();
   };
   addEventListener('hashchange', open);
-  // A click on the link of the current address changes nothing.
+  // A link to the current fragment fires no hashchange event.
   document.addEventListener('click', ({ target }) => {
     if (target instanceof Element && target.closest('a[href^="#"]') !== null) setTimeout(open);
   });

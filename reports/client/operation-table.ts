@@ -6,20 +6,20 @@ import { countText } from '../text/safe-text.ts';
 import { durationText, momentText } from '../text/time-text.ts';
 import { operationLabel } from '../timeline/operation-labels.ts';
 import { formatAddress } from './address.ts';
-import { element, make } from './elements.ts';
+import { createElement, parseElement } from './elements.ts';
 import type { ViewState } from './view-state.ts';
 
-const shownRows = 100;
+const maxRows = 100;
 
 export function operationTable(state: ViewState): Node[] {
   const { operations, from, to, matches, find, selected, isKeyView } = state;
   const found = isKeyView ? operations.between(0, Infinity, matches) : operations.between(from, to, matches);
-  const at = selected === undefined ? 0 : Math.max(0, found.indexOf(selected) - shownRows / 2);
+  const at = selected === undefined ? 0 : Math.max(0, found.indexOf(selected) - maxRows / 2);
   const count = `${countText(found.length)} of ${countText(operations.length)} operations are ${isKeyView ? 'on this key' : 'in this window'}${find === '' ? '' : ' and match the search'}.`;
   const more =
-    found.length > shownRows ? ` The table shows ${shownRows} of them: zoom in or search for others.` : '';
-  if (found.length === 0) return [make('p', { class: 'quiet' }, count)];
-  const rows = found.slice(at, at + shownRows).map((op) => {
+    found.length > maxRows ? ` The table shows ${maxRows} of them: zoom in or search for others.` : '';
+  if (found.length === 0) return [createElement('p', { class: 'quiet' }, count)];
+  const rows = found.slice(at, at + maxRows).map((op) => {
     const { columns, begin, end } = operations;
     const number = html`<a href="${formatAddress({ op: operations.number(op), isKeyView })}">${operations.number(op)}</a>`;
     return [
@@ -41,5 +41,5 @@ export function operationTable(state: ViewState): Node[] {
     ...numbers('Invoked', 'Latency'),
   ];
   const listed = table('Operations in this window', columns, rows, { captioned: false });
-  return [make('p', { class: 'quiet' }, count + more), element(listed)];
+  return [createElement('p', { class: 'quiet' }, count + more), parseElement(listed)];
 }

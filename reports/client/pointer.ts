@@ -1,39 +1,39 @@
-// Pointer control of the timeline. On the timeline, dragging moves the window, Ctrl with the wheel zooms, and a click selects
-// an operation. On the picture of the whole run, dragging selects a window.
+// Pointer controls. On the timeline, dragging pans, Ctrl+wheel zooms, and a click selects an operation. On
+// the overview of the whole run, dragging selects a window.
 
 import type { ViewState } from './view-state.ts';
 
 /** A pointer that moves fewer pixels than this is a click. */
-const minDrag = 4;
+const minDragPixels = 4;
 
-/** `timeAt`: the time at a distance in pixels from the left edge. */
+/** `timeAt` converts a distance in pixels from the left edge to a time. */
 export function panWithPointer(host: HTMLElement, state: ViewState, timeAt: (x: number) => number): void {
   let grabbed: { readonly time: number; readonly x: number; readonly op: string | undefined } | undefined;
   host.addEventListener('pointerdown', (event) => {
-    const x = placeIn(host, event);
+    const x = offsetIn(host, event);
     const bar = (event.target as Element).closest<SVGElement>('[data-op]');
     grabbed = { time: timeAt(x), x, op: bar?.dataset['op'] };
   });
   host.addEventListener('pointermove', (event) => {
-    const x = placeIn(host, event);
-    if (grabbed === undefined || Math.abs(x - grabbed.x) < minDrag) return;
+    const x = offsetIn(host, event);
+    if (grabbed === undefined || Math.abs(x - grabbed.x) < minDragPixels) return;
     host.setPointerCapture(event.pointerId);
     grabbed = { ...grabbed, x: Number.NaN, op: undefined };
-    const by = grabbed.time - timeAt(x);
-    state.show(state.from + by, state.to + by);
+    const delta = grabbed.time - timeAt(x);
+    state.show(state.from + delta, state.to + delta);
   });
   host.addEventListener('pointerup', () => {
     if (grabbed?.op !== undefined) state.select(Number(grabbed.op));
     grabbed = undefined;
   });
   host.addEventListener('pointercancel', () => (grabbed = undefined));
-  host.addEventListener('dblclick', (event) => state.zoom(0.25, timeAt(placeIn(host, event))));
+  host.addEventListener('dblclick', (event) => state.zoom(0.25, timeAt(offsetIn(host, event))));
   host.addEventListener(
     'wheel',
     (event) => {
       if (event.ctrlKey || event.shiftKey) {
         event.preventDefault();
-        state.zoom(event.deltaY + event.deltaX > 0 ? 1.25 : 0.8, timeAt(placeIn(host, event)));
+        state.zoom(event.deltaY + event.deltaX > 0 ? 1.25 : 0.8, timeAt(offsetIn(host, event)));
       } else if (Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
         event.preventDefault();
         state.pan(event.deltaX / host.clientWidth);
@@ -49,26 +49,26 @@ export function selectRangeWithPointer(
   state: ViewState,
   timeAt: (x: number) => number,
 ): void {
-  let begun: { readonly time: number; readonly x: number } | undefined;
+  let dragStart: { readonly time: number; readonly x: number } | undefined;
   host.addEventListener('pointerdown', (event) => {
-    begun = { time: timeAt(placeIn(host, event)), x: event.clientX };
+    dragStart = { time: timeAt(offsetIn(host, event)), x: event.clientX };
     host.setPointerCapture(event.pointerId);
   });
   host.addEventListener('pointermove', (event) => {
-    if (begun === undefined || Math.abs(event.clientX - begun.x) < minDrag) return;
-    const time = timeAt(placeIn(host, event));
-    state.show(Math.min(begun.time, time), Math.max(begun.time, time));
+    if (dragStart === undefined || Math.abs(event.clientX - dragStart.x) < minDragPixels) return;
+    const time = timeAt(offsetIn(host, event));
+    state.show(Math.min(dragStart.time, time), Math.max(dragStart.time, time));
   });
   host.addEventListener('pointerup', (event) => {
-    if (begun !== undefined && Math.abs(event.clientX - begun.x) < minDrag) {
+    if (dragStart !== undefined && Math.abs(event.clientX - dragStart.x) < minDragPixels) {
       const half = (state.to - state.from) / 2;
-      state.show(begun.time - half, begun.time + half);
+      state.show(dragStart.time - half, dragStart.time + half);
     }
-    begun = undefined;
+    dragStart = undefined;
   });
-  host.addEventListener('pointercancel', () => (begun = undefined));
+  host.addEventListener('pointercancel', () => (dragStart = undefined));
 }
 
-function placeIn(host: HTMLElement, event: MouseEvent): number {
+function offsetIn(host: HTMLElement, event: MouseEvent): number {
   return event.clientX - host.getBoundingClientRect().left;
 }

@@ -14,9 +14,9 @@ export interface Search {
 export function parseSearch(text: string, operations: Operations): Search {
   const problems: string[] = [];
   const predicates: Predicate[] = [];
-  for (const word of text.split(/\s+/).filter((each) => each !== '')) {
-    const isNegated = word.startsWith('!');
-    const predicate = predicateOf(isNegated ? word.slice(1) : word, operations);
+  for (const term of text.split(/\s+/).filter((each) => each !== '')) {
+    const isNegated = term.startsWith('!');
+    const predicate = predicateOf(isNegated ? term.slice(1) : term, operations);
     if (typeof predicate === 'string') problems.push(predicate);
     else predicates.push((op) => predicate(op) !== isNegated);
   }
@@ -26,9 +26,9 @@ export function parseSearch(text: string, operations: Operations): Search {
 const outcomeNames: Readonly<Record<string, string>> = { unknown: 'info', failed: 'fail' };
 
 /** Returns a message for an invalid term. */
-function predicateOf(word: string, operations: Operations): Predicate | string {
+function predicateOf(term: string, operations: Operations): Predicate | string {
   const { columns, begin, end } = operations;
-  const [, field = '', text = word] = /^([a-z]+):(.*)$/s.exec(word) ?? [];
+  const [, field = '', text = term] = /^([a-z]+):(.*)$/s.exec(term) ?? [];
   const hasValue = (op: number): boolean =>
     contains(operations.call(op), text) || contains(operations.answer(op), text);
   const number = Number(text);

@@ -1,4 +1,4 @@
-// The state of the timeline: a window of time, rows, a search and a selected operation.
+// The timeline's state: the time window, rows, search and selected operation.
 
 import type { Operations } from '../timeline/operations.ts';
 import { type RowKind, type Rows, rowsBy } from '../timeline/rows.ts';
@@ -6,8 +6,7 @@ import { windowAround } from '../timeline/timeline-scale.ts';
 import { formatAddress, type TimelineView } from './address.ts';
 import { parseSearch, type Search } from './search.ts';
 
-/** Microseconds. */
-const shortestWindow = 20;
+const minWindowUs = 20;
 
 export class ViewState {
   readonly operations: Operations;
@@ -20,21 +19,21 @@ export class ViewState {
   search: Search;
   rows: Rows;
   firstRow = 0;
-  readonly whole: number;
+  readonly runDuration: number;
   readonly #draw: () => void;
   #isDirty = false;
 
-  /** `draw` is called at most once a frame. */
+  /** `draw` is called at most once per frame. */
   constructor(operations: Operations, draw: () => void) {
     this.operations = operations;
     this.#draw = draw;
-    this.whole = Math.max(1, operations.data.end);
-    this.to = this.whole;
+    this.runDuration = Math.max(1, operations.data.end);
+    this.to = this.runDuration;
     this.search = parseSearch('', operations);
     this.rows = rowsBy('thread', operations);
   }
 
-  changed(): void {
+  requestDraw(): void {
     if (this.#isDirty) return;
     this.#isDirty = true;
     requestAnimationFrame(() => {
@@ -44,22 +43,22 @@ export class ViewState {
   }
 
   show(from: number, to: number): void {
-    const length = Math.min(this.whole, Math.max(shortestWindow, to - from));
-    this.from = Math.max(0, Math.min(this.whole - length, from));
+    const length = Math.min(this.runDuration, Math.max(minWindowUs, to - from));
+    this.from = Math.max(0, Math.min(this.runDuration - length, from));
     this.to = this.from + length;
-    this.changed();
+    this.requestDraw();
   }
 
-  pan(share: number): void {
-    const by = (this.to - this.from) * share;
-    this.show(this.from + by, this.to + by);
+  pan(fraction: number): void {
+    const delta = (this.to - this.from) * fraction;
+    this.show(this.from + delta, this.to + delta);
   }
 
   /** A `factor` below 1 zooms in. The time `at` keeps its position. */
   zoom(factor: number, at = (this.from + this.to) / 2): void {
-    const length = Math.min(this.whole, Math.max(shortestWindow, (this.to - this.from) * factor));
-    const share = (at - this.from) / (this.to - this.from);
-    this.show(at - share * length, at - share * length + length);
+    const length = Math.min(this.runDuration, Math.max(minWindowUs, (this.to - this.from) * factor));
+    const fraction = (at - this.from) / (this.to - this.from);
+    this.show(at - fraction * length, at - fraction * length + length);
   }
 
   /** Shows the key of this operation, or all keys. */
@@ -76,18 +75,18 @@ export class ViewState {
   setRows(kind: RowKind): void {
     if (kind !== this.rows.kind) this.rows = rowsBy(kind, this.operations);
     this.firstRow = 0;
-    this.changed();
+    this.requestDraw();
   }
 
-  scrollRows(by: number): void {
-    this.firstRow = Math.max(0, Math.min(this.rows.names.length - 1, this.firstRow + by));
-    this.changed();
+  scrollRows(delta: number): void {
+    this.firstRow = Math.max(0, Math.min(this.rows.names.length - 1, this.firstRow + delta));
+    this.requestDraw();
   }
 
   setFind(text: string): void {
     this.find = text;
     this.search = parseSearch(text, this.operations);
-    this.changed();
+    this.requestDraw();
   }
 
   /** Selects the next or previous operation that matches the search, also outside the window. */
@@ -108,11 +107,11 @@ export class ViewState {
     if (op !== undefined) {
       const begin = this.operations.begin[op] as number;
       if (begin < this.from || begin > this.to) {
-        const room = (this.to - this.from) / 2;
-        this.show(begin - room, begin + room);
+        const margin = (this.to - this.from) / 2;
+        this.show(begin - margin, begin + margin);
       }
     }
-    this.changed();
+    this.requestDraw();
   }
 
   showViolation(number: number): void {
@@ -139,16 +138,16 @@ export class ViewState {
     if (from !== undefined && to !== undefined) this.show(from, to);
     const chosen = op === undefined ? undefined : this.operations.withNumber(op);
     this.isKeyView = isKeyView && chosen !== undefined;
-    if (chosen === undefined) return this.changed();
+    if (chosen === undefined) return this.requestDraw();
     if (this.#isWhole) {
       const { from: begin, to: end } = windowAround(this.operations, [chosen]);
-      const room = Math.max(end - begin, this.whole / 2_000);
-      this.show(begin - room, end + room);
+      const margin = Math.max(end - begin, this.runDuration / 2_000);
+      this.show(begin - margin, end + margin);
     }
     this.select(chosen);
   }
 
   get #isWhole(): boolean {
-    return this.from === 0 && this.to === this.whole;
+    return this.from === 0 && this.to === this.runDuration;
   }
 }

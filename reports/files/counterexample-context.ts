@@ -12,24 +12,32 @@ import {
 } from '../../checkers/transactions/micro-operation.ts';
 import { mentionedIds } from '../model/mentioned-operations.ts';
 
-/** A longer context explains nothing, and is left out. */
-const max = 1_000;
+/** A longer context would not help a reader, and is left out. */
+const maxContextOperations = 1_000;
 
-/** Ids besides `shown`. */
+/** The ids of the operations to add to `shown`. */
 export function contextOf(
-  found: Counterexample,
+  counterexample: Counterexample,
   shown: readonly number[],
   history: History,
 ): readonly number[] {
-  const named = found.evidence?.kind === 'cycle' ? Object.keys(found.evidence.names ?? {}).map(Number) : [];
-  const context = new Set([...shown, ...named, ...(found.context ?? []), ...mentionedIds(found, history)]);
+  const named =
+    counterexample.evidence?.kind === 'cycle'
+      ? Object.keys(counterexample.evidence.names ?? {}).map(Number)
+      : [];
+  const context = new Set([
+    ...shown,
+    ...named,
+    ...(counterexample.context ?? []),
+    ...mentionedIds(counterexample, history),
+  ]);
   const writers = writersIn(history);
-  // The set grows meanwhile: what a cas expected was written too.
+  // The set grows during the loop: the value that a cas expected also has a writer.
   for (const id of context) {
     for (const value of seenBy(history, id)) {
       for (const writer of writers.get(value) ?? []) context.add(writer);
     }
-    if (context.size > shown.length + max) return [];
+    if (context.size > shown.length + maxContextOperations) return [];
   }
   return [...context].filter((id) => !shown.includes(id));
 }
@@ -82,7 +90,7 @@ function textOf(key: Json, value: Json): string {
   return canonicalJson([key, value]);
 }
 
-/** Other workloads may have calls of this name too. */
+/** Empty if the value is not a transaction: other workloads may also have calls named `txn`. */
 function stepsOf(value: Json, id: number): MicroOperation[] {
   try {
     return microOperations(value, id);

@@ -16,11 +16,11 @@ export const counterexampleReport: Report = {
 };
 
 export function counterexampleLines({ history, result }: TestRun): string | undefined {
-  const found = result.counterexamples?.[0];
-  if (found === undefined) return undefined;
+  const counterexample = result.counterexamples?.[0];
+  if (counterexample === undefined) return undefined;
   // The info op of an unknown outcome is included if there is one, because it retires the process.
-  const shown = found.among ?? found.operations.map(({ id }) => id);
-  const originals = [...shown, ...contextOf(found, shown, history)]
+  const shown = counterexample.among ?? counterexample.operations.map(({ id }) => id);
+  const originals = [...shown, ...contextOf(counterexample, shown, history)]
     .flatMap((id) => [id, history.partner(id)])
     .filter((index) => index !== -1)
     .sort((a, b) => a - b);

@@ -1,12 +1,12 @@
-// JUnit's XML. CI servers identify a test by the names of suite, class and case, and show one of several with the same names, so
-// all three say which run it is.
+// Writes JUnit XML. CI servers identify a test by its suite, class and case names, and show only one of
+// several with the same names, so all three identify the run.
 
 import { escaped } from '../html/escape.ts';
 import { shortened } from '../text/safe-text.ts';
 
 /** What distinguishes a run from others of the same job. */
 export interface RunIdentity {
-  /** Its name in the configuration file of a gate. */
+  /** The test's name in a gate's configuration file. */
   readonly test?: string;
   readonly workload: string;
   readonly system: string;
@@ -29,7 +29,10 @@ export interface RunCase extends RunIdentity {
   readonly output?: string;
 }
 
-/** A suite with one test case for each run. `part`: such as `part 1 of 2`, if other files have the rest. */
+/**
+ * One suite with one test case for each run. `part`, such as `part 1 of 2`, is set if other files have the
+ * rest.
+ */
 export function junitXml(runs: readonly RunCase[], part?: string): string {
   const rounds = new Map<string, number>();
   const suites = runs.map((run) => {
@@ -46,11 +49,11 @@ ${suites.join('\n')}
 `;
 }
 
-/** `round`: from 1, for a run that is repeated. */
+/** `round` numbers the repetitions of a run, from 1. */
 function suite(run: RunCase, round: number): string {
   const { test, workload, system, environment, faults, seed, startedAt, properties, output = '' } = run;
-  const where = system === workload ? workload : `${workload} on ${system}`;
-  const what = `${test === undefined ? '' : `${test}: `}${where}, ${environment}, ${faults.join(' + ') || 'no faults'}, seed ${seed}${round === 1 ? '' : `, round ${round}`}`;
+  const subject = system === workload ? workload : `${workload} on ${system}`;
+  const title = `${test === undefined ? '' : `${test}: `}${subject}, ${environment}, ${faults.join(' + ') || 'no faults'}, seed ${seed}${round === 1 ? '' : `, round ${round}`}`;
   // Dots separate packages. Jenkins groups the tests by them.
   const className = [
     'faultline',
@@ -65,17 +68,17 @@ function suite(run: RunCase, round: number): string {
     .map((part) => part.replaceAll(/[^\w+-]+/g, '-'))
     .join('.');
   const stamp = startedAt === '' ? '' : ` timestamp="${attribute(startedAt.slice(0, 19))}"`;
-  return `<testsuite name="${attribute(what)}" ${totals([run])} skipped="${run.trouble?.kind === 'skipped' ? 1 : 0}"${stamp}>
+  return `<testsuite name="${attribute(title)}" ${totals([run])} skipped="${run.trouble?.kind === 'skipped' ? 1 : 0}"${stamp}>
 <properties>
 ${Object.entries(properties)
   .map(([name, value]) => `<property name="${name}" value="${attribute(shortened(value, 4_000))}"/>`)
   .join('\n')}
 </properties>
-<testcase classname="${attribute(className)}" name="${attribute(what)}" time="${seconds([run])}">${troubleOf(run)}</testcase>${output === '' ? '' : `\n<system-out>${escaped(shortened(output, 20_000))}</system-out>`}
+<testcase classname="${attribute(className)}" name="${attribute(title)}" time="${seconds([run])}">${resultElement(run)}</testcase>${output === '' ? '' : `\n<system-out>${escaped(shortened(output, 20_000))}</system-out>`}
 </testsuite>`;
 }
 
-function troubleOf({ trouble }: RunCase): string {
+function resultElement({ trouble }: RunCase): string {
   if (trouble === undefined) return '';
   const { kind, message, text } = trouble;
   return `<${kind} message="${attribute(shortened(message, 2_000))}">${escaped(shortened(text, 50_000))}</${kind}>`;

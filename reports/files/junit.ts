@@ -1,5 +1,5 @@
-// junit.xml: the run as one test case, so that one bug is one failed test, however many keys it affects. A violation is a failure.
-// An unknown result or a problem of the harness is an error, never a pass.
+// junit.xml: the run as one test case, so that one bug is one failed test, however many keys it affects. A
+// violation is a failure. An unknown result or a harness problem is an error, never a pass.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle } from '../model/describe-violation.ts';
@@ -8,7 +8,7 @@ import { plainLines } from '../model/verdict-text.ts';
 import type { Report } from '../report.ts';
 import { junitXml, type RunCase } from './junit-xml.ts';
 
-const explainedViolations = 5;
+const maxExplainedViolations = 5;
 
 export const junitReport: Report = {
   name: 'junit',
@@ -41,11 +41,11 @@ function caseOf(run: TestRun): RunCase {
 }
 
 function textOf(run: TestRun): string {
-  const found = run.result.counterexamples ?? [];
-  const explained = found
-    .slice(0, explainedViolations)
+  const counterexamples = run.result.counterexamples ?? [];
+  const explained = counterexamples
+    .slice(0, maxExplainedViolations)
     .flatMap((each) => ['', `${counterexampleTitle(each)}:`, ...plainLines(violationParts(each, run))]);
-  const others = found.slice(explainedViolations).map(counterexampleTitle);
+  const others = counterexamples.slice(maxExplainedViolations).map(counterexampleTitle);
   return [run.verdict.sentence, ...plainLines(incidentParts(run)), ...explained, '', ...others]
     .join('\n')
     .trimEnd();

@@ -1,8 +1,8 @@
-// Markdown for the summaries of CI jobs. Recorded text never becomes markup.
+// Markdown for CI job summaries. Recorded text never becomes markup.
 
 import { safeLine, shortened } from '../text/safe-text.ts';
 
-const limitCharacters = 60_000;
+const maxCharacters = 60_000;
 
 export const verdictIcons = {
   valid: '✅',
@@ -18,7 +18,7 @@ export function fittingMarkdown(parts: readonly string[]): string {
   let length = 0;
   for (const part of parts) {
     length += part.length + 2;
-    if (length > limitCharacters) {
+    if (length > maxCharacters) {
       kept.push('The rest is too long for this page; see report.html.');
       break;
     }
@@ -34,7 +34,7 @@ export function escapedMarkdown(text: string): string {
     .replace(/[\\`*_[\]|~#]/g, '\\$&');
 }
 
-/** A fence of more backticks than the lines contain. */
+/** A code block whose fence has more backticks than any run of them in the lines. */
 export function codeBlock(lines: readonly string[]): string {
   const fence = '`'.repeat(Math.max(3, longestBackticks(lines.join('\n')) + 1));
   return [fence, ...lines, fence].join('\n');

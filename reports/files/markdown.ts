@@ -1,4 +1,4 @@
-// summary.md: the verdict for the summary of a CI job.
+// summary.md: the verdict as a CI job summary.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { counterexampleTitle, furtherViolations } from '../model/describe-violation.ts';
@@ -15,7 +15,7 @@ import type { Report } from '../report.ts';
 import { shortened } from '../text/safe-text.ts';
 import { codeBlock, escapedMarkdown, fittingMarkdown, inCode, verdictIcons } from './markdown-text.ts';
 
-const shownCounterexamples = 3;
+const maxCounterexamples = 3;
 
 export const markdownReport: Report = {
   name: 'markdown',
@@ -24,7 +24,7 @@ export const markdownReport: Report = {
 
 function summary(run: TestRun): string {
   const { verdict, plan, result } = run;
-  const found = (result.counterexamples ?? []).slice(0, shownCounterexamples);
+  const counterexamples = (result.counterexamples ?? []).slice(0, maxCounterexamples);
   // The command comes before parts that may be long, so that it is never cut off.
   return fittingMarkdown([
     `## ${verdictIcons[verdict.conclusion]} ${escapedMarkdown(shortened(verdict.sentence, 2_000))}`,
@@ -35,12 +35,12 @@ function summary(run: TestRun): string {
     ...factLines(run).map(escapedMarkdown),
     ...(plan.command === '' ? [] : [`Repeat: ${inCode(plan.command)}`]),
     ...incidentParts(run).map(markdownOf),
-    ...found.flatMap((each) => [
+    ...counterexamples.flatMap((each) => [
       `### ${escapedMarkdown(counterexampleTitle(each))}`,
       codeBlock(diagramOf(each, run)),
       ...violationParts(each, run, repeatedSections(each)).map(markdownOf),
     ]),
-    ...furtherViolations(result, found.length, 'report.html'),
+    ...furtherViolations(result, counterexamples.length, 'report.html'),
   ]);
 }
 

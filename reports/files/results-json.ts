@@ -1,4 +1,4 @@
-// results.json: the verdict and its evidence, for programs. Values are never shortened or renamed.
+// results.json: the verdict and its evidence in machine-readable form. Values are never shortened or renamed.
 
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { Counterexample } from '../../checkers/counterexample.ts';

@@ -8,65 +8,66 @@ import { safeLine, shortened } from './safe-text.ts';
 type Members = { readonly [member: string]: Json | undefined };
 
 /** The maximum number of names in a group. The others are counted. */
-const shownNames = 8;
+const maxNamesPerGroup = 8;
 
 /** Formats data in at most about `limit` characters: strings without quotes, lists with commas, and members as `name value`. */
 export function wordsOf(value: Json | undefined, limit = 400): string {
-  return shortened(plainWords(value), limit);
+  return shortened(formatValue(value), limit);
 }
 
-function plainWords(value: Json | undefined): string {
+function formatValue(value: Json | undefined): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'string') return safeLine(shortened(value, 300));
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
-  if (Array.isArray(value)) return (value as readonly Json[]).map(nested).join(', ');
-  return isJsonObject(value) ? memberWords(value) : '';
+  if (Array.isArray(value)) return (value as readonly Json[]).map(formatNested).join(', ');
+  return isJsonObject(value) ? formatMembers(value) : '';
 }
 
-function nested(value: Json): string {
-  const words = plainWords(value);
-  return typeof value === 'object' && value !== null ? `(${words})` : words;
+function formatNested(value: Json): string {
+  const formatted = formatValue(value);
+  return typeof value === 'object' && value !== null ? `(${formatted})` : formatted;
 }
 
 /** Different durations do not prevent grouping: six links that became silent after about 200 ms share one line. */
-const duration = /\d+(?:\.\d+)?(?= (?:ms|µs|s)\b)/g;
+const durationPattern = /\d+(?:\.\d+)?(?= (?:ms|µs|s)\b)/g;
 
 interface Group {
   readonly names: string[];
-  readonly words: string[];
+  readonly texts: string[];
 }
 
-function memberWords(value: Members): string {
+function formatMembers(value: Members): string {
   const groups = new Map<string, Group>();
-  for (const [name, member] of Object.entries(asTold(value))) {
+  for (const [name, member] of Object.entries(withReadableMembers(value))) {
     if (member === undefined) continue;
-    const words = nested(member);
+    const formatted = formatNested(member);
     // Members without a value are not grouped.
-    const sameness = words === '' ? `${name}:` : words.replace(duration, '#');
-    const group = groups.get(sameness);
-    if (group === undefined) groups.set(sameness, { names: [nameText(name)], words: [words] });
+    const groupKey = formatted === '' ? `${name}:` : formatted.replace(durationPattern, '#');
+    const group = groups.get(groupKey);
+    if (group === undefined) groups.set(groupKey, { names: [nameText(name)], texts: [formatted] });
     else {
       group.names.push(nameText(name));
-      group.words.push(words);
+      group.texts.push(formatted);
     }
   }
-  const facts = [...groups.values()].map(groupWords);
+  const facts = [...groups.values()].map(formatGroup);
   return facts.join([...groups.values()].some(({ names }) => names.length > 1) ? '; ' : ', ');
 }
 
-function groupWords({ names, words }: Group): string {
-  if (names.length === 1) return `${names[0] ?? ''} ${words[0] ?? ''}`.trimEnd();
-  const left = names.length - shownNames;
-  const list = left > 1 ? `${names.slice(0, shownNames).join(', ')} and ${left} more` : names.join(', ');
-  const what = withRanges(words);
+function formatGroup({ names, texts }: Group): string {
+  if (names.length === 1) return `${names[0] ?? ''} ${texts[0] ?? ''}`.trimEnd();
+  const remaining = names.length - maxNamesPerGroup;
+  const list =
+    remaining > 1 ? `${names.slice(0, maxNamesPerGroup).join(', ')} and ${remaining} more` : names.join(', ');
+  const what = withRanges(texts);
   return what === '' ? list : `${list}: ${what}`;
 }
 
 /** The first text, in which each duration is replaced by its range over all texts. */
 function withRanges(texts: readonly string[]): string {
-  const numbers = texts.map((text) => [...text.matchAll(duration)].map(([number]) => Number(number)));
+  const numbers = texts.map((text) => [...text.matchAll(durationPattern)].map(([number]) => Number(number)));
   let at = 0;
-  return (texts[0] ?? '').replace(duration, (number) => {
+  return (texts[0] ?? '').replace(durationPattern, (number) => {
     const all = numbers.map((list) => list[at] ?? Number(number));
     at++;
     const [low, high] = [Math.min(...all), Math.max(...all)];
@@ -74,14 +75,23 @@ function withRanges(texts: readonly string[]): string {
   });
 }
 
-/** Members with configured, not measured, milliseconds. They distinguish values, so they are not combined to ranges. */
-const amounts: ReadonlySet<string> = new Set(['byMs', 'offsetMs', 'deltaMs', 'periodMs', 'durationMs']);
+/**
+ * Members whose milliseconds are configured rather than measured. They distinguish values, so they are not
+ * merged into ranges.
+ */
+const configuredDurations: ReadonlySet<string> = new Set([
+  'byMs',
+  'offsetMs',
+  'deltaMs',
+  'periodMs',
+  'durationMs',
+]);
 
 /**
  * Rewrites members whose names are not descriptive: the old and new state of a node as one change, the reason for skipping it,
  * and milliseconds. Omits the status and the duration, which other columns show.
  */
-function asTold(value: Members): Members {
+function withReadableMembers(value: Members): Members {
   const { was, now, status, reason, ms: _, ...rest } = value;
   // Without a prototype, so that a member named __proto__ is an ordinary member.
   const facts = Object.create(null) as Record<string, Json | undefined>;
@@ -94,7 +104,7 @@ function asTold(value: Members): Members {
     else Object.assign(facts, { was, now });
   }
   for (const [name, member] of Object.entries(rest)) {
-    if (typeof member === 'number' && amounts.has(name))
+    if (typeof member === 'number' && configuredDurations.has(name))
       facts[name.slice(0, -2)] = `${member / 1000} seconds`;
     else if (typeof member === 'number' && /^[a-z]+Ms$/i.test(name))
       facts[name.slice(0, -2)] = `${Number(member.toPrecision(3))} ms`;

@@ -18,9 +18,9 @@ export function kvArgumentText({ f, value }: Call): string | undefined {
 }
 
 /** Undefined unless the result has the form of a kv reply. */
-export function kvReplyText(f: string, answer: Json | undefined): string | undefined {
-  if (!functions.has(f) || !hasOnly(answer, replyMembers)) return undefined;
-  const { value, version, revision, deleted, entries, responses } = answer as Reply;
+export function kvReplyText(f: string, result: Json | undefined): string | undefined {
+  if (!functions.has(f) || !hasOnly(result, replyMembers)) return undefined;
+  const { value, version, revision, deleted, entries, responses } = result as Reply;
   if (Array.isArray(responses)) return responses.map(responseText).join(', ') || 'no events';
   if (version === undefined && revision === undefined) return undefined;
   return [

@@ -61,16 +61,16 @@ function stepsOf(value: Json): string | undefined {
   const steps = Array.isArray(value) ? (value as readonly Json[]) : [];
   if (steps.length === 0 || !steps.every((step) => Array.isArray(step) && step.length === 3))
     return undefined;
-  const words = (steps as readonly (readonly Json[])[]).map(([name, key = null, value = null]) => {
-    // Histories in EDN have keywords.
+  const stepTexts = (steps as readonly (readonly Json[])[]).map(([name, key = null, value = null]) => {
+    // EDN histories have keywords.
     const f = partText(name ?? null).replace(/^:/, '');
     const rest = value === null ? '' : `${f === 'r' ? ' →' : ''} ${partText(value)}`;
     return `${f} ${partText(key)}${rest}`;
   });
-  return safeText(words.join(', '));
+  return safeText(stepTexts.join(', '));
 }
 
-/** The last elements of a long list: the others are in the reads before. */
+/** A long list is cut to its last elements, since earlier reads show the others. */
 function partText(value: Json): string {
   if (typeof value === 'string') return value;
   if (!Array.isArray(value) || value.length <= 4) return readableJson(value);
@@ -85,7 +85,7 @@ export function operationText(operation: DescribedOperation, limit?: number): st
   return `${callText(operation.call, limit)} → ${answerText(operation, limit)}`;
 }
 
-/** The outcome for shape and color. A cas that did not match counts as failed. */
+/** The outcome that selects shape and color. A cas that did not match counts as failed. */
 export function outcomeOf(operation: DescribedOperation): Outcome['type'] {
   if (operation.result === undefined) return 'info';
   const { mismatch, untold } = operation.result;

@@ -22,7 +22,7 @@ export function safeLine(text: string): string {
   return safeText(text).replace(/\s+/g, ' ').trim();
 }
 
-/** The same, but with all blanks, for commands and paths. A line break becomes a symbol. */
+/** Like {@link safeLine}, but keeps all spaces, for commands and paths. A line break becomes a symbol. */
 export function singleLine(text: string): string {
   return safeText(text).replaceAll('\n', '\u240a');
 }

@@ -2,7 +2,7 @@
 
 const nanosPerSecond = 1_000_000_000;
 
-/** A time of the run: `12.304 s`. */
+/** A time within the run: `12.304 s`. */
 export function momentText(nanos: number, decimals = 3): string {
   return `${(nanos / nanosPerSecond).toFixed(decimals)} s`;
 }

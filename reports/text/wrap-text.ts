@@ -1,7 +1,7 @@
 // Wraps long lines between words, because a terminal would break them within words.
 
-/** The marker of a list item. Continuation lines are indented to its text. */
-const item = /^ *(?:[-?] )?/;
+/** Continuation lines are indented to the item's text. */
+const listMarkerPattern = /^ *(?:[-?] )?/;
 
 /** No line is longer than `width`, except for single long words and diagrams. */
 export function wrappedText(text: string, width: number): string {
@@ -13,7 +13,7 @@ export function wrappedText(text: string, width: number): string {
 
 function wrappedLine(line: string, width: number): string[] {
   if (line.length <= width || /[├┤]/.test(line)) return [line];
-  const [mark = ''] = item.exec(line) ?? [];
+  const [mark = ''] = listMarkerPattern.exec(line) ?? [];
   const lines: string[] = [];
   let current = mark;
   for (const word of line.slice(mark.length).split(' ')) {
@@ -26,15 +26,15 @@ function wrappedLine(line: string, width: number): string[] {
   return [...lines, current];
 }
 
-const command = /^ *(?:\w+: +)?(?:\S+=\S+ )?(?:npx )?faultline [a-z]/;
+const commandPattern = /^ *(?:\w+: +)?(?:\S+=\S+ )?(?:npx )?faultline [a-z]/;
 
-/** Long commands continue on the next line, so that they can be copied. */
+/** Wraps long commands with backslashes, so that they can still be copied. */
 export function wrappedCommands(text: string, width: number): string {
   return text
     .split('\n')
     .map((line) => {
       // A backslash has no effect within quotes.
-      if (line.length <= width || !command.test(line) || line.includes("'")) return line;
+      if (line.length <= width || !commandPattern.test(line) || line.includes("'")) return line;
       return wrappedText(line, width - 6).replaceAll('\n', ' \\\n    ');
     })
     .join('\n');

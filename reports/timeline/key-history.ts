@@ -8,7 +8,7 @@ const maxShown = 1_200;
 export class KeyHistory {
   readonly operations: Operations;
   readonly key: string | undefined;
-  /** The operations to draw, by invocation: those around the selected one, without rejected ones. */
+  /** The operations to draw, in invocation order: those around the selected one, except rejected ones. */
   readonly shown: readonly number[];
   /** The number of operations that could be drawn. */
   readonly total: number;
@@ -18,7 +18,7 @@ export class KeyHistory {
   readonly #steps: ReadonlyMap<number, number>;
   readonly #illegal: ReadonlySet<number>;
 
-  /** For the key of the operation `selected`. */
+  /** Creates the history of the `selected` operation's key. */
   constructor(operations: Operations, selected: number) {
     const { linearizations, violations } = operations.data;
     this.operations = operations;

@@ -1,4 +1,4 @@
-// Draws the adapter's own marks above the timeline, in one lane for each node.
+// Draws the adapter's marks above the timeline, in one lane per node.
 
 import { type Html, html, svgProse } from '../html/escape.ts';
 import { paint } from '../html/palette.ts';

@@ -14,12 +14,15 @@ export interface OpData {
 
 export type Column = Uint8Array | Uint16Array | Int32Array | Float64Array;
 
-/** Each column has a number for each operation, in the order of invocations: a page may have a million. */
+/** Each column has one number per operation, in invocation order. A page may have a million operations. */
 export interface OperationColumns {
-  /** From the previous invocation to this one, and from this one to its completion, in the history. Without a completion `span` is 0. */
+  /**
+   * Distances in history indexes: `step` from the previous invocation to this one, and `span` from this one
+   * to its completion (0 if there is none).
+   */
   readonly step: Column;
   readonly span: Column;
-  /** The gap in microseconds. */
+  /** In microseconds: `gap` since the previous invocation, and `took` until the completion. */
   readonly gap: Column;
   readonly took: Column;
   readonly process: Column;
@@ -29,7 +32,10 @@ export interface OperationColumns {
   readonly node: Column;
   /** The position in `outcomes`. */
   readonly outcome: Column;
-  /** 0: no data; above: only a value, an integer that is one less; below: the position in `data`, counted from -1 down. */
+  /**
+   * 0: no data. Positive: only an integer value, stored plus one. Negative: an index into `data`, counting
+   * down from -1.
+   */
   readonly call: Column;
   readonly answer: Column;
 }
@@ -50,10 +56,13 @@ export interface PageData {
   readonly columns: OperationColumns;
   readonly names: readonly string[];
   readonly data: readonly OpData[];
-  /** Operations of the run before the first one in the page, and all that are not in the page. */
+  /**
+   * `before` counts the run's operations before the first one in the page, and `leftOut` all that are not in
+   * the page.
+   */
   readonly before: number;
   readonly leftOut: number;
-  /** The ops of the nemesis. */
+  /** The nemesis ops. */
   readonly others: readonly Op[];
   /** Client threads. Processes whose numbers differ by a multiple of it belong to the same thread. 0 if unknown. */
   readonly threads: number;
@@ -143,7 +152,7 @@ export class Operations {
     return this.data.before + op + 1;
   }
 
-  /** Undefined if the page does not have it. */
+  /** The operation with this number; undefined if it is not in the page. */
   withNumber(number: number): number | undefined {
     const op = number - this.data.before - 1;
     return op >= 0 && op < this.length ? op : undefined;

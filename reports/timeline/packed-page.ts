@@ -1,10 +1,10 @@
-// The data of a page as bytes: JSON, then the columns, each in the smallest type that holds its numbers. The script of a page reads a
-// million operations from it at once.
+// Packs a page's data as bytes: JSON, then the columns, each in the smallest type that holds its numbers. The
+// page's script can then load a million operations without parsing them.
 
 import type { Column, OperationColumns, PageData } from './operations.ts';
 
 const columnTypes = [Uint8Array, Uint16Array, Int32Array, Float64Array] as const;
-/** Typed arrays begin at multiples of the size of their numbers. */
+/** A typed array must start at a multiple of its element size. */
 const alignment = 8;
 
 interface PackedColumn {
@@ -20,10 +20,10 @@ export function packPage({ columns, ...others }: PageData): Uint8Array<ArrayBuff
     return { name, type, numbers: new (columnTypes[type] ?? Float64Array)(column) };
   });
   const listed = packed.map(({ name, type, numbers }) => ({ name, type, length: numbers.length }));
-  const head = new TextEncoder().encode(JSON.stringify({ ...others, columns: listed }));
+  const header = new TextEncoder().encode(JSON.stringify({ ...others, columns: listed }));
   const parts = [
-    new Uint8Array(Float64Array.of(head.length).buffer),
-    head,
+    new Uint8Array(Float64Array.of(header.length).buffer),
+    header,
     ...packed.map(({ numbers }) => new Uint8Array(numbers.buffer)),
   ];
   const bytes = new Uint8Array(parts.reduce((sum, part) => sum + aligned(part.length), 0));
@@ -37,8 +37,8 @@ export function packPage({ columns, ...others }: PageData): Uint8Array<ArrayBuff
 
 export function unpackPage(bytes: ArrayBuffer): PageData {
   const [length = 0] = new Float64Array(bytes, 0, 1);
-  const head = new TextDecoder().decode(new Uint8Array(bytes, alignment, length));
-  const { columns, ...others } = JSON.parse(head) as Omit<PageData, 'columns'> & {
+  const header = new TextDecoder().decode(new Uint8Array(bytes, alignment, length));
+  const { columns, ...others } = JSON.parse(header) as Omit<PageData, 'columns'> & {
     readonly columns: readonly PackedColumn[];
   };
   let at = alignment + aligned(length);
@@ -51,13 +51,13 @@ export function unpackPage(bytes: ArrayBuffer): PageData {
 }
 
 function smallestType(column: Column): number {
-  let [least, most] = [0, 0];
+  let [min, max] = [0, 0];
   for (const number of column) {
-    if (number < least) least = number;
-    if (number > most) most = number;
+    if (number < min) min = number;
+    if (number > max) max = number;
   }
-  if (least < 0) return least >= -(2 ** 31) && most < 2 ** 31 ? 2 : 3;
-  return most < 2 ** 8 ? 0 : most < 2 ** 16 ? 1 : most < 2 ** 31 ? 2 : 3;
+  if (min < 0) return min >= -(2 ** 31) && max < 2 ** 31 ? 2 : 3;
+  return max < 2 ** 8 ? 0 : max < 2 ** 16 ? 1 : max < 2 ** 31 ? 2 : 3;
 }
 
 function aligned(length: number): number {

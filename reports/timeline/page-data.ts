@@ -17,11 +17,11 @@ export function pageData(
   limit = 1_000_000,
 ): PageData {
   const { history, plan, result } = run;
-  const found = result.counterexamples ?? [];
-  const center = facts.invocations.indexOf(found[0]?.culprit ?? 0);
+  const counterexamples = result.counterexamples ?? [];
+  const center = facts.invocations.indexOf(counterexamples[0]?.culprit ?? 0);
   const before = Math.max(0, Math.min(facts.operations - limit, center - Math.floor(limit / 2)));
   const chosen = facts.invocations.subarray(before, before + limit);
-  const members = new Set(found.flatMap(({ operations }) => operations.map(({ id }) => id)));
+  const members = new Set(counterexamples.flatMap(({ operations }) => operations.map(({ id }) => id)));
   const positions = new Map<number, number>();
   for (let op = 0; op < chosen.length; op++) if (members.has(chosen[op]!)) positions.set(chosen[op]!, op);
   return {
@@ -43,7 +43,7 @@ export function pageData(
       .map((mark) => ({ ...mark, from: microseconds(mark.from), to: microseconds(mark.to) }))
       .sort((a, b) => a.from - b.from),
     ...(missed && { deadline: { at: microseconds(missed.deadline), sentence: missed.sentence } }),
-    violations: found.map(({ sentence, operations, culprit }) => ({
+    violations: counterexamples.map(({ sentence, operations, culprit }) => ({
       sentence,
       operations: [...new Set([culprit, ...operations.map(({ id }) => id)])].flatMap(
         (id) => positions.get(id) ?? [],
@@ -63,20 +63,20 @@ function nemesisOps(history: History): Op[] {
   return ops;
 }
 
-/** Numbers of equal things, in the order of their first use. */
+/** Numbers distinct values in order of first use. */
 class Numbering<T> {
-  readonly things: T[] = [];
+  readonly values: T[] = [];
   readonly #numbers = new Map<number | string, number>();
 
   /** Counted from 1. */
   of(name: number | string, make: () => T): number {
     let number = this.#numbers.get(name);
-    if (number === undefined) this.#numbers.set(name, (number = this.things.push(make())));
+    if (number === undefined) this.#numbers.set(name, (number = this.values.push(make())));
     return number;
   }
 }
 
-/** Without an object for each op, which would take most of the time and the memory of a large page. */
+/** Builds the columns without an object per op, which would take most of a large page's time and memory. */
 function columnsOf(history: History, invocations: Int32Array): Pick<PageData, 'columns' | 'names' | 'data'> {
   const { columns: raw, dictionary, errors, found } = history.raw;
   const failures = new Set([...errors, ...found.keys()]);
@@ -103,7 +103,7 @@ function columnsOf(history: History, invocations: Int32Array): Pick<PageData, 'c
     }
     const value = raw.value[index]!;
     if (value === ABSENT) return 0;
-    // The dictionary has small integers as negative numbers.
+    // The dictionary encodes small integers as negative numbers.
     if (value < ABSENT) return (dictionary.get(value) as number) + 1;
     return -data.of(value, () => ({ value: dictionary.get(value)! }));
   };
@@ -120,7 +120,7 @@ function columnsOf(history: History, invocations: Int32Array): Pick<PageData, 'c
     call: column(dataAt),
     answer: column((_, end) => (end === -1 ? 0 : dataAt(end))),
   };
-  return { columns, names: names.things, data: data.things };
+  return { columns, names: names.values, data: data.values };
 }
 
 function failureAt(history: History, index: number): OpData {

@@ -105,7 +105,10 @@ function complete(
   return done;
 }
 
-/** An operation that only observes the current state can take effect at once, which spares all orders of concurrent reads. */
+/**
+ * An operation that only observes the current state can take effect at once, which avoids trying all orders
+ * of concurrent reads.
+ */
 function successors(
   model: Model<unknown>,
   from: Configuration,

@@ -10,7 +10,7 @@ const maxLanes = 8;
 export interface Rows {
   readonly kind: RowKind;
   readonly names: readonly string[];
-  /** For each operation. */
+  /** The row and lane of each operation. */
   readonly row: Int32Array;
   readonly lane: Uint8Array;
   /** The largest number of lanes in any row. */

@@ -29,25 +29,25 @@ export interface TimelineView extends Window {
   readonly framed?: Window;
 }
 
-export const rowLimit = 40;
+export const maxRows = 40;
 /** More operations than this are drawn as columns of pixels. */
-const barLimit = 800;
+const maxBars = 800;
 const columnWidth = 2;
 /** The width of a character in the label of a bar. */
 const characterWidth = 6.1;
 /** Pixels above the fault lanes, for the marks of violations. */
-const head = 18;
+const headerHeight = 18;
 
 export function timelinePicture(operations: Operations, view: TimelineView): Html {
   const { rows, firstRow = 0, width = frame.width, framed } = view;
   const { spans, violations, deadline } = operations.data;
   const scale = timelineScale(operations, view, width);
-  const count = Math.min(rowLimit, rows.names.length - firstRow);
+  const count = Math.min(maxRows, rows.names.length - firstRow);
   const bands = spans
     .filter(({ from, to }) => to >= view.from && from <= view.to)
     .map((span) => ({ ...span, from: span.from * 1000, to: span.to * 1000 }));
   const nodeMarks = operations.data.marks.filter(({ from, to }) => to >= view.from && from <= view.to);
-  const top = head + 4 + lanesHeight(bands) + markLanesHeight(nodeMarks);
+  const top = headerHeight + 4 + lanesHeight(bands) + markLanesHeight(nodeMarks);
   const defaultHeight = rows.lanes === 1 ? (count > 16 ? 19 : 25) : Math.min(72, 13 * rows.lanes);
   const rowHeight = framed === undefined ? defaultHeight : Math.max(5, Math.min(14, 160 / count));
   const bottom = top + count * rowHeight;
@@ -62,11 +62,11 @@ export function timelinePicture(operations: Operations, view: TimelineView): Htm
   });
   const hasDeadline = deadline !== undefined && deadline.at >= view.from && deadline.at <= view.to;
   const content = html`${gridLines(timesOf(layout), { top, bottom, width })}
-${faultBands(bands, { left: scale.left, right: scale.right, top: head, bottom, x: (nanos) => scale.time(nanos / 1000) })}
-${markLanes(nodeMarks, scale, head + lanesHeight(bands))}
+${faultBands(bands, { left: scale.left, right: scale.right, top: headerHeight, bottom, x: (nanos) => scale.time(nanos / 1000) })}
+${markLanes(nodeMarks, scale, headerHeight + lanesHeight(bands))}
 ${rowTitles(layout, rows.kind === 'thread' ? processNames(layout, drawn) : rows.names.slice(firstRow, firstRow + count))}
-${framed === undefined && drawn.length <= barLimit ? bars(layout, drawn) : columns(layout, drawn)}
-${framed === undefined ? marked(layout) : frameAround(layout, drawn, framed, bottom)}${violationMarks(marks, bottom)}${hasDeadline ? deadlineMark({ x: scale.time(deadline.at), sentence: deadline.sentence }, bottom) : undefined}`;
+${framed === undefined && drawn.length <= maxBars ? bars(layout, drawn) : columns(layout, drawn)}
+${framed === undefined ? highlights(layout) : frameAround(layout, drawn, framed, bottom)}${violationMarks(marks, bottom)}${hasDeadline ? deadlineMark({ x: scale.time(deadline.at), sentence: deadline.sentence }, bottom) : undefined}`;
   const label = `Timeline of ${plural(drawn.length, 'operation')} in ${plural(count, 'row')}, ${momentText(view.from * 1000)} to ${momentText(view.to * 1000)}`;
   return drawing(label, width, Math.ceil(bottom) + 24, content);
 }
@@ -133,7 +133,7 @@ function boxOf({ view: { rows }, scale, top, rowHeight, firstRow }: Layout, op: 
 
 const dashes: Readonly<Record<OutcomeName, string>> = { ok: '', fail: '', info: '4 3' };
 
-/** Labels are in the bars, or behind them where there is room. */
+/** Labels go inside the bars, or after them where there is room. */
 function bars(layout: Layout, drawn: readonly number[]): Html[] {
   const { rows } = layout.view;
   const nextLeft = new Map<number, number>();
@@ -173,15 +173,15 @@ function bar(
 }
 
 /** Frames around the selected operation and those of violations, so that they stay visible among many others. */
-function marked(layout: Layout): Html {
+function highlights(layout: Layout): Html {
   const { operations, view, firstRow, count } = layout;
-  const outline = (op: number, stroke: Color, room: number): Html | undefined => {
+  const outline = (op: number, stroke: Color, padding: number): Html | undefined => {
     const row = (view.rows.row[op] as number) - firstRow;
     const isHidden =
       row < 0 || row >= count || operations.begin[op]! > view.to || operations.end[op]! < view.from;
     if (isHidden) return undefined;
     const { x, y, width, height } = boxOf(layout, op);
-    return html`<rect x="${place(x - room)}" y="${place(y - room)}" width="${place(width + 2 * room)}" height="${place(height + 2 * room)}" rx="3" fill="none" stroke-width="2" pointer-events="none" ${paint({ stroke })}/>`;
+    return html`<rect x="${place(x - padding)}" y="${place(y - padding)}" width="${place(width + 2 * padding)}" height="${place(height + 2 * padding)}" rx="3" fill="none" stroke-width="2" pointer-events="none" ${paint({ stroke })}/>`;
   };
   const members = new Set(operations.data.violations.flatMap((found) => found.operations));
   return html`${[...members].map((op) => outline(op, 'bad', 1.5))}${view.selected === undefined ? undefined : outline(view.selected, 'accent', 4)}`;
@@ -198,28 +198,28 @@ const columnColors: Readonly<Record<OutcomeName, Color>> = { ok: 'ok', fail: 'fa
 /** Draws the worst outcome in each column of each row. Equal neighbors are merged. */
 function columns(layout: Layout, drawn: readonly number[]): Html {
   const { operations, view, scale, top, rowHeight, firstRow, count } = layout;
-  const wide = Math.ceil((scale.right - scale.left) / columnWidth);
-  const worst = new Uint8Array(wide * count);
+  const columnCount = Math.ceil((scale.right - scale.left) / columnWidth);
+  const worst = new Uint8Array(columnCount * count);
   for (const op of drawn) {
     if (view.framed === undefined && view.matches?.(op) === false) continue;
-    const row = ((view.rows.row[op] as number) - firstRow) * wide;
+    const row = ((view.rows.row[op] as number) - firstRow) * columnCount;
     const rank = (operations.columns.outcome[op] as number) + 1;
-    const last = Math.min(wide - 1, Math.floor((scale.end(op) - scale.left) / columnWidth));
+    const last = Math.min(columnCount - 1, Math.floor((scale.end(op) - scale.left) / columnWidth));
     for (let i = Math.floor((scale.begin(op) - scale.left) / columnWidth); i <= last; i++) {
       if ((worst[row + i] as number) < rank) worst[row + i] = rank;
     }
   }
   const commands: Record<OutcomeName, string[]> = { ok: [], fail: [], info: [] };
   for (let at = 0; at < worst.length; ) {
-    const row = Math.floor(at / wide);
+    const row = Math.floor(at / columnCount);
     let next = at + 1;
-    while (next < (row + 1) * wide && worst[next] === worst[at]) next++;
+    while (next < (row + 1) * columnCount && worst[next] === worst[at]) next++;
     const outcome = outcomes[(worst[at] as number) - 1];
     if (outcome !== undefined) {
       const [y, height] = shapes[outcome].map((share) => share * (rowHeight - 3)) as [number, number];
       const width = (next - at) * columnWidth;
       commands[outcome].push(
-        `M${scale.left + (at - row * wide) * columnWidth} ${place(top + row * rowHeight + 1.5 + y)}h${width}v${place(height)}h${-width}z`,
+        `M${scale.left + (at - row * columnCount) * columnWidth} ${place(top + row * rowHeight + 1.5 + y)}h${width}v${place(height)}h${-width}z`,
       );
     }
     at = next;
@@ -231,7 +231,7 @@ function columns(layout: Layout, drawn: readonly number[]): Html {
   )}`;
 }
 
-/** Matches of the search are marked below the rows. */
+/** Frames the enlarged window, and marks search matches below the rows. */
 function frameAround(
   { scale, top, view: { matches } }: Layout,
   drawn: readonly number[],

@@ -19,18 +19,18 @@ export interface TimelineScale {
   readonly timeAt: (x: number) => number;
 }
 
-/** The time of these operations with some room around it. */
+/** A window that covers these operations with a margin. */
 export function windowAround(operations: Operations, ops: readonly number[]): Window {
   const { begin, end, data } = operations;
   const from = Math.min(...ops.map((op) => begin[op] as number));
   // An operation without a completion has no length here.
   const to = Math.max(...ops.map((op) => (operations.isCompleted(op) ? end : begin)[op] as number));
-  const room = Math.max(20, (to - from) * 0.4);
-  return { from: Math.max(0, from - room), to: Math.min(Math.max(1, data.end), to + room) };
+  const margin = Math.max(20, (to - from) * 0.4);
+  return { from: Math.max(0, from - margin), to: Math.min(Math.max(1, data.end), to + margin) };
 }
 
 export function timelineScale(operations: Operations, { from, to }: Window, width: number): TimelineScale {
-  // The names of rows are on the left.
+  // Row names take the left margin.
   const [left, right] = [width < 560 ? 78 : 132, width - 16];
   const time = (micros: number): number =>
     left + Math.min(1, Math.max(0, (micros - from) / (to - from))) * (right - left);
