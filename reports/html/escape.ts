@@ -61,7 +61,7 @@ export function commandBlock(text: string): Html {
   return html`<pre class="command"><bdi>${words.map((word, i) => html`${i === 0 ? '' : ' '}<span>${word}</span>`)}</bdi></pre>`;
 }
 
-/** A value, a name or a message from outside, marked as code. */
+/** An external value, name or message, marked as code. */
 export function code(text: string): Html {
   return html`<code><bdi>${text}</bdi></code>`;
 }

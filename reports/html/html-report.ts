@@ -39,9 +39,9 @@ export const htmlReport: Report = {
 };
 
 /** Sections that are omitted for imported histories, whose circumstances are unknown. */
-const ofRunsOnly: ReadonlySet<string> = new Set(['faults', 'nodes', 'harness', 'environment']);
+const runOnlySections: ReadonlySet<string> = new Set(['faults', 'nodes', 'harness', 'environment']);
 
-/** Every section, in the order of the collapsed ones. */
+/** Every section, in the order in which collapsed ones appear. */
 function allSections(view: RunView): readonly Section[] {
   const { run } = view;
   return [
@@ -74,28 +74,28 @@ ${guarded(() => availability(view))}`,
   ];
 }
 
-const overview = ['nodes', 'performance', 'isolation', 'reproduce', 'timeline', 'faults'];
-const evidence = ['isolation', 'timeline', 'nodes', 'reproduce'];
-const diagnosis = ['checks', 'faults', 'isolation', 'nodes', 'performance', 'reproduce', 'timeline'];
+const overviewSections = ['nodes', 'performance', 'isolation', 'reproduce', 'timeline', 'faults'];
+const evidenceSections = ['isolation', 'timeline', 'nodes', 'reproduce'];
+const diagnosisSections = ['checks', 'faults', 'isolation', 'nodes', 'performance', 'reproduce', 'timeline'];
 
 /** The sections that are open, in order. The cause of the verdict comes first. */
 function openSections({ verdict, result }: TestRun): readonly string[] {
   const violated = ['invariants', 'assertions'].filter((id) => result.parts?.[id]?.validity === 'invalid');
   const logs = result.parts?.[liveness] === undefined ? [] : ['logs'];
-  const details = result.counterexamples === undefined ? overview : evidence;
+  const details = result.counterexamples === undefined ? overviewSections : evidenceSections;
   const orders: Record<Conclusion, readonly string[]> = {
-    valid: overview,
+    valid: overviewSections,
     violation: ['violation', ...violated, ...details.slice(0, 2), ...logs, ...details.slice(2)],
-    unknown: [...diagnosis, ...logs],
-    'harness-failure': ['harness', ...overview],
-    interrupted: overview,
+    unknown: [...diagnosisSections, ...logs],
+    'harness-failure': ['harness', ...overviewSections],
+    interrupted: overviewSections,
   };
   return orders[verdict.conclusion];
 }
 
 function sectionsOf(view: RunView): readonly Section[] {
   const { run } = view;
-  const sections = allSections(view).filter(({ id }) => !isImported(run) || !ofRunsOnly.has(id));
+  const sections = allSections(view).filter(({ id }) => !isImported(run) || !runOnlySections.has(id));
   const open = openSections(run);
   return [
     ...open.flatMap((id) => sections.filter((section) => section.id === id)),

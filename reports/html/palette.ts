@@ -39,9 +39,9 @@ const colors = {
 export type Color = keyof typeof colors;
 
 export function variables(theme: 'light' | 'dark'): string {
-  const place = theme === 'light' ? 0 : 1;
+  const index = theme === 'light' ? 0 : 1;
   return Object.entries(colors)
-    .map(([name, variants]) => `--${name}:${variants[place]}`)
+    .map(([name, variants]) => `--${name}:${variants[index]}`)
     .join(';');
 }
 
@@ -74,8 +74,8 @@ export function faultColor(color: string): string {
   const lightness = (low + high) / 2;
   const preferred = Math.min(0.58, Math.max(0.44, lightness));
   // Keeps the saturation: distances from gray scale with the range that the lightness allows.
-  const room = (l: number): number => 1 - Math.abs(2 * l - 1);
-  const factor = room(lightness) === 0 ? 0 : room(preferred) / room(lightness);
+  const chromaRange = (l: number): number => 1 - Math.abs(2 * l - 1);
+  const factor = chromaRange(lightness) === 0 ? 0 : chromaRange(preferred) / chromaRange(lightness);
   const channel = (value: number): string =>
     Math.round(255 * Math.min(1, Math.max(0, preferred + (value - lightness) * factor)))
       .toString(16)

@@ -1,5 +1,5 @@
-// Data of a run that several sections use. Each part is computed on first use, so that an error breaks only the sections that
-// use it, not the page.
+// Run data that several sections use. Each part is computed on first use, so that an error breaks only the
+// sections that use it, not the page.
 
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { type FaultAction, faultActions, type ShadedSpan, shadedSpans } from '../model/fault-history.ts';

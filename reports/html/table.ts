@@ -3,7 +3,7 @@
 import { countText } from '../text/safe-text.ts';
 import { type Content, type Html, html } from './escape.ts';
 
-/** A title. Numbers are aligned to the right. */
+/** A column title. Numeric columns are right-aligned. */
 export type Column = string | { readonly title: string; readonly numeric?: true };
 
 export function numbers(...titles: readonly string[]): Column[] {
@@ -27,7 +27,7 @@ export function table(
   { limit = 500, captioned = true, stacked = false, narrow = false }: TableOptions = {},
 ): Html {
   const shown = rows.slice(0, limit);
-  const left = rows.length - shown.length;
+  const omitted = rows.length - shown.length;
   return html`<div class="scroll" tabindex="0" role="group" aria-label="${caption}"><table${stacked ? html` class="stacked"` : narrow ? html` class="narrow"` : undefined}>
 <caption${captioned ? undefined : html` class="unseen"`}>${caption}</caption>
 <thead><tr>${columns.map((column) => html`<th scope="col"${numericClass(column)}>${titleOf(column)}</th>`)}</tr></thead>
@@ -37,7 +37,7 @@ export function table(
     ) => html`<tr>${row.map((cell, i) => html`<td${numericClass(columns[i])}${stacked ? html` data-label="${titleOf(columns[i])}"` : undefined}>${cell}</td>`)}</tr>
 `,
   )}</tbody></table></div>
-${left > 0 ? html`<p class="quiet">${countText(left)} more rows are not shown.</p>` : undefined}`;
+${omitted > 0 ? html`<p class="quiet">${countText(omitted)} more rows are not shown.</p>` : undefined}`;
 }
 
 function titleOf(column: Column = ''): string {
@@ -48,18 +48,18 @@ function numericClass(column: Column = ''): Html | undefined {
   return typeof column !== 'string' && column.numeric ? html` class="n"` : undefined;
 }
 
-const longestPairs = 100;
+const maxPairs = 100;
 
 /** A table of names and values. Column titles are not needed. */
 export function pairs(caption: string, rows: readonly (readonly [Content, Content])[]): Html {
-  const left = rows.length - longestPairs;
+  const omitted = rows.length - maxPairs;
   return html`<div class="scroll" tabindex="0" role="group" aria-label="${caption}"><table class="pairs">
 <caption>${caption}</caption>
-<tbody>${rows.slice(0, longestPairs).map(
+<tbody>${rows.slice(0, maxPairs).map(
     ([name, value]) => html`<tr><th scope="row">${name}</th><td>${value}</td></tr>
 `,
   )}</tbody></table></div>
-${left > 0 ? html`<p class="quiet">${countText(left)} more rows are not shown.</p>` : undefined}`;
+${omitted > 0 ? html`<p class="quiet">${countText(omitted)} more rows are not shown.</p>` : undefined}`;
 }
 
 export function factList(facts: readonly (readonly [string, Content])[]): Html {

@@ -24,8 +24,8 @@ export interface FaultImpact {
 /** The length of the windows before a fault and after its heal, in nanoseconds. */
 export const aroundNanos = 5e9;
 /** The length of the windows in which recovery is measured, in nanoseconds. */
-const recoveryWindow = 500e6;
-const recoveredShare = 0.9;
+const recoveryWindowNanos = 500e6;
+const recoveredFraction = 0.9;
 
 export function faultImpacts(
   answers: Float64Array,
@@ -35,15 +35,18 @@ export function faultImpacts(
   return spans.map((span) => {
     const others = spans.filter((other) => other !== span);
     // The windows exclude times with other faults.
-    const begun = Math.max(
+    const windowStart = Math.max(
       0,
       span.from - aroundNanos,
       ...others.filter(({ to }) => to <= span.from).map(({ to }) => to),
     );
-    const disturbed = Math.min(end, ...others.filter(({ from }) => from >= span.to).map(({ from }) => from));
-    const before = rateIn(answers, begun, span.from);
+    const nextFaultAt = Math.min(
+      end,
+      ...others.filter(({ from }) => from >= span.to).map(({ from }) => from),
+    );
+    const before = rateIn(answers, windowStart, span.from);
     const during = rateIn(answers, span.from, Math.min(end, span.to));
-    const longestGap = gapTouching(answers, span.from, Math.min(end, span.to), end);
+    const longestGap = longestOverlappingGap(answers, span.from, Math.min(end, span.to), end);
     const firstAnswer = answers[firstAt(answers, span.to)] ?? Infinity;
     // A fault that was never healed has no values for the time after it.
     const { isHealed } = span;
@@ -52,10 +55,10 @@ export function faultImpacts(
       before,
       during,
       longestGap,
-      after: isHealed ? rateIn(answers, span.to, Math.min(disturbed, span.to + aroundNanos)) : undefined,
-      firstAnswer: isHealed && firstAnswer <= disturbed ? firstAnswer - span.to : undefined,
+      after: isHealed ? rateIn(answers, span.to, Math.min(nextFaultAt, span.to + aroundNanos)) : undefined,
+      firstAnswer: isHealed && firstAnswer <= nextFaultAt ? firstAnswer - span.to : undefined,
       recovered:
-        isHealed && before !== undefined ? recoveryOf(answers, span.to, disturbed, before) : undefined,
+        isHealed && before !== undefined ? recoveryOf(answers, span.to, nextFaultAt, before) : undefined,
     };
   });
 }
@@ -67,23 +70,23 @@ function rateIn(answers: Float64Array, from: number, to: number): number | undef
 }
 
 function recoveryOf(answers: Float64Array, heal: number, until: number, before: number): number | undefined {
-  const wanted = before * recoveredShare * (recoveryWindow / 1e9);
-  const last = firstAt(answers, until - recoveryWindow);
-  if (wanted <= 0) return undefined;
-  if (heal + recoveryWindow <= until && countFrom(answers, heal) >= wanted) return 0;
+  const required = before * recoveredFraction * (recoveryWindowNanos / 1e9);
+  const last = firstAt(answers, until - recoveryWindowNanos);
+  if (required <= 0) return undefined;
+  if (heal + recoveryWindowNanos <= until && countFrom(answers, heal) >= required) return 0;
   for (let at = firstAt(answers, heal); at < last; at++) {
     const from = answers[at] as number;
-    if (countFrom(answers, from) >= wanted) return from - heal;
+    if (countFrom(answers, from) >= required) return from - heal;
   }
   return undefined;
 }
 
 function countFrom(answers: Float64Array, from: number): number {
-  return firstAt(answers, from + recoveryWindow) - firstAt(answers, from);
+  return firstAt(answers, from + recoveryWindowNanos) - firstAt(answers, from);
 }
 
 /** The longest gap that overlaps the fault, even if it begins before the fault or ends after it. */
-function gapTouching(answers: Float64Array, from: number, to: number, end: number): number {
+function longestOverlappingGap(answers: Float64Array, from: number, to: number, end: number): number {
   const first = firstAt(answers, from);
   let before = first === 0 ? 0 : (answers[first - 1] as number);
   let longest = 0;
@@ -111,11 +114,11 @@ function isAnswer(history: History, completion: number): boolean {
 }
 
 /** The first position whose time is `bound` or later. */
-function firstAt(rising: Float64Array, bound: number): number {
-  return firstIndex(rising.length, (at) => rising[at]! >= bound);
+function firstAt(sortedTimes: Float64Array, bound: number): number {
+  return firstIndex(sortedTimes.length, (at) => sortedTimes[at]! >= bound);
 }
 
-/** Two figures for limits that a release must keep. */
+/** The two figures that a release's thresholds apply to. */
 export interface RunAvailability {
   /** The share of operations that got an answer, from 0 to 1; absent without operations. */
   readonly answered?: number;

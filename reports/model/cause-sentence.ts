@@ -25,13 +25,19 @@ const maxOperations = 6;
  * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
  * Faults that ended before `since` are omitted; by default, those that ended before the violation's first operation.
  */
-export function causeSentence(run: TestRun, found: Counterexample, since = found.from): string {
-  const steps = [...faultSteps(run, found, since), ...operationSteps(run, found)].sort((a, b) => a.at - b.at);
+export function causeSentence(
+  run: TestRun,
+  counterexample: Counterexample,
+  since = counterexample.from,
+): string {
+  const steps = [...faultSteps(run, counterexample, since), ...operationSteps(run, counterexample)].sort(
+    (a, b) => a.at - b.at,
+  );
   const merged = steps.flatMap(({ text }, i) => (text === steps[i - 1]?.text ? [] : [text]));
-  return `${withoutRepetition(merged).join(', ')}: ${violationNoun(found)}`;
+  return `${withoutRepetition(merged).join(', ')}: ${violationNoun(counterexample)}`;
 }
 
-/** A pair of steps that follows itself, such as a kill and a restart, is named once with a number. */
+/** Collapses a repeated pair of steps, such as a kill and a restart, into one with a count. */
 function withoutRepetition(steps: readonly string[]): readonly string[] {
   const shown: string[] = [];
   for (let at = 0; at < steps.length; ) {
@@ -56,9 +62,9 @@ function faultSteps(run: TestRun, { operations, to: until }: Counterexample, sin
   const replacedBy = (span: FaultSpan) => spans.find(({ startIndex }) => startIndex === span.healIndex);
   const replacing = new Set(spans.map(replacedBy));
   return spans.flatMap((span): Step[] => {
-    const { nodes, harm, heal } = wordsOf(span);
-    const isOfAll = nodes.length === plan.nodes.length;
-    const leader = isOfAll ? undefined : nodes.find((node) => leads(node, span.from));
+    const { nodes, harm, heal } = describeFault(span);
+    const affectsAllNodes = nodes.length === plan.nodes.length;
+    const leader = affectsAllNodes ? undefined : nodes.find((node) => leads(node, span.from));
     const subject = nodes.length === 1 && harm.endsWith(` ${leader}`) ? 'it' : leader;
     const role = leader === undefined ? '' : ` while ${subject} leads`;
     const instead = replacing.has(span) ? ' instead' : '';
@@ -71,7 +77,10 @@ function faultSteps(run: TestRun, { operations, to: until }: Counterexample, sin
   });
 }
 
-/** A cut acts before it is verified. What a node still answered came before the fault that stopped it. */
+/**
+ * When a fault took effect. A partition acts before it is verified; other faults began after the node's last
+ * response.
+ */
 function beganAt(
   history: History,
   { from, appliedIndex, outcome }: FaultSpan,
@@ -95,7 +104,7 @@ const verbs: Readonly<Record<string, readonly [harm: string, heal: string]>> = {
   power: ['cut the power of', 'restart'],
 };
 
-function wordsOf({ fault, outcome }: FaultSpan): {
+function describeFault({ fault, outcome }: FaultSpan): {
   /** The nodes that the fault singles out. */
   readonly nodes: readonly string[];
   readonly harm: string;
@@ -112,8 +121,12 @@ function wordsOf({ fault, outcome }: FaultSpan): {
     };
   }
   if (isJsonObject(grudge)) {
-    const deaf = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
-    return { nodes: [], harm: `cut the links from ${deaf.join(' and from ')}`, heal: 'heal the network' };
+    const blockedLinks = Object.entries(grudge).map(([to, from]) => `${list(textsOf(from))} to ${to}`);
+    return {
+      nodes: [],
+      harm: `cut the links from ${blockedLinks.join(' and from ')}`,
+      heal: 'heal the network',
+    };
   }
   const nodes = textsOf(affectedTargets(outcome));
   const target = typeof program === 'string' ? `${program} on ${list(nodes)}` : list(nodes);
@@ -131,32 +144,32 @@ function sidesOf(grudge: Json | undefined): readonly [readonly string[], readonl
   const [first = []] = senders.values();
   const second = senders.get(first[0] ?? '') ?? [];
   const sides = first.length <= second.length ? ([first, second] as const) : ([second, first] as const);
-  const isWhole = [...senders].every(([to, from]) =>
+  const isComplete = [...senders].every(([to, from]) =>
     sides.some((side, i) => side.includes(to) && from.join() === sides[1 - i]?.join()),
   );
-  return isWhole && senders.size === first.length + second.length ? sides : undefined;
+  return isComplete && senders.size === first.length + second.length ? sides : undefined;
 }
 
 function textsOf(names: Json | undefined): readonly string[] {
   return Array.isArray(names) ? names.filter((name) => typeof name === 'string') : [];
 }
 
-function operationSteps({ history }: TestRun, found: Counterexample): readonly Step[] {
-  const operations = neededOperations(history, found);
+function operationSteps({ history }: TestRun, counterexample: Counterexample): readonly Step[] {
+  const operations = neededOperations(history, counterexample);
   const shown = operations.slice(-maxOperations).map((operation) => ({
-    // An operation that overlaps the start of a fault was mostly answered under it.
+    // An operation that overlaps the start of a fault usually completed under it.
     at: history.time(operation.completedAt === Infinity ? operation.invokedAt : operation.completedAt),
     text: `${shortened(safeLine(operation.call.f), 40)} at ${operation.node ?? `client ${operation.process}`}`,
   }));
-  const left = operations.length - shown.length;
-  return left === 0 ? shown : [{ at: shown[0]?.at ?? 0, text: `${left} other operations` }, ...shown];
+  const omitted = operations.length - shown.length;
+  return omitted === 0 ? shown : [{ at: shown[0]?.at ?? 0, text: `${omitted} other operations` }, ...shown];
 }
 
-/** Reads alone explain nothing: the writes that they have seen belong to them. */
-function neededOperations(history: History, found: Counterexample): readonly Operation[] {
-  const { operations } = found;
+/** Reads alone explain nothing, so the writes that they observed are added. */
+function neededOperations(history: History, counterexample: Counterexample): readonly Operation[] {
+  const { operations } = counterexample;
   if (operations.some(({ call }) => call.f !== 'read')) return operations;
-  const writers = [...writersOf(found, history).keys()].map((id) => history.operation(id));
+  const writers = [...writersOf(counterexample, history).keys()].map((id) => history.operation(id));
   return [...writers.filter((writer) => writer !== undefined), ...operations];
 }
 
@@ -175,14 +188,14 @@ const nouns: Partial<Record<ViolationShape, string>> = {
   'two-holders': 'two clients hold the lock',
 };
 
-/** Titles that say nothing without the theory. */
-const general: readonly (string | undefined)[] = [undefined, 'no valid order', 'wrong in every order'];
+/** Titles that mean nothing to a reader who does not know the theory. */
+const genericTitles: readonly (string | undefined)[] = [undefined, 'no valid order', 'wrong in every order'];
 
 function violationNoun({ shape, sentence, evidence }: Counterexample): string {
   if (evidence?.kind === 'cycle') return `the transactions contradict each other (${evidence.anomaly})`;
   if (shape === 'stale-read' && sentence.includes('may be lost')) return 'a stale read or a lost write';
   const title = /^[a-z ]{4,60}?(?=(?: on key [^:]*)?: )/.exec(sentence)?.[0];
-  const noun = general.includes(title)
+  const noun = genericTitles.includes(title)
     ? 'answers that fit no order of the operations'
     : safeLine(title ?? '');
   return nouns[shape] ?? noun;

@@ -55,24 +55,28 @@ export interface ViolationSection {
   readonly lines: readonly string[];
 }
 
-const longestLine = 500;
+const maxLineLength = 500;
 
 /** Sections without lines are omitted. `isWhole` includes details that short texts omit. */
-export function violationSections(found: Counterexample, run: TestRun, isWhole = false): ViolationSection[] {
-  const { reasonsTitle, details } = shownViolation(found);
-  const faults = describeFaultsBetween(run.history, run.plan.faults, found);
-  const states = nodeStates(run, found);
+export function violationSections(
+  counterexample: Counterexample,
+  run: TestRun,
+  isWhole = false,
+): ViolationSection[] {
+  const { reasonsTitle, details } = shownViolation(counterexample);
+  const faults = describeFaultsBetween(run.history, run.plan.faults, counterexample);
+  const states = nodeStates(run, counterexample);
   const { title, lines } = details(isWhole);
   const sentence = (line: string) =>
-    asSentence(safeLine(shortened(withOperationNumbers(line, run.history), longestLine)));
+    asSentence(safeLine(shortened(withOperationNumbers(line, run.history), maxLineLength)));
   const sections: [ViolationSection['name'], string, readonly string[]][] = [
-    ['observed', 'Observed', found.observed],
-    ['reasons', reasonsTitle, found.because],
-    ['mentioned', 'Other operations mentioned', mentionedOperations(found, run.history)],
+    ['observed', 'Observed', counterexample.observed],
+    ['reasons', reasonsTitle, counterexample.because],
+    ['mentioned', 'Other operations mentioned', mentionedOperations(counterexample, run.history)],
     ['details', title, lines],
     ['faults', 'Faults at that time', faults.length > 0 || isImported(run) ? faults : ['none']],
-    ['nodes', 'Node states', describeNodeStates(run.history, found, states)],
-    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, found, states)],
+    ['nodes', 'Node states', describeNodeStates(run.history, counterexample, states)],
+    ['causes', 'Possible causes (guesses, not tested)', hypotheses(run, counterexample, states)],
   ];
   return sections.flatMap(([name, heading, clauses]) =>
     clauses.length === 0 ? [] : [{ name, title: heading, lines: clauses.map(sentence) }],
@@ -80,12 +84,12 @@ export function violationSections(found: Counterexample, run: TestRun, isWhole =
 }
 
 /** The state before these operations, and how many others were removed. */
-export function reductionText(found: Counterexample, history: History): string {
-  const { key, operations, among, evidence } = found;
+export function reductionText(counterexample: Counterexample, history: History): string {
+  const { key, operations, among, evidence } = counterexample;
   // Checkers do not count operations that had no effect. In a log, one operation can use several keys.
-  const operationsBefore = Math.max(found.operationsBefore, countOperations(history, key));
+  const operationsBefore = Math.max(counterexample.operationsBefore, countOperations(history, key));
   const where = key === undefined ? 'in the history' : 'on this key';
-  const initial = evidence === undefined && among === undefined ? `${initialText(found)} ` : '';
+  const initial = evidence === undefined && among === undefined ? `${initialText(counterexample)} ` : '';
   if (among !== undefined)
     return `Reduced from ${plural(operationsBefore, 'operation')} ${where} to ${countText(among.length)}, too many to show: the operation shown fits into no order of the others.`;
   if (operationsBefore <= operations.length) {

@@ -1,5 +1,6 @@
-// The actions of the nemesis, from its ops: each call with its argument and the evidence of its effect. Ops of imported
-// histories may have any value. A value that is not an outcome of Faultline is shown unchanged, with the status unknown.
+// The nemesis actions, derived from its ops: each call with its argument and the evidence of its effect. Ops
+// in imported histories may have any value. A value that is not a Faultline outcome is shown unchanged, with
+// the status unknown.
 
 import {
   affectedTargets,
@@ -48,7 +49,7 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
       from: history.time(index),
       ...(completion !== -1 && { to: history.time(completion) }),
       f,
-      target: [wordsOf(history.value(index)), targetsOf(outcome)].filter((words) => words !== '').join(': '),
+      target: [wordsOf(history.value(index)), targetsOf(outcome)].filter((text) => text !== '').join(': '),
       ...readOutcome(outcome),
       ...(band && { band, kind: harms === undefined ? 'heal' : 'harm' }),
     });
@@ -57,7 +58,7 @@ export function faultActions(history: History, bands: readonly FaultBand[]): rea
 }
 
 /** Members of the evidence that other columns show: the duration, the targets and the shape of a partition. */
-const toldElsewhere: ReadonlySet<string> = new Set(['ms', 'targets', 'shape']);
+const shownElsewhere: ReadonlySet<string> = new Set(['ms', 'targets', 'shape']);
 
 /** The actual targets, if the call named only a kind of target. */
 function targetsOf(outcome: Json | undefined): string {
@@ -78,7 +79,7 @@ function readOutcome(value: Json | undefined): { status: FaultStatus; evidence: 
   if (isJsonObject(evidence)) {
     for (const [subject, seen] of Object.entries(evidence)) {
       if (subject === 'unused' && unused !== undefined) continue;
-      if (toldElsewhere.has(subject)) continue;
+      if (shownElsewhere.has(subject)) continue;
       // The numbers of a rule differ in meaning, so they are not grouped.
       const shown =
         subject === 'rule' && isJsonObject(seen)
@@ -119,17 +120,17 @@ export function faultTotals(
   bands: readonly FaultBand[] = [],
 ): readonly FaultTotals[] {
   const totals = new Map<string, FaultTotals>();
-  const of = ({ name, colour }: FaultBand): FaultTotals => {
+  const totalsFor = ({ name, colour }: FaultBand): FaultTotals => {
     const found = totals.get(name);
     if (found !== undefined) return found;
     const fresh = { name, colour, applied: 0, skipped: 0, failed: 0, healed: 0, notHealed: 0 };
     totals.set(name, fresh);
     return fresh;
   };
-  for (const band of bands) of(band);
+  for (const band of bands) totalsFor(band);
   for (const { band, kind, status } of actions) {
     if (band === undefined) continue;
-    const fault = of(band);
+    const fault = totalsFor(band);
     if (kind === 'heal') {
       if (status === 'applied') fault.healed++;
       if (status === 'failed' || status === 'unknown') fault.notHealed++;
@@ -162,7 +163,7 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
   const last = new Map<string, number>();
   const shaded: ShadedSpan[] = [];
   for (const { fault, from, to, endIndex, outcome } of faultSpans(history, bands)) {
-    const met = metWords(outcome);
+    const descriptions = describeTargets(outcome);
     const targets = targetNames(outcome);
     const isHealed = endIndex !== undefined;
     const at = last.get(fault);
@@ -173,14 +174,14 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
         to: Math.max(to, before.to),
         isHealed: before.isHealed && isHealed,
         harms: before.harms + 1,
-        met: [...new Set([...before.met, ...met])],
+        met: [...new Set([...before.met, ...descriptions])],
         targets: [...new Set([...before.targets, ...targets])],
       };
       continue;
     }
     last.set(fault, shaded.length);
     const colour = bands.find((band) => band.name === fault)?.colour ?? '';
-    shaded.push({ name: fault, colour, from, to, isHealed, harms: 1, met, targets });
+    shaded.push({ name: fault, colour, from, to, isHealed, harms: 1, met: descriptions, targets });
   }
   return shaded;
 }
@@ -194,16 +195,16 @@ export function describeFaultsBetween(
   return faultSpans(history, bands)
     .filter(({ from, to }) => from <= period.to && to >= period.from)
     .map(({ fault, from, to, endIndex, outcome }) =>
-      spanText({ name: fault, from, to, isHealed: endIndex !== undefined, met: metWords(outcome) }),
+      spanText({ name: fault, from, to, isHealed: endIndex !== undefined, met: describeTargets(outcome) }),
     );
 }
 
 /** The names of the nodes, or the description of a partition: `the leader n1 is alone`. */
-function metWords(outcome: FaultSpan['outcome']): string[] {
+function describeTargets(outcome: FaultSpan['outcome']): string[] {
   const { note, program } = outcome.evidence;
-  const words = wordsOf(affectedTargets(outcome) ?? note, 200);
-  if (words === '') return [];
-  return [typeof program === 'string' ? `${wordsOf(program)} on ${words}` : words];
+  const text = wordsOf(affectedTargets(outcome) ?? note, 200);
+  if (text === '') return [];
+  return [typeof program === 'string' ? `${wordsOf(program)} on ${text}` : text];
 }
 
 function targetNames(outcome: FaultSpan['outcome']): string[] {

@@ -3,7 +3,7 @@
 import type { CheckResult } from '../../checkers/checker.ts';
 import type { ForbiddenLine } from '../../harness/run/verdict/forbidden-lines.ts';
 
-const shown = 3;
+const maxExcerpts = 3;
 
 export interface LogExcerpt {
   /** `n2, nodes/n2/log.txt:120` */
@@ -15,6 +15,6 @@ export function forbiddenLogExcerpts({ parts }: CheckResult): LogExcerpt[] {
   const found = parts?.['logs'];
   if (found?.validity !== 'invalid') return [];
   return (found.details as unknown as readonly ForbiddenLine[])
-    .slice(0, shown)
+    .slice(0, maxExcerpts)
     .map(({ node, file, line, context }) => ({ place: `${node}, ${file}:${line}`, lines: context }));
 }

@@ -8,18 +8,23 @@ import { openWriters } from './open-writers.ts';
 import { isImported } from './run-facts.ts';
 
 /** One sentence for each cause, the most likely first. */
-export function hypotheses(run: TestRun, found: Counterexample, states: NodeStates): string[] {
+export function hypotheses(run: TestRun, counterexample: Counterexample, states: NodeStates): string[] {
   // A record that a consumer missed may still be in the log, and so may an event that a watch missed.
-  const isWatch = run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(found.culprit));
-  if (isWatch || /^(?:skipped|undelivered) record/.test(found.sentence)) return noFault(run, found);
-  const specific = [...missingWriteBack(run, found), ...causesOnNodes(found, states)];
-  return [...(specific.length > 0 ? specific : commonCauses(found)), ...noFault(run, found)];
+  const isWatch =
+    run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));
+  if (isWatch || /^(?:skipped|undelivered) record/.test(counterexample.sentence))
+    return noFault(run, counterexample);
+  const specific = [...missingWriteBack(run, counterexample), ...causesOnNodes(counterexample, states)];
+  return [
+    ...(specific.length > 0 ? specific : commonCauses(counterexample)),
+    ...noFault(run, counterexample),
+  ];
 }
 
 /** Imported histories do not say whether there were faults. An injection that failed may still have had an effect. */
-function noFault(run: TestRun, found: Counterexample): string[] {
+function noFault(run: TestRun, counterexample: Counterexample): string[] {
   const wasInjected = faultActions(run.history, run.plan.faults).some(
-    ({ kind, from }) => kind === 'harm' && from <= found.to,
+    ({ kind, from }) => kind === 'harm' && from <= counterexample.to,
   );
   return isImported(run) || wasInjected
     ? []
@@ -48,7 +53,7 @@ function causesOnNodes(
   ];
 }
 
-/** `fault`: of the node that acknowledged the lost write. */
+/** `fault` is a fault on the node that acknowledged the lost write. */
 function causeOfLoss({ fault: { node, kind, fault }, timing }: FaultAtOperation): string | undefined {
   if (kind === 'cut-off')
     return `${node} may have acknowledged the write before a majority had it, and discarded it after a failover.`;
@@ -58,7 +63,7 @@ function causeOfLoss({ fault: { node, kind, fault }, timing }: FaultAtOperation)
   return `${node} may have acknowledged the write before it was replicated or ${step} to disk.`;
 }
 
-/** `fault`: of the node that returned the old value. */
+/** `fault` is a fault on the node that returned the stale value. */
 function causeOfStaleness({ fault: { node, kind }, timing }: FaultAtOperation): string | undefined {
   if (timing === 'injecting') return undefined;
   if (kind === 'cut-off')
@@ -120,10 +125,10 @@ const typicalCauses: Readonly<Record<ViolationShape, string | readonly string[]>
 };
 
 /** A read returned the value of a write that was still in progress during the next read, which did not see it. */
-function missingWriteBack({ history }: TestRun, found: Counterexample): string[] {
-  const last = found.operations.find(({ id }) => id === found.culprit);
+function missingWriteBack({ history }: TestRun, counterexample: Counterexample): string[] {
+  const last = counterexample.operations.find(({ id }) => id === counterexample.culprit);
   if (last === undefined || last.call.f !== 'read') return [];
-  const seen = openWriters(found, history).find(
+  const seen = openWriters(counterexample, history).find(
     ({ read, writer }) => read.completedAt < last.invokedAt && writer.completedAt > last.invokedAt,
   );
   if (seen === undefined) return [];

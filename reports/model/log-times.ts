@@ -14,7 +14,7 @@ export interface ClockSample {
   readonly aheadMs: number;
 }
 
-/** By time. Empty if no fault read the clock, which is then assumed to be correct. */
+/** A node's clock samples, by time. Empty if no fault read the clock, which is then assumed to be correct. */
 export function clockOf({ history }: Pick<TestRun, 'history'>, node: string): ClockSample[] {
   return faultCalls(history).flatMap(({ index, outcome }) => {
     const offsets = outcome.evidence['clock-offsets'];
@@ -23,26 +23,26 @@ export function clockOf({ history }: Pick<TestRun, 'history'>, node: string): Cl
   });
 }
 
-const iso = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)(Z|[+-]\d\d:?\d\d)?/;
+const isoPattern = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:\d\d(?:[.,]\d{1,9})?)(Z|[+-]\d\d:?\d\d)?/;
 /** `{"level":"info","ts":"2026-03-14T09:26:53.589Z",…` */
-const isoMember = /"(?:ts|time|timestamp|@timestamp)":"(\d{4}-\d\d-\d\dT[^"]{8,40})"/;
+const isoMemberPattern = /"(?:ts|time|timestamp|@timestamp)":"(\d{4}-\d\d-\d\dT[^"]{8,40})"/;
 /** `8703:M 14 Mar 2026 09:26:53.589 * …` */
-const redis = /^\d+:[A-Z] (\d{1,2} [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d(?:\.\d+)?) /;
-const stampAt = 300;
+const redisPattern = /^\d+:[A-Z] (\d{1,2} [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d(?:\.\d+)?) /;
+const maxStampOffset = 300;
 
 /** Milliseconds since 1970 by the node's clock; undefined if the line has no time. Times without a zone are in UTC. */
 export function stampOf(line: string): number | undefined {
-  const head = line.slice(0, stampAt);
-  const plain = iso.exec(head);
-  if (plain !== null) return parsed(`${plain[1]}T${plain[2]?.replace(',', '.')}${plain[3] ?? 'Z'}`);
-  const member = isoMember.exec(head)?.[1];
-  if (member !== undefined) return parsed(/(Z|[+-]\d\d:?\d\d)$/.test(member) ? member : `${member}Z`);
-  const day = redis.exec(head)?.[1];
-  return day === undefined ? undefined : parsed(`${day} UTC`);
+  const head = line.slice(0, maxStampOffset);
+  const plain = isoPattern.exec(head);
+  if (plain !== null) return parseTimestamp(`${plain[1]}T${plain[2]?.replace(',', '.')}${plain[3] ?? 'Z'}`);
+  const member = isoMemberPattern.exec(head)?.[1];
+  if (member !== undefined) return parseTimestamp(/(Z|[+-]\d\d:?\d\d)$/.test(member) ? member : `${member}Z`);
+  const day = redisPattern.exec(head)?.[1];
+  return day === undefined ? undefined : parseTimestamp(`${day} UTC`);
 }
 
 /** Reduces fractions of a second to three digits, which every implementation of Date.parse accepts. */
-function parsed(text: string): number | undefined {
+function parseTimestamp(text: string): number | undefined {
   const time = Date.parse(text.replace(/(\.\d{3})\d+/, '$1').replace(/([+-]\d\d)(\d\d)$/, '$1:$2'));
   return Number.isNaN(time) ? undefined : time;
 }
@@ -52,7 +52,7 @@ export type Aligned = Omit<LogLine, 'text'>;
 /** Tolerance for lines that are slightly out of order, and for readings that are some milliseconds late. */
 const graceNanos = 250e6;
 /** A clock with a smaller offset counts as correct, because readings are slightly delayed. */
-const wrongMs = 50;
+const minSkewMs = 50;
 
 /**
  * The first time at which the node's clock showed the timestamp, not before `after`, the time of the previous line, because logs are
@@ -69,6 +69,6 @@ export function aligned(shown: number, samples: readonly ClockSample[], after: n
   const time = found?.at ?? (after === -Infinity ? shown : after);
   const skewMs = (shown - time) / 1e6;
   // A line with a slightly earlier timestamp than the previous one was still written after it.
-  if (samples.length === 0 || Math.abs(skewMs) < wrongMs) return { time: Math.max(after, shown) };
+  if (samples.length === 0 || Math.abs(skewMs) < minSkewMs) return { time: Math.max(after, shown) };
   return { time: Math.max(after, time), skewMs };
 }

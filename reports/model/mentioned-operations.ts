@@ -8,25 +8,25 @@ import { operationText } from '../text/operation-text.ts';
 import { momentText } from '../text/time-text.ts';
 import { openWriters } from './open-writers.ts';
 
-const listed = 12;
+const maxListed = 12;
 
 /** One clause for each operation, by invocation. */
-export function mentionedOperations(found: Counterexample, history: History): string[] {
-  const ids = mentionedIds(found, history);
-  const lines = ids.slice(0, listed).map((id) => clause(history, id));
+export function mentionedOperations(counterexample: Counterexample, history: History): string[] {
+  const ids = mentionedIds(counterexample, history);
+  const lines = ids.slice(0, maxListed).map((id) => clause(history, id));
   const more = ids.length - lines.length;
   return more > 0 ? [...lines, plural(more, 'more operation')] : lines;
 }
 
 /** The operations for a diagram: `operations`, the `cited` ones, and writes in progress whose values were read. */
 export function drawnOperations(
-  found: Counterexample,
+  counterexample: Counterexample,
   operations: readonly Operation[],
   history: History,
-  cited: readonly number[] = mentionedIds(found, history).slice(0, listed),
+  cited: readonly number[] = mentionedIds(counterexample, history).slice(0, maxListed),
 ): readonly Operation[] {
-  const shown = new Set([...found.operations, ...operations].map(({ id }) => id));
-  const writers = openWriters(found, history).map(({ writer }) => writer.id);
+  const shown = new Set([...counterexample.operations, ...operations].map(({ id }) => id));
+  const writers = openWriters(counterexample, history).map(({ writer }) => writer.id);
   const others = [...new Set([...writers, ...cited])].filter((id) => !shown.has(id));
   if (others.length === 0) return operations;
   return [...others.map((id) => operationAt(history, id)), ...operations].sort(
@@ -51,18 +51,18 @@ export function operationAt(history: History, id: number): Operation {
 }
 
 /** Operations that the text mentions, but does not show. */
-export function mentionedIds(found: Counterexample, history: History): number[] {
-  const shown = new Set(found.operations.map(({ id }) => id));
-  const words = [found.sentence, ...found.observed, ...found.because].join('\n');
-  const ids = new Set([...words.matchAll(/\boperation (\d+)/gu)].map(([, id]) => Number(id)));
+export function mentionedIds(counterexample: Counterexample, history: History): number[] {
+  const shown = new Set(counterexample.operations.map(({ id }) => id));
+  const text = [counterexample.sentence, ...counterexample.observed, ...counterexample.because].join('\n');
+  const ids = new Set([...text.matchAll(/\boperation (\d+)/gu)].map(([, id]) => Number(id)));
   const isCall = (id: number): boolean =>
     id < history.length && history.type(id) === 'invoke' && !history.isNemesis(id);
   return [...ids].filter((id) => !shown.has(id) && isCall(id)).sort((a, b) => a - b);
 }
 
-/** The mentioned operations without those that only tell a stale read from a lost write. */
-export function proofIds(found: Counterexample, history: History): number[] {
-  return mentionedIds(found, history).filter((id) => found.context?.includes(id) !== true);
+/** The mentioned operations, except those that only distinguish a stale read from a lost write. */
+export function proofIds(counterexample: Counterexample, history: History): number[] {
+  return mentionedIds(counterexample, history).filter((id) => counterexample.context?.includes(id) !== true);
 }
 
 function clause(history: History, id: number): string {

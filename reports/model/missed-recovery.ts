@@ -1,4 +1,4 @@
-// The period in which a run waited in vain for its cluster to recover.
+// The period during which a run waited for its cluster to recover, without success.
 
 import { faultCalls } from '../../checkers/faults/fault-spans.ts';
 import { awaitRecoveryCall, type StallEvidence } from '../../checkers/faults/liveness.ts';

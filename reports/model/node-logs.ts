@@ -12,12 +12,12 @@ export const shownViolations = 3;
 /** The time shown before the first operation of a violation and after its last, in nanoseconds. */
 export const aroundViolation = 2e9;
 /** For a long violation, only this many nanoseconds before it became certain are shown. */
-const longest = 10e9;
-const linesOfNode = 150;
-const linesBefore = 2;
-const lineLength = 2_000;
+const maxWindowNanos = 10e9;
+const maxLinesPerNode = 150;
+const contextLines = 2;
+const maxLineLength = 2_000;
 /** A line without a time that arrives so soon after one with a time continues it, such as a stack trace. */
-const continuation = 1e9;
+const continuationNanos = 1e9;
 
 export interface LogWindow {
   /** Nanoseconds since the start of the history. */
@@ -25,13 +25,13 @@ export interface LogWindow {
   readonly to: number;
 }
 
-/** By start. Overlapping windows are merged. */
+/** The periods whose logs are shown, sorted by start. Overlapping windows are merged. */
 export function logWindows({ history, result }: TestRun): LogWindow[] {
-  const windows = (result.counterexamples ?? []).slice(0, shownViolations).map((found) => {
-    const certain = certainAt(history, found);
+  const windows = (result.counterexamples ?? []).slice(0, shownViolations).map((counterexample) => {
+    const certain = certainAt(history, counterexample);
     return {
-      from: Math.max(0, found.from - aroundViolation, certain - longest),
-      to: Math.min(Math.max(found.to, certain), certain + longest) + aroundViolation,
+      from: Math.max(0, counterexample.from - aroundViolation, certain - maxWindowNanos),
+      to: Math.min(Math.max(counterexample.to, certain), certain + maxWindowNanos) + aroundViolation,
     };
   });
   const missed = missedRecovery(history);
@@ -39,7 +39,7 @@ export function logWindows({ history, result }: TestRun): LogWindow[] {
   if (missed !== undefined)
     windows.push({
       from: Math.max(0, missed.healedAt - aroundViolation),
-      to: Math.min(missed.deadline, missed.healedAt + longest),
+      to: Math.min(missed.deadline, missed.healedAt + maxWindowNanos),
     });
   const merged: LogWindow[] = [];
   for (const window of windows.sort((a, b) => a.from - b.from)) {
@@ -94,7 +94,7 @@ export class LogParts {
     } else if (arrivedMs !== undefined) {
       const time = (arrivedMs - this.#beganMs) * 1e6;
       const toleratedTo =
-        latest === undefined ? -Infinity : latest.time + (latest.hasArrived ? 0 : continuation);
+        latest === undefined ? -Infinity : latest.time + (latest.hasArrived ? 0 : continuationNanos);
       if (time > toleratedTo) this.#latest = { time, hasArrived: true };
     }
     this.#take(text);
@@ -104,16 +104,16 @@ export class LogParts {
     if (this.#latest === undefined) return;
     const { hasArrived: _, ...aligned } = this.#latest;
     const { time } = aligned;
-    const line = { ...aligned, text: text.slice(0, lineLength) };
+    const line = { ...aligned, text: text.slice(0, maxLineLength) };
     if (this.#windows.some(({ from, to }) => time >= from && time <= to)) this.#keep(line);
     else {
       this.#before.push(line);
-      if (this.#before.length > linesBefore) this.#before.shift();
+      if (this.#before.length > contextLines) this.#before.shift();
     }
   }
 
   #keep(line: LogLine): void {
-    if (this.#kept.length >= linesOfNode) {
+    if (this.#kept.length >= maxLinesPerNode) {
       this.#leftOut++;
       return;
     }

@@ -40,12 +40,12 @@ const newLeaderNanos = 1e9;
 /** Leaders are polled twice a second, so a claim can be recorded this much later than it was made. */
 const maxPollDelayNanos = 0.6e9;
 
-export function nodeStates(run: TestRun, found: Counterexample): NodeStates {
+export function nodeStates(run: TestRun, counterexample: Counterexample): NodeStates {
   const { history, plan } = run;
-  const culprit = found.operations.find(({ id }) => id === found.culprit);
+  const culprit = counterexample.operations.find(({ id }) => id === counterexample.culprit);
   if (culprit === undefined || culprit.completedAt === Infinity) return { faults: [], rivals: [] };
   const all = nodeFaults(history, plan.faults, plan.nodes, history.time(history.length - 1));
-  const others = found.operations.filter((one) => one !== culprit && one.completedAt !== Infinity);
+  const others = counterexample.operations.filter((one) => one !== culprit && one.completedAt !== Infinity);
   const near = [culprit, ...others].flatMap((operation) => nearestFaults(history, all, operation, culprit));
   const strips = timelinesOf(run);
   const newLeadership = findNewLeadership(history, strips, culprit);
@@ -132,15 +132,19 @@ function findRivals(strips: readonly NodeStrip[], time: number): NodeStates['riv
 }
 
 /** One clause for each fact. */
-export function describeNodeStates(history: History, found: Counterexample, states: NodeStates): string[] {
+export function describeNodeStates(
+  history: History,
+  counterexample: Counterexample,
+  states: NodeStates,
+): string[] {
   const { faults, newLeadership, rivals } = states;
   const claims = list(rivals.map(({ node, term }) => `${node}${termText(term)}`));
   return [
     ...faults.map((each) => `${faultText(history, each.fault)}; ${timingText(each)}`),
-    ...(newLeadership === undefined ? [] : [leadershipText(history, found.culprit, newLeadership)]),
+    ...(newLeadership === undefined ? [] : [leadershipText(history, counterexample.culprit, newLeadership)]),
     ...(rivals.length === 0
       ? []
-      : [`several nodes were last seen as leader when operation ${found.culprit} began: ${claims}`]),
+      : [`several nodes were last seen as leader when operation ${counterexample.culprit} began: ${claims}`]),
   ];
 }
 

@@ -28,7 +28,7 @@ export interface NodeStrip {
   /** By start. */
   readonly spans: readonly NodeSpan[];
   readonly leads: readonly LeadSpan[];
-  /** Empty if its version has not changed. */
+  /** Empty if the node's version never changed. */
   readonly versions: readonly VersionSpan[];
 }
 

@@ -8,14 +8,14 @@ import { canonicalJson, type Json, sameValue } from '../../checkers/json.ts';
 
 export interface OpenWriter {
   readonly writer: Operation;
-  /** Returned the value before the write had completed. */
+  /** A read that returned the value before the write had completed. */
   readonly read: Operation;
 }
 
-/** For each read, the latest such write that was in progress then. */
-export function openWriters(found: Counterexample, history: History): OpenWriter[] {
+/** For each read, the latest write of its value that was still in progress. */
+export function openWriters(counterexample: Counterexample, history: History): OpenWriter[] {
   const writerOf = new Map<Operation, Operation>();
-  for (const [index, readers] of writersOf(found, history)) {
+  for (const [index, readers] of writersOf(counterexample, history)) {
     const writer = history.operation(index);
     if (writer?.result?.mismatch === true) continue;
     for (const read of readers)
@@ -25,7 +25,10 @@ export function openWriters(found: Counterexample, history: History): OpenWriter
   return [...writerOf].map(([read, writer]) => ({ read, writer }));
 }
 
-/** The invocations that wrote what operations of the counterexample have returned, with these, in the order of the history. */
+/**
+ * Maps each invocation that wrote a value to the counterexample's operations that returned it, in history
+ * order.
+ */
 export function writersOf(
   { operations, key }: Counterexample,
   history: History,

@@ -3,13 +3,13 @@
 
 import type { History } from '../../checkers/history/history.ts';
 
-const counted = new WeakMap<History, Int32Array>();
+const cache = new WeakMap<History, Int32Array>();
 
 export function operationNumber(history: History, id: number): number {
-  let numbers = counted.get(history);
+  let numbers = cache.get(history);
   if (numbers === undefined) {
     numbers = numbersOf(history);
-    counted.set(history, numbers);
+    cache.set(history, numbers);
   }
   return numbers[id] ?? id;
 }

@@ -52,7 +52,7 @@ function roundUp(nanos: number): number {
   return Math.max(1, ([1, 2, 5, 10].find((factor) => factor * power >= nanos) ?? 10) * power);
 }
 
-/** In nanoseconds, of the ok operations. */
+/** The latencies of the ok operations, in nanoseconds. */
 export function latenciesOf(history: History, invocations: Int32Array): number[] {
   const latencies: number[] = [];
   for (const index of invocations) {

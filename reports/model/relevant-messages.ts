@@ -6,8 +6,8 @@ import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { SeenMessage } from '../../harness/run/observers/watched-nodes.ts';
 
 const maxMessages = 60;
-/** Members that number messages, and hold no data. */
-const numbers = new Set(['msg_id', 'in_reply_to', 'type', 'term']);
+/** Message members that hold identifiers rather than data. */
+const metadataMembers = new Set(['msg_id', 'in_reply_to', 'type', 'term']);
 
 export class RelevantMessages {
   readonly kept: SeenMessage[] = [];
@@ -18,10 +18,10 @@ export class RelevantMessages {
   readonly #arrived = new Set<string>();
 
   constructor({ result }: Pick<TestRun, 'result'>) {
-    const [found] = result.counterexamples ?? [];
-    this.#values = found === undefined ? new Set() : valuesOf(found);
-    this.#from = found?.from ?? 0;
-    this.#to = found?.to ?? 0;
+    const [counterexample] = result.counterexamples ?? [];
+    this.#values = counterexample === undefined ? new Set() : valuesOf(counterexample);
+    this.#from = counterexample?.from ?? 0;
+    this.#to = counterexample?.to ?? 0;
   }
 
   get isFull(): boolean {
@@ -41,7 +41,7 @@ export class RelevantMessages {
     if (Array.isArray(value)) return value.some((each: Json) => this.#mentions(each));
     return Object.entries(value).some(
       ([name, member]) =>
-        !numbers.has(name) && (this.#values.has(Number(name)) || this.#mentions(member ?? null)),
+        !metadataMembers.has(name) && (this.#values.has(Number(name)) || this.#mentions(member ?? null)),
     );
   }
 }

@@ -14,7 +14,7 @@ export interface SentenceParts {
 }
 
 /** Longer claims are split at a semicolon, a colon or ", but". */
-const longestClaim = 90;
+const maxClaimLength = 90;
 
 export function sentenceParts(sentence: string): SentenceParts {
   const parts = /^([A-Z ]+(?: \[[^\]]*\])?: )(.+?)( \([\d,]+ operations? recorded[^()]*\))?$/su.exec(
@@ -23,7 +23,7 @@ export function sentenceParts(sentence: string): SentenceParts {
   const [, word = '', what = sentence, circumstances = ''] = parts ?? [];
   const cut =
     /^(.{0,200}?(?:not linearizable| on key [^:]{1,100}))(: )(.+)$/su.exec(what) ??
-    (what.length > longestClaim ? /^(.{8,120}?)(, but |; |: )(.+)$/su.exec(what) : null);
+    (what.length > maxClaimLength ? /^(.{8,120}?)(, but |; |: )(.+)$/su.exec(what) : null);
   const [, claim = what, joint = '', story = ''] = cut ?? [];
   return { word, claim, joint, story, circumstances };
 }

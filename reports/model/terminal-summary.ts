@@ -29,7 +29,7 @@ const colorOf: Readonly<Record<Conclusion, 'green' | 'red' | 'yellow'>> = {
   interrupted: 'yellow',
 };
 
-/** A higher diagram would push the verdict out of view. */
+/** A taller diagram would push the verdict out of view. */
 const maxDiagramLines = 9;
 const maxProblems = 2;
 const maxAdvice = 3;
@@ -46,7 +46,7 @@ export function terminalSummary(
   const style = colours ? (['bold', colorOf[verdict.conclusion]] as const) : undefined;
   return [
     ...fittingDiagram(run, columns),
-    ...headline.map((line) => (style === undefined ? line : styleText([...style], line, always))),
+    ...headline.map((line) => (style === undefined ? line : styleText([...style], line, skipStreamCheck))),
     ...(story === '' ? [] : wrap(asSentence(story))),
     ...(run.result.consistency === undefined ? [] : wrap(safeLine(run.result.consistency.summary))),
     ...wrap(circumstances.trim().replace(/^\((.*)\)$/, '$1')),
@@ -57,14 +57,14 @@ export function terminalSummary(
   ].join('\n');
 }
 
-/** The caller has decided about colors. */
-const always = { validateStream: false } as const;
+/** The caller has already decided whether to use colors. */
+const skipStreamCheck = { validateStream: false } as const;
 
 function fittingDiagram(run: TestRun, columns: number): string[] {
-  const [found] = run.result.counterexamples ?? [];
-  if (found === undefined) return [];
+  const [counterexample] = run.result.counterexamples ?? [];
+  if (counterexample === undefined) return [];
   const fitting = [false, true]
-    .map((isMinimal) => diagramOf(found, run, isMinimal).map((line) => `  ${line}`))
+    .map((isMinimal) => diagramOf(counterexample, run, isMinimal).map((line) => `  ${line}`))
     .find((lines) => lines.length <= maxDiagramLines && lines.every((line) => line.length <= columns));
   return fitting === undefined ? [] : [...fitting, ''];
 }
@@ -72,9 +72,9 @@ function fittingDiagram(run: TestRun, columns: number): string[] {
 /** What else a user needs to check the verdict. */
 function contextOf(run: TestRun): string[] {
   const { result, problems, verdict } = run;
-  const [found] = result.counterexamples ?? [];
-  if (found !== undefined) {
-    const faults = violationSections(found, run).find(({ name }) => name === 'faults')?.lines ?? [];
+  const [counterexample] = result.counterexamples ?? [];
+  if (counterexample !== undefined) {
+    const faults = violationSections(counterexample, run).find(({ name }) => name === 'faults')?.lines ?? [];
     return isImported(run) ? [] : [`Faults at that time: ${faults.slice(0, 2).join(' ')}`];
   }
   const advice = (verdict.advice ?? []).filter((line) => commandIn(line) === undefined);
@@ -99,6 +99,6 @@ function nextCommand(
   const continuation = verdict.advice?.map(commandIn).find((command) => command !== undefined);
   if (continuation !== undefined) return singleLine(continuation);
   if (directory === undefined) return `${singleLine(plan.command)} --report report.html`;
-  const words = result.validity === 'invalid' ? ['faultline', 'explain'] : ['faultline', 'open'];
-  return singleLine(shellWords(isLatest ? words : [...words, directory]));
+  const argv = result.validity === 'invalid' ? ['faultline', 'explain'] : ['faultline', 'open'];
+  return singleLine(shellWords(isLatest ? argv : [...argv, directory]));
 }

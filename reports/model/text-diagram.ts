@@ -10,22 +10,22 @@ import { singleLine } from '../text/safe-text.ts';
  * The maximum width in a terminal of 80 columns, with indentation. In wider diagrams, bars have only ids, and a list below has
  * the labels.
  */
-const widest = 76;
+const maxWidth = 76;
 
 /** The lines of the diagram, without colors. `operations` are those of the counterexample, by invocation. */
 export function textDiagram(
   { operations, culprit }: Pick<Counterexample, 'operations' | 'culprit'>,
   numberOf: (id: number) => number = (id) => id,
 ): string[] {
-  const whole = drawn(operations, culprit, (operation) => operationText(operation, 20));
-  if (Math.max(0, ...whole.map((line) => line.length)) <= widest) return whole;
+  const whole = drawLines(operations, culprit, (operation) => operationText(operation, 20));
+  if (Math.max(0, ...whole.map((line) => line.length)) <= maxWidth) return whole;
   return [
-    ...drawn(operations, culprit, ({ id }) => String(numberOf(id))),
+    ...drawLines(operations, culprit, ({ id }) => String(numberOf(id))),
     ...operations.map((operation) => `${numberOf(operation.id)}: ${operationText(operation, 60)}`),
   ];
 }
 
-function drawn(
+function drawLines(
   operations: readonly Operation[],
   culprit: number,
   labelOf: (operation: Operation) => string,
@@ -89,13 +89,13 @@ export function laidOut(
     ])
     .filter(({ at }) => Number.isFinite(at))
     .sort((a, b) => a.at - b.at);
-  const roomOf = (id: number): number => (begin.get(id) ?? 0) + (widths.get(id) ?? 0) + 1;
+  const labelEndOf = (id: number): number => (begin.get(id) ?? 0) + (widths.get(id) ?? 0) + 1;
   let column = 0;
   for (const { id, places } of events) {
-    if (places === end) column = Math.max(column, roomOf(id));
+    if (places === end) column = Math.max(column, labelEndOf(id));
     places.set(id, column);
     column += gap;
   }
   const open = operations.filter(({ id }) => !end.has(id));
-  return { begin, end, right: Math.max(column, ...open.map(({ id }) => roomOf(id))) };
+  return { begin, end, right: Math.max(column, ...open.map(({ id }) => labelEndOf(id))) };
 }

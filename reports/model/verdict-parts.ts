@@ -25,14 +25,14 @@ export function verdictParts({ verdict: { partial, advice = [] }, result }: Test
 
 /** The sentence is omitted if the verdict already contains it. `omitted` names sections to leave out. */
 export function violationParts(
-  found: Counterexample,
+  counterexample: Counterexample,
   run: TestRun,
   omitted: readonly ViolationSection['name'][] = [],
 ): Part[] {
   return [
-    ...(run.verdict.sentence.includes(found.sentence) ? [] : [lineOf(found.sentence)]),
-    ...violationSections(found, run).filter(({ name }) => !omitted.includes(name)),
-    reductionText(found, run.history),
+    ...(run.verdict.sentence.includes(counterexample.sentence) ? [] : [lineOf(counterexample.sentence)]),
+    ...violationSections(counterexample, run).filter(({ name }) => !omitted.includes(name)),
+    reductionText(counterexample, run.history),
   ];
 }
 
@@ -65,13 +65,13 @@ function excerptOf(place: string, lines: readonly string[]): Part[] {
   return [{ title: `Log of ${place}`, lines: lines.map((line) => safeLine(shortened(line, 300))) }];
 }
 
-const listed = 20;
+const maxListed = 20;
 
 function list(title: string, clauses: readonly string[]): Part[] {
   if (clauses.length === 0) return [];
-  const more = clauses.length - listed;
+  const more = clauses.length - maxListed;
   return [
-    { title, lines: [...clauses.slice(0, listed).map(lineOf), ...(more > 0 ? [`and ${more} more`] : [])] },
+    { title, lines: [...clauses.slice(0, maxListed).map(lineOf), ...(more > 0 ? [`and ${more} more`] : [])] },
   ];
 }
 

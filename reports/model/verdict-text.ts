@@ -20,14 +20,14 @@ import {
   violationParts,
 } from './verdict-parts.ts';
 
-const listed = 10;
+const maxListed = 10;
 /** A text diagram has little room for operations outside the counterexample. */
 const maxCited = 3;
 
-/** Several lines without a final newline. `folder` is the run directory, if there is one. Never throws. */
+/** Several lines without a final newline. `directory` is the run directory, if there is one. Never throws. */
 export function verdictText(run: TestRun, directory?: string): string {
   const [first] = run.result.counterexamples ?? [];
-  return joined([
+  return joinSafely([
     () => summaryLines(run),
     () =>
       first === undefined
@@ -43,16 +43,16 @@ export function verdictText(run: TestRun, directory?: string): string {
 /** The first counterexample in words and as a diagram, and one line for each of the others. No final newline. */
 export function explanationText(run: TestRun): string {
   const [first, ...rest] = run.result.counterexamples ?? [];
-  const others = rest.slice(0, listed);
+  const others = rest.slice(0, maxListed);
   if (first === undefined) {
     const isInvalid = run.result.validity === 'invalid';
     const why = isInvalid
       ? 'This check gives no counterexample.'
       : 'Nothing to explain: the verdict is not invalid.';
-    return joined([() => [...summaryLines(run), '', why]]);
+    return joinSafely([() => [...summaryLines(run), '', why]]);
   }
   const otherLines = others.map((each) => `${counterexampleTitle(each)}: ${lineOf(withoutShape(each))}`);
-  return joined([
+  return joinSafely([
     () => summaryLines(run),
     () => ['', `${counterexampleTitle(first)}:`, '', ...diagramOf(first, run).map((line) => `  ${line}`), ''],
     () => plainLines(violationParts(first, run)),
@@ -63,7 +63,7 @@ export function explanationText(run: TestRun): string {
 }
 
 /** An error in one part does not affect the others. */
-function joined(parts: readonly (() => readonly string[])[]): string {
+function joinSafely(parts: readonly (() => readonly string[])[]): string {
   return parts
     .flatMap((part) => {
       try {
@@ -85,12 +85,17 @@ export function plainLines(parts: readonly Part[]): string[] {
 }
 
 /** `isMinimal` omits the operations that the proof only cites. */
-export function diagramOf(found: Counterexample, { history }: TestRun, isMinimal = false): string[] {
-  const proof = isMinimal && found.operations.length > 1 ? [] : proofIds(found, history);
-  const operations = drawnOperations(found, found.operations, history, proof.slice(0, maxCited));
-  return textDiagram({ operations, culprit: found.culprit }, (id) => operationNumber(history, id)).map(
-    singleLine,
+export function diagramOf(counterexample: Counterexample, { history }: TestRun, isMinimal = false): string[] {
+  const proof = isMinimal && counterexample.operations.length > 1 ? [] : proofIds(counterexample, history);
+  const operations = drawnOperations(
+    counterexample,
+    counterexample.operations,
+    history,
+    proof.slice(0, maxCited),
   );
+  return textDiagram({ operations, culprit: counterexample.culprit }, (id) =>
+    operationNumber(history, id),
+  ).map(singleLine);
 }
 
 function summaryLines(run: TestRun): string[] {

@@ -16,7 +16,9 @@ import { forEachScreen, linkedPicture, place } from './time-axis.ts';
 import { cross } from './violation-marks.ts';
 
 interface Layout {
-  /** The width of the left column, which has the processes and nodes if they do not stand above their rows. */
+  /**
+   * The width of the left column, which holds the process and node names unless they are above their rows.
+   */
   readonly gutter: number;
   readonly rowHeight: number;
 }
@@ -47,26 +49,31 @@ interface Event {
 }
 
 /** The arrow to the culprit starts at `arrowFrom`, by default at the last operation that had completed before. */
-export function counterexamplePicture(found: Counterexample, input: PictureInput, arrowFrom?: number): Html {
-  return forEachScreen((isNarrow) => diagram(found, input, isNarrow, arrowFrom));
+export function counterexamplePicture(
+  counterexample: Counterexample,
+  input: PictureInput,
+  arrowFrom?: number,
+): Html {
+  return forEachScreen((isNarrow) => diagram(counterexample, input, isNarrow, arrowFrom));
 }
 
 function diagram(
-  found: Counterexample,
+  counterexample: Counterexample,
   { operations, history, bands }: PictureInput,
   isNarrow: boolean,
   arrowFrom: number | undefined,
 ): Html {
   const { rowHeight } = isNarrow ? narrow : defaultLayout;
   const processes = [...new Set(operations.map(({ process }) => process))];
-  const longest = Math.max(...processes.map((process) => nameOf(process).length));
-  const gutter = isNarrow ? narrow.gutter : Math.max(defaultLayout.gutter, 14 + longest * boldWidth);
+  const longestName = Math.max(...processes.map((process) => nameOf(process).length));
+  const gutter = isNarrow ? narrow.gutter : Math.max(defaultLayout.gutter, 14 + longestName * boldWidth);
   const times = operations.flatMap(({ invokedAt, completedAt }) =>
     [invokedAt, completedAt].filter(Number.isFinite).map((at) => history.time(at)),
   );
   const labels = labelsOf(operations, isNarrow);
   // A bar has room for its badge and its label, and events are far enough apart for their times.
-  const hasBadge = (id: number): boolean => id === found.culprit || rankOf(id, found) !== -1;
+  const hasBadge = (id: number): boolean =>
+    id === counterexample.culprit || rankOf(id, counterexample) !== -1;
   const widths = new Map(
     [...labels].map(([id, label]) => [id, Math.max(11, label.length + (hasBadge(id) ? 5 : 1))]),
   );
@@ -97,20 +104,20 @@ function diagram(
     ])
     .sort((a, b) => a.x - b.x);
   /** Interpolates between two events. Times before the first or after the last event are at the edge. */
-  const placeOfTime = (nanos: number): number => {
+  const xOfTime = (nanos: number): number => {
     const next = events.findIndex(({ time }) => time >= nanos);
     const [before, after] = [events[next - 1], events[next]];
     if (after === undefined) return width;
     if (before === undefined) return gutter;
-    const share = after.time === before.time ? 1 : (nanos - before.time) / (after.time - before.time);
-    return before.x + share * (after.x - before.x);
+    const fraction = after.time === before.time ? 1 : (nanos - before.time) / (after.time - before.time);
+    return before.x + fraction * (after.x - before.x);
   };
   const timeLabels = sequenceLabels(events.map(({ time }) => time));
-  const content = html`${faultBands(active, { left: gutter, right: width, top: 6, bottom, x: placeOfTime })}
+  const content = html`${faultBands(active, { left: gutter, right: width, top: 6, bottom, x: xOfTime })}
 ${processes.map((process) => html`<path d="M${gutter} ${middleOf(process)}H${width}" stroke-dasharray="1 5" fill="none" ${paint({ stroke: 'muted' })}/>`)}
 <g font-size="11" text-anchor="middle" ${paint({ fill: 'muted' })}>${events.map((event, i) => html`<path d="M${event.x} ${event.y}V${bottom + 4}" stroke-opacity="0.45" stroke-dasharray="2 3" ${paint({ stroke: 'muted' })}/><text x="${event.x}" y="${bottom + 18}">${timeLabels[i]}</text>`)}</g>
-${bars.map((bar) => barPicture(bar, found))}
-${arrow(bars, found, arrowFrom)}`;
+${bars.map((bar) => barPicture(bar, counterexample))}
+${arrow(bars, counterexample, arrowFrom)}`;
   const label = `${operations.length} operations of ${processes.length} processes in order of time: ${bars
     .map((bar) => `process ${bar.operation.process}: ${bar.label}`)
     .join('; ')}`;
@@ -184,15 +191,18 @@ function arrow(
   return html`<g><title>operation ${earlier.number} had completed before operation ${later.number} started</title><path d="M${x0} ${earlier.y}${route}m-7 -4.5l7 4.5l-7 4.5" stroke-width="1.8" stroke-linecap="round" stroke-linejoin="round" fill="none" ${paint({ stroke: 'text' })}/></g>`;
 }
 
-function barPicture({ operation, number, label, address, from, to, y }: Bar, found: Counterexample): Html {
-  const isCulprit = operation.id === found.culprit;
+function barPicture(
+  { operation, number, label, address, from, to, y }: Bar,
+  counterexample: Counterexample,
+): Html {
+  const isCulprit = operation.id === counterexample.culprit;
   const outcome = outcomeOf(operation);
   const color: Color = isCulprit ? 'bad' : outcome;
   const [top, bottom] = [y - barHeight / 2, y + barHeight / 2];
   const outline = Number.isFinite(operation.completedAt)
     ? `M${from} ${top}H${to}V${bottom}H${from}Z`
     : `M${to - 14} ${top}H${from}V${bottom}H${to - 14}L${to} ${y}Z`;
-  const mark = badge(from + 18, y, rankOf(operation.id, found), isCulprit);
+  const mark = badge(from + 18, y, rankOf(operation.id, counterexample), isCulprit);
   const dash = { ok: 'none', fail: '2 3', info: '6 4' }[outcome];
   return html`<g${isCulprit ? html` data-culprit` : undefined}><title>operation ${number}, process ${operation.process}: ${operationText(operation, 300)}</title>
 <path d="${outline}" stroke-linejoin="round" stroke-width="${isCulprit ? 2.5 : 1.5}" stroke-dasharray="${dash}" ${paint({ fill: `${color}Tint`, stroke: color })}/>

@@ -77,13 +77,13 @@ export function conflictIn(
   return parts.findIndex((part) => isRead(part) && hasValue(part) === (kind === 'wr'));
 }
 
-const shownElements = 5;
+const maxElements = 5;
 
 /** `append x 3` or `r x […,1,2,3]`. */
 function microOperationText({ name, key, value }: MicroOperation): string {
   const text =
-    Array.isArray(value) && value.length > shownElements
-      ? `[…,${readableJson(value.slice(-shownElements) as Json).slice(1)}`
+    Array.isArray(value) && value.length > maxElements
+      ? `[…,${readableJson(value.slice(-maxElements) as Json).slice(1)}`
       : readableJson(value);
   return shortened(`${name} ${typeof key === 'string' ? key : readableJson(key)} ${text}`, 120);
 }

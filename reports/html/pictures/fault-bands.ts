@@ -34,28 +34,30 @@ function laneNames(spans: readonly Band[]): string[] {
 }
 
 /** `isShaded`: whether the bands continue through the chart below the lanes. */
-export function faultBands(spans: readonly Band[], at: BandPlacement, isShaded = true): Html {
+export function faultBands(spans: readonly Band[], placement: BandPlacement, isShaded = true): Html {
   const names = laneNames(spans);
   // If one bar is too short for its name, all names are next to the lanes, for a consistent look.
-  const beside = spans.some((span) => !laneLabel(span, at).startsWith(span.name));
-  return html`${isShaded ? spans.map((span) => shade(span, at)) : undefined}${names.map((name, lane) => {
-    const top = at.top + lane * laneHeight;
-    const bars = spans.filter((span) => span.name === name);
-    return html`${beside ? html`<text x="${at.left - 8}" y="${top + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(name, 17))}</text>` : undefined}
-${bars.map((span) => laneBar(span, top, at))}`;
-  })}`;
+  const namesBeside = spans.some((span) => !laneLabel(span, placement).startsWith(span.name));
+  return html`${isShaded ? spans.map((span) => shade(span, placement)) : undefined}${names.map(
+    (name, lane) => {
+      const top = placement.top + lane * laneHeight;
+      const bars = spans.filter((span) => span.name === name);
+      return html`${namesBeside ? html`<text x="${placement.left - 8}" y="${top + 13}" text-anchor="end" font-size="11" ${paint({ fill: 'muted' })}>${svgProse(fitting(name, 17))}</text>` : undefined}
+${bars.map((span) => laneBar(span, top, placement))}`;
+    },
+  )}`;
 }
 
-function shade(span: Band, at: BandPlacement): Html {
-  const x = place(at.x(span.from));
-  const width = place(Math.max(1, at.x(span.to) - at.x(span.from)));
+function shade(span: Band, placement: BandPlacement): Html {
+  const x = place(placement.x(span.from));
+  const width = place(Math.max(1, placement.x(span.to) - placement.x(span.from)));
   const colour = faultColor(span.colour);
-  return html`<rect x="${x}" y="${at.top}" width="${width}" height="${at.bottom - at.top}" fill="${colour}" fill-opacity="0.1"/><path d="M${x} ${at.top}V${at.bottom}M${place(x + width)} ${at.top}V${at.bottom}" stroke="${colour}" stroke-opacity="0.35" fill="none"/>`;
+  return html`<rect x="${x}" y="${placement.top}" width="${width}" height="${placement.bottom - placement.top}" fill="${colour}" fill-opacity="0.1"/><path d="M${x} ${placement.top}V${placement.bottom}M${place(x + width)} ${placement.top}V${placement.bottom}" stroke="${colour}" stroke-opacity="0.35" fill="none"/>`;
 }
 
 /** The longest label that fits: `kill n2 n5`, `n2 n5`, `n2,5`, `2 nodes` or `n2+1`. */
-function laneLabel({ name, targets, from, to }: Band, at: BandPlacement): string {
-  const room = (at.x(to) - at.x(from) - 4) / 6.2;
+function laneLabel({ name, targets, from, to }: Band, placement: BandPlacement): string {
+  const room = (placement.x(to) - placement.x(from) - 4) / 6.2;
   const [first, ...others] = targets;
   const shorter =
     first === undefined
@@ -68,11 +70,11 @@ function laneLabel({ name, targets, from, to }: Band, at: BandPlacement): string
   return [[name, ...targets].join(' '), ...shorter].find((label) => label.length <= room) ?? '';
 }
 
-function laneBar(span: Band, top: number, at: BandPlacement): Html {
-  const x = at.x(span.from);
-  const width = Math.max(3, at.x(span.to) - x);
+function laneBar(span: Band, top: number, placement: BandPlacement): Html {
+  const x = placement.x(span.from);
+  const width = Math.max(3, placement.x(span.to) - x);
   const tip = `${[span.name, ...span.targets].join(' ')}, ${durationText(span.to - span.from)}`;
-  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColor(span.colour)}" fill-opacity="0.38" stroke="${faultColor(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, at))}</text></g>`;
+  return html`<g><title>${tip}</title><rect x="${place(x)}" y="${top + 2}" width="${place(width)}" height="${laneHeight - 4}" rx="3" fill="${faultColor(span.colour)}" fill-opacity="0.38" stroke="${faultColor(span.colour)}"/><text x="${place(x + 3)}" y="${top + 13}" font-size="11" ${paint({ fill: 'text' })}>${svgProse(laneLabel(span, placement))}</text></g>`;
 }
 
 export function fitting(text: string, characters: number): string {

@@ -8,7 +8,7 @@ import { paint } from '../palette.ts';
 export const frame = { width: 1040, left: 132, right: 1024 } as const;
 
 /** Half the maximum width of a character at a font size of 11 pixels. */
-const halfCharacter = 3.3;
+const halfCharacterWidth = 3.3;
 
 export interface TimeAxis {
   /** Nanoseconds since the start of the run. */
@@ -33,7 +33,7 @@ export function timeAxis(from: number, to: number, left: number = frame.left): T
   };
 }
 
-/** A distance of 1, 2 or 5 times a power of ten, by which about `preferred` numbers lie between two values. */
+/** A step of 1, 2 or 5 times a power of ten that puts about `preferred` ticks between two values. */
 function tickStep(from: number, to: number, preferred: number): number {
   const raw = (to - from) / preferred;
   if (!(raw > 0) || !Number.isFinite(raw)) return 0;
@@ -61,7 +61,7 @@ export function place(value: number): number {
  */
 export function timeMarks(from: number, to: number, preferred: number): { time: number; text: string }[] {
   const seconds = ticks(from / 1e9, to / 1e9, preferred);
-  // A lone mark needs as many as if there were others.
+  // A single tick gets as many decimals as it would if there were others.
   const step = tickStep(from / 1e9, to / 1e9, preferred) || 1;
   const decimals = Math.min(9, Math.max(0, -Math.floor(Math.log10(step) + 1e-9)));
   return seconds.map((s, i) => {
@@ -90,16 +90,16 @@ export function gridLines(
   return html`<path d="${lines}" fill="none" ${paint({ stroke: 'grid' })}/>
 <g ${paint({ fill: 'muted' })} font-size="11" text-anchor="middle">${marks.map(({ x, text }) => {
     // The last label is moved to the left if it would be cut off.
-    const max = width - 2 - text.length * halfCharacter;
+    const max = width - 2 - text.length * halfCharacterWidth;
     return html`<text x="${place(Math.min(x, max))}" y="${bottom + 15}">${text}</text>`;
   })}</g>`;
 }
 
 /** Pictures up to this width are enlarged if there is room. */
-const smallPicture = 640;
-const enlarged = 1.2;
+const maxSmallWidth = 640;
+const enlargedScale = 1.2;
 /** Pictures for a phone are made smaller, but no smaller than this. */
-const reduced = 0.72;
+const minScale = 0.72;
 /** The width of a section on a desktop screen. */
 const contentWidth = 980;
 
@@ -107,7 +107,7 @@ const contentWidth = 980;
 export function picture(label: string, width: number, height: number, content: Html, isNarrow = false): Html {
   return scrolling(
     label,
-    drawing(label, width, height, content, { scale: isNarrow ? reduced : scaleFor(width) }),
+    drawing(label, width, height, content, { scale: isNarrow ? minScale : scaleFor(width) }),
   );
 }
 
@@ -123,7 +123,7 @@ export function linkedPicture(
   isNarrow: boolean,
   rowNames?: { readonly width: number; readonly content: Html },
 ): Html {
-  const scale = isNarrow ? reduced : Math.max(reduced, Math.min(scaleFor(width), contentWidth / width));
+  const scale = isNarrow ? minScale : Math.max(minScale, Math.min(scaleFor(width), contentWidth / width));
   const main = drawing(label, width, height, content, { scale, role: 'group' });
   if (rowNames === undefined) return scrolling(label, main);
   const names = drawing('Row names', rowNames.width, height, rowNames.content, { scale });
@@ -131,7 +131,7 @@ export function linkedPicture(
 }
 
 function scaleFor(width: number): number {
-  return width <= smallPicture ? enlarged : 1;
+  return width <= maxSmallWidth ? enlargedScale : 1;
 }
 
 /** Draws a picture twice, for a wide screen and for a phone. The page shows the one that fits. */
@@ -151,8 +151,8 @@ export function drawing(
   content: Html,
   { scale = 1, role = 'img' } = {},
 ): Html {
-  const look = scale > 1 ? 'picture small' : width === frame.width ? 'picture fit' : 'picture';
-  return html`<svg class="${look}" role="${role}" aria-label="${label}" viewBox="0 0 ${width} ${height}" width="${place(width * scale)}" height="${place(height * scale)}" font-family="ui-sans-serif, system-ui, sans-serif" font-size="12">${content}</svg>`;
+  const className = scale > 1 ? 'picture small' : width === frame.width ? 'picture fit' : 'picture';
+  return html`<svg class="${className}" role="${role}" aria-label="${label}" viewBox="0 0 ${width} ${height}" width="${place(width * scale)}" height="${place(height * scale)}" font-family="ui-sans-serif, system-ui, sans-serif" font-size="12">${content}</svg>`;
 }
 
 /** Path commands as an attribute value. They need no escaping, because they consist only of generated numbers and letters. */

@@ -1,4 +1,4 @@
-// Lines through windows of time, and the grid of their values.
+// Plots values per time window as lines, with a grid.
 
 import type { Window } from '../../model/performance.ts';
 import { countText } from '../../text/safe-text.ts';
@@ -14,14 +14,14 @@ export type ValueIn = (window: Window) => number | undefined;
 
 /** Path data through the middles of windows, interrupted at windows without a value. */
 export function lineData(windows: readonly Window[], valueIn: ValueIn, x: Scale, y: Scale): Html {
-  let isDown = false;
+  let isPenDown = false;
   return pathData(
     windows.map((window) => {
       const value = valueIn(window);
       const at = value === undefined ? '' : `${place(x((window.from + window.to) / 2))} ${y(value)}`;
       // A single window between two gaps would be a line of length 0, which is invisible.
-      const command = value === undefined ? '' : isDown ? `L${at}` : `M${at}h.1`;
-      isDown = value !== undefined;
+      const command = value === undefined ? '' : isPenDown ? `L${at}` : `M${at}h.1`;
+      isPenDown = value !== undefined;
       return command;
     }),
   );
@@ -42,7 +42,9 @@ export interface PlottedLine extends LineLook {
   readonly valueIn: ValueIn;
 }
 
-/** Lines on the grid of their values, from `bottom` up to this height. `points` are below the lines. */
+/**
+ * Draws lines on a value grid that rises `height` pixels from `bottom`. `points` are drawn under the lines.
+ */
 export function plot(
   lines: readonly Omit<PlottedLine, 'text'>[],
   { share, marks }: ValueScale,
@@ -71,9 +73,9 @@ export function rateScale(highest: number): ValueScale {
 }
 
 /** Logarithmic, for latencies in nanoseconds. */
-export function latencyScale(least = 1e6, most = 1e7): ValueScale {
-  const from = Math.floor(Math.log10(least));
-  const to = Math.max(from + 1, Math.ceil(Math.log10(most)));
+export function latencyScale(min = 1e6, max = 1e7): ValueScale {
+  const from = Math.floor(Math.log10(min));
+  const to = Math.max(from + 1, Math.ceil(Math.log10(max)));
   return {
     share: (nanos) => (Math.log10(Math.max(nanos, 10 ** from)) - from) / (to - from),
     marks: Array.from({ length: to - from + 1 }, (_, i) => [

@@ -14,18 +14,18 @@ import { table } from '../table.ts';
 import { browsePage, runPath } from './browse-page.ts';
 import { overlay } from './overlay.ts';
 
-/** `startedAt` is the time of this machine, also for simulated runs. */
+/** `startedAt` is wall-clock time, even for simulated runs. */
 export interface ComparedRun extends Pick<TestRun, 'history' | 'plan' | 'versions' | 'startedAt'> {
   readonly id: string;
   readonly sentence: string;
 }
 
 export function comparisonPage(a: ComparedRun, b: ComparedRun): string {
-  const [settings, others] = [settingsOf(a), settingsOf(b)];
-  const [measured, measuredThen] = [measurementsOf(a), measurementsOf(b)];
+  const [settings, otherSettings] = [settingsOf(a), settingsOf(b)];
+  const [measured, otherMeasured] = [measurementsOf(a), measurementsOf(b)];
   const [left, right] = [
     { ...settings, ...figuresOf(a, measured) },
-    { ...others, ...figuresOf(b, measuredThen) },
+    { ...otherSettings, ...figuresOf(b, otherMeasured) },
   ];
   const picture = overlay([a, b]);
   const body = html`<p class="crumbs"><a href="/">All runs</a> · <a href="${runPath(a.id)}report.html">First report</a> · <a href="${runPath(b.id)}report.html">Second report</a></p>
@@ -36,9 +36,10 @@ ${table(
   ['Metric', shortened(a.id, 80), shortened(b.id, 80)],
   Object.keys({ ...left, ...right }).map((name) => {
     // Measurements always differ, so only different settings are marked, and what only one run has.
-    const isSame = name === 'Verdict' ? word(a) === word(b) : settings[name] === others[name];
+    const isSame =
+      name === 'Verdict' ? verdictWord(a) === verdictWord(b) : settings[name] === otherSettings[name];
     const isMarked = !isSame || !(name in left && name in right);
-    const better = betterOf(measured[name], measuredThen[name]);
+    const better = betterOf(measured[name], otherMeasured[name]);
     const cells = [left[name], right[name]].map((text = '–', i) => {
       const content = isMarked ? html`<strong>${prose(text)}</strong>` : prose(text);
       return i === better
@@ -55,32 +56,32 @@ ${table(
 }
 
 /** Such as `VALID`. */
-const word = ({ sentence }: ComparedRun): string => sentence.replace(/:.*/s, '');
+const verdictWord = ({ sentence }: ComparedRun): string => sentence.replace(/:.*/s, '');
 
 interface Measurement {
   readonly value: number;
   readonly text: string;
-  readonly isLessBetter: boolean;
+  readonly isLowerBetter: boolean;
 }
 
 /** Runs of the same version rarely differ by this much. */
-const clearRatio = 1.5;
+const significantRatio = 1.5;
 
-/** The place of the run that is clearly better; undefined if neither is. */
+/** The index of the run that is clearly better; undefined if neither is. */
 function betterOf(one?: Measurement, other?: Measurement): 0 | 1 | undefined {
   if (one === undefined || other === undefined) return undefined;
-  const [less, more] = one.isLessBetter ? ([0, 1] as const) : ([1, 0] as const);
-  if (one.value * clearRatio <= other.value && other.value > 0) return less;
-  return other.value * clearRatio <= one.value && one.value > 0 ? more : undefined;
+  const [less, more] = one.isLowerBetter ? ([0, 1] as const) : ([1, 0] as const);
+  if (one.value * significantRatio <= other.value && other.value > 0) return less;
+  return other.value * significantRatio <= one.value && one.value > 0 ? more : undefined;
 }
 
 function measurementsOf({ history }: ComparedRun): Readonly<Record<string, Measurement>> {
   const facts = runFacts(history);
   const rate = answerTimes(history, facts).length / Math.max(1e-9, facts.end / 1e9);
   const latencies = quantiles(latenciesOf(history, facts.invocations)) ?? { p50: 0, p99: 0, max: 0 };
-  const latency = (value: number): Measurement => ({ value, text: durationText(value), isLessBetter: true });
+  const latency = (value: number): Measurement => ({ value, text: durationText(value), isLowerBetter: true });
   return {
-    'Responses per second': { value: rate, text: rate.toFixed(1), isLessBetter: false },
+    'Responses per second': { value: rate, text: rate.toFixed(1), isLowerBetter: false },
     'Median latency': latency(latencies.p50),
     'p99 latency': latency(latencies.p99),
     'Max latency': latency(latencies.max),
@@ -104,7 +105,7 @@ function settingsOf({ sentence, plan, versions }: ComparedRun): Figures {
   };
 }
 
-/** Faults and functions that the run does not have are missing. */
+/** Omits faults and functions that the run does not have. */
 function figuresOf(
   { history, plan, startedAt }: ComparedRun,
   measured: ReturnType<typeof measurementsOf>,

@@ -15,15 +15,15 @@ export type LiveFigures = Awaited<ReturnType<LiveRun['figures']>> & {
 
 const script = `
 const put = (id, text) => {
-  const place = document.getElementById(id);
-  if (place.textContent !== text) place.textContent = text;
+  const element = document.getElementById(id);
+  if (element.textContent !== text) element.textContent = text;
 };
 const count = (n) => n.toLocaleString('en');
 const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 const moment = (s) => (s.toFixed(1) + ' s').padStart(8);
 const name = ({ node, term }) => node + (term === 0 ? '' : ' (term ' + term + ')');
 const leader = ({ isWatched, now }) => !isWatched ? 'unknown' : now.length === 0 ? 'none' : now.map(name).join(', ');
-const goesOn = 'The run is in progress. The verdict follows when it ends.';
+const inProgress = 'The run is in progress. The verdict follows when it ends.';
 const source = new EventSource('events');
 source.onmessage = ({ data }) => {
   const f = JSON.parse(data);
@@ -38,22 +38,22 @@ source.onmessage = ({ data }) => {
   put('leaders', f.leaders.latest.map((claim) => moment(claim.since) + '  ' + name(claim)).join('\\n'));
   put('deposed', f.leaders.now.length > 1 ? 'More than one node claims leadership. Only the one with the highest term can commit; the others have been deposed.' : '');
   put('nemesis', f.nemesis.map((line) => line.replace(/^([\\d.]+) s/, (_, s) => moment(Number(s)))).join('\\n'));
-  const most = Math.max(1, ...f.rates);
-  // The last second is not counted to its end: drawn, it would always look like a breakdown.
+  const peak = Math.max(1, ...f.rates);
+  // Omit the last second: it is incomplete, and would always look like an outage.
   const rates = f.rates.slice(0, -1);
-  const points = rates.map((rate, i) => (i * 600 / Math.max(1, rates.length - 1)).toFixed(1) + ',' + (79 - 75 * rate / most).toFixed(1));
+  const points = rates.map((rate, i) => (i * 600 / Math.max(1, rates.length - 1)).toFixed(1) + ',' + (79 - 75 * rate / peak).toFixed(1));
   document.getElementById('line').setAttribute('points', points.join(' '));
   document.getElementById('area').setAttribute('points', ['0,79', ...points, '600,79'].join(' '));
-  put('most', 'Last ' + rates.length + ' seconds; peak ' + count(most) + ' operations per second.');
-  if (!f.ended) put('state', f.quietSeconds < 30 ? goesOn : 'No new data for ' + f.quietSeconds + ' seconds: the run is being checked, or it was killed. In that case run “faultline report”.');
+  put('most', 'Last ' + rates.length + ' seconds; peak ' + count(peak) + ' operations per second.');
+  if (!f.ended) put('state', f.quietSeconds < 30 ? inProgress : 'No new data for ' + f.quietSeconds + ' seconds: the run is being checked, or it was killed. In that case run “faultline report”.');
   if (f.ended) { source.close(); put('state', 'The run has ended.'); document.getElementById('report').hidden = false; }
 };
 source.onerror = () => put('state', 'Connection lost; reconnecting.');
-source.onopen = () => put('state', goesOn);
+source.onopen = () => put('state', inProgress);
 `.trim();
 
 export function livePage(id: string): string {
-  const figure = (name: string, place: string) => html`<div><dt>${name}</dt><dd id="${place}">–</dd></div>`;
+  const figure = (name: string, id: string) => html`<div><dt>${name}</dt><dd id="${id}">–</dd></div>`;
   const body = html`<p class="crumbs"><a href="/">All runs</a> · <a href="./">Files</a><span id="report" hidden> · <a href="report.html">Report</a></span></p>
 <section>
 <p id="state" class="quiet" role="status">Waiting for data.</p>

@@ -1,4 +1,4 @@
-// Two runs in one picture over time: latency and rate of both, and below the faults of each.
+// Overlays two runs in one chart: the latency and rate of both, and below them each run's faults.
 
 import { shadedSpans } from '../../model/fault-history.ts';
 import { performanceWindows } from '../../model/performance.ts';
@@ -14,8 +14,8 @@ import type { ComparedRun } from './comparison.ts';
 const plotHeight = 150;
 const titleHeight = 32;
 const maxWindows = 120;
-/** Fewer in a window would interrupt the lines. */
-const operationsInWindow = 5;
+/** With fewer, the lines would have gaps. */
+const minOperationsPerWindow = 5;
 
 const looks = [
   { stroke: 'ok', dash: 'none', name: 'first run' },
@@ -32,8 +32,8 @@ export function overlay(pair: readonly [ComparedRun, ComparedRun]): Html | undef
   if (facts.some(({ operations }) => operations === 0) || pair.some(({ plan }) => plan.timeless))
     return undefined;
   const min = Math.min(...facts.map(({ operations }) => operations));
-  const windowCount = Math.min(maxWindows, Math.max(10, min / operationsInWindow));
-  // Of equal length, so that rates are measured alike.
+  const windowCount = Math.min(maxWindows, Math.max(10, min / minOperationsPerWindow));
+  // Both runs get windows of equal length, so that their rates are comparable.
   const windows = pair.map(({ history }, i) => {
     const own = facts[i] as (typeof facts)[number];
     return performanceWindows(history, own, Math.max(1, (windowCount * own.end) / end));

@@ -1,4 +1,4 @@
-// The list of runs, filtered and sorted by the parameters of the page's address.
+// The list of runs, filtered and sorted by the page's query parameters.
 
 import type { RunListing } from '../../../harness/run/run-directory/list-runs.ts';
 import { sentenceParts } from '../../model/sentence-parts.ts';
@@ -21,23 +21,25 @@ const sortOrders = ['newest', 'oldest', 'verdict', 'workload', 'system'];
 
 /** `runs` must be sorted, newest first. */
 function filteredRuns(runs: readonly RunListing[], query: URLSearchParams): readonly RunListing[] {
-  const words = (query.get('text') ?? '').toLowerCase().split(/\s+/);
-  const fitting = runs.filter((run) => {
-    const about = `${run.id} ${run.sentence} ${run.mutant ?? ''} ${run.seed ?? ''}`.toLowerCase();
+  const terms = (query.get('text') ?? '').toLowerCase().split(/\s+/);
+  const matching = runs.filter((run) => {
+    const searchText = `${run.id} ${run.sentence} ${run.mutant ?? ''} ${run.seed ?? ''}`.toLowerCase();
     // Saved links may have the verdict as it is named in JSON.
-    const isFitting = ([name, of]: readonly [string, Values]): boolean =>
+    const matchesFilter = ([name, valuesOf]: readonly [string, Values]): boolean =>
       !query.get(name) ||
-      of(run).includes(query.get(name) ?? '') ||
+      valuesOf(run).includes(query.get(name) ?? '') ||
       (name === 'verdict' && query.get(name) === run.conclusion);
-    return Object.entries(fields).every(isFitting) && words.every((word) => about.includes(word));
+    return Object.entries(fields).every(matchesFilter) && terms.every((term) => searchText.includes(term));
   });
   const order = query.get('sort') ?? '';
-  if (order === 'oldest') return fitting.reverse();
+  if (order === 'oldest') return matching.reverse();
   const of = fields[order];
-  return of === undefined ? fitting : fitting.sort((a, b) => (of(a)[0] ?? '').localeCompare(of(b)[0] ?? ''));
+  return of === undefined
+    ? matching
+    : matching.sort((a, b) => (of(a)[0] ?? '').localeCompare(of(b)[0] ?? ''));
 }
 
-const shownRuns = 500;
+const maxRuns = 500;
 
 export function runListPage(runs: readonly RunListing[], query: URLSearchParams): string {
   const found = filteredRuns(runs, query);
@@ -52,7 +54,7 @@ ${
         'Runs',
         ['Compare', 'Run, started (UTC)', 'Verdict', 'Result', 'System and faults'],
         found.map((run, i) => row(run, i)),
-        { limit: shownRuns, captioned: false, stacked: true },
+        { limit: maxRuns, captioned: false, stacked: true },
       )}`
 }
 </section>
@@ -98,7 +100,7 @@ function filterForm(runs: readonly RunListing[], query: URLSearchParams): Html {
     )}</select></label>`;
   return html`<form class="filters" method="get" action="/">
 <label>search<input type="search" name="text" value="${query.get('text') ?? ''}"></label>
-${Object.entries(fields).map(([name, of]) => select(name, ['', ...[...new Set(runs.flatMap(of))].filter(Boolean).sort()]))}${select('sort', sortOrders)}
+${Object.entries(fields).map(([name, valuesOf]) => select(name, ['', ...[...new Set(runs.flatMap(valuesOf))].filter(Boolean).sort()]))}${select('sort', sortOrders)}
 <button type="submit">Show</button>
 </form>`;
 }

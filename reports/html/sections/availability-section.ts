@@ -9,15 +9,15 @@ import { swatch } from '../pictures/fault-bands.ts';
 import type { RunView } from '../run-view.ts';
 import { folded, numbers, table } from '../table.ts';
 
-/** More faults than this are folded. */
-const openedImpacts = 16;
+/** A table with more faults is collapsed. */
+const maxExpandedImpacts = 16;
 
 /** Undefined if no fault was ever active. */
 export function availability({ run, facts, spans }: RunView): Html | undefined {
   const impacts = faultImpacts(answerTimes(run.history, facts), spans, facts.end);
   if (impacts.length === 0) return undefined;
   const shown = impactTable(impacts);
-  return html`<h3>Availability</h3>${impacts.length > openedImpacts ? folded(`Show ${plural(impacts.length, 'fault')}`, shown) : shown}
+  return html`<h3>Availability</h3>${impacts.length > maxExpandedImpacts ? folded(`Show ${plural(impacts.length, 'fault')}`, shown) : shown}
 <p class="quiet">Throughput counts responses: ok operations, and cas operations that found another value. Before and after a fault, it is measured over up to ${durationText(aroundNanos)} in which no other fault starts or ends.</p>`;
 }
 

@@ -1,4 +1,5 @@
-// After a violation of linearizability: which weaker guarantees hold, how old reads were, and whether the nodes agreed at the end.
+// After a linearizability violation: which weaker guarantees hold, how stale reads were, and whether the
+// nodes converged.
 
 import type { CheckResult } from '../../../checkers/checker.ts';
 import type { AgeStatistics, Ages } from '../../../checkers/consistency/age-statistics.ts';

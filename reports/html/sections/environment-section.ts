@@ -12,13 +12,13 @@ import { folded, pairs } from '../table.ts';
 
 export function environmentSection({ run }: RunView): Html {
   const { plan, versions } = run;
-  const wordPairs = (values: { readonly [name: string]: Json }) =>
+  const formattedPairs = (values: { readonly [name: string]: Json }) =>
     Object.entries(values).map(
       ([name, value]) => [prose(shortened(name, 80)), prose(wordsOf(value, 500))] as const,
     );
   return html`${pairs(
     'Test',
-    wordPairs({
+    formattedPairs({
       Model: plan.model,
       Nodes: plan.nodes,
       'Client threads': plan.concurrency,
@@ -27,8 +27,8 @@ export function environmentSection({ run }: RunView): Html {
       'Operation timeout': durationText(plan.opTimeoutMs * 1e6),
     }),
   )}
-${pairs('System under test', wordPairs(plan.system))}
-${pairs('Versions', wordPairs(versions))}`;
+${pairs('System under test', formattedPairs(plan.system))}
+${pairs('Versions', formattedPairs(versions))}`;
 }
 
 /** The page's script fills `saves` with download buttons. */

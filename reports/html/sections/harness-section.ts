@@ -7,26 +7,26 @@ import { type Html, html, prose } from '../escape.ts';
 import type { RunView } from '../run-view.ts';
 import { factList } from '../table.ts';
 
-const shownProblems = 100;
+const maxProblems = 100;
 /** A longer stall lengthens the recorded operations so much that it may hide a violation. */
-const worryingLagMs = 100;
+const lagWarningMs = 100;
 
 export function harnessSection({ run: { problems, measures, plan } }: RunView): Html {
-  const left = problems.length - shownProblems;
+  const omitted = problems.length - maxProblems;
   return html`${
     problems.length === 0
       ? html`<p>The harness had no problems.</p>`
       : html`<ul class="problems">${problems
-          .slice(0, shownProblems)
+          .slice(0, maxProblems)
           .map(
             ({ stage, node, message }) =>
               html`<li><strong>${prose(safeLine(shortened(stage, 100)))}${node === undefined ? '' : html` (${prose(node)})`}</strong>: ${prose(shortened(message, 2_000))}</li>`,
-          )}</ul>${left > 0 ? html`<p class="quiet">${plural(left, 'more problem')}.</p>` : undefined}`
+          )}</ul>${omitted > 0 ? html`<p class="quiet">${plural(omitted, 'more problem')}.</p>` : undefined}`
   }
-${measures === undefined ? undefined : measured(measures, plan.rate)}`;
+${measures === undefined ? undefined : measurementList(measures, plan.rate)}`;
 }
 
-function measured(
+function measurementList(
   { eventLoopLagMs: { p50, p99, max }, achievedRate, lateReplies }: NonNullable<RunView['run']['measures']>,
   rate: number,
 ): Html {
@@ -40,7 +40,7 @@ function measured(
     ],
   ])}
 ${
-  max > worryingLagMs
+  max > lagWarningMs
     ? html`<p class="note"><strong>The harness stalled for ${longest}</strong> while operations ran. This lengthens the recorded operations, which can hide a violation but not create one. Use a less busy machine, a lower rate or fewer threads.</p>`
     : undefined
 }`;

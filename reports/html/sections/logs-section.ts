@@ -30,7 +30,7 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
       what: html`<code class="log"><bdi>${shortened(text, 500)}</bdi></code>${skewMs === undefined ? undefined : html` <span class="quiet">(clock ${durationText(Math.abs(skewMs) * 1e6)} ${skewMs < 0 ? 'behind' : 'ahead'})</span>`}`,
     })),
   );
-  const passed: Row[] = messages.map(({ from, to, time, arrived, text }) => ({
+  const messageRows: Row[] = messages.map(({ from, to, time, arrived, text }) => ({
     time,
     who: html`<span class="whole">${prose(shortened(`${from} → ${to}`, 40))}</span>`,
     what: html`${arrived === undefined ? html`<strong class="bad-text">lost</strong> ` : undefined}<code class="log"><bdi>${text}</bdi></code>${arrived === undefined ? undefined : html` <span class="quiet">(arrived after ${durationText(arrived - time)})</span>`}`,
@@ -42,19 +42,19 @@ export function nodeLogs({ run, actions }: RunView): Html | undefined {
       who: 'nemesis',
       what: html`${band && swatch(band.colour)} <strong>${prose(shortened(f, 60))}</strong> ${prose(shortened(target, 200))}${status === 'applied' ? '' : ` (${status})`}`,
     }));
-  const violations: Row[] = (result.counterexamples ?? []).slice(0, 3).map((found) => ({
-    time: certainAt(history, found),
+  const violations: Row[] = (result.counterexamples ?? []).slice(0, 3).map((counterexample) => ({
+    time: certainAt(history, counterexample),
     who: html`<strong class="bad-text whole">violation</strong>`,
-    what: html`<strong class="bad-text">${prose(counterexampleTitle(found))}: operation ${operationNumber(history, found.culprit)} completed</strong>`,
+    what: html`<strong class="bad-text">${prose(counterexampleTitle(counterexample))}: operation ${operationNumber(history, counterexample.culprit)} completed</strong>`,
   }));
-  const rows = [...lines, ...passed, ...steps, ...violations].sort((a, b) => a.time - b.time);
+  const rows = [...lines, ...messageRows, ...steps, ...violations].sort((a, b) => a.time - b.time);
   const leftOut = logs.reduce((sum, log) => sum + log.leftOut, 0);
   const times = windows.map(({ from, to }) => `${momentText(from, 1)} to ${momentText(to, 1)}`).join(', ');
   const isExact = historyBegan(run, watched?.leaders ?? [])?.isExact === true;
   return html`${messages.length === 0 ? undefined : html`<p>${plural(messages.length, 'message')} between nodes concern the first violation.</p>`}
 <p class="quiet">Node logs from ${times}, interleaved with faults and violations. Timestamps are corrected for injected clock skew.${isExact ? '' : ' The start of the history is estimated, so these times may be off by a second or two.'} The full logs are in the run directory, for example ${code(logs[0]?.file ?? '')}.</p>
 ${folded(
-  plural(lines.length + passed.length, 'line'),
+  plural(lines.length + messageRows.length, 'line'),
   table(
     'Log lines',
     [...numbers('Time'), 'From', 'Line'],

@@ -10,7 +10,7 @@ import { picture } from '../pictures/time-axis.ts';
 import type { RunView } from '../run-view.ts';
 import { numbers, table } from '../table.ts';
 
-const cell = 26;
+const cellSize = 26;
 const margin = 74;
 
 /** Undefined if no messages were counted. */
@@ -37,22 +37,22 @@ ${table(
 }
 
 function matrix(counts: readonly MessageCount[]): Html {
-  const names = [...new Set(counts.flatMap(({ from, to }) => [from, to]))].sort(inOrder);
+  const names = [...new Set(counts.flatMap(({ from, to }) => [from, to]))].sort(compareNames);
   const links = grouped(counts, ({ from, to }) => `${from} ${to}`).map((all) => ({
     from: names.indexOf(all[0]?.from ?? ''),
     to: names.indexOf(all[0]?.to ?? ''),
     count: sumOf(all),
   }));
   const max = Math.max(...links.map(({ count }) => count));
-  const size = margin + names.length * cell + 8;
-  const middle = (at: number): number => margin + (at + 0.5) * cell;
+  const size = margin + names.length * cellSize + 8;
+  const middle = (at: number): number => margin + (at + 0.5) * cellSize;
   const label = (name: string): Html => svgProse(shortened(name, 9));
   return picture(
     `${plural(sumOf(counts), 'message')} between ${names.length} nodes and services`,
     Math.max(size, 300),
     size,
     html`<g font-size="11" text-anchor="end" ${paint({ fill: 'text' })}>${names.map((name, at) => html`<text x="${margin - 8}" y="${middle(at) + 4}">${label(name)}</text><text transform="translate(${middle(at) + 4} ${margin - 8}) rotate(90)">${label(name)}</text>`)}</g>
-${links.map(({ from, to, count }) => html`<rect x="${margin + to * cell + 1}" y="${margin + from * cell + 1}" width="${cell - 2}" height="${cell - 2}" fill-opacity="${Math.max(0.08, Math.round((100 * count) / max) / 100)}" ${paint({ fill: 'accent' })}><title>${names[from] ?? ''} to ${names[to] ?? ''}: ${countText(count)}</title></rect>`)}`,
+${links.map(({ from, to, count }) => html`<rect x="${margin + to * cellSize + 1}" y="${margin + from * cellSize + 1}" width="${cellSize - 2}" height="${cellSize - 2}" fill-opacity="${Math.max(0.08, Math.round((100 * count) / max) / 100)}" ${paint({ fill: 'accent' })}><title>${names[from] ?? ''} to ${names[to] ?? ''}: ${countText(count)}</title></rect>`)}`,
   );
 }
 
@@ -66,7 +66,7 @@ function grouped(
 }
 
 /** n2 before n10. */
-const inOrder = new Intl.Collator('en', { numeric: true }).compare;
+const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 function sumOf(counts: readonly MessageCount[], member: 'count' | 'duringFaults' = 'count'): number {
   return counts.reduce((sum, each) => sum + each[member], 0);

@@ -15,9 +15,9 @@ export function nodes({ run, facts: { end }, spans, missedRecovery }: RunView): 
   const strips = timelinesOf(run);
   const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);
   if (known.length === 0 || end === 0) return undefined;
-  const marks = (result.counterexamples ?? []).map((found) => ({
-    x: certainAt(history, found),
-    sentence: found.sentence,
+  const marks = (result.counterexamples ?? []).map((counterexample) => ({
+    x: certainAt(history, counterexample),
+    sentence: counterexample.sentence,
   }));
   const shown = strips.length <= maxNodes ? strips : known.slice(0, maxNodes);
   return html`${nodesPicture(shown, spans, marks, end, missedRecovery)}

@@ -1,4 +1,5 @@
-// Charts of latency (logarithmic) and throughput over time with the faults: of all operations, and of each function where there are several.
+// Charts of latency (logarithmic) and throughput over time, with the faults: for all operations, and by
+// function if there are several.
 
 import { performanceWindows, type Window } from '../../model/performance.ts';
 import { outcomeAt } from '../../model/run-facts.ts';
@@ -24,7 +25,7 @@ import { folded } from '../table.ts';
 const plotHeight = 150;
 /** Points within this many pixels are drawn as one. */
 const pointGrid = 3;
-/** More than a chart has. */
+/** An upper bound on a chart's rows, used to pack a cell's column and row into one number. */
 const cellRows = 1000;
 
 const latencyLines: readonly Omit<PlottedLine, 'windows'>[] = [
@@ -103,7 +104,10 @@ function latencyChart(view: RunView, windows: readonly Window[]): Html {
     shortest = Math.min(shortest, latency);
     longest = Math.max(longest, latency);
   }
-  /** Every operation. Those within the same few pixels share a mark, so the size is bounded and no outlier is lost. */
+  /**
+   * Plots every operation. Points within a few pixels share a mark, so the size is bounded and no outlier is
+   * lost.
+   */
   const points = (x: Scale, y: Scale): Html => {
     const glyphs = { ok: 'h.01', fail: 'm-2 0h4', info: 'm-2.5 -2.5l5 5m0 -5l-5 5' } as const;
     const cells = { ok: new Set<number>(), fail: new Set<number>(), info: new Set<number>() };

@@ -24,26 +24,26 @@ import type { RunView } from '../run-view.ts';
 import { guarded } from '../section.ts';
 import { folded } from '../table.ts';
 
-const shownInFull = 10;
-const shownInOneLine = 50;
+const maxFullViolations = 10;
+const maxOneLineViolations = 50;
 /** A picture with more operations than this is hard to read. */
-const drawn = 60;
+const maxDrawnOperations = 60;
 
 export function violation(view: RunView): Html | undefined {
-  const found = view.run.result.counterexamples ?? [];
-  const [first, ...others] = found.slice(0, shownInFull);
+  const counterexamples = view.run.result.counterexamples ?? [];
+  const [first, ...others] = counterexamples.slice(0, maxFullViolations);
   if (first === undefined) return withoutCounterexample(view);
-  const more = found.slice(shownInFull);
+  const more = counterexamples.slice(maxFullViolations);
   const otherKeys = invalidKeysWithoutCounterexample(view.run.result);
   return html`${logExcerpts(view)}
 ${guarded(() => firstArticle(first, view))}
-${others.length === 0 ? undefined : html`<h3 class="further">${plural(found.length - 1, 'more violation')}</h3>`}
+${others.length === 0 ? undefined : html`<h3 class="further">${plural(counterexamples.length - 1, 'more violation')}</h3>`}
 ${others.map((each) => guarded(() => html`<article class="violation folded">${folded(inOneLine(each), explanation(each, view))}</article>`))}
 ${
   more.length === 0
     ? undefined
-    : html`<ul>${more.slice(0, shownInOneLine).map((each) => html`<li>${inOneLine(each)}</li>`)}</ul>
-${more.length > shownInOneLine ? html`<p class="quiet">${countText(more.length - shownInOneLine)} more are in results.json.</p>` : undefined}`
+    : html`<ul>${more.slice(0, maxOneLineViolations).map((each) => html`<li>${inOneLine(each)}</li>`)}</ul>
+${more.length > maxOneLineViolations ? html`<p class="quiet">${countText(more.length - maxOneLineViolations)} more are in results.json.</p>` : undefined}`
 }
 ${otherKeys > 0 ? html`<p>${plural(otherKeys, 'more key')} ${otherKeys === 1 ? 'is' : 'are'} also not linearizable; see <a href="#keys">Keys</a>.</p>` : undefined}`;
 }
@@ -61,8 +61,8 @@ function withoutCounterexample(view: RunView): Html | undefined {
   return html`${isInBanner ? undefined : html`<p>${prose(asSentence(shortened(result.summary, 2_000)))}</p>`}${logs}`;
 }
 
-function inOneLine(found: Counterexample): Html {
-  return html`<strong>${prose(counterexampleTitle(found))}</strong>: ${prose(shortened(withoutShape(found), 500))}`;
+function inOneLine(counterexample: Counterexample): Html {
+  return html`<strong>${prose(counterexampleTitle(counterexample))}</strong>: ${prose(shortened(withoutShape(counterexample), 500))}`;
 }
 
 function logExcerpts({ run }: RunView): Html[] {
@@ -74,28 +74,32 @@ function logExcerpt(title: string, lines: readonly string[]): Html {
 <pre tabindex="0"><bdi>${lines.map((line) => shortened(line, 500)).join('\n')}</bdi></pre>`;
 }
 
-function firstArticle(found: Counterexample, view: RunView): Html {
-  const isInBanner = view.run.verdict.sentence.includes(found.sentence);
+function firstArticle(counterexample: Counterexample, view: RunView): Html {
+  const isInBanner = view.run.verdict.sentence.includes(counterexample.sentence);
   return html`<article class="violation">
-${isInBanner ? undefined : html`<p class="lead">${inOneLine(found)}</p>`}
-${explanation(found, view)}
+${isInBanner ? undefined : html`<p class="lead">${inOneLine(counterexample)}</p>`}
+${explanation(counterexample, view)}
 </article>`;
 }
 
-function explanation(found: Counterexample, view: RunView): Html {
+function explanation(counterexample: Counterexample, view: RunView): Html {
   const { history } = view.run;
-  const { picture, hint } = shownViolation(found);
-  const operations = nearCulprit(found);
-  const left = found.operations.length - operations.length;
-  const sections = violationSections(found, view.run, true);
+  const { picture, hint } = shownViolation(counterexample);
+  const operations = nearCulprit(counterexample);
+  const omitted = counterexample.operations.length - operations.length;
+  const sections = violationSections(counterexample, view.run, true);
   const lists = (...names: readonly ViolationSection['name'][]): Html[] =>
     sections.filter(({ name }) => names.includes(name)).map(list);
-  const input = { operations: drawnOperations(found, operations, history), history, bands: view.spans };
-  const isOpen = addsToDiagram(found);
+  const input = {
+    operations: drawnOperations(counterexample, operations, history),
+    history,
+    bands: view.spans,
+  };
+  const isOpen = addsToDiagram(counterexample);
   const causes = lists('causes');
   return html`${guarded(() => picture(input))}
-<p class="quiet">${hint}${left > 0 ? ` The diagram omits ${plural(left, 'operation')}; the timeline marks all of them.` : undefined}</p>
-<p class="scripted"><a href="${operationAddress(history, found.culprit)}">Show in the timeline</a></p>
+<p class="quiet">${hint}${omitted > 0 ? ` The diagram omits ${plural(omitted, 'operation')}; the timeline marks all of them.` : undefined}</p>
+<p class="scripted"><a href="${operationAddress(history, counterexample.culprit)}">Show in the timeline</a></p>
 ${lists('reasons')}
 ${isOpen ? lists('details') : undefined}
 ${lists('faults', 'nodes')}
@@ -103,7 +107,7 @@ ${causes.length === 0 ? undefined : html`<div class="guesses">${causes}</div>`}
 ${folded(
   'The operations as text',
   html`${lists('observed', 'mentioned')}${isOpen ? undefined : lists('details')}
-<p class="quiet">${reductionText(found, history)}</p>`,
+<p class="quiet">${reductionText(counterexample, history)}</p>`,
 )}`;
 }
 
@@ -120,6 +124,6 @@ function list({ title, lines }: ViolationSection): Html {
 /** The last operations up to the culprit and some after it, limited to the number that can be drawn. */
 function nearCulprit({ operations, culprit }: Counterexample): readonly Operation[] {
   const at = operations.findIndex((operation) => operation.id === culprit);
-  const end = Math.max(drawn, Math.min(operations.length, at + 1 + drawn / 4));
-  return operations.slice(Math.max(0, end - drawn), end);
+  const end = Math.max(maxDrawnOperations, Math.min(operations.length, at + 1 + maxDrawnOperations / 4));
+  return operations.slice(Math.max(0, end - maxDrawnOperations), end);
 }
