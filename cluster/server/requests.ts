@@ -7,7 +7,7 @@ import { type Command, encodeCommand } from '../register/command.ts';
 import { type Content, executeAll, type Found } from '../register/operation.ts';
 import type { CommandResult } from '../register/state-machine.ts';
 import type { ServerErrorCode } from './client-errors.ts';
-import { Histogram } from './durations.ts';
+import { Histogram } from './histogram.ts';
 import type { Host, Timer } from './host.ts';
 import type { PeerFrame } from './peers/peer-frame.ts';
 import type { Replica } from './replica.ts';

@@ -1,6 +1,6 @@
 // The metrics of a node, as text for Prometheus.
 
-import type { Histogram } from '../durations.ts';
+import type { Histogram } from '../histogram.ts';
 import type { Replica } from '../replica.ts';
 import type { Requests } from '../requests.ts';
 import type { Storage } from '../storage/storage.ts';

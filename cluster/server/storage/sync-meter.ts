@@ -1,6 +1,6 @@
 // Measures syncs. A slow disk causes elections, so a slow sync is logged while it is still running.
 
-import { Histogram } from '../durations.ts';
+import { Histogram } from '../histogram.ts';
 import type { Host } from '../host.ts';
 import { storageError } from './storage-error.ts';
 

@@ -13,10 +13,10 @@ import type { TestRun } from '../../run/finished-run.ts';
 import { runTest } from '../../run/run-test.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { overload } from '../../run/verdict/overload-note.ts';
+import { watchCpuUsage } from './cpu-usage.ts';
 import { faultRounds, totalDurationMs } from './fault-rounds.ts';
 import { loadScript, loadWorkload, measureLoad, threadsOf } from './load.ts';
 import { measureRounds } from './measure-rounds.ts';
-import { watchCpuUsage } from './processor-use.ts';
 import { runSchedules } from './random-schedules.ts';
 import type { Experiment, ExperimentResult, Setting } from './scorecard.ts';
 

@@ -2,10 +2,10 @@
 
 import type { TestConfig } from '../../plan/config/test-config.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import type { CpuUsage } from './cpu-usage.ts';
 import type { FaultRound } from './fault-rounds.ts';
 import type { Load, LoadResult } from './load.ts';
 import type { Unit } from './measured-values.ts';
-import type { CpuUsage } from './processor-use.ts';
 import type { RandomSchedules } from './random-schedules.ts';
 import type { RateAt, ScalabilityLaw } from './scalability-law.ts';
 

@@ -70,12 +70,12 @@ export async function createNetwork(
       for (const { from, to, use } of links.values()) if (from === node || to === node) use.restart();
     },
     /** Probes all these links at the same time. */
-    probe: ({ links: probed, timeoutMs: timeoutMs, payloadBytes }: AskOf<'probe'>): Promise<ProbeResult[]> =>
+    probe: ({ links: probed, timeoutMs, payloadBytes }: AskOf<'probe'>): Promise<ProbeResult[]> =>
       Promise.all(
         probed.map((pair) => {
           const proxy = probeProxies.get(linkOf(pair.from, pair.to)) as Address;
           const addresses = { proxy, direct: echoes.get(pair.to) as Address };
-          return prober.probe(pair, addresses, { timeoutMs: timeoutMs, payloadBytes });
+          return prober.probe(pair, addresses, { timeoutMs, payloadBytes });
         }),
       ),
   };
