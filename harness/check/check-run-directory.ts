@@ -39,11 +39,11 @@ export async function checkRunDirectory(
   const { history, forbiddenLines, messageCounts, notes, measures } = saved;
   const checker = requiredChecker(saved.plan, options);
   const plan: PlanSummary = { ...saved.plan, ...(checker === undefined ? {} : { checker }) };
-  const own = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
+  const unavailable = options.checker === undefined ? await unavailableCheckerOf(path, saved) : undefined;
   const result = await checkRun(
     history,
     {
-      ...(await checkersOf(own, plan, options, listener)),
+      ...(await checkersOf(unavailable, plan, options, listener)),
       model: options.model ?? plan.model,
       isPartial: saved.partial,
       allow: [...(plan.allow ?? []), ...(options.allow ?? [])],
@@ -70,21 +70,22 @@ export async function checkRunDirectory(
     cutOff,
     ...(endedEarly === undefined ? {} : { endedEarly }),
     // A history that violated the run's guarantee may satisfy a different one.
-    ...(flags.length > 0 && own === undefined ? {} : violationOf(saved)),
+    ...(flags.length > 0 && unavailable === undefined ? {} : violationOf(saved)),
     operations,
     plan,
     repetition: repetitionOf(shellWords(['faultline', 'check', path, ...flags]), options),
   });
   // An unknown verdict already mentions this.
-  if (own !== undefined && verdict.conclusion === 'violation') {
-    const remedy = own.file === undefined ? '' : `; to run it: ${checkerCommand(path, own.file)}`;
-    listener.note(`${whyNotChecked(own)}${remedy}`);
+  if (unavailable !== undefined && verdict.conclusion === 'violation') {
+    const remedy =
+      unavailable.file === undefined ? '' : `; to run it: ${checkerCommand(path, unavailable.file)}`;
+    listener.note(`${whyNotChecked(unavailable)}${remedy}`);
   }
   return {
     plan,
     history,
     result,
-    verdict: own === undefined ? verdict : withOtherChecks(verdict, path, plan.model, own),
+    verdict: unavailable === undefined ? verdict : withOtherChecks(verdict, path, plan.model, unavailable),
     problems,
     stages: saved.stages,
     ...defined({ notes, measures, messageCounts }),
@@ -109,27 +110,27 @@ function requiredChecker(
 
 /** The run's checker. If it cannot be rebuilt, returns a placeholder that says so, and the run's model. */
 async function checkersOf(
-  own: UnavailableChecker | undefined,
+  unavailable: UnavailableChecker | undefined,
   { model: planned, checker: spec }: PlanSummary,
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<{ readonly checker: Checker; readonly besides?: readonly Checker[] }> {
   const { model: requested, checker: file, algorithm, threads } = options;
   const search = { algorithm, threads, orders: listener.orders };
-  const saved = own === undefined && requested === undefined ? spec : undefined;
+  const saved = unavailable === undefined && requested === undefined ? spec : undefined;
   const used = file === undefined ? (options.spec ?? saved) : ({ checker: 'custom', file } as const);
   if (used !== undefined && used.checker !== 'linearizable') {
     reportSearchOptions(used, options, listener);
     return { checker: used.checker === 'custom' ? customChecker(used.file) : builtInChecker(used, search) };
   }
   const name = requested ?? planned;
-  if (own !== undefined && requested === undefined && modelNamed(name) === undefined)
-    return { checker: placeholderChecker(own, 'crashes, coverage') };
+  if (unavailable !== undefined && requested === undefined && modelNamed(name) === undefined)
+    return { checker: placeholderChecker(unavailable, 'crashes, coverage') };
   const model = requested === undefined ? modelOf(planned) : await requestedModel(requested);
   const checker = linearizable({ ...search, model: model.make() });
-  if (own === undefined) return { checker };
+  if (unavailable === undefined) return { checker };
   const checked = `linearizability (model ${name}), crashes, coverage`;
-  return { checker: placeholderChecker(own, checked), besides: [checker] };
+  return { checker: placeholderChecker(unavailable, checked), besides: [checker] };
 }
 
 /** The violation found at the end of the run, without the verdict's first word and circumstances. */
@@ -141,7 +142,7 @@ function violationOf({ violation }: Pick<SavedRun, 'violation'>): { readonly vio
 
 /** The recorded problems, plus fault problems that only the history shows if the run was cut off. */
 function problemsOf({ problems, history }: SavedRun): readonly HarnessProblem[] {
-  const noted = new Set(problems.map(({ stage, message }) => `${stage}: ${message}`));
-  const others = faultProblems(history).filter(({ stage, message }) => !noted.has(`${stage}: ${message}`));
+  const recorded = new Set(problems.map(({ stage, message }) => `${stage}: ${message}`));
+  const others = faultProblems(history).filter(({ stage, message }) => !recorded.has(`${stage}: ${message}`));
   return [...problems, ...others];
 }

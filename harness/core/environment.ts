@@ -64,8 +64,9 @@ export interface EnvironmentProvider {
   /** Set if the nodes are already running: other tooling starts and stops them, and the system provides only clients. */
   readonly attached?: {
     /**
-     * Inspects the nodes without changing anything. `hit` says what faults will do to their processes. Throws EnvironmentError if
-     * they cannot be tested, or could not recover.
+     * Inspects the nodes without changing anything. `hit` lists the nodes whose processes faults
+     * will kill or pause. Throws EnvironmentError if the nodes cannot be tested, or could not
+     * recover.
      */
     look(
       nodes: readonly NodeName[],
@@ -75,7 +76,7 @@ export interface EnvironmentProvider {
       readonly lines: readonly string[];
       /** Other resources that a run creates there temporarily. */
       readonly beside?: readonly string[];
-      /** Whether Faultline started all of them. */
+      /** Whether Faultline started all of the nodes. */
       readonly areOurs: boolean;
     }>;
   };
@@ -126,7 +127,7 @@ export interface Environment extends AsyncDisposable {
   readonly name: string;
   readonly nodes: readonly Node[];
   readonly net: Net;
-  /** Absent: real time. */
+  /** Default: real time. */
   readonly time?: RunTime;
   /** Why a capability is missing here, determined by trying it; undefined if it is available. */
   lacks(capability: Capability): string | undefined;
@@ -136,7 +137,7 @@ export interface Environment extends AsyncDisposable {
    * Reports leadership claims and their changes until the returned function is called; `term` undefined: the claim ended.
    * For environments that see claims without sending requests.
    */
-  readonly watchClaims?: (tell: (node: NodeName, term: number | undefined) => void) => () => void;
+  readonly watchClaims?: (onClaim: (node: NodeName, term: number | undefined) => void) => () => void;
   /** Inferred from the messages between nodes; empty if they are inconclusive. Only in environments that observe messages. */
   likelyLeaders?(): Promise<readonly NodeName[]>;
   /** The messages that nodes have sent to each other and to services. Absent if the environment cannot see messages. */
@@ -180,19 +181,25 @@ export interface NodeImage {
 /** A machine of the cluster. */
 export interface Node {
   readonly name: NodeName;
-  /** The host that it shares with other nodes. Absent if all nodes are on one host, or each has its own. */
+  /**
+   * The host that this node shares with other nodes. Absent if all nodes are on one host, or each
+   * has its own.
+   */
   readonly host?: string;
   /** The data directory as the node's process sees it. Survives a kill. */
   readonly dataDirectory: string;
   /** Set if the node runs the store's own image. */
   readonly image?: NodeImage | undefined;
-  /** The address on which its process must listen. */
+  /** The address on which the node's process must listen. */
   listen(port: PortName): Address;
   /** The address for the controller and its clients; the nemesis cuts it only with 'cut-clients'. */
   endpoint(port: PortName): Address;
   /** The address at which this node reaches another node, over a link that `Net` can cut. */
   peer(name: NodeName, port: PortName): Address;
-  /** The command that runs one of Faultline's own programs on this node; `source` as for `programPath`. */
+  /**
+   * The command that runs one of Faultline's own scripts on this node; `source` as for
+   * `scriptPath`.
+   */
   argvOf(source: string): readonly string[];
   /** Empties the data directory. Throws if the process is running. */
   wipe(): Promise<void>;
@@ -229,7 +236,10 @@ export interface Node {
   /** Freezes the whole machine, not just the node's own processes. */
   readonly freezer?: { freeze(): Promise<void>; thaw(): Promise<void> };
   readonly cpu?: {
-    /** Limits the node to this share of one CPU, from 0.01 to 1; undefined removes the limit. Returns the limit as read back. */
+    /**
+     * Limits the node to this fraction of one CPU, from 0.01 to 1; undefined removes the limit.
+     * Returns the limit as read back.
+     */
     limit(share: number | undefined): Promise<Json>;
   };
   readonly disk?: {
@@ -245,7 +255,7 @@ export interface Node {
   readonly clock?: NodeClock | undefined;
   /** The time source for request timeouts. Default: real time. */
   readonly time?: RunTime;
-  /** The HTTP transport to its ports. Default: real sockets. */
+  /** The HTTP transport to the node's ports. Default: real sockets. */
   readonly http?: HttpTransport;
 }
 
@@ -284,7 +294,7 @@ export interface NodeClock {
   /**
    * Moves the clock back and forth by `deltaMs` every `periodMs`, and resolves after `durationMs`. `reset` ends it early.
    */
-  strobe(how: {
+  strobe(options: {
     readonly deltaMs: number;
     readonly periodMs: number;
     readonly durationMs: number;
@@ -309,13 +319,13 @@ export type LinkRule =
   | { readonly kind: 'reset' }
   /** Delays by `delayMs`, plus or minus up to `jitterMs`. Order within a connection is preserved. */
   | { readonly kind: 'delay'; readonly delayMs: number; readonly jitterMs?: number }
-  /** The bandwidth is shared by all connections between the two nodes. */
+  /** Limits the bandwidth, which all connections between the two nodes share. */
   | { readonly kind: 'limit'; readonly bytesPerSecond: number }
-  /** This fraction of packets is dropped at random. */
+  /** Drops this fraction of packets at random. */
   | { readonly kind: 'loss'; readonly share: number }
-  /** This fraction of packets is duplicated. */
+  /** Duplicates this fraction of packets. */
   | { readonly kind: 'duplicate'; readonly share: number }
-  /** This fraction of packets overtakes the others, which are delayed by `delayMs`. */
+  /** Lets this fraction of packets overtake the others, which are delayed by `delayMs`. */
   | { readonly kind: 'reorder'; readonly share: number; readonly delayMs: number };
 
 export interface Link {

@@ -7,7 +7,7 @@ import type { Node, NodeName, NodeSoftware, PortName } from './environment.ts';
 export interface System {
   /** A label only: it selects no behavior. */
   readonly name: string;
-  /** Its nodes run the built-in server, which has its own simulator. */
+  /** The system's nodes run the built-in server, which has its own simulator. */
   readonly isBuiltIn?: true;
   readonly ports: readonly PortName[];
   /** Default port numbers, used to connect to a cluster that other tooling started. */
@@ -37,7 +37,7 @@ export interface System {
   awaitReady(node: Node, signal: AbortSignal, object?: string): Promise<void>;
   /** Problems noticed once all nodes are ready, before the first operation; one line per entry. */
   readonly warnings?: (nodes: readonly Node[], signal: AbortSignal) => Promise<readonly string[]>;
-  /** Its versions, saved with the run. Called once it is ready. */
+  /** The system's versions, saved with the run. Called once the system is ready. */
   versions?(nodes: readonly Node[]): Promise<Readonly<Record<string, string>>>;
   /**
    * Starts client processes ahead of the first operation, one for each entry of `nodes`, so that `openClient` finds them running.
@@ -55,7 +55,10 @@ export interface System {
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
   /** The nodes that claim to be the leader, with their terms. Several or none is a valid result, not an error. */
   leaders?(nodes: readonly Node[], signal: AbortSignal): Promise<readonly LeaderClaim[]>;
-  /** The node's internal state, for the check of invariants. Throws UsageError if the adapter returns something else. */
+  /**
+   * The node's internal state, for checking invariants. Throws UsageError if the adapter returns
+   * something else.
+   */
   readonly status?: (node: Node, signal: AbortSignal) => Promise<NodeStatus>;
   /** The assertions that the node's processes have written so far, as JSON lines in the format of the Antithesis SDKs. */
   readonly assertionOutput?: (node: Node) => Promise<string>;
