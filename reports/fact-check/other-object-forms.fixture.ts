@@ -113,7 +113,7 @@ const counterHeadlines: readonly Form[] = [
       );
     },
   ),
-  form`wrong sum: in the final reads, ${actor} has ${integer}, but no combination of the adds has that sum`(
+  form`wrong sum: in the final reads, ${actor} has ${integer}, but no combination of the adds gives that sum`(
     (evidence, read, sum) =>
       finalReads(evidence).includes(read) && read.result === sum && !finalSums(evidence).includes(sum),
   ),

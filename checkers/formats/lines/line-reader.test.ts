@@ -116,6 +116,19 @@ async function read(bytes: Buffer, format: FormatName) {
   );
 }
 
+const opening = ':nemesis\t:info\t:start\tnil\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1\n';
+
+it('takes a cut line for a truncation if the first op is from the nemesis', async () => {
+  expect(await read(Buffer.from(`${opening}1\t:inv`), 'jepsen-log')).toMatchObject({
+    truncated: { line: 4 },
+  });
+});
+
+it('rejects an overlong function in any line', async () => {
+  const text = `${opening}1\t:invoke\t:${'x'.repeat(201)}\tnil\n2\t:invoke\t:read\tnil\n${'\n'.repeat(2000)}`;
+  expect(await read(Buffer.from(text), 'jepsen-log')).toMatch(/^h:4: found /);
+});
+
 it.each(written)(
   '%s is read the same in both ways, damaged or not',
   { timeout: files * 100 },

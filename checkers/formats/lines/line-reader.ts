@@ -14,6 +14,7 @@ import { readEdn } from '../edn/read-edn.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import { importError } from '../rules/imported-value.ts';
 import { KnownWords } from './known-words.ts';
+import { maxFunctionLength } from './log-line.ts';
 import { TextNumbers } from './text-numbers.ts';
 
 /** Returned instead of a position or a dictionary number if the line needs the slower reader. */
@@ -164,8 +165,10 @@ export class LineReader {
     if (process === FALLBACK || !this.#skipBlanks(bytes)) return FALLBACK;
     const type = this.#word(bytes, view, this.#types, 0);
     if (type === -1 || !this.#skipBlanks(bytes)) return FALLBACK;
+    const colonAt = this.#at;
     const f = this.#name(bytes);
-    if (f === FALLBACK || !this.#skipBlanks(bytes)) return FALLBACK;
+    if (f === FALLBACK || this.#at - colonAt - 1 > maxFunctionLength || !this.#skipBlanks(bytes))
+      return FALLBACK;
     // For fail and info, a keyword may be an error in place of the value.
     if (process === NEMESIS || (type >= FAIL && bytes[this.#at] === colon)) return FALLBACK;
     const value = this.#value(bytes);

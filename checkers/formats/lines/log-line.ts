@@ -23,7 +23,8 @@ export interface LogLine {
 const logger = String.raw`\s*|[^\n]{0,300}?\bj(?:epsen)?\.(?:util|print)(?: -|:)?\s+(?:\[ \d{1,20} \] )?`;
 /** Other layouts leave out the name of the logger. */
 const unnamedLogger = String.raw`(?:[^{}"#;(\n]|\{GMT\}){0,300}?[\s\]:]`;
-const rest = String.raw`\s+:(invoke|ok|fail|info)\s+:([^\s,;"()[\]{}]{1,200})(?:\s+(\S[^\n]*))?$`;
+export const maxFunctionLength = 200;
+const rest = String.raw`\s+:(invoke|ok|fail|info)\s+:([^\s,;"()[\]{}]{1,${maxFunctionLength}})(?:\s+(\S[^\n]*))?$`;
 const opPatterns = [
   new RegExp(String.raw`^(${logger})(\d{1,12}|:?[a-z][\w.-]{0,50})${rest}`, 'i'),
   new RegExp(String.raw`^(${unnamedLogger})(\d{1,12}|:?nemesis)${rest}`, 'i'),

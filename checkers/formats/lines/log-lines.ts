@@ -33,7 +33,12 @@ export class LogLines implements LineFormat {
 
   readFast(bytes: Buffer, view: DataView, start: number): number {
     if (this.#hasLoggerPrefix === undefined) return FALLBACK;
-    if (!this.#hasLoggerPrefix) return this.#reader.readMessage(bytes, view, start, -1);
+    if (!this.#hasLoggerPrefix) {
+      const end = this.#reader.readMessage(bytes, view, start, -1);
+      // This may be the first op of a client.
+      if (end !== FALLBACK && this.#opStartShape === '') this.#opStartShape = shapeOf('0\t:');
+      return end;
+    }
     const message = this.#prefix?.endIn(bytes, start) ?? FALLBACK;
     if (message === FALLBACK) return FALLBACK;
     return this.#reader.readMessage(bytes, view, message, this.#clock.timeAt(this.#prefix!.nanos) ?? -1);
