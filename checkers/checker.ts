@@ -4,6 +4,7 @@ import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
 import { HeldMemory } from './budget/measure-memory.ts';
 import type { ConsistencyReport } from './consistency/consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
+import { ModelError } from './custom-model/model-error.ts';
 import type { History } from './history/history.ts';
 import type { Json } from './json.ts';
 
@@ -122,6 +123,12 @@ async function checkSafely(checker: Checker, history: History, budget: Budget): 
       summary: `the ${checker.name} checker returned no validity; expected valid, unknown or invalid`,
     };
   } catch (error) {
+    if (error instanceof ModelError)
+      return {
+        validity: 'unknown',
+        summary: `the model is broken: ${error.message}`,
+        details: { modelError: error.message },
+      };
     const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return {
       validity: 'unknown',

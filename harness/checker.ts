@@ -14,13 +14,14 @@ export {
   type Validity,
 } from '../checkers/checker.ts';
 export type { Counterexample, ViolationEvidence } from '../checkers/counterexample.ts';
+export { check, linearizable } from '../checkers/custom-model/check-custom.ts';
+export type { CustomModel } from '../checkers/custom-model/complete-model.ts';
+export { ModelError } from '../checkers/custom-model/model-error.ts';
 export { History, HistoryBuilder, HistoryError, type NewOp } from '../checkers/history/history.ts';
 export { HistoryFileError } from '../checkers/history/history-file-error.ts';
 export type { Call, Op, Operation, Outcome, Process, Result } from '../checkers/history/operation.ts';
 export type { Json } from '../checkers/json.ts';
 export { type Found, untilTold } from '../checkers/linearizability/any-state.ts';
-export { check } from '../checkers/linearizability/check.ts';
-export { linearizable } from '../checkers/linearizability/linearizable.ts';
 export { type Done, illegal, legal, type Model, type Step } from '../checkers/model.ts';
 export {
   assertModel,

@@ -178,6 +178,7 @@ const maxReservedOps = 2 ** 23;
 class Source {
   readonly #name: string;
   readonly #keyed: boolean | undefined;
+  readonly #keepsFields: boolean;
   readonly #size: number;
   #format: FormatName | undefined;
   #lines: OperationLines | undefined;
@@ -185,10 +186,11 @@ class Source {
   #buffer = Buffer.alloc(0);
   #bufferedBytes = 0;
 
-  constructor(name: string, { format, keyed, strict }: ReadOptions, size = 0) {
+  constructor(name: string, { format, keyed, strict, keepsFields = false }: ReadOptions, size = 0) {
     this.#name = name;
     this.#size = size;
     this.#keyed = keyed;
+    this.#keepsFields = keepsFields;
     this.#format = strict === true ? 'jsonl' : format;
   }
 
@@ -255,6 +257,7 @@ class Source {
 
   #open(format: FormatName): ImportedHistory {
     this.#history = new ImportedHistory(this.#name, styles[format] ?? 'string', this.#keyed);
+    this.#history.keepsFields = this.#keepsFields;
     return this.#history;
   }
 

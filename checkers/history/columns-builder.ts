@@ -31,6 +31,8 @@ export interface RareFields {
   readonly untold?: ReadonlySet<number>;
   /** The recording has no timestamps; the times in the columns only give reports a scale. */
   readonly hasMadeUpTimes?: true;
+  /** Calls and results include `ext`. */
+  readonly showsFields?: true;
 }
 
 /** Stands for an absent `found`. ABSENT as a value of `found` means that the call saw an absent key. */

@@ -34,6 +34,8 @@ export interface ReadOptions {
   readonly strict?: boolean | undefined;
   /** In JSON lines, a read of null returned null even if no call wrote it, because the initial value is null. */
   readonly nullIsValue?: boolean | undefined;
+  /** For custom models: keeps unknown columns as fields, and accepts Porcupine's `Input` and `Output`. */
+  readonly keepsFields?: boolean | undefined;
   /** Detected by default. */
   readonly format?: FormatName | undefined;
   /** Whether client values are `[key, value]` pairs. Detected by default. */

@@ -75,6 +75,11 @@ export class History implements Iterable<Op> {
     return untold.size === 0 ? this : new History(this.#dictionary, this.#columns, { ...this.#rare, untold });
   }
 
+  /** A copy in which calls and results also have the extra fields of their events. */
+  withFields(): History {
+    return new History(this.#dictionary, this.#columns, { ...this.#rare, showsFields: true });
+  }
+
   /** A copy with some columns replaced. The new columns must have the same length. */
   withColumns(changed: Partial<Columns>): History {
     return new History(this.#dictionary, { ...this.#columns, ...changed }, this.#rare);
@@ -243,6 +248,11 @@ export class History implements Iterable<Op> {
     const node = this.node(index);
     if (node !== undefined) operation.node = node;
     if (result !== undefined) operation.result = result;
+    if (this.#rare.showsFields === true) {
+      operation.call = { ...this.#rare.ext.get(index), ...operation.call };
+      const { mismatch: _mismatch, untold: _untold, ...fields } = this.#rare.ext.get(completion) ?? {};
+      if (result !== undefined) operation.result = { ...fields, ...result };
+    }
     return operation;
   }
 

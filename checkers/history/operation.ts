@@ -54,7 +54,7 @@ export interface Op extends Call {
   readonly node?: string;
   readonly error?: OpError;
   readonly found?: { readonly value?: Json };
-  /** Other fields, such as a revision or a note. They are kept, but never checked. */
+  /** Other fields, such as a revision or a note. Only custom models and checkers see them. */
   readonly ext?: { readonly [field: string]: Json };
 }
 

@@ -66,14 +66,21 @@ export async function check<State>(
   const counterexamples = verdicts.some(({ decision }) => decision.validity === 'invalid')
     ? await (await import('./explain/explain.ts')).explainWorst(history, verdicts, budget, assumptionModel)
     : [];
-  return summarize({
+  const result = summarize({
     ...checked,
     model: model.name,
     counterexamples,
     ms: performance.now() - started,
     budget,
   });
+  const isSplit = verdicts.some(({ subhistory }) => subhistory.key !== verdicts[0]?.subhistory.key);
+  return model.isKeyedByDefault === true && isSplit
+    ? { ...result, summary: `${result.summary}; ${splitNote}` }
+    : result;
 }
+
+const splitNote =
+  'the history was split by key (set keyed: false in the model if a call affects other keys, or keyed: true if none does)';
 
 /** Whether the history is certainly linearizable. A violation is not explained, which saves time. */
 export async function isLinearizable(
@@ -102,7 +109,8 @@ async function checkKeys<State>(
   { nilReads, algorithm, threads: allowed }: Pick<CheckOptions, 'nilReads' | 'algorithm' | 'threads'>,
 ): Promise<CheckedKeys<State> | { readonly refusal: string }> {
   const recorded = history.readingFailures(model);
-  const partitioned = partition(nilReads === 'unknown' ? withoutNilReads(recorded) : recorded, model);
+  const known = nilReads === 'unknown' ? withoutNilReads(recorded) : recorded;
+  const partitioned = partition(model.readsFields === true ? known.withFields() : known, model);
   if ('refusal' in partitioned) return partitioned;
   // Smallest first, so that a key that exhausts the budget leaves as few other keys undecided as possible.
   const subhistories = [...partitioned.subhistories].sort((a, b) => a.size - b.size);

@@ -1,6 +1,7 @@
 // Tests a model with random calls. It steps through them, and checks on the resulting states every property that searches rely
 // on. Like any test, it can find faults but not prove their absence.
 
+import { type CustomModel, completeModel, withDefaults } from '../custom-model/complete-model.ts';
 import type { Call, Result } from '../history/operation.ts';
 import { canonicalJson } from '../json.ts';
 import type { Done, Model, Step } from '../model.ts';
@@ -44,17 +45,20 @@ const MAX_STATES = 30;
 const MAX_ACTIONS = 80;
 
 /** Throws an Error with all findings, if there are any. */
-export function assertModel<State>(model: Model<State>, trial: ModelTrial): void {
+export function assertModel<State>(model: CustomModel<State>, trial: ModelTrial): void {
   const findings = checkModel(model, trial);
   if (findings.length === 0) return;
-  throw new Error(`the model ${model.name}: ${findings.map(({ sentence }) => sentence).join('; ')}`);
+  throw new Error(
+    `the model ${model.name ?? 'model'}: ${findings.map(({ sentence }) => sentence).join('; ')}`,
+  );
 }
 
 /**
  * The flaws of the model, at most one of each kind. Different keys for states that behave the same are not reported: they make
  * searches slower, but not wrong.
  */
-export function checkModel<State>(original: Model<State>, trial: ModelTrial): ModelDefect[] {
+export function checkModel<State>(custom: CustomModel<State>, trial: ModelTrial): ModelDefect[] {
+  const original = deterministic(custom, trial);
   const { calls, results, seed = 1, cases = 200 } = trial;
   const refused = calls.find((call) => original.refuses?.(call) !== undefined);
   if (calls.length === 0) throw new RangeError('no calls to try');
@@ -91,6 +95,22 @@ export function checkModel<State>(original: Model<State>, trial: ModelTrial): Mo
     find('throws', error.message);
   }
   return [...findings.values()];
+}
+
+/** A deterministic model is tested as it is, because {@link completeModel} would turn some of its flaws into errors. */
+function deterministic<State>(custom: CustomModel<State>, { calls }: ModelTrial): Model<State> {
+  const returnsSeveral = (call: Call): boolean => {
+    try {
+      return (
+        !('init' in custom) ||
+        [undefined, {}].some((result) => Array.isArray(custom.step(custom.init(), call, result)))
+      );
+    } catch {
+      // The trial reports it.
+      return false;
+    }
+  };
+  return (calls.some(returnsSeveral) ? completeModel(custom) : withDefaults(custom)) as Model<State>;
 }
 
 type Find = (kind: FindingKind, sentence: string) => void;

@@ -2,6 +2,7 @@
 // follows. The check at the end of a run finds it again.
 
 import { budget } from '../checker.ts';
+import { type CustomModel, completeModel } from '../custom-model/complete-model.ts';
 import { History } from '../history/history.ts';
 import type { Op } from '../history/operation.ts';
 import { fromAnyState } from '../linearizability/any-state.ts';
@@ -54,7 +55,7 @@ const SHRINK_MS = 1_000;
  * operations as unknown.
  */
 export class OnlineChecker<State> implements LiveChecker {
-  readonly #model: Model<State>;
+  readonly #model: Model<unknown>;
   readonly #options: Required<Omit<OnlineOptions, 'keptOfKey'>>;
   readonly #keys = new Map<string | undefined, KeyState>();
   readonly #unchecked = new Set<KeyState>();
@@ -64,8 +65,8 @@ export class OnlineChecker<State> implements LiveChecker {
   #nextSweepAt = SECOND_NS;
   #isStopped = false;
 
-  constructor(model: Model<State>, options: OnlineOptions = {}) {
-    this.#model = model;
+  constructor(model: CustomModel<State>, options: OnlineOptions = {}) {
+    this.#model = completeModel(model);
     this.#options = { configurations: 10_000, kept: 50_000, sweepAlways: false, ...options };
   }
 
@@ -130,7 +131,8 @@ export class OnlineChecker<State> implements LiveChecker {
     keyState.unchecked = 0;
     this.#unchecked.delete(keyState);
     const { key, ops, cut } = keyState;
-    const history = History.of(ops).readingFailures(this.#model);
+    const recorded = History.of(ops).readingFailures(this.#model);
+    const history = this.#model.readsFields === true ? recorded.withFields() : recorded;
     const limits = { budget: budget({}), configurations: this.#options.configurations };
     if (cut !== undefined) {
       const operations = suffix(this.#model, history.operations(), cut);

@@ -67,7 +67,41 @@ describe('--model FILE', () => {
     expect(await checkText(jsonLines(['flip'], read(false)), `${flags} --initial true`)).toMatch(/^VALID/);
   });
 
+  it("passes Porcupine's Input and Output as the values of call and result", async () => {
+    const source = `export default { keyed: true, init: () => '', step: (state, { value: input }, result) =>
+      input.Op === 1 ? { ok: true, state: input.Value } : { ok: result.value.Value === state, state } };`;
+    const flags = `--model ${await temporaryFile('porcupine.mjs', source)}`;
+    const reading = (Key: string) =>
+      JSON.stringify([
+        { ClientId: 0, Input: { Op: 1, Key: 'x', Value: 'a' }, Call: 0, Output: {}, Return: 5 },
+        { ClientId: 1, Input: { Op: 0, Key }, Call: 6, Output: { Value: 'a' }, Return: 9 },
+      ]);
+    expect(await checkText(reading('x'), flags)).toMatch(/^VALID/);
+    expect(await checkText(reading('y'), flags)).toMatch(/^INVALID/);
+    expect(await checkText(reading('x'), '--model register')).toContain('use --model FILE');
+  });
+
   it.each([
+    (old: number) =>
+      ['invoke', 'ok']
+        .map((type) => JSON.stringify({ type, process: 0, f: 'bump', oldValue: old }))
+        .join('\n'),
+    (old: number) => `process,f,oldValue,start_ms,end_ms\n0,bump,${old},0,1\n`,
+    (old: number) => JSON.stringify([{ process: 0, f: 'bump', oldValue: old, start: 0, end: 1 }]),
+  ])('passes fields that built-in models refuse (%#)', async (text) => {
+    const source =
+      'export default { init: () => 7, step: (state, call) => ({ ok: call.oldValue === state, state }) };';
+    const flags = `--model ${await temporaryFile('fields.mjs', source)}`;
+    expect(await checkText(text(7), flags)).toMatch(/^VALID/);
+    expect(await checkText(text(8), flags)).toMatch(/^INVALID/);
+  });
+
+  it.each([
+    [
+      'export default { init: () => [], step: (all) => ({ ok: all.push(1) > 0, state: all }) };',
+      '',
+      'step changed its state',
+    ],
     ['export default { step() {} };', '', 'must be an object with the functions init()'],
     ['export default { init() {}, step() {} };', '--initial 1', 'has its own init'],
   ])('refuses %s %s', async (source, flags, expected) => {

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs';
 import type { Checker } from '../../checkers/checker.ts';
 import type { RecordingSettings } from '../../checkers/consistency/objects.ts';
 import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
-import { withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
+import { withCustomFields, withKnownFields } from '../../checkers/formats/fields/known-fields.ts';
 import {
   checkable,
   type LoadedHistory,
@@ -55,12 +55,15 @@ export async function checkHistoryFile(
   return checkRecorded(path, await readRecorded(path, requested), requested, listener);
 }
 
-async function readRecorded(path: string, { read, checker }: CheckFileOptions): Promise<LoadedHistory> {
+async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
+  const keepsFields = isModelFile(options.model ?? '');
+  const read = { ...options.read, keepsFields };
   const loaded = await (path === standardStream
     ? readForConversion(process.stdin, inputName(path), read)
     : readFileForConversion(path, read));
   // A custom checker sees all fields.
-  return checker === undefined ? withKnownFields(loaded, inputName(path)) : loaded;
+  if (options.checker !== undefined) return loaded;
+  return keepsFields ? withCustomFields(loaded) : withKnownFields(loaded, inputName(path));
 }
 
 /** Throws a UsageError if several models fit. */

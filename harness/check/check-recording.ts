@@ -13,6 +13,16 @@ export async function checkRecording(
   options: CheckFileOptions,
   listener: CheckListener,
 ): Promise<TestRun> {
+  const run = await checkPath(path, options, listener);
+  for (const { details } of Object.values(run.result.parts ?? {})) {
+    const { modelError } = Object(details) as { readonly modelError?: string };
+    if (modelError !== undefined && options.model !== undefined && run.result.validity !== 'invalid')
+      throw new UsageError(`--model ${options.model}: ${modelError}`);
+  }
+  return run;
+}
+
+async function checkPath(path: string, options: CheckFileOptions, listener: CheckListener): Promise<TestRun> {
   if (!(await isRunDirectory(path))) {
     if (options.allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
     const file = historyOfJepsen(path);

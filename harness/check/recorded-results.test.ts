@@ -12,6 +12,8 @@ describe('the result of an update', () => {
     ['--model cas-register', ['cas', [1, 2]], read(2), write(1)],
     ['--model versioned-register --no-versioned', ['cas', [1, 2]], read([2, 2]), write(1)],
     ['--model map', ['cas', { a: [null, 2] }], ['read', ['a'], { a: 2 }]],
+    ['--model map', ['write', { a: null }], ['read', ['a'], {}]],
+    ['--model map', ['write', { a: null }], ['read', ['a', 'b'], { a: null, b: null }]],
     ['--model mutex', ['lock'], ['unlock']],
     ['--model fenced-lock', ['acquire', 'a'], ['release', 'a']],
     ['--model queue', ['enqueue', 3], ['dequeue', _, 3]],

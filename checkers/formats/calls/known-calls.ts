@@ -6,7 +6,6 @@ import { HistoryFileError } from '../../history/history-file-error.ts';
 import type { LoadedHistory } from '../../history/history-reader.ts';
 import type { Json } from '../../json.ts';
 import { isInteger } from '../../objects/counter/amount.ts';
-import { absentMembers } from './absent-members.ts';
 import { booleanLockResults, containsResults } from './boolean-results.ts';
 import { counterAmounts } from './counter-amounts.ts';
 import { echoReplies } from './echo-replies.ts';
@@ -82,7 +81,7 @@ const readers: Readonly<Record<string, readonly CallReader[]>> = {
   queue: [updateResults({ enqueue: conditional }), emptyQueue],
   stack: [updateResults({ push: conditional })],
   list: [updateResults({ append: {} })],
-  map: [updateResults({ write: {}, cas: conditional }), absentMembers],
+  map: [updateResults({ write: {}, cas: conditional })],
   bank: [updateResults({ open: {}, transfer: conditional })],
   echo: [echoReplies],
   kv: [functionNames({ del: 'delete', range: 'list' }), kvTokens],

@@ -1,5 +1,5 @@
-// Applies or rejects the extra fields of a recording that change what its operations mean. Models see only
-// the function, the key and the value, so any other field would be ignored.
+// Applies or rejects the extra fields of a recording that change what its operations mean. Built-in models
+// see only the function, the key and the value, so any other field would be ignored.
 
 import { type History, HistoryError } from '../../history/history.ts';
 import { HistoryFileError } from '../../history/history-file-error.ts';
@@ -37,7 +37,7 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
     for (const field of extraFields(recorded.history)) {
       const { name } = field;
       rejectUnsupported(loaded.history, field);
-      const read = successField(loaded, field) ?? resultField(loaded, field) ?? keyField(loaded, field);
+      const read = applyField(loaded, field);
       if (read !== undefined) loaded = read;
       else if (!knownElsewhere.has(name) && processNameOf([name]) === undefined) unused.push(bare(name));
     }
@@ -49,6 +49,35 @@ export function withKnownFields(recorded: LoadedHistory, file: string): LoadedHi
   const note = `${unused.length === 1 ? 'a field is' : 'fields are'} ignored: ${unused.join(', ')}`;
   return { ...loaded, notes: [...loaded.notes, note] };
 }
+
+/** Like {@link withKnownFields} for a custom model, which gets every field and decides what the unclear ones mean. */
+export function withCustomFields(recorded: LoadedHistory): LoadedHistory {
+  let loaded = recorded;
+  const passed: string[] = [];
+  for (const field of extraFields(recorded.history)) {
+    const read = applyIfClear(loaded, field);
+    if (read !== undefined) loaded = read;
+    else if (!knownElsewhere.has(field.name) && processNameOf([field.name]) === undefined)
+      passed.push(bare(field.name));
+  }
+  if (passed.length === 0) return loaded;
+  return {
+    ...loaded,
+    notes: [...loaded.notes, `passed to the model as members of call and result: ${passed.join(', ')}`],
+  };
+}
+
+const applyField: FieldReader = (loaded, field) =>
+  successField(loaded, field) ?? resultField(loaded, field) ?? keyField(loaded, field);
+
+const applyIfClear: FieldReader = (loaded, field) => {
+  try {
+    return applyField(loaded, field);
+  } catch (error) {
+    if (error instanceof HistoryError) return undefined;
+    throw error;
+  }
+};
 
 const successField: FieldReader = (loaded, { name, values }) => {
   if (roleOf(name) !== 'success') return undefined;
@@ -99,7 +128,7 @@ function rejectUnsupported(history: History, { name, values }: ExtraField): void
     let fix: string | undefined;
     if (role === 'modifier' && !readCalls.has(f) && isModifier(name, value, f, argument))
       fix =
-        'which no model checks; record a conditional write as a cas with the value [from, to], or remove the field';
+        'which no built-in model checks; record a conditional write as a cas with the value [from, to], or remove the field';
     else if (role === 'amount' && /^(?:inc|dec|add)/.test(f) && (argument ?? 1) !== Number(value))
       fix = 'which would be ignored; put the amount in value';
     else if (

@@ -6,9 +6,11 @@ import type { Json } from '../../json.ts';
 import type { ImportedHistory } from '../rules/imported-history.ts';
 import type { Fields } from '../rules/imported-operation.ts';
 import { addWholeCalls } from '../table/read-table.ts';
-import { callsOf, queryFunctions } from '../table/table-calls.ts';
+import { callsOf, queryFunctions, type TableCall, withAllFields } from '../table/table-calls.ts';
 import { columnsOf } from '../table/table-columns.ts';
 import { noteOfExtras } from '../table/table-extras.ts';
+import type { TableLayout } from '../table/table-layout.ts';
+import { porcupineOperation } from './porcupine-operation.ts';
 import type { RecordForm } from './record-form.ts';
 
 /** Whether the fields include the start and the end of an operation. */
@@ -25,8 +27,19 @@ export class CallRecords implements RecordForm {
   readonly #columns = new Map<string, number>();
   readonly #rows: { readonly line: number; readonly cells: string[] }[] = [];
   readonly #records: Fields[] = [];
+  /** By row, for Porcupine's operations. */
+  readonly #outputs = new Map<number, Json>();
 
-  add(fields: Fields, { line }: Place): void {
+  add(record: Fields, place: Place, history: ImportedHistory): void {
+    const { line } = place;
+    if (!history.keepsFields && record.get('Input') !== undefined && record.get('Output') !== undefined)
+      throw new FormatError(
+        "found Porcupine's Input and Output, which only a custom model can interpret; use --model FILE",
+        place,
+      );
+    const porcupine = history.keepsFields ? porcupineOperation(record) : undefined;
+    if (porcupine !== undefined) this.#outputs.set(this.#rows.length, porcupine.output);
+    const fields = porcupine?.fields ?? record;
     const cells: string[] = [];
     for (const name of fields.keys()) {
       const column = this.#columns.get(name) ?? this.#columns.size;
@@ -42,20 +55,30 @@ export class CallRecords implements RecordForm {
     const columns = columnsOf(names);
     const [first] = this.#rows;
     const layout = { separator: ',', header: { line: first?.line ?? 1, cells: names }, columns };
-    const extras = noteOfExtras(layout, this.#rows);
+    const extras = history.keepsFields ? undefined : noteOfExtras(layout, this.#rows);
     if (extras !== undefined) history.notes.push(extras);
     const { start, end, roles } = columns;
     if (start === undefined || end === undefined || !roles.has('f'))
       throw new FormatError('f is missing; expected a function such as read or write', layout.header);
-    const calls = callsOf(layout, this.#rows);
+    const known = callsOf(layout, this.#rows);
+    const calls = history.keepsFields ? this.#withFieldsAndOutputs(known, layout) : known;
     const value = names[roles.get('value') ?? -1] ?? '';
-    const values = calls.map(({ f, type }, at) =>
+    const values = calls.map(({ f, type, output }, at) =>
       // A failed read may have an error in place of its result.
-      queryFunctions.has(f) && (type === 'fail' || type === 'info')
+      output === undefined && queryFunctions.has(f) && (type === 'fail' || type === 'info')
         ? undefined
         : this.#records[at]?.get(value),
     );
     addWholeCalls(calls, values, { start, end }, false, history);
+  }
+
+  #withFieldsAndOutputs(calls: readonly TableCall[], layout: TableLayout): TableCall[] {
+    return withAllFields(calls, layout, (text, name, row) => this.#records[row]?.get(name) ?? text).map(
+      (call, row) => {
+        const output = this.#outputs.get(row);
+        return output === undefined ? call : { ...call, output };
+      },
+    );
   }
 }
 

@@ -32,6 +32,8 @@ export class ImportedHistory {
   #keyed: boolean | undefined;
   /** Set by a reader that assigns processes to calls that have none. */
   areClientsUnknown = false;
+  /** See `ReadOptions.keepsFields`. */
+  keepsFields = false;
   /** The index of the last op in the file minus its position in the history. */
   #indexOffset = 0;
   #isRenumbered = false;

@@ -33,7 +33,9 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
   history.lines = lines;
   const clients = new Map<number, Client>();
   const add = (call: number, code: number, time: number): void => {
-    const isAnswered = code === typeCode.ok || !queries.has(f[call]!);
+    const output = calls.output.size === 0 ? undefined : calls.output.get(call);
+    const hasValue = code === typeCode.ok || output !== undefined || !queries.has(f[call]!);
+    const own = code === typeCode.ok ? (output ?? value[call]!) : value[call]!;
     const isAdded = history.addNumbers(
       -1,
       code,
@@ -42,7 +44,7 @@ export function addCalls(calls: CallColumns, history: ImportedHistory): void {
       f[call]!,
       key[call]!,
       node[call] ?? ABSENT,
-      isAnswered ? value[call]! : ABSENT,
+      hasValue ? own : ABSENT,
       code === INVOKE || error.size === 0 ? ABSENT : (error.get(call) ?? ABSENT),
       UNSEEN,
     );

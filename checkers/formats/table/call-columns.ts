@@ -15,6 +15,8 @@ export interface CallColumns {
   /** The fields that few calls have, by the number of the call. */
   readonly error: Map<number, number>;
   readonly ext: Map<number, NonNullable<Op['ext']>>;
+  /** The result, if it is recorded apart from the argument. */
+  readonly output: Map<number, number>;
   /** The type of the completion. */
   readonly type: Uint8Array;
   /** Nanoseconds since the first call began; NaN if the call did not end. */
@@ -33,6 +35,7 @@ export function callColumns(length: number, hasNodes: boolean): CallColumns {
     value: numbers(),
     error: new Map(),
     ext: new Map(),
+    output: new Map(),
     type: new Uint8Array(length),
     start: new Float64Array(length),
     end: new Float64Array(length),

@@ -15,7 +15,7 @@ import { importValue } from '../rules/imported-value.ts';
 import { addCalls, indeterminateCallsNote, makeTimesRelative } from './add-calls.ts';
 import { type CallColumns, callColumns, cellNumber, cellValue } from './call-columns.ts';
 import { scanTable } from './scan-table.ts';
-import { callsOf, type TableCall, valuesOf } from './table-calls.ts';
+import { callsOf, type TableCall, valuesOf, withAllFields } from './table-calls.ts';
 import type { TimeColumn } from './table-columns.ts';
 import { noteOfExtras } from './table-extras.ts';
 import { layoutOf, type TableLayout } from './table-layout.ts';
@@ -38,7 +38,7 @@ const bytesPerRow = 300;
  */
 export function readTable(file: { bytes: Buffer }, history: ImportedHistory): void {
   const { notes } = history;
-  const scanned = scanCalls(file.bytes, history);
+  const scanned = history.keepsFields ? undefined : scanCalls(file.bytes, history);
   if (scanned !== undefined) {
     file.bytes = Buffer.alloc(0);
     addCalls(scanned, history);
@@ -48,12 +48,13 @@ export function readTable(file: { bytes: Buffer }, history: ImportedHistory): vo
   const layout = layoutOf(text);
   if (layout === undefined) throw missingHeaderError(text);
   const rows = dataRows(text, layout);
-  const extras = noteOfExtras(layout, rows);
+  const extras = history.keepsFields ? undefined : noteOfExtras(layout, rows);
   if (extras !== undefined) notes.push(extras);
   const { start, end, time } = layout.columns;
   const columns = [start, end, time].filter((column) => column !== undefined);
   const hasCommas = commasInTimes(layout, rows, columns);
-  const calls = callsOf(layout, rows);
+  const known = callsOf(layout, rows);
+  const calls = history.keepsFields ? withAllFields(known, layout, cellValue) : known;
   const values = valuesOf(calls, layout.separator === ';', hasCommas, notes);
   if (start === undefined || end === undefined)
     addEvents(calls, values, time as TimeColumn, hasCommas === true, history);
@@ -201,6 +202,7 @@ function columnsOfCalls(
     columns.value[index] = dictionary.intern(importValue(values[index] ?? null));
     if (call.error !== '') columns.error.set(index, dictionary.intern({ code: call.error }));
     if (call.ext !== undefined) columns.ext.set(index, call.ext);
+    if (call.output !== undefined) columns.output.set(index, dictionary.intern(call.output ?? undefined));
   }
   makeTimesRelative(columns);
   return columns;

@@ -1,7 +1,7 @@
 // Interprets a table's cells.
 
 import { FormatError } from '../../history/history-file-error.ts';
-import type { Op } from '../../history/operation.ts';
+import { isOpField, type Op } from '../../history/operation.ts';
 import type { Json } from '../../json.ts';
 import { bare } from '../../json-errors.ts';
 import { conditionalCalls } from '../fields/field-roles.ts';
@@ -26,6 +26,8 @@ export interface TableCall extends Row {
   readonly isIndeterminate: boolean;
   /** The other cells that may change what the call means. */
   readonly ext: Op['ext'];
+  /** The result, if it is recorded apart from the argument. */
+  readonly output?: Json;
 }
 
 /** Functions whose value is their result and not their argument. */
@@ -147,4 +149,20 @@ export function noteOfPlaceholders(found: {
   const subject = count === 1 ? 'a value' : `${count} values`;
   const verb = count === 1 ? 'is' : 'are';
   return `${subject} such as ${bare(text)} (line ${line}) ${verb} treated as absent`;
+}
+
+/** The calls with all other columns as fields. `valueOf` reads a cell that is not empty. */
+export function withAllFields(
+  calls: readonly TableCall[],
+  { columns }: TableLayout,
+  valueOf: (text: string, name: string, row: number) => Json,
+): TableCall[] {
+  const others = columns.others.filter(({ name }) => !isOpField(name));
+  return calls.map((call, row) => {
+    const fields = others.flatMap(({ at, name }) => {
+      const text = call.cells[at] ?? '';
+      return text === '' ? [] : [[name, valueOf(text, name, row)] as const];
+    });
+    return fields.length === 0 ? call : { ...call, ext: { ...call.ext, ...Object.fromEntries(fields) } };
+  });
 }

@@ -8,7 +8,7 @@ import { emptyMap, entriesOf, put, type SortedMap, valueOf } from '../sorted-map
 import { allowedCalls, refuseInitial } from '../unsupported-input.ts';
 import { type Members, memberName, membersOf } from './map-members.ts';
 
-/** The values of all present keys. */
+/** A key whose value is null is absent. */
 type MapState = SortedMap<Json>;
 
 const name = 'map';
@@ -16,7 +16,7 @@ const name = 'map';
 /**
  * Calls are `read` (of a list of keys; returns `{key: value}` without absent keys), `write` (of `{key: value}`,
  * atomically) and `cas` (of `{key: [from, to]}`, all or nothing; a mismatch returns the same as a read of these
- * keys). A key may be a number: 0 is the same as "0". `initial` is `{key: value}`.
+ * keys). A key may be a number: 0 is the same as "0". Null means absent, so writing it deletes a key. `initial` is `{key: value}`.
  */
 export function map(initial: Json = {}): Model<MapState> {
   const members = membersOf(initial);
@@ -53,6 +53,7 @@ export function mapType(initial: Json = {}): ObjectType {
 
 function describe(state: MapState): string {
   return `{${entriesOf(state)
+    .filter(([, value]) => value !== null)
     .map(([key, value]) => `${JSON.stringify(key)}:${canonicalJson(value)}`)
     .join(',')}}`;
 }
@@ -113,7 +114,7 @@ function holds(state: MapState, keys: readonly string[], seen: Json): boolean {
   const others = new Map(members);
   return (
     members?.every(([key]) => keys.includes(key)) === true &&
-    keys.every((key) => sameValue(valueOf(state, key), others.get(key)))
+    keys.every((key) => sameValue(valueOf(state, key) ?? null, others.get(key) ?? null))
   );
 }
 

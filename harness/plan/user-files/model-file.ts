@@ -2,7 +2,9 @@
 
 import { createRequire, register } from 'node:module';
 import { basename, extname, resolve } from 'node:path';
-import { canonicalJson, type Json } from '../../../checkers/json.ts';
+import { type CustomModel, completeModel } from '../../../checkers/custom-model/complete-model.ts';
+import { ModelError } from '../../../checkers/custom-model/model-error.ts';
+import type { Json } from '../../../checkers/json.ts';
 import type { Model } from '../../../checkers/model.ts';
 import type { ModelEntry } from '../../../checkers/objects/registry.ts';
 import { InitialValueError } from '../../../checkers/objects/unsupported-input.ts';
@@ -16,9 +18,9 @@ export async function modelFromFile(path: string): Promise<ModelEntry> {
   const exported = await defaultExportOf(path, '--model');
   const make = (initial?: Json): Model<unknown> => {
     if (typeof exported === 'function' && (initial === undefined || exported.length > 0)) {
-      return withDefaults(path, callFactory(path, exported as (initial?: Json) => unknown, initial));
+      return modelOf(path, callFactory(path, exported as (initial?: Json) => unknown, initial));
     }
-    if (initial === undefined) return withDefaults(path, exported);
+    if (initial === undefined) return modelOf(path, exported);
     throw new InitialValueError(
       `${path} has its own init; export a function (initial) => model to receive the value`,
     );
@@ -36,27 +38,13 @@ function callFactory(path: string, factory: (initial?: Json) => unknown, initial
   }
 }
 
-function withDefaults(path: string, exported: unknown): Model<unknown> {
-  const model = Object(exported) as Partial<Model<unknown>>;
-  if (typeof model.init !== 'function' || typeof model.step !== 'function') {
-    throw new UsageError(
-      `--model ${path}: its default export must be an object with the functions init() and step(state, call, result)`,
-    );
+function modelOf(path: string, exported: unknown): Model<unknown> {
+  try {
+    return completeModel(exported as CustomModel<unknown>, basename(path, extname(path)));
+  } catch (error) {
+    if (!(error instanceof ModelError)) throw error;
+    throw new UsageError(`--model ${path}: its default export is wrong: ${error.message}`);
   }
-  const describe = (state: unknown): string =>
-    state === undefined ? 'absent' : canonicalJson(state as Json);
-  const defaults = {
-    name: basename(path, extname(path)),
-    keyed: true,
-    key: describe,
-    describe,
-    isObserver: () => false,
-  };
-  const missing = Object.entries(defaults).filter(([name]) => !(name in model));
-  // A copy would lose the methods of a class.
-  return missing.length === 0
-    ? (model as Model<unknown>)
-    : Object.assign(Object.create(model), Object.fromEntries(missing));
 }
 
 /** Runs in a separate thread. A package may import itself by name. */

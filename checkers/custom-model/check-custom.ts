@@ -1,0 +1,25 @@
+// The library's checking functions, which accept the same models as `--model FILE`.
+
+import type { Budget, Checker, CheckResult } from '../checker.ts';
+import type { History } from '../history/history.ts';
+import { type CheckOptions, check as checkComplete } from '../linearizability/check.ts';
+import { linearizable as linearizableComplete } from '../linearizability/linearizable.ts';
+import { type CustomModel, completeModel } from './complete-model.ts';
+
+/**
+ * Checks that the history is linearizable. Invalid is a proof, given a correct recording. The verdict is unknown if the budget
+ * ran out, no operation succeeded, or the model does not support a call. Rejects with a ModelError if the model is broken.
+ */
+export async function check<State>(
+  history: History,
+  model: CustomModel<State>,
+  budget: Budget,
+  options: CheckOptions = {},
+): Promise<CheckResult> {
+  return checkComplete(history, completeModel(model), budget, options);
+}
+
+/** {@link check} as a checker. */
+export function linearizable<State>(options: { readonly model: CustomModel<State> } & CheckOptions): Checker {
+  return linearizableComplete({ ...options, model: completeModel(options.model) });
+}

@@ -1,0 +1,160 @@
+// Turns a user's model into one that the searches can rely on: it has every member, is deterministic, and reports its own bugs.
+
+import type { Call, Result } from '../history/operation.ts';
+import { illegal, legal, type Model, type Step } from '../model.ts';
+import { ModelError } from './model-error.ts';
+import { stateText } from './state-text.ts';
+
+/** A {@link Model} as users write it: everything but `step` and the initial state has a default. */
+export type CustomModel<State> = Partial<Omit<Model<State>, 'init' | 'step'>> & {
+  /** Must not change `state`. A nondeterministic model returns all possible steps; none means that the call is illegal. */
+  step(state: State, call: Call, result: Result | undefined): Step<State> | readonly Step<State>[];
+} & ({ init(): State } | { initialStates(): readonly State[] });
+
+/** The states that a nondeterministic model may be in, by key. There are at least two. */
+class Alternatives {
+  readonly states: ReadonlyMap<string, unknown>;
+
+  constructor(states: ReadonlyMap<string, unknown>) {
+    this.states = states;
+  }
+}
+
+const statesOf = (state: unknown): readonly unknown[] =>
+  state instanceof Alternatives ? [...state.states.values()] : [state];
+
+/** Built-in models are returned as they are. Throws ModelError, as do the functions of the result. */
+export function completeModel<State>(custom: CustomModel<State>, defaultName = 'model'): Model<unknown> {
+  if (Object(custom).type !== undefined) return custom as Model<unknown>;
+  const model = withDefaults(custom, defaultName) as Model<unknown>;
+  const keyOf = cachedKeys(model);
+  const merge = (states: readonly unknown[]): unknown => {
+    if (states.length === 1) return states[0];
+    const byKey = new Map(states.map((state) => [JSON.stringify(keyOf(state)), state]));
+    return byKey.size === 1 ? states[0] : new Alternatives(byKey);
+  };
+  const { fromAnyState } = model;
+  return extend(model, {
+    readsFields: true,
+    isKeyedByDefault: custom.keyed === undefined,
+    init: () => merge('initialStates' in custom ? initialStatesOf(custom) : [custom.init()]),
+    step(state, call, result) {
+      const steps = statesOf(state).flatMap((each) => checkedSteps(model, keyOf, each, call, result));
+      const next = steps.flatMap((step) => (step.ok ? [step.state] : []));
+      if (next.length > 0) return legal(merge(next));
+      return illegal(() => {
+        const reasons = new Set(steps.flatMap((step) => (step.ok ? [] : reasonOf(step.why))));
+        return [...reasons].slice(0, 3).join(', or ') || `the model does not allow this ${call.f}`;
+      });
+    },
+    key: (state) =>
+      state instanceof Alternatives ? `\0${[...state.states.keys()].sort().join()}` : keyOf(state),
+    describe: (state) =>
+      statesOf(state)
+        .map((each) => model.describe(each))
+        .join(' or '),
+    ...(fromAnyState && { fromAnyState: () => completeModel(fromAnyState.call(model), model.name) }),
+  });
+}
+
+/** Adds the missing members, and nothing else. Throws ModelError. */
+export function withDefaults<State>(custom: CustomModel<State>, defaultName = 'model'): CustomModel<State> {
+  const { init, initialStates, step } = Object(custom) as Record<string, unknown>;
+  if (typeof (initialStates ?? init) !== 'function' || typeof step !== 'function')
+    throw new ModelError('a model must be an object with the functions init() and step(state, call, result)');
+  const describe = (state: State): string => (custom.key === undefined ? stateText(state) : textOrKey(state));
+  const textOrKey = (state: State): string => {
+    try {
+      return stateText(state);
+    } catch {
+      return String(custom.key?.(state));
+    }
+  };
+  const defaults = {
+    name: defaultName,
+    keyed: true,
+    key: (state: State) => stateText(state),
+    describe,
+    isObserver: () => false,
+  };
+  const missing = Object.entries(defaults).filter(([name]) => Reflect.get(custom, name) === undefined);
+  return extend(custom, Object.fromEntries(missing));
+}
+
+/** A copy with other members. Unlike a spread, it keeps the methods of a class, bound to their instance. */
+function extend<Base extends object>(base: Base, members: Partial<Base>): Base {
+  const copy: Record<string, unknown> = {};
+  for (
+    let owner: object | null = base;
+    owner !== null && owner !== Object.prototype;
+    owner = Object.getPrototypeOf(owner)
+  ) {
+    for (const name of Object.getOwnPropertyNames(owner)) {
+      const member: unknown = Reflect.get(base, name);
+      if (name !== 'constructor') copy[name] = typeof member === 'function' ? member.bind(base) : member;
+    }
+  }
+  return { ...copy, ...members } as Base;
+}
+
+function initialStatesOf<State>(custom: { initialStates(): readonly State[] }): readonly State[] {
+  const states: unknown = custom.initialStates();
+  if (Array.isArray(states) && states.length > 0) return states as State[];
+  throw new ModelError('initialStates must return an array with at least one state');
+}
+
+type KeyOf = Model<unknown>['key'];
+
+/** Remembers the key that each state had when it was first seen, which also reveals later changes. */
+function cachedKeys(model: Model<unknown>): KeyOf {
+  const keys = new WeakMap<object, string | number>();
+  return (state) => {
+    if (!isMutable(state)) return model.key(state);
+    const key = keys.get(state) ?? model.key(state);
+    keys.set(state, key);
+    return key;
+  };
+}
+
+function isMutable(state: unknown): state is object {
+  return typeof state === 'object' && state !== null;
+}
+
+function checkedSteps(
+  model: Model<unknown>,
+  keyOf: KeyOf,
+  state: unknown,
+  call: Call,
+  result: Result | undefined,
+): readonly Step<unknown>[] {
+  const keyBefore = isMutable(state) ? keyOf(state) : undefined;
+  let returned: unknown;
+  try {
+    returned = model.step(state, call, result);
+  } catch (cause) {
+    const outcome = result === undefined ? ' with an unknown outcome (result is undefined)' : '';
+    throw new ModelError(
+      `step threw for ${call.f}${outcome}: ${cause instanceof Error ? cause.message : String(cause)}`,
+      { cause },
+    );
+  }
+  if (isMutable(state) && model.key(state) !== keyBefore)
+    throw new ModelError(
+      `step changed its state for ${call.f}; return a changed copy, because the search returns to earlier states`,
+    );
+  const steps: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
+  if (steps.every(isStep)) return steps;
+  throw new ModelError(
+    `step returned no step for ${call.f}; return legal(state), illegal(() => reason), or an array of these`,
+  );
+}
+
+function isStep(step: unknown): step is Step<unknown> {
+  return typeof Object(step).ok === 'boolean';
+}
+
+/** Models in JavaScript may give a string, or no reason. */
+function reasonOf(why: unknown): readonly string[] {
+  const reason: unknown = typeof why === 'function' ? why() : why;
+  return typeof reason === 'string' ? [reason] : [];
+}

@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { budget } from '../checker.ts';
+import { History, type NewOp } from '../history/history.ts';
+import { illegal, legal } from '../model.ts';
+import { checkModel } from '../model-test/check-model.ts';
+import { OnlineChecker } from '../online/online-checker.ts';
+import { check } from './check-custom.ts';
+import type { CustomModel } from './complete-model.ts';
+
+type Event = Omit<NewOp, 'time' | 'type' | 'process'>;
+
+/** Calls one after another, each with the members that its completion adds. */
+const sequential = (...calls: readonly (readonly [Event, Partial<Event>?])[]): History =>
+  History.of(
+    calls.flatMap(([call, completion], time): NewOp[] => [
+      { time, type: 'invoke', process: 0, ...call },
+      { time, type: 'ok', process: 0, ...call, ...completion },
+    ]),
+  );
+const write = (value: number, key = 'a') => [{ f: 'write', key, value }] as const;
+const read = (value: number, key = 'a') => [{ f: 'read', key }, { value }] as const;
+const checked = <State>(history: History, model: CustomModel<State>) => check(history, model, budget({}));
+
+const cell: CustomModel<unknown> = {
+  init: () => 0,
+  step(state, call, result) {
+    if (call.f === 'write') return legal(call.value);
+    return result === undefined || result.value === state ? legal(state) : illegal(() => `it held ${state}`);
+  },
+};
+
+/** A write may be lost, but the next read shows whether it was. */
+const lossy: CustomModel<unknown> = {
+  init: () => 0,
+  step(state, call, result) {
+    if (call.f === 'write') return [legal(state), legal(call.value)];
+    return result === undefined || result.value === state ? [legal(state)] : [];
+  },
+};
+
+describe('a model with only init and step', () => {
+  const twoKeys = sequential(write(1), read(0, 'b'));
+
+  it('is split by key, and says so', async () => {
+    expect(await checked(twoKeys, cell)).toMatchObject({
+      validity: 'valid',
+      summary: expect.stringContaining('keyed: false'),
+    });
+    expect((await checked(twoKeys, { ...cell, keyed: true })).summary).not.toContain('split');
+    expect((await checked(sequential(write(1), read(1)), cell)).summary).not.toContain('split');
+    expect((await checked(twoKeys, { ...cell, keyed: false })).validity).toBe('invalid');
+  });
+
+  it('works online and in checkModel', () => {
+    const online = new OnlineChecker(cell);
+    for (const op of sequential(write(1), read(2))) online.append(op);
+    expect(online.finish().validity).toBe('invalid');
+    const calls = [{ f: 'read' }, { f: 'write', value: 1 }];
+    expect([cell, lossy].flatMap((model) => checkModel(model, { calls }))).toEqual([]);
+  });
+
+  it('may be an instance with private members and a Map as its state', async () => {
+    class Cells {
+      readonly keyed = false;
+      readonly #empty = new Map<unknown, unknown>();
+      init = () => this.#empty;
+      step(state: Map<unknown, unknown>, ...[call, result]: [Event, { value?: unknown } | undefined]) {
+        if (call.f === 'write') return legal(new Map(state).set(call.key, call.value));
+        return result?.value === (state.get(call.key) ?? this.#empty.size)
+          ? legal(state)
+          : illegal(() => 'no');
+      }
+    }
+    expect((await checked(sequential(write(1), read(1), read(0, 'b')), new Cells())).validity).toBe('valid');
+    expect((await checked(sequential(write(1), read(0)), new Cells())).validity).toBe('invalid');
+  });
+
+  it('gets the extra fields of both events', async () => {
+    const seen: unknown[] = [];
+    const history = sequential([{ f: 'cas', ext: { old: 1 } }, { ext: { revision: 2, mismatch: true } }]);
+    await checked(history, {
+      init: () => 0,
+      step: (state, call, result) => legal(state + 0 * seen.push([call, result])),
+    });
+    expect(seen).toContainEqual([{ f: 'cas', old: 1 }, { revision: 2 }]);
+  });
+});
+
+describe('a nondeterministic model', () => {
+  it.each([
+    [[write(1), read(0)], 'valid'],
+    [[write(1), write(2), read(1), read(1)], 'valid'],
+    [[write(1), read(0), read(1)], 'invalid'],
+    [[write(1), read(2)], 'invalid'],
+  ])('finds %j %s', async (calls, validity) => {
+    expect((await checked(sequential(...calls), lossy)).validity).toBe(validity);
+  });
+
+  it('may have several initial states', async () => {
+    const model = { initialStates: () => [1, 2], step: cell.step };
+    expect((await checked(sequential(read(2), read(2)), model)).validity).toBe('valid');
+    expect((await checked(sequential(read(2), read(1)), model)).validity).toBe('invalid');
+  });
+});
+
+it.each<[string, () => unknown, (state: never) => unknown]>([
+  ['step changed its state', () => [], (state: number[]) => legal(state.push(1) && state)],
+  [
+    'step changed its state',
+    () => ({ all: new Set() }),
+    (state: { all: Set<number> }) => legal({ all: state.all.add(1) }),
+  ],
+  ['step returned no step', () => 0, (state) => [true, state]],
+  ['step returned no step', () => 0, () => {}],
+  ['step threw for write', () => null, (state: number[]) => state.length],
+  ['add a function key', () => new Date(0), legal],
+])('a broken model is an error: %s', async (message, init, step) => {
+  const model = { init, step } as CustomModel<unknown>;
+  await expect(checked(sequential(write(1)), model)).rejects.toMatchObject({
+    name: 'ModelError',
+    message: expect.stringContaining(message),
+  });
+});
