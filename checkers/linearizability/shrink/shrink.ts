@@ -76,11 +76,11 @@ export function shrink<State>(subhistory: Subhistory<State>, decision: Invalid, 
   if (known.length > MAX_LISTED_OPERATIONS && budget.giveUp(0) !== undefined)
     return { operations: known, culprit, start: 'initial', shape: 'other', refusals: [] };
   const timedLimits = { ...limits, budget: withDeadline(SHRINK_TIMEOUT_MS, budget) };
-  const few = minimize(model, known, { operations, culprit }, timedLimits);
-  if (few.operations.length <= MAX_READABLE_OPERATIONS) return few;
+  const minimized = minimize(model, known, { operations, culprit }, timedLimits);
+  if (minimized.operations.length <= MAX_READABLE_OPERATIONS) return minimized;
   const refusals = refusalsOf(model, known, culprit, limits);
-  if (refusals === undefined && few.operations.length <= MAX_LISTED_OPERATIONS) return few;
-  return { ...few, refusals: refusals ?? [] };
+  if (refusals === undefined && minimized.operations.length <= MAX_LISTED_OPERATIONS) return minimized;
+  return { ...minimized, refusals: refusals ?? [] };
 }
 
 export function invalidityTest<State>(model: Model<State>, limits: Limits): IsInvalid {
