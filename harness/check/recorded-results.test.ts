@@ -7,13 +7,20 @@ const _ = undefined;
 const write = (value: unknown): Line => ['write', value, value];
 const read = (value?: unknown): Line => ['read', _, value];
 
+it.each([
+  [{}, /^VALID/],
+  [{ a: null, b: null }, /^VALID/],
+  [{ a: 1 }, /^INVALID/],
+])('after null was written to a map, a read of %j is %s', async (result, verdict) => {
+  const lines = jsonLines(['write', { a: 1 }], ['write', { a: null }], ['read', ['a', 'b'], result]);
+  expect(await checkText(lines, '--model map')).toMatch(verdict);
+});
+
 describe('the result of an update', () => {
   it.each<[flags: string, update: Line, observation: Line, before?: Line]>([
     ['--model cas-register', ['cas', [1, 2]], read(2), write(1)],
     ['--model versioned-register --no-versioned', ['cas', [1, 2]], read([2, 2]), write(1)],
     ['--model map', ['cas', { a: [null, 2] }], ['read', ['a'], { a: 2 }]],
-    ['--model map', ['write', { a: null }], ['read', ['a'], {}]],
-    ['--model map', ['write', { a: null }], ['read', ['a', 'b'], { a: null, b: null }]],
     ['--model mutex', ['lock'], ['unlock']],
     ['--model fenced-lock', ['acquire', 'a'], ['release', 'a']],
     ['--model queue', ['enqueue', 3], ['dequeue', _, 3]],
