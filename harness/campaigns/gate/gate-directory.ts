@@ -38,7 +38,7 @@ const gateSchema = v.looseObject({
           conclusion: v.picklist(conclusions),
           sentence: v.string(),
           ms: v.number(),
-          directory: v.exactOptional(v.string()),
+          folder: v.exactOptional(v.string()),
           violations: v.array(v.looseObject({ sentence: v.string() })),
         }),
       ),
