@@ -1,7 +1,7 @@
-// The interface of checkers, the budget of a check, and the composition of several checkers.
+// The checker interface, check budgets, and checker composition.
 
 import { HeapGuard, heapLimitBytes } from './budget/heap-limit.ts';
-import { HeldMemory } from './budget/measure-memory.ts';
+import { MemoryMonitor } from './budget/measure-memory.ts';
 import type { ConsistencyReport } from './consistency/consistency-report.ts';
 import type { Counterexample } from './counterexample.ts';
 import { ModelError } from './custom-model/model-error.ts';
@@ -44,7 +44,7 @@ export type UnknownReason =
   | { readonly of: 'fault'; readonly name: string; readonly tries: number }
   /** A fault that was active only on links that the system does not use. */
   | { readonly of: 'links'; readonly name: string }
-  /** A function of which no operation succeeded at that time, or ever. */
+  /** A function that never succeeded in the given period. */
   | { readonly of: 'function'; readonly f: string; readonly when: 'before' | 'during' | 'after' | 'ever' };
 
 /** A violation that has no counterexample among the operations, such as a crash. */
@@ -86,7 +86,7 @@ export function distinctViolations(violations: readonly NamedViolation[]): reado
   return [...byName.values()];
 }
 
-/** The most severe validity. Without any it is unknown: an unchecked history is not valid. */
+/** The most severe validity, or unknown if there are none: an unchecked history is not valid. */
 export function worst(validities: Iterable<Validity>): Validity {
   let result: Validity | undefined;
   for (const validity of validities) {
@@ -111,7 +111,7 @@ export function compose(checkers: Readonly<Record<string, Checker>>): Checker {
 
 async function checkSafely(checker: Checker, history: History, budget: Budget): Promise<CheckResult> {
   try {
-    // Checkers of users are not always type-checked.
+    // Custom checkers are not always type-checked.
     const { validity, summary, ...more } = Object(
       await checker.check(history, budget),
     ) as Partial<CheckResult>;
@@ -138,7 +138,7 @@ async function checkSafely(checker: Checker, history: History, budget: Budget): 
   }
 }
 
-/** Joins results: the most severe validity, with the sentences of the parts that have it. */
+/** Combines results: the most severe validity, with the summaries of the parts that have it. */
 export function join(parts: Readonly<Record<string, CheckResult>>): CheckResult {
   const results = Object.values(parts);
   const validity = worst(results.map((part) => part.validity));
@@ -153,8 +153,9 @@ export function join(parts: Readonly<Record<string, CheckResult>>): CheckResult 
 }
 
 /**
- * A budget of `timeMs` milliseconds from now and of memory, with a poll for interruption. If the heap of Node.js is nearly
- * full, the budget counts as exhausted whatever its limits, so that the result is unknown instead of a killed process.
+ * A budget of `timeMs` milliseconds from now and `memoryBytes` of memory, which also polls for interruption.
+ * If the Node.js heap is nearly full, the budget counts as exhausted whatever its limits, so that the result
+ * is unknown instead of a crash.
  */
 export function budget(limits: {
   timeMs?: number;
@@ -164,7 +165,7 @@ export function budget(limits: {
   const { timeMs, memoryBytes } = limits;
   const deadline = timeMs === undefined ? Infinity : performance.now() + timeMs;
   const heap = new HeapGuard();
-  const held = memoryBytes === undefined ? undefined : new HeldMemory(memoryBytes);
+  const memory = memoryBytes === undefined ? undefined : new MemoryMonitor(memoryBytes);
   let heapWasFull = false;
   return {
     giveUp(bytes) {
@@ -175,7 +176,7 @@ export function budget(limits: {
         heapWasFull = true;
         return 'memory';
       }
-      if (held?.isOver(now) === true) return 'memory';
+      if (memory?.pollExceeded(now) === true) return 'memory';
       return now > deadline ? 'time' : undefined;
     },
     timeLeftMs: () => Math.max(0, deadline - performance.now()),
@@ -189,7 +190,7 @@ export function budget(limits: {
   };
 }
 
-/** The same budget, limited to `ms` milliseconds from now. */
+/** Limits a budget to `ms` milliseconds from now. */
 export function withDeadline(ms: number, budget: Budget): Budget {
   const deadline = performance.now() + ms;
   return {
@@ -197,7 +198,7 @@ export function withDeadline(ms: number, budget: Budget): Budget {
   };
 }
 
-/** The same budget with `ms` more time. */
+/** Extends a budget's deadline by `ms` milliseconds. */
 export function withMoreTime(ms: number, budget: Budget): Budget {
   const deadline = performance.now() + (budget.timeLeftMs?.() ?? 0) + ms;
   return {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { HeldMemory } from './measure-memory.ts';
+import { MemoryMonitor } from './measure-memory.ts';
 
 const MB = 2 ** 20;
 
 /** A thread that holds `live` and `garbage` megabytes. The allowance for other memory is 32 MB. */
 function thread(allowed: number, share = allowed) {
   const world = { live: 10, garbage: 0, collections: 0, now: 0 };
-  const held = new HeldMemory(
+  const held = new MemoryMonitor(
     allowed * MB,
     share * MB,
     () => (world.live + world.garbage) * MB,
@@ -17,7 +17,7 @@ function thread(allowed: number, share = allowed) {
   );
   const look = (): boolean => {
     world.now += 5;
-    return held.isOver(world.now);
+    return held.pollExceeded(world.now);
   };
   return { world, look };
 }
@@ -76,8 +76,8 @@ describe('the memory of a thread', () => {
 
   it('is measured every five milliseconds', () => {
     let looks = 0;
-    const held = new HeldMemory(MB, MB, () => ++looks);
-    for (let now = 0; now < 20; now++) held.isOver(now);
+    const held = new MemoryMonitor(MB, MB, () => ++looks);
+    for (let now = 0; now < 20; now++) held.pollExceeded(now);
     expect(looks).toBe(1 + 4);
   });
 });

@@ -12,7 +12,7 @@ const POLL_INTERVAL_MS = 5;
 /** Returns the size of the heap and the arrays of a thread in bytes, including garbage. */
 export type ReadUsage = () => number;
 
-export class HeldMemory {
+export class MemoryMonitor {
   readonly #allowed: number;
   readonly #share: number;
   readonly #read: ReadUsage;
@@ -44,7 +44,7 @@ export class HeldMemory {
    * Whether the thread uses more memory than allowed. Returns true only once: the search then frees its
    * memory, and the next one may begin. `now` is a `performance.now()` timestamp.
    */
-  isOver(now: number): boolean {
+  pollExceeded(now: number): boolean {
     if (now - this.#measuredAt < POLL_INTERVAL_MS) return false;
     this.#measuredAt = now;
     const held = this.#read() - this.#before;

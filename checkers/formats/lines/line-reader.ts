@@ -91,7 +91,7 @@ export class LineReader {
   }
 
   /**
-   * Appends the op on the line that begins at `start`. Returns the start of the next line, or OTHER if nothing was appended. `bytes`
+   * Appends the op on the line at `start`. Returns the start of the next line, or FALLBACK if nothing was appended. `bytes`
    * are complete lines of valid UTF-8, and `view` has the same bytes.
    */
   read(bytes: Buffer, view: DataView, start: number): number {
