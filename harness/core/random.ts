@@ -33,30 +33,45 @@ export function philox2x32(counter0: number, counter1: number, key: number): rea
   return [left, right];
 }
 
-/** An immutable stream of random numbers: `draw(n)` always returns the same nth number. */
+/** Lets a running test change to another seed: a change alters all later draws of the streams that share the salt. */
+export class Salt {
+  key = 0;
+
+  change(seed: number): void {
+    this.key = 1 + Stream.of(seed).integer(0, 0xffffffff);
+  }
+
+  reset(): void {
+    this.key = 0;
+  }
+}
+
+/** An immutable stream of random numbers: `draw(n)` returns the same nth number for as long as its salt is unchanged. */
 export class Stream {
   readonly #key: number;
   readonly #lane: number;
+  readonly #salt: Salt | undefined;
 
-  private constructor(key: number, lane: number) {
+  private constructor(key: number, lane: number, salt: Salt | undefined) {
     this.#key = key;
     this.#lane = lane;
+    this.#salt = salt;
   }
 
-  static of(seed: number): Stream {
-    return new Stream(seed >>> 0, Math.floor(seed / 0x100000000) >>> 0);
+  static of(seed: number, salt?: Salt): Stream {
+    return new Stream(seed >>> 0, Math.floor(seed / 0x100000000) >>> 0, salt);
   }
 
   fork(name: string | number): Stream {
     let key = this.#key;
     let lane = this.#lane;
     for (const character of `/${name}`) [key, lane] = philox2x32(key, lane, character.codePointAt(0) ?? 0);
-    return new Stream(key, lane);
+    return new Stream(key, lane, this.#salt);
   }
 
   /** The nth number, in [0, 1), with 53 bits of precision. */
   draw(n: number): number {
-    const [high, low] = philox2x32(n >>> 0, this.#lane, this.#key);
+    const [high, low] = philox2x32(n >>> 0, this.#lane, this.#key ^ (this.#salt?.key ?? 0));
     return ((high >>> 5) * 0x4000000 + (low >>> 6)) / 0x20000000000000;
   }
 

@@ -5,7 +5,7 @@ import { systemNamed } from '../../cluster/systems/registry.ts';
 import { type DockerOptions, dockerEnvironment } from '../../docker/provider.ts';
 import { defined } from '../core/defined.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
-import { type EnvironmentName } from '../core/environment-traits.ts';
+import { type EnvironmentName, traitsOf } from '../core/environment-traits.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { missingLocally } from '../environments/local/missing-capabilities.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
@@ -85,6 +85,13 @@ export function dockerOptions({
 /** Built-in systems have their own simulator, which runs on every platform. */
 function isBuiltIn(system: TestConfig['system'] = 'register'): boolean {
   return (typeof system === 'string' ? systemNamed(system)?.isOurs : system.isBuiltIn) === true;
+}
+
+/** Whether the test runs in the simulator for Linux binaries. */
+export function simulatesStore(config: TestConfig): boolean {
+  const { environment = settings.environment.default } = config;
+  const isNamed = typeof environment === 'string';
+  return (!isNamed || traitsOf(environment).isDeterministic) && environmentOf(config, 0) === linuxSimulator;
 }
 
 export function environmentOf(config: TestConfig, seed: number): EnvironmentProvider {

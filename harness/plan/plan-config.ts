@@ -1,6 +1,7 @@
 // Plans a test whose config may name files or a running cluster: loads the adapter, the workload and recorded faults, and finds the nodes.
 
 import { UsageError } from '../core/errors.ts';
+import type { PlanSummary } from '../run/finished-run.ts';
 import type { TestPlan } from '../run/test-plan.ts';
 import { toSavedConfig } from './config/saved-config.ts';
 import { type TestConfig, withDefaults } from './config/test-config.ts';
@@ -32,6 +33,9 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const system = await loadSystem(asked);
   const given = withImageEnvironment(asked, system.system ?? asked.system);
   const recorded = given.faults === undefined ? undefined : await recordedFaults(given.faults);
+  const exact = recorded?.exactConfig?.(given);
+  if (exact !== undefined && recorded !== undefined)
+    return { ...(await planExact(exact, recorded.plan)), recording: recorded.recording };
   const recording = recorded?.recording;
   const config = await withRunningNodes(recording === undefined ? given : withRecording(given, recording));
   refuseEndlessWarmUp(config);
@@ -53,6 +57,11 @@ export async function planConfig(asked: TestConfig): Promise<PlannedTest> {
   const summary = { ...plan.summary, ...(recording.isFinding && { isOnceEnough: true as const }) };
   const repeated = { ...plan, summary, schedule: recordedSchedule(recording), ...(script && { script }) };
   return { plan: repeated, warnings, recording };
+}
+
+async function planExact(config: TestConfig, recorded: PlanSummary | undefined): Promise<PlannedTest> {
+  const { plan, warnings } = await planConfig(config);
+  return { plan, warnings: [...warnings, ...(recorded ? otherSystemWarnings(recorded, plan.summary) : [])] };
 }
 
 function withSavedConfig(plan: TestPlan, given: TestConfig): TestPlan {

@@ -7,7 +7,7 @@ import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey } from '../../workloads/registry.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
-import { Stream } from '../core/random.ts';
+import { Salt, Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
 import { entryNamed } from '../core/unknown-name.ts';
 import { attachedSystem } from '../environments/attach/attached-system.ts';
@@ -30,6 +30,8 @@ import {
 } from './config/test-config.ts';
 import { environmentOf, environments } from './environments.ts';
 import { defaultFaultsOf } from './faults/default-faults.ts';
+import { simulatedTiming } from './faults/simulated-timing.ts';
+import { withVariations } from './faults/variations.ts';
 import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
@@ -41,7 +43,14 @@ const SECOND = 1000;
 const CALM_MS = 5 * SECOND;
 
 /** Throws UsageError for a config that cannot be run. `planConfig` also accepts paths, and saves the config in the plan. */
-export function planTest(given: TestConfig): TestPlan {
+export function planTest(config: TestConfig): TestPlan {
+  const salt = new Salt();
+  const plan = planUnvaried(config, salt);
+  const timing = plan.environment.simulatesController === true && simulatedTiming(config);
+  return withVariations({ ...plan, ...timing, salt }, config);
+}
+
+function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const { checkMemoryMiB: _, ...withoutBudget } = given;
   validateValues(withoutBudget);
   const config = withDefaults(given);
@@ -50,13 +59,13 @@ export function planTest(given: TestConfig): TestPlan {
   const nodes = nodeNames(config.nodes ?? entry?.nodes.default ?? 5, config.bin !== undefined);
   // Comes from the operating system. This is the only random choice that the seed does not determine.
   const seed = config.seed ?? crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+  const stream = Stream.of(seed, salt);
   const named = environments.find(({ name }) => name === config.environment);
   const nemesis = config.nemesis ?? defaultFaultsOf(config);
   const wanted = splitTargets((nemesis.length === 0 ? ['none'] : nemesis).join(','), nodes);
   const { bin } = config;
   const provider = environmentOf(config, seed);
-  const program =
-    bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, Stream.of(seed));
+  const program = bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, stream);
   const environment = program?.environment ?? provider;
   const own = program?.system ?? systemOf(config, entry);
   const faults = parseFaultNames(wanted.names, {
@@ -71,17 +80,9 @@ export function planTest(given: TestConfig): TestPlan {
       '--system is required for a running cluster: name a system, such as etcd, or an adapter',
     );
   const system = environment.attached === undefined ? own : attachedSystem(own);
-  const workload = workloadOf(config, system, { nodes: nodes.length, concurrency, seed });
-  refuseImpossible({
-    config,
-    environment,
-    system,
-    entry,
-    workload,
-    faults,
-    nodes: nodes.length,
-    concurrency,
-  });
+  const size = { nodes: nodes.length, concurrency };
+  const workload = workloadOf(config, system, { ...size, stream });
+  refuseImpossible({ config, environment, system, entry, workload, faults, ...size });
   const allowed = allowing(checkerSpecOf(workload), config.allow);
   const spec = config.consistency === undefined ? allowed : requireLevel(allowed, config.consistency);
   const mutant = config.mutant === undefined ? undefined : mutantNamed(config.mutant);
@@ -178,7 +179,7 @@ function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | u
 function workloadOf(
   { workload, values, opsPerKey, rereadKeys }: ResolvedConfig,
   system: System,
-  size: { readonly nodes: number; readonly concurrency: number; readonly seed: number },
+  size: { readonly nodes: number; readonly concurrency: number; readonly stream: Stream },
 ): Workload {
   if (typeof workload === 'object') return workload;
   const sizes = {
@@ -187,7 +188,7 @@ function workloadOf(
     values,
     opsPerKey: opsPerKey ?? defaultOpsPerKey,
     ...(rereadKeys && { rereadKeys }),
-    stream: Stream.of(size.seed).fork('workload'),
+    stream: size.stream.fork('workload'),
   };
   if (typeof workload === 'function') return workload(sizes);
   const entry = entryNamed('workload', workload, allWorkloads);

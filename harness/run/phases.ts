@@ -26,6 +26,8 @@ export interface ScheduleOptions {
    * schedule.
    */
   readonly schedule?: OpGenerator;
+  /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
+  readonly faultCalls?: OpGenerator;
   /** Operations per second of all clients together. */
   readonly rate: number;
   /** The length of the warm-up and the faults together. The other phases come after it. */
@@ -41,13 +43,12 @@ export interface ScheduleOptions {
 
 export function runPhases(options: ScheduleOptions): OpGenerator {
   const { workload, faults, timeLimitMs, warmUpMs, calmMs, finalMs, recovery } = options;
-  const atRandom = () =>
-    during(sleep(Math.max(0, timeLimitMs - warmUpMs)), any(...faults.map((fault) => fault.generator)));
+  const calls = options.faultCalls ?? any(...faults.map((fault) => fault.generator));
   const script = phases(
     mark('warm-up'),
     sleep(warmUpMs),
     mark('main'),
-    options.schedule ?? atRandom(),
+    options.schedule ?? during(sleep(Math.max(0, timeLimitMs - warmUpMs)), calls),
     mark('recovery'),
     ...faults.map((fault) => fault.recovery),
     repeat({ f: 'await-leader' }, 1),
@@ -57,14 +58,14 @@ export function runPhases(options: ScheduleOptions): OpGenerator {
     workload.generator,
     stagger(1000 / options.rate, options.stream.fork('stagger')),
     onClients,
-    options.restraint ?? ((calls) => calls),
+    options.restraint ?? ((same) => same),
   );
   // The empty phase keeps clients working until the wait has ended.
   const wait = pipe(phases(repeat({ f: awaitRecoveryCall }, 1), none), onNemesis);
   const main = pipe(
     script,
     onNemesis,
-    recovery === undefined ? (calls) => calls : ifStalled(recovery.writes, wait),
+    recovery === undefined ? (same) => same : ifStalled(recovery.writes, wait),
   );
   const work = phases(during(main, traffic), pipe(mark('final'), onNemesis));
   const timedOut = pipe(mark(finalTimeoutMark), onNemesis);

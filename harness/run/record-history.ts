@@ -4,15 +4,15 @@
 import type { Capability, Environment, Node } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
-import { Stream } from '../core/random.ts';
 import type { System } from '../core/system.ts';
-import type { Clock } from '../core/time/clock.ts';
+import { type Clock, nanosPerMs } from '../core/time/clock.ts';
 import { clockFromNow, type RunTime, realTime } from '../core/time/run-time.ts';
 import { AssertionCollector } from './assertions/assertion-collector.ts';
 import { formationFailure } from './failures/formation-failure.ts';
 import { neverServed, seeLog, startError } from './failures/start-errors.ts';
 import type { HarnessMeasures } from './finished-run.ts';
 import { type InterpreterReport, interpret } from './interpreter/interpreter.ts';
+import { stoppedCalls } from './interpreter/stopped-calls.ts';
 import { awaitRecovery } from './liveness/await-recovery.ts';
 import { awaitLeader } from './nemesis/await-leader.ts';
 import { composeNemesis, type NamedNemesis } from './nemesis/compose.ts';
@@ -27,6 +27,7 @@ import { watchLogs } from './observers/watch-logs.ts';
 import { runPhases } from './phases.ts';
 import { keepCrashedData, keepLogs } from './run-directory/keep-files.ts';
 import type { RunState } from './run-state.ts';
+import { runStreams } from './run-streams.ts';
 import { type StatusSampler, sampleStatus } from './status/sample-status.ts';
 import { statusWriter } from './status/status-file.ts';
 import type { TestPlan } from './test-plan.ts';
@@ -207,13 +208,20 @@ async function startClients({
 /** Runs the phases. Every fault is healed before this returns or throws. */
 async function operate(running: Running): Promise<InterpreterReport> {
   const { plan, environment, time, state } = running;
-  const stream = Stream.of(plan.summary.seed);
+  using streams = runStreams(plan, time);
+  const stream = streams.operations;
+  const isHermetic = plan.environment.simulatesController === true;
+  let callTimeMs = 0;
   let lastWriter: string | undefined;
   const { nodes } = environment;
   const clock = clockFromNow(time);
   const hasCrashed = () => state.findings.length > 0;
   const recovery = plan.recovery && awaitRecovery(plan.recovery, { nodes, clock, timer: time, hasCrashed });
-  const { faults, nemesis } = makeNemesis(running, stream, () => lastWriter, recovery);
+  const { faults, nemesis } = makeNemesis(running, recovery, {
+    stream: streams.faults,
+    lastWriter: () => lastWriter,
+    ...(isHermetic && { callTimeMs: () => callTimeMs }),
+  });
   const healEarly = () => void restore(nemesis, state);
   state.ending.addEventListener('abort', healEarly);
   const nodeOf = (thread: number) => nodes[thread % nodes.length]?.name ?? '';
@@ -238,6 +246,8 @@ async function operate(running: Running): Promise<InterpreterReport> {
     return await interpret({
       generator: plan.script ?? runPhases({ ...plan.summary, ...plan, faults, stream, ...restrained }),
       threads: plan.summary.concurrency,
+      ...(isHermetic && { stream: stream.fork('threads'), hasThreadStreams: true }),
+      ...(plan.stopped && { isLeftOut: stoppedCalls(plan.stopped) }),
       nodeOf,
       openClient: (thread, _process, signal) => {
         const node = nodesByName.get(nodeOf(thread));
@@ -254,6 +264,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
       findReplyMismatch: plan.workload.findReplyMismatch,
       record(op) {
         if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
+        if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
         recovery?.observe(op);
         sampler?.observe(op);
         running.assertions.observe(op);
@@ -307,21 +318,20 @@ function knownLeaders(system: System, environment: Environment): Pick<System, 'l
 
 function makeNemesis(
   { plan, environment, time, state }: Running,
-  stream: Stream,
-  lastWriter: () => string | undefined,
   recovery: NamedNemesis | undefined,
+  ofRun: Pick<FaultContext, 'stream' | 'lastWriter' | 'callTimeMs'>,
 ): { faults: Fault[]; nemesis: Nemesis } {
   const context: FaultContext = {
     environment,
     system: plan.system,
     nodeStates: nodeStates(environment.nodes.map((node) => node.name)),
     linkRules: linkRules(),
-    stream,
+    ...ofRun,
     intervalMs: plan.nemesisIntervalMs,
+    ...(plan.intervalGrows && { intervalGrows: true }),
     ...(plan.shortestWaitMs !== undefined && { shortestWaitMs: plan.shortestWaitMs }),
     timer: time,
     hostClockMs: () => time.wallMs(),
-    lastWriter,
     cutClients: plan.cutClients,
     intend: async (intent) => state.directory.intend(intent),
   };

@@ -4,9 +4,11 @@ import type { Checker } from '../../checkers/checker.ts';
 import type { Op } from '../../checkers/history/operation.ts';
 import type { LiveChecker } from '../../checkers/online/live-checker.ts';
 import type { EnvironmentProvider } from '../core/environment.ts';
+import type { Salt } from '../core/random.ts';
 import type { SettingValues, System } from '../core/system.ts';
 import type { PlanSummary } from './finished-run.ts';
 import type { OpGenerator } from './generator/generator.ts';
+import type { Stopped } from './interpreter/stopped-calls.ts';
 import type { FaultTargets } from './nemesis/fault-targets.ts';
 import type { Workload } from './workload.ts';
 
@@ -22,12 +24,22 @@ export interface TestPlan {
   readonly script?: OpGenerator;
   /** When each fault is injected and healed; absent: at random times. */
   readonly schedule?: OpGenerator;
+  /** The nemesis's calls in place of the faults' random schedules. The main phase still ends at the time limit. */
+  readonly faultCalls?: OpGenerator;
+  /** Client threads and keys that get no calls from some time on. */
+  readonly stopped?: Stopped;
+  /** The seeds that take over at these times in the history, by changing `salt`. */
+  readonly reseeds?: readonly { readonly seed: number; readonly atMs: number }[];
+  /** The salt of the workload's streams. */
+  readonly salt?: Salt;
   /** Names of faults; see harness/run/nemesis/registry.ts. */
   readonly faults: readonly string[];
   /** Explicit fault targets. By default, targets are random. */
   readonly faultTargets?: FaultTargets;
   /** Mean time between two calls of one fault. */
   readonly nemesisIntervalMs: number;
+  /** The interval starts at `nemesisIntervalMs`, and grows with the length of the run so far. */
+  readonly intervalGrows?: boolean;
   /** If set, waits are drawn between this and the interval. By default they vary around the interval. */
   readonly shortestWaitMs?: number;
   /** The fault-free period before the first fault. It counts toward the time limit. */

@@ -32,6 +32,7 @@ export class CpuLimit implements Disposable {
 
   /** `kill` ends a simulator that does not react to the signal. */
   readonly watch = (pid: number, kill: () => void): void => {
+    clearInterval(this.#timer);
     this.#timer = setInterval(() => {
       this.usedMs = Math.max(this.usedMs, treeCpuMs(pid));
       if (this.usedMs > this.#timeoutMs) this.#exceeded.abort();

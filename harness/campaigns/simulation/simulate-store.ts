@@ -1,9 +1,10 @@
 // Runs a store once in the simulator. The history is recorded inside the simulation, and checked outside.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import { checkRecording } from '../../check/check-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
 import { rememberStart } from '../../core/started-here.ts';
 import {
   type EndedSimulation,
@@ -11,7 +12,7 @@ import {
   type Simulation,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
-import { parseSavedConfig } from '../../plan/config/saved-config.ts';
+import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
@@ -50,9 +51,9 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   ].filter((file) => file !== undefined);
   let reason: string | undefined;
   const ended = await launch({
-    // The arguments are an input of the simulation, so they must not depend on how the test was typed.
     words: toArgv(config),
     directory,
+    project: projectOf(config, directory),
     seed: plan.seed,
     runDirectory,
     variables: isSystemFile(config.system) ? variablesNamedIn(config.system) : {},
@@ -95,6 +96,12 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     words: commandWords,
   });
   return { ...ended, folder: runDirectory };
+}
+
+/** The directory with the files that nodes run: the adapter's, the working directory for `--bin`, or else Faultline's own. */
+function projectOf({ system, bin }: SavedConfig, directory: string): string {
+  if (isSystemFile(system)) return dirname(realpathSync(resolve(directory, system)));
+  return realpathSync(bin === undefined ? dirname(scriptPath('')) : directory);
 }
 
 function loopNote(machine: string): string {

@@ -14,6 +14,8 @@ export interface Timers {
   soon(callback: () => void): Cancel;
   /** Set if `after` also delivers pending events first, so that it need not be followed by `soon`. */
   readonly afterIsSoon?: true;
+  /** Set if timers fire exactly at multiples of this time on the clock, as in the simulator for Linux binaries. */
+  readonly tickNanos?: number;
 }
 
 export interface RunTime extends Timer {
@@ -28,6 +30,8 @@ export interface RunTime extends Timer {
   drive<T>(work: () => Promise<T>): Promise<T>;
   /** Measures how late the controller handles its events, until stopped. */
   measureLag(): { stop(): EventLoopLag };
+  /** In a simulation: all later random choices of the environment come from this seed. */
+  reseed?(seed: number): void;
 }
 
 /** The longest delay that setTimeout accepts. */
@@ -64,8 +68,11 @@ export function timeoutSignal(ms: number): AbortSignal {
   return controller.signal;
 }
 
-/** A clock that shares this time and starts at 0 now. */
-export function clockFromNow(time: Pick<RunTime, 'now'>): { now(): number } {
-  const origin = time.now();
+/** A clock that shares this time and starts at 0 now, or at the start of the current tick. */
+export function clockFromNow(time: Pick<RunTime, 'now'> & Partial<Pick<RunTime, 'timers'>>): {
+  now(): number;
+} {
+  const [now, tickNanos] = [time.now(), time.timers?.tickNanos];
+  const origin = tickNanos === undefined ? now : now - (now % tickNanos);
   return { now: () => time.now() - origin };
 }

@@ -6,6 +6,9 @@ import { EnvironmentError } from '../../core/errors.ts';
 
 export const insideVariable = 'FAULTLINE_SIMULATION';
 
+/** Holds the simulation's path mappings, as JSON. */
+export const mappingsVariable = 'FAULTLINE_PATH_MAPPINGS';
+
 /** In the simulation: the directory for runs, as the launcher has set it. Undefined outside. */
 export function insidePlace(): string | undefined {
   return process.env[insideVariable];
@@ -13,7 +16,7 @@ export function insidePlace(): string | undefined {
 
 /** From the seed of the simulation. */
 export function randomBelow(limit: number): number {
-  return Number(BigInt(order('seed').trim()) % BigInt(limit));
+  return Number(BigInt(order('random').trim()) % BigInt(limit));
 }
 
 export function order(...words: readonly (string | number)[]): string {

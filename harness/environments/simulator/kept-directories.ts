@@ -5,6 +5,11 @@ import { EnvironmentError } from '../../core/errors.ts';
 
 const directoriesOfMachines = ['/tmp', '/dev/shm', '/run'];
 
+/** Whether each node has its own, empty copy of this directory. */
+export function isPrivateDirectory(directory: string): boolean {
+  return directoriesOfMachines.includes(directory);
+}
+
 /**
  * Keeps a whole project visible, since its files refer to each other: for `/tmp/project/stores/mine`, that is
  * `/tmp/project`.
@@ -27,7 +32,7 @@ export function rejectLostProcess(path = ''): void {
 }
 
 export function refuseLostFile(file: string, directory: string): void {
-  if (directoriesOfMachines.includes(directory))
+  if (isPrivateDirectory(directory))
     throw new EnvironmentError(
       `${file} is directly in ${directory}, but each simulated node has its own ${directory}; move the file to a subdirectory, such as ${directory}/my-store`,
     );

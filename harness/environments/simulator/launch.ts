@@ -7,14 +7,17 @@ import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
-import { insideVariable } from './commands.ts';
+import { insideVariable, mappingsVariable } from './commands.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
+import { mapPaths, type ProjectView, projectView, reversed, stablePath } from './project-view.ts';
 import { ensureSimulator } from './simulator-binary.ts';
 
 export interface Simulation {
   /** The arguments of `faultline`, relative to the directory `directory`. */
   readonly words: readonly string[];
   readonly directory: string;
+  /** The directory that nodes see under a fixed path, without symbolic links. */
+  readonly project: string;
   readonly seed: number;
   /** An existing directory that gets the content of the run directory. */
   readonly runDirectory: string;
@@ -34,7 +37,14 @@ export interface Simulation {
 export interface SimulationFacts {
   /** Where the command was given. */
   readonly directory?: string;
-  /** Covers every system call, so equal hashes mean identical runs. */
+  /** The version of the simulator's model. Absent in runs from earlier versions. */
+  readonly model?: number;
+  /** The PATH that nodes had. Absent in runs from earlier versions. */
+  readonly path?: string;
+  readonly processor?: string;
+  /** A hash of the CPU's feature flags. */
+  readonly processorFeatures?: string;
+  /** Covers everything that nodes can observe, so equal hashes mean identical runs. */
   readonly hash: string;
   readonly simulatedMs: number;
   readonly calls: number;
@@ -67,49 +77,70 @@ export interface EndedSimulation {
   readonly facts?: SimulationFacts;
 }
 
-/** A fixed path for every user, because the simulated processes see it. */
-const root = '/var/tmp/faultline-simulation';
-const controllerDirectory = `${root}/controller`;
+/** If this variable is set, nodes get its value as their PATH. It holds the PATH of a run that is being repeated. */
+export const recordedPathVariable = 'FAULTLINE_RECORDED_PATH';
+
 const factsFile = 'simulation.json';
 
 /** The exit code for a simulator failure, or for a system call that it does not simulate. */
 export const simulatorFailure = 125;
+/** The simulator's exit code if another run without namespaces is using the root. */
+const rootIsBusy = 124;
+const maxRoots = 100;
+
+/**
+ * The same path for every user, because nodes see it. Without namespaces, runs at the same time need different ones, which
+ * have the same length.
+ */
+function rootNumbered(number: number): string {
+  return `/var/tmp/faultline-sim-${String(number).padStart(2, '0')}`;
+}
+
+interface Layout {
+  readonly root: string;
+  readonly view: ProjectView;
+}
 
 /** Throws EnvironmentError where machines cannot be simulated. */
 export async function launch(simulation: Simulation): Promise<EndedSimulation> {
-  const { words, directory, seed, runDirectory, variables, trace, signal, onLine } = simulation;
+  for (let number = 0; number < maxRoots; number++) {
+    const ended = await launchIn(rootNumbered(number), simulation);
+    if (ended !== undefined) return ended;
+  }
+  throw new EnvironmentError(`without namespaces, at most ${maxRoots} simulations can run at the same time`);
+}
+
+/** Undefined if another run is using the root. */
+async function launchIn(root: string, simulation: Simulation): Promise<EndedSimulation | undefined> {
+  const { words, directory, project, seed, runDirectory, variables, trace, signal, onLine } = simulation;
   const copied = join(runDirectory, '.simulation');
-  binary ??= ensureSimulator();
-  const simulator = await binary;
-  await mkdir(root, { recursive: true });
-  await chmod(root, 0o1777).catch(() => {}); // another user may have made it
-  separation ??= findSeparation(simulator);
-  const separate = await separation;
+  const { simulator, isolation } = await prepareSimulator();
+  await makeRoot(root);
+  const view = projectView({ project, workingDirectory: directory, home: process.env['HOME'] ?? '/', root });
+  const ownPath = mapPaths(stablePath(process.env['PATH'] ?? ''), view.mappings);
+  const path = process.env[recordedPathVariable]?.replaceAll(rootNumbered(0), root) ?? ownPath;
   const flags: readonly (readonly [flag: string, value: string])[] = [
     ['seed', String(seed)],
     ['root', root],
     ['out', copied],
+    ['directory', directory],
     ['summary', join(runDirectory, factsFile)],
     ...(trace === undefined ? [] : [['trace', trace] as const]),
-    ...keptDirectories(neededDirectories(simulation)).map((path) => ['keep', path] as const),
+    ...keptDirectories(neededDirectories(simulation, path)).map((kept) => ['keep', kept] as const),
   ];
   const child = execa(
     simulator,
     [
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
-      ...separate,
+      ...view.flags,
+      ...isolation,
       '--',
-      // Paths in the arguments are relative to the user's directory.
-      '/bin/sh',
-      '-c',
-      'cd "$0" && exec "$@"',
-      directory,
       process.execPath,
       scriptPath('harness/cli/main.ts'),
       ...words,
     ],
     {
-      env: controllerEnvironment(variables),
+      env: controllerEnvironment(variables, path, { root, view }),
       extendEnv: false,
       stdin: 'ignore',
       stdout: 'ignore',
@@ -121,13 +152,20 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
     },
   );
   if (child.pid !== undefined) simulation.onSpawn?.(child.pid, () => child.kill('SIGKILL'));
-  for await (const line of createInterface({ input: child.stderr })) onLine(line);
+  for await (const line of createInterface({ input: child.stderr }))
+    onLine(mapPaths(line, reversed(view.mappings)));
   const { exitCode = 1 } = await child;
-  await takeRunDirectory(copied, runDirectory);
   const measured = await readSimulationFacts(runDirectory);
-  const facts = measured && { ...measured, directory };
+  if (exitCode === rootIsBusy && measured === undefined) return undefined;
+  await takeRunDirectory(copied, runDirectory, { root, view });
+  const facts = measured && { ...measured, directory, path: path.replaceAll(root, rootNumbered(0)) };
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
   return { exitCode, ...(facts && { facts }) };
+}
+
+async function makeRoot(root: string): Promise<void> {
+  await mkdir(root, { recursive: true });
+  await chmod(root, 0o1777).catch(() => {}); // another user may have made it
 }
 
 /**
@@ -138,61 +176,95 @@ export async function readSimulationFacts(directory: string): Promise<Simulation
   return text === undefined ? undefined : (JSON.parse(text) as SimulationFacts);
 }
 
-function neededDirectories({ directory, files }: Simulation): readonly string[] {
+function neededDirectories({ directory, project, files }: Simulation, path: string): readonly string[] {
   const directories = files.map((file) => {
     const parent = dirname(resolve(directory, file));
     refuseLostFile(file, parent);
     return parent;
   });
-  return [directory, dirname(scriptPath('')), ...directories, ...(process.env['PATH'] ?? '').split(':')];
+  const paths = `${path}:${process.env['PATH'] ?? ''}`.split(':');
+  return [directory, project, dirname(scriptPath('')), ...directories, ...paths];
 }
 
 /** The simulation has one run, to which the link leads. */
-async function takeRunDirectory(copied: string, directory: string): Promise<void> {
+async function takeRunDirectory(copied: string, directory: string, { root, view }: Layout): Promise<void> {
   const from = await realpath(join(copied, 'latest')).catch(() => undefined);
   if (from !== undefined) {
     for (const file of await readdir(from)) await rename(join(from, file), join(directory, file));
     // Its messages name files where the simulated programs saw them.
-    const seen = join(controllerDirectory, relative(await realpath(copied), from));
+    const seen = join(root, 'controller', relative(await realpath(copied), from));
     const run = join(directory, 'run.json');
     const text = await readFile(run, 'utf8').catch(() => '');
-    if (text.includes(seen))
-      await writeFile(
-        run,
-        text.replaceAll(seen, () => JSON.stringify(directory).slice(1, -1)),
-      );
+    const inJson = (path: string): string => JSON.stringify(path).slice(1, -1);
+    const real = mapPaths(
+      text.replaceAll(seen, () => inJson(directory)),
+      view.mappings.map(([path, shown]) => [shown, inJson(path)]),
+    );
+    if (real !== text) await writeFile(run, real);
   }
   await rm(copied, { recursive: true, force: true });
 }
 
 /** Does not depend on the user's shell: other variables would change the memory layout, and with it the run. */
-function controllerEnvironment(variables: Readonly<Record<string, string>>): Record<string, string> {
-  const { PATH = '', HOME = '/' } = process.env;
+function controllerEnvironment(
+  variables: Readonly<Record<string, string>>,
+  path: string,
+  { root, view }: Layout,
+): Record<string, string> {
   const all = {
     // Tests are too short for Java's optimizing compiler to pay off. Its performance counter files are named by PID, which
     // varies between runs in a container.
     JAVA_TOOL_OPTIONS: '-XX:TieredStopAtLevel=1 -XX:-UsePerfData',
-    ...variables,
-    HOME,
+    ...Object.fromEntries(
+      Object.entries(variables).map(([name, value]) => [name, mapPaths(value, view.mappings)]),
+    ),
+    HOME: view.home,
     LANG: 'C.UTF-8',
-    PATH,
+    PATH: `${view.packageCommands}:${path}`,
     TZ: 'UTC',
     // Otherwise the next run would find this run's bytecode next to the store, and behave differently.
     PYTHONDONTWRITEBYTECODE: '1',
-    [insideVariable]: controllerDirectory,
+    [insideVariable]: join(root, 'controller'),
+    [mappingsVariable]: JSON.stringify(view.mappings),
   };
   return Object.fromEntries(Object.entries(all).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
+interface PreparedSimulator {
+  readonly simulator: string;
+  /** The flags that choose how runs are isolated from the host. */
+  readonly isolation: readonly string[];
+}
+
 // The same for all runs of this process.
-let binary: Promise<string> | undefined;
-let separation: Promise<readonly string[]> | undefined;
+let prepared: Promise<PreparedSimulator> | undefined;
+
+function prepareSimulator(): Promise<PreparedSimulator> {
+  prepared ??= ensureSimulator().then(async (simulator) => ({
+    simulator,
+    isolation: await findIsolation(simulator),
+  }));
+  return prepared;
+}
+
+/** Why stores cannot be simulated on this machine; undefined if they can. */
+export async function whyNoSimulator(): Promise<string | undefined> {
+  try {
+    await prepareSimulator();
+    return undefined;
+  } catch (error) {
+    if (error instanceof EnvironmentError) return error.message;
+    throw error;
+  }
+}
 
 /**
  * Chooses how to isolate runs from the host: with namespaces, or without them in a container that forbids namespaces but
  * allows ptrace. Throws EnvironmentError if neither works.
  */
-async function findSeparation(simulator: string): Promise<readonly string[]> {
+async function findIsolation(simulator: string): Promise<readonly string[]> {
+  const root = rootNumbered(0);
+  await makeRoot(root);
   let firstProblem: string | undefined;
   for (const flags of [[], ['--no-namespaces']]) {
     const check = ['--check', '--root', root, ...flags];

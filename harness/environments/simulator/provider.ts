@@ -5,8 +5,10 @@ import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { Address, Capability, Environment, EnvironmentProvider } from '../../core/environment.ts';
 import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
-import { insidePlace, order } from './commands.ts';
+import { insidePlace, mappingsVariable, order } from './commands.ts';
+import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
 
@@ -15,7 +17,10 @@ const firstPort = 7000;
 /** Node's clock and timers, which the simulator drives. No time passes while the controller computes, so it is never late. */
 const time: RunTime = {
   ...realTime,
-  timers: { ...realTime.timers, afterIsSoon: true },
+  // Counts from a whole millisecond, like the timers.
+  now: () => Number(process.hrtime.bigint()),
+  timers: { ...realTime.timers, afterIsSoon: true, tickNanos: nanosPerMs },
+  reseed: (seed) => void order('reseed', seed),
   measureLag: () => ({ stop: () => ({ p50: 0, p99: 0, max: 0 }) }),
 };
 
@@ -53,12 +58,14 @@ async function up({
     port: firstPort + ports.indexOf(port),
   });
   const moment = new SharedMoment();
+  const mappings = takeMappings();
   const machine = (name: string): SimulatedMachine =>
     new SimulatedMachine({
       name,
       directory: resolve(directory, 'nodes', name),
       place,
       moment,
+      mappings,
       hasDisk,
       onUnexpectedExit,
     });
@@ -77,6 +84,13 @@ async function up({
     abandon,
     [Symbol.asyncDispose]: () => Promise.resolve(abandon()),
   };
+}
+
+/** Removes the variable, because nodes inherit the environment and must not see the real paths. */
+function takeMappings(): readonly PathMapping[] {
+  const text = process.env[mappingsVariable] ?? '[]';
+  delete process.env[mappingsVariable];
+  return JSON.parse(text) as readonly PathMapping[];
 }
 
 const streams = 'the simulator carries byte streams, not packets; use --env docker';

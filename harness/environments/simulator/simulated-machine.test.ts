@@ -17,6 +17,7 @@ async function killInterruptedBy(signal: NodeJS.Signals) {
     name: 'n1',
     directory,
     moment: new SharedMoment(),
+    mappings: [],
     hasDisk: false,
     place: () => ({ host: '127.0.0.1', port: 1 }),
     onUnexpectedExit: (exit) => exits.push(exit),

@@ -25,6 +25,7 @@ import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { order, randomBelow } from './commands.ts';
 import { rejectLostProcess } from './kept-directories.ts';
 import { describeLosses } from './power-losses.ts';
+import { mapPaths, type PathMapping } from './project-view.ts';
 import { simulatedClock } from './simulated-clock.ts';
 
 /** The environment variable that tells the simulator which machine a process and its children run on. */
@@ -75,6 +76,8 @@ interface MachineParts {
   readonly name: NodeName;
   readonly directory: string;
   readonly moment: SharedMoment;
+  /** Applied to the paths in commands and their environment. */
+  readonly mappings: readonly PathMapping[];
   /** Whether its disk can lose what was not synced. */
   readonly hasDisk: boolean;
   readonly place: (name: NodeName, port: PortName) => Address;
@@ -128,13 +131,13 @@ export class SimulatedMachine implements Node {
     }
   }
 
-  async start({ argv, env = {} }: Command): Promise<void> {
+  async start(command: Command): Promise<void> {
     if (this.#program !== undefined) throw this.#error('its process is already running');
     if (this.#isOff) await this.power.on();
     const [logFile = ''] = this.logFiles;
     const logStart = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
-    rejectLostProcess(argv[0]);
-    const program = await spawnGroup({ ...this.#placed(env), argv, logFile, talk: 'none' }).catch(
+    rejectLostProcess(command.argv[0]);
+    const program = await spawnGroup({ ...this.#prepareSpawn(command), logFile, talk: 'none' }).catch(
       (error: Error) => {
         throw this.#error(error.message);
       },
@@ -154,9 +157,9 @@ export class SimulatedMachine implements Node {
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
-  async run({ argv, env = {} }: Command, timeoutMs = 10_000): Promise<string> {
-    const [file = '', ...args] = argv;
-    const placed = this.#placed(env);
+  async run(command: Command, timeoutMs = 10_000): Promise<string> {
+    const placed = this.#prepareSpawn(command);
+    const [file = '', ...args] = placed.argv;
     const { exitCode, all } = await execa(file, args, {
       env: placed.env,
       cwd: placed.workingDirectory,
@@ -165,7 +168,7 @@ export class SimulatedMachine implements Node {
       reject: false,
       timeout: timeoutMs,
     });
-    if (exitCode !== 0) throw commandError(this.name, argv, `exit code ${exitCode ?? 'none'}`, all);
+    if (exitCode !== 0) throw commandError(this.name, command.argv, `exit code ${exitCode ?? 'none'}`, all);
     // Stores are not to blame for the loss of a configuration file that was written for them.
     if (this.#parts.hasDisk) order('disk', this.name);
     return all;
@@ -258,8 +261,16 @@ export class SimulatedMachine implements Node {
     );
   }
 
-  #placed(env: Readonly<Record<string, string>>) {
-    return { env: { ...env, [machineVariable]: this.name }, workingDirectory: this.#parts.directory };
+  /** The next process that the controller starts must be this command. */
+  #prepareSpawn({ argv, env = {} }: Command) {
+    const shown = (text: string): string => mapPaths(text, this.#parts.mappings);
+    const variables = Object.entries(env).map(([name, value]) => [name, shown(String(value))] as const);
+    order('spawn');
+    return {
+      argv: argv.map((word) => shown(String(word))),
+      env: { ...Object.fromEntries(variables), [machineVariable]: this.name },
+      workingDirectory: this.#parts.directory,
+    };
   }
 
   #error(what: string): EnvironmentError {

@@ -43,5 +43,16 @@ export function without(
 
 /** The test without its seed and without the settings that recorded faults replace or that suit only a single run. */
 export function withoutSchedule(config: SavedConfig): SavedConfig {
-  return without(config, 'seed', 'faults', 'nemesis', 'timeLimitMs', 'warmUpMs', 'failFast', 'keep');
+  const varied = ['faultCalls', 'stopClients', 'stopKeys', 'reseed'] as const;
+  return without(
+    config,
+    ...varied,
+    'seed',
+    'faults',
+    'nemesis',
+    'timeLimitMs',
+    'warmUpMs',
+    'failFast',
+    'keep',
+  );
 }

@@ -2,13 +2,22 @@
 
 import { readFile, stat } from 'node:fs/promises';
 import * as v from 'valibot';
+import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { readSimulationFacts } from '../../environments/simulator/launch.ts';
 import type { PlanSummary } from '../../run/finished-run.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { jsonOf, shaped } from '../config/json-text.ts';
+import { parseSavedConfig } from '../config/saved-config.ts';
+import type { TestConfig } from '../config/test-config.ts';
+import { simulatesStore } from '../environments.ts';
+import { defaultFaultsOf } from './default-faults.ts';
 import { type FaultRecording, faultRecording } from './fault-recording.ts';
 import { callsShape, milliseconds, nonNegativeInteger, parseFinding, recordingOf } from './saved-finding.ts';
+import { simulatedWarmUpMs } from './simulated-timing.ts';
+import { invokedFaultCalls, withFaultCalls } from './variations.ts';
 
 const fileShape = v.strictObject({
   format: v.literal(1),
@@ -35,6 +44,8 @@ interface RecordedFaults {
   readonly recording: FaultRecording;
   /** The plan of the run that recorded them; absent for a file. */
   readonly plan?: PlanSummary;
+  /** For a test that simulates a store with the seed of the recorded run: the same test with that run's exact calls. */
+  readonly exactConfig?: (config: TestConfig) => TestConfig | undefined;
 }
 
 /** Throws UsageError for a path without faults. */
@@ -47,8 +58,35 @@ export async function recordedFaults(path: string): Promise<RecordedFaults> {
   if (found.isFile()) return { recording: await readFaultFile(path) };
   const { plan, history } = await readSavedRun(path);
   const recording = faultRecording(plan, history);
-  if (recording.calls.length > 0) return { recording, plan };
+  const isSimulatedStore = (await readSimulationFacts(path))?.model !== undefined;
+  const exactConfig = (config: TestConfig) => withExactFaults(config, plan, history);
+  if (recording.calls.length > 0) return { recording, plan, ...(isSimulatedStore && { exactConfig }) };
   throw new UsageError(`--faults ${path}: no fault took effect in this run`);
+}
+
+/** The result names no other run, so it stays valid when that one is moved or deleted. */
+function withExactFaults(
+  { faults: _, ...config }: TestConfig,
+  plan: PlanSummary,
+  history: History,
+): TestConfig | undefined {
+  const { seed = plan.seed, nemesis, timeLimitMs, nodes = plan.nodes } = config;
+  const hasSameNodes =
+    typeof nodes === 'number' ? nodes === plan.nodes.length : `${nodes}` === `${plan.nodes}`;
+  const isSame = seed === plan.seed && hasSameNodes && nemesis === undefined && timeLimitMs === undefined;
+  if (!isSame || !simulatesStore(config)) return undefined;
+  const recorded = withFaultCalls(parseSavedConfig(plan.config), invokedFaultCalls(history));
+  // A run with `--faults` has the timing of its recording, which its config does not hold.
+  if (recorded.faults !== undefined) return undefined;
+  const timing = defined({
+    nemesis: recorded.nemesis ?? defaultFaultsOf(recorded),
+    nemesisIntervalMs: recorded.nemesisIntervalMs,
+    shortestWaitMs: recorded.shortestWaitMs,
+    warmUpMs: simulatedWarmUpMs(recorded),
+    timeLimitMs: plan.timeLimitMs,
+    faultCalls: recorded.faultCalls,
+  });
+  return { ...timing, ...config, nodes, seed };
 }
 
 /** `--faults` does not take the system from the run, and a valid result for another system is easily misread as a fix. */

@@ -118,6 +118,20 @@ const flags: Readonly<
   'base-image': ['--env docker --base-image x', { docker: { baseImage: 'x' } }],
   'node-memory': ['--env docker --node-memory 100', { docker: { memoryMiB: 100 } }],
   settings: ['--env sim --system etcd --settings snapshotEntries=7', { settings: { snapshotEntries: 7 } }],
+  'fault-calls': ['--nemesis kill --fault-calls [[9,"kill","one"]]', { faultCalls: expect.anything() }],
+  'stop-clients': [
+    '--stop-clients 1@2s,3',
+    {
+      stopped: {
+        threads: new Map([
+          [1, 2_000],
+          [3, 0],
+        ]),
+      },
+    },
+  ],
+  'stop-keys': ['--stop-keys k1@5ms', { stopped: { keys: new Map([['k1', 5]]) } }],
+  reseed: ['--env sim --system etcd --reseed 7@1s', { reseeds: [{ seed: 7, atMs: 1_000 }] }],
   'stop-on-crash': ['--stop-on-crash', { stopOnCrash: true }],
   'fail-fast': ['--fail-fast', { failFast: expect.anything() }],
   consistency: [

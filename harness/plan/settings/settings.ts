@@ -291,14 +291,14 @@ const faults = {
   nemesisIntervalMs: {
     flag: 'nemesis-interval',
     type: type.duration,
-    defaultText: '10s, at most a tenth of the time limit',
+    defaultText: '10s, at most a tenth of the time limit; simulated stores: grows from 500ms',
     help: 'mean time between faults of one kind, or a range such as 20ms..2s',
     usedBy: [scope.testsWithFaults],
   },
   warmUpMs: {
     flag: 'warm-up',
     type: type.durationOrZero,
-    defaultText: '5s, at most a sixth of the time limit',
+    defaultText: '5s, at most a sixth of the time limit; simulated stores: 1s to 5s',
     help: 'time before the first fault; counts toward the time limit',
     usedBy: [scope.testsWithFaults],
   },
@@ -325,6 +325,31 @@ const rerun = {
     help: 'replay the faults of this run directory, at the same times and on the same nodes',
     link: 'causes-and-findings.md#repeat-the-faults-of-a-run',
     usedBy: [scope.allTests],
+  },
+  faultCalls: {
+    flag: 'fault-calls',
+    type: type.keyword('JSON'),
+    help: 'make exactly these fault calls, at these milliseconds, such as [[1200,"kill",["n1"]],[2500,"start"]]',
+    link: 'simulator-model.md#vary-a-run',
+    usedBy: [scope.allTests],
+  },
+  stopClients: {
+    flag: 'stop-clients',
+    type: type.keywords,
+    help: 'leave out the calls of these client threads from a time on, such as 0@2s,3@0s',
+    usedBy: [scope.allTests],
+  },
+  stopKeys: {
+    flag: 'stop-keys',
+    type: type.keywords,
+    help: 'leave out the calls on these keys from a time on, such as k1@2s',
+    usedBy: [scope.allTests],
+  },
+  reseed: {
+    flag: 'reseed',
+    type: type.keywords,
+    help: 'switch to another seed at a time, such as 7@2.5s',
+    usedBy: [scope.rejectedOutside('simulated stores')],
   },
 } as const satisfies SettingTable;
 

@@ -148,7 +148,11 @@ export const nodeList: ValueType<number | readonly string[], 'text'> = {
   format: String,
 };
 
-export const seed: ValueType<number, 'text'> = { ...number, flagKind: 'text', parse: parseSeed };
+export const seed: ValueType<number, 'text'> = {
+  ...number,
+  flagKind: 'text',
+  parse: (text) => parseSeed(text),
+};
 
 /** Throws UsageError. */
 export function parseNodes(text: string, environment = ''): number | readonly string[] {
@@ -161,10 +165,10 @@ export function parseNodes(text: string, environment = ''): number | readonly st
 }
 
 /** Throws UsageError. */
-export function parseSeed(text: string): number {
+export function parseSeed(text: string, flag = 'seed'): number {
   const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (!Number.isSafeInteger(value))
-    throw new UsageError(`--seed: "${text}"; allowed: an integer from 0 to ${Number.MAX_SAFE_INTEGER}`);
+    throw new UsageError(`--${flag}: "${text}"; allowed: an integer from 0 to ${Number.MAX_SAFE_INTEGER}`);
   return value;
 }
 

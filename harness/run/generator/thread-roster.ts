@@ -1,23 +1,23 @@
 import type { Process } from '../../../checkers/history/operation.ts';
-import type { Stream } from '../../core/random.ts';
+import type { Random, Stream } from '../../core/random.ts';
 import type { Context, Thread } from './generator.ts';
 
 /** Tracks which threads are free and which process each one runs, and builds contexts from that. */
 export class Roster {
   readonly #clients: number;
   readonly #threads: readonly Thread[];
-  readonly #stream: Stream;
+  readonly #random = new Map<Thread, Random>();
   readonly #processes = new Map<Thread, Process>();
-  #drawn = 0;
   #free: readonly Thread[] = [];
 
-  /** Client threads 0 to `clients - 1` and the nemesis, all free. */
-  constructor(clients: number, stream: Stream) {
+  /** Client threads 0 to `clients - 1` and the nemesis, all free. With `hasThreadStreams`, each draws from its own fork. */
+  constructor(clients: number, stream: Stream, hasThreadStreams = false) {
     this.#clients = clients;
-    this.#stream = stream;
+    const shared = stream.source();
     this.#threads = [...Array.from({ length: clients }, (_, thread) => thread), 'nemesis'];
     for (const thread of this.#threads) {
       this.#processes.set(thread, thread);
+      this.#random.set(thread, hasThreadStreams ? stream.fork(thread).source() : shared);
       this.release(thread);
     }
   }
@@ -46,7 +46,7 @@ export class Roster {
 
   /** Inserts the thread at a random position, so the order stays uniformly random within any subset of threads. */
   release(thread: Thread): void {
-    const place = this.#stream.integer(this.#drawn++, this.#free.length + 1);
+    const place = this.#random.get(thread)?.integer(this.#free.length + 1) ?? 0;
     this.#free = this.#free.toSpliced(place, 0, thread);
   }
 

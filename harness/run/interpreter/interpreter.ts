@@ -48,6 +48,10 @@ export interface InterpreterOptions extends ReplyRules {
   readonly signal: AbortSignal;
   /** Chooses among the free threads. */
   readonly stream?: Stream;
+  /** A call for which this is true is neither made nor recorded. The generator sees it fail at once. */
+  readonly isLeftOut?: (planned: Planned, now: number) => boolean;
+  /** Each thread draws from its own fork of `stream`. */
+  readonly hasThreadStreams?: boolean;
   readonly timers?: Timers;
   /** Measures how late the controller runs; default: the lag of its event loop. */
   readonly measureLag?: () => { stop(): EventLoopLag };
@@ -104,7 +108,7 @@ class Interpretation {
   constructor(options: InterpreterOptions) {
     this.#options = options;
     this.#timers = options.timers ?? realTimers;
-    this.#roster = new Roster(options.threads, options.stream ?? Stream.of(0));
+    this.#roster = new Roster(options.threads, options.stream ?? Stream.of(0), options.hasThreadStreams);
     this.#discarded = discardedClients(this.#timers, options.opTimeoutMs);
     this.#workers = Array.from({ length: options.threads }, (_, thread) => this.#worker(thread));
     this.#generator = options.generator;
@@ -162,7 +166,7 @@ class Interpretation {
     this.#turnIsScheduled = false;
     if (this.#closing || !this.#roster.anyFree) return;
     try {
-      const now = this.#options.clock.now();
+      const now = this.#generatorTime(this.#options.clock.now());
       const next = askNext(this.#generator, this.#roster.context(now));
       if (next.kind === 'exhausted') {
         this.#close('when idle');
@@ -174,12 +178,19 @@ class Interpretation {
         this.#wait(now, next.op.time);
       } else {
         this.#generator = next.rest;
-        this.#invoke(next.op);
+        if (this.#options.isLeftOut?.(next.op, now) === true) this.#leaveOut(next.op, now);
+        else this.#invoke(next.op);
         this.#soon();
       }
     } catch (error) {
       this.#fail(error);
     }
+  }
+
+  /** Generators see time in whole ticks, so that a call is made at the same point whichever event began the turn. */
+  #generatorTime(time: number): number {
+    const { tickNanos } = this.#timers;
+    return tickNanos === undefined ? time : time - (time % tickNanos);
   }
 
   #soon(): void {
@@ -217,6 +228,14 @@ class Interpretation {
     if (thread === 'nemesis') this.#injectFault(call);
     else this.#workers[thread]?.invoke(Number(process), call, (end) => this.#callEnded(thread, call, end));
     this.#update(invocation);
+  }
+
+  #leaveOut({ thread, call }: Planned, time: number): void {
+    const op = { ...call, index: this.#index, time, process: this.#roster.processOf(thread) };
+    this.#roster.take(thread);
+    this.#update({ ...op, type: 'invoke' });
+    this.#roster.release(thread);
+    this.#update({ ...op, type: 'fail', error: { code: 'left-out' } });
   }
 
   #injectFault(call: Call): void {
@@ -280,7 +299,8 @@ class Interpretation {
 
   #update(event: Op): void {
     if (this.#closing) return;
-    this.#generator = updateWith(this.#generator, this.#roster.context(event.time), event);
+    const context = this.#roster.context(this.#generatorTime(event.time));
+    this.#generator = updateWith(this.#generator, context, event);
   }
 
   #fail(error: unknown): void {

@@ -22,6 +22,10 @@ export interface FaultContext {
   readonly stream: Stream;
   /** Mean time between two calls of one fault. */
   readonly intervalMs: number;
+  /** The interval starts at `intervalMs`, and grows with the length of the run so far. */
+  readonly intervalGrows?: boolean;
+  /** The millisecond in which the current call was invoked, in environments where that repeats exactly; see `callKey`. */
+  readonly callTimeMs?: () => number;
   /**
    * Restricts the fault to these targets, given as call values. By default, targets are weighted by how often they find
    * bugs.
@@ -60,6 +64,14 @@ export interface FaultType {
 
 /** Named observations for a fault's evidence. */
 export type Details = { readonly [what: string]: Json };
+
+/**
+ * Names the random stream of a fault's current call, which follows `count` earlier ones. A call that is named by its time
+ * makes the same choices when earlier calls are dropped.
+ */
+export function callKey({ callTimeMs }: FaultContext, count: number): number {
+  return callTimeMs?.() ?? count;
+}
 
 export function nodeNames(environment: Environment): string[] {
   return environment.nodes.map((node) => node.name);

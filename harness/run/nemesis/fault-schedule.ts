@@ -40,14 +40,17 @@ export interface ScheduleOptions {
   readonly stream: Stream;
   /** The mean time from injection to heal, and from heal to the next injection. Each wait is 0.5 to 1.5 times this. */
   readonly intervalMs: number;
-  readonly minimumFaultMs: number;
+  /** Default: the interval, but at most two seconds. */
+  readonly minimumFaultMs?: number;
   /** If set, waits are drawn between this and `intervalMs` instead. */
   readonly shortestWaitMs?: number;
+  /** The interval starts at `intervalMs`, and grows with the length of the run so far. */
+  readonly intervalGrows?: boolean;
 }
 
 /** Builds a fault's generators, using the heal as its final recovery. */
 export function scheduled(
-  { intervalMs, shortestWaitMs, minimumFaultMs = Math.min(2_000, intervalMs), targets }: FaultContext,
+  { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets }: FaultContext,
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
@@ -58,7 +61,8 @@ export function scheduled(
     heal,
     stream: stream.fork('schedule'),
     intervalMs,
-    minimumFaultMs,
+    ...(minimumFaultMs !== undefined && { minimumFaultMs }),
+    ...(intervalGrows && { intervalGrows }),
     ...(shortestWaitMs !== undefined && { shortestWaitMs }),
   };
   return { generator: faultSchedule(options), recovery: sequence([heal]) };
@@ -92,7 +96,7 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
     next(context): Next {
       if (!context.threads.includes('nemesis')) return exhausted;
       if (state.due === undefined) {
-        const due = context.time + wait(options, state);
+        const due = context.time + wait(options, state, context.time);
         return pending(scheduleFrom(options, { ...state, due }), due);
       }
       if (!context.free.includes('nemesis')) return pending(self, Infinity);
@@ -100,18 +104,21 @@ function scheduleFrom(options: ScheduleOptions, state: State): OpGenerator {
       const isHealed = state.isInjected && !isFollowed(options, state.count);
       const after = { count: state.count + (state.isInjected ? 1 : 0), isInjected: !isHealed };
       const call = isHealed ? options.heal : choose(options, after.count).call;
-      const rest = scheduleFrom(options, { ...after, due: context.time + wait(options, after) });
+      const rest = scheduleFrom(options, {
+        ...after,
+        due: context.time + wait(options, after, context.time),
+      });
       return { kind: 'op', op: { time: state.due, thread: 'nemesis', call }, rest };
     },
     update(_context: Context, event: Op) {
       if (state.isInjected && isCompletionOf(options, event) && isSkipped(event)) {
-        const due = event.time + retryDelayNanos(options.intervalMs);
+        const due = event.time + retryDelayNanos(intervalAt(options, event.time));
         const isInjected = choose(options, state.count).isLasting === true;
         // The next injection is redrawn, since this one may never be possible.
         return scheduleFrom(options, { count: state.count + (isInjected ? 0 : 1), isInjected, due });
       }
       return state.due === undefined || isCompletionOf(options, event)
-        ? scheduleFrom(options, { ...state, due: event.time + wait(options, state) })
+        ? scheduleFrom(options, { ...state, due: event.time + wait(options, state, event.time) })
         : self;
     },
   };
@@ -128,9 +135,21 @@ export function isSkipped({ value }: Op): boolean {
   return typeof value === 'object' && value !== null && 'status' in value && value.status === 'skipped';
 }
 
-/** Nanoseconds before the next call. Depends only on its number, so asking twice gives the same time. */
-function wait(options: ScheduleOptions, { count, isInjected }: Pick<State, 'count' | 'isInjected'>): number {
-  const { stream, intervalMs, minimumFaultMs, shortestWaitMs } = options;
+const maxGrownIntervalMs = 10_000;
+
+function intervalAt({ intervalMs, intervalGrows }: ScheduleOptions, time: number): number {
+  if (intervalGrows !== true) return intervalMs;
+  return Math.max(intervalMs, Math.min(maxGrownIntervalMs, time / nanosPerMs / 5));
+}
+
+/** Nanoseconds from `time` to the next call. Asking twice gives the same answer. */
+function wait(
+  options: ScheduleOptions,
+  { count, isInjected }: Pick<State, 'count' | 'isInjected'>,
+  time: number,
+): number {
+  const intervalMs = intervalAt(options, time);
+  const { stream, minimumFaultMs = Math.min(2_000, intervalMs), shortestWaitMs } = options;
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
   if (shortestWaitMs !== undefined) {
     // Most faults need to outlast an election, but the gaps between them can be short.

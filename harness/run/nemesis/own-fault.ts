@@ -4,6 +4,7 @@ import type { Node, NodeName } from '../../core/environment.ts';
 import type { SystemFault } from '../../core/system.ts';
 import { elapsedMs } from '../../core/time/clock.ts';
 import {
+  callKey,
   chooseNodes,
   type FaultContext,
   type FaultType,
@@ -105,7 +106,7 @@ function partsOf(
   }
 
   async function inject(spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
-    const random = stream.fork('targets').fork(invocations++).source();
+    const random = stream.fork('targets').fork(callKey(context, invocations++)).source();
     const { nodes } = await chooseNodes(context, spec, random, signal);
     const targets = nodes.filter((node) => context.nodeStates.state(node) === 'running');
     const refused = await recordIntent(context, { f: `start-${name}`, targets });

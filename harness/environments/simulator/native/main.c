@@ -17,7 +17,9 @@
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
 #include "sandbox/mounts.h"
+#include "sandbox/pids.h"
 #include "sandbox/preflight.h"
+#include "sandbox/project-view.h"
 #include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
@@ -31,13 +33,14 @@
 #include "tracing/program-start.h"
 
 static struct {
-  const char *seed, *root, *out, *trace, *summary;
+  const char *seed, *root, *out, *directory, *trace, *summary;
   bool hasNamespaces, isCheck;
   char **program;
 } options = {.root = "/mnt", .hasNamespaces = true};
 
 static const char usage[] =
-    "usage: faultline-simulator --seed N --out FOLDER [--root FOLDER] [--keep PATH]... [--trace FILE] [--summary FILE] "
+    "usage: faultline-simulator --seed N --out DIR [--root DIR] [--directory DIR] [--keep PATH]... "
+    "[--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] "
     "[--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
 
 static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
@@ -51,12 +54,15 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
 }
 
 static void readArguments(int count, char **arguments) {
-  enum { SEED = 256, ROOT, OUT, KEEP, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, CHECK };
+  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, CHECK };
   static const struct option flags[] = {
       {"seed", required_argument, NULL, SEED},
       {"root", required_argument, NULL, ROOT},
       {"out", required_argument, NULL, OUT},
+      {"directory", required_argument, NULL, DIRECTORY},
       {"keep", required_argument, NULL, KEEP},
+      {"mount", required_argument, NULL, MOUNT},
+      {"link", required_argument, NULL, LINK},
       {"trace", required_argument, NULL, TRACE},
       {"summary", required_argument, NULL, SUMMARY},
       {"processors", required_argument, NULL, PROCESSORS},
@@ -71,7 +77,13 @@ static void readArguments(int count, char **arguments) {
       case SEED: options.seed = optarg; break;
       case ROOT: options.root = optarg; break;
       case OUT: options.out = optarg; break;
+      case DIRECTORY: options.directory = optarg; break;
       case KEEP: keepPath(optarg); break;
+      case MOUNT:
+      case LINK:
+        if (optind == count) fail("%s", usage);
+        addView(optarg, arguments[optind++], flag == MOUNT);
+        break;
       case TRACE: options.trace = optarg; break;
       case SUMMARY: options.summary = optarg; break;
       case PROCESSORS: cpuCount = (int)readNumber("--processors", optarg, 1, 64); break;
@@ -100,8 +112,7 @@ static int simulate(void) {
   snprintf(controller, sizeof controller, "%s/controller", options.root);
   if (mkdir(hidden, 0755) != 0 && errno != EEXIST) failCall(hidden);
   if (options.trace != NULL) openTrace(options.trace);
-  runSeed = readNumber("--seed", options.seed, 0, UINT64_MAX);
-  randomState = runSeed * 7919 + 1;
+  setSeed(readNumber("--seed", options.seed, 0, UINT64_MAX));
   requireTracing();
   tryCounter();
   openClocks(hidden);
@@ -110,8 +121,10 @@ static int simulate(void) {
   prepareFiles(hidden);
   openOutputs(hidden);
   openNetwork();
+  openPids();
   prepareCalls();
-  const int status = runUntilEnd(startFirstProcess(options.program, controller));
+  const char *directory = options.directory == NULL ? controller : options.directory;
+  const int status = runUntilEnd(startFirstProcess(options.program, directory));
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);
   passOutput();
   closeTrace();
@@ -123,6 +136,8 @@ static int simulate(void) {
 int main(int count, char **arguments) {
   readArguments(count, arguments);
   if (options.isCheck) return checkMachine(options.root, options.hasNamespaces);
+  // A signal for the parent's process group would arrive twice, directly and from the parent, and cut the run off.
+  setpgid(0, 0);
   useFreeCore(); // before the new PID namespace hides other processes
   return options.hasNamespaces ? runInSandbox(options.root, options.out, simulate)
                                : runInPlace(options.root, options.out, simulate);

@@ -82,6 +82,7 @@ describe.skipIf(!canSimulate()).each(builds)('processes on simulated nodes%s', (
     ],
     ['changedDescriptors', Array.from({ length: 5 }, () => 'waited 1')],
     ['busyThreads', ['others go on 1', 'few reads 1']],
+    ['busyController', ['work took 0', 'spinning took 50']],
     ['locks', ['waited 4']],
     ['systemFiles', ['wrong texts 0']],
     [

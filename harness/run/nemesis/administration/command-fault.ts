@@ -6,6 +6,7 @@ import type { Random } from '../../../core/random.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import { sequence } from '../../generator/sources.ts';
 import {
+  callKey,
   type Details,
   type FaultContext,
   type FaultType,
@@ -59,7 +60,11 @@ export function commandFault(
           async invoke(call, signal) {
             if (commands === undefined) return unsupported;
             if (call.f === settle) return commands.settle(signal, call);
-            return commands.inject(call, stream.fork('targets').fork(injected++).source(), signal);
+            return commands.inject(
+              call,
+              stream.fork('targets').fork(callKey(context, injected++)).source(),
+              signal,
+            );
           },
           restore: async () => commands?.restore?.() ?? skipped('there is nothing to undo'),
         },

@@ -5,6 +5,7 @@ import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random, Stream } from '../../../core/random.ts';
 import { elapsedMs, nanosPerMs } from '../../../core/time/clock.ts';
 import {
+  callKey,
   chooseNodes,
   type Details,
   type FaultContext,
@@ -96,7 +97,7 @@ class NodeClocks {
 
   async perform(f: string, call: ClockCall, signal: AbortSignal): Promise<FaultOutcome> {
     const begun = this.#context.timer.now();
-    const draws = this.#stream.fork('harm').fork(this.#invocations++);
+    const draws = this.#stream.fork('harm').fork(callKey(this.#context, this.#invocations++));
     const { nodes: targets, note } = await chooseNodes(this.#context, call.targets, draws.source(), signal);
     const refused = f === this.#heal ? undefined : await recordIntent(this.#context, { f, targets });
     if (refused !== undefined) return refused;

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import type { Link, LinkRule } from '../../../core/environment.ts';
 import { linkName, linksOf } from '../../../core/links.ts';
 import {
+  callKey,
   chooseNodes,
   type Details,
   type FaultContext,
@@ -47,7 +48,7 @@ export function linkFault(
     signal: AbortSignal,
   ): Promise<FaultOutcome> {
     if (rules.of(name) !== undefined) return skipped(`the ${name} fault is already active`);
-    const random = stream.fork('harm').fork(invocations++).source();
+    const random = stream.fork('harm').fork(callKey(context, invocations++)).source();
     const targets = await chooseNodes(context, spec, random, signal);
     const drawn = random.pick(kinds);
     const rule = bytesPerSecond === undefined ? drawn : ({ kind: 'limit', bytesPerSecond } as const);

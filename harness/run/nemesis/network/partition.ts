@@ -3,6 +3,7 @@
 import type { NodeName } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
+  callKey,
   type FaultContext,
   type FaultType,
   failed,
@@ -80,7 +81,7 @@ function make(context: FaultContext): Fault {
           ? await leadersOfMajority(signal)
           : [];
     if (leaders === undefined) return skipped('the other nodes have no leader');
-    const random = stream.fork('shape').fork(invocations++).source();
+    const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
     const { grudge, note } = planPartition(shape, nodes, leaders[0], random, isRunning);
     const alone = withoutMajority(grudge, nodes);
     const clients = context.cutClients === true ? alone : [];

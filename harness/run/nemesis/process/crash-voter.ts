@@ -4,6 +4,7 @@
 import type { Node } from '../../../core/environment.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
+  callKey,
   chooseNodes,
   type Details,
   type FaultContext,
@@ -56,7 +57,7 @@ function make(context: FaultContext): Fault {
   async function start(spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
     if (links.areCut()) return skipped('it is already active');
     const begun = timer.now();
-    const draws = stream.fork(invocations++);
+    const draws = stream.fork(callKey(context, invocations++));
     const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
     const chosen: Details = { targets, ...(note !== undefined && { note }) };
     const candidates = nodeNames(environment).filter((name) => !targets.includes(name));

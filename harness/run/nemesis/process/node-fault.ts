@@ -4,6 +4,7 @@ import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs } from '../../../core/time/clock.ts';
 import {
+  callKey,
   chooseNodes,
   type Details,
   type FaultContext,
@@ -93,7 +94,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
   ): Promise<FaultOutcome> {
     const { action, act, require } = f === injectName ? fault.inject : fault.heal;
     const begun = timer.now();
-    const invocation = invocations++;
+    const invocation = callKey(context, invocations++);
     // The minority that may lose data is the same for all faults.
     const choices = losesData
       ? context.stream.fork('nemesis/data loss')
@@ -137,7 +138,11 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       async invoke({ f, value }, signal) {
         const one = parseProcessTarget(value);
         if (programs !== undefined && one !== undefined)
-          return programs.inject(one, stream.fork('targets').fork(invocations++).source(), signal);
+          return programs.inject(
+            one,
+            stream.fork('targets').fork(callKey(context, invocations++)).source(),
+            signal,
+          );
         const spec = parseTargets(value, f === healName ? 'all' : undefined);
         if (spec === undefined) return failed(`unknown targets ${JSON.stringify(value)}`);
         return f === healName ? healAll(spec, signal) : perform(f, spec, signal);

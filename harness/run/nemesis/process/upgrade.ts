@@ -8,6 +8,7 @@ import { cycle } from '../../generator/order.ts';
 import { sequence } from '../../generator/sources.ts';
 import { stagger } from '../../generator/timing.ts';
 import {
+  callKey,
   type FaultContext,
   type FaultType,
   joinOutcomes,
@@ -59,7 +60,7 @@ export const upgrade: FaultType = {
         return skipped(`${context.system.name} does not support this fault in this configuration`);
       const cluster = mover(context, releases);
       if (f === settle.f) return cluster.settleAll(pair, signal);
-      const random = stream.fork('targets').fork(invocations++).source();
+      const random = stream.fork('targets').fork(callKey(context, invocations++)).source();
       const version = f === 'upgrade' ? pair.to : pair.from;
       const remaining = context.environment.nodes.filter(
         (node) => releases.of(node) !== version && (!Array.isArray(value) || value.includes(node.name)),

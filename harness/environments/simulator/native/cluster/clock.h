@@ -33,8 +33,9 @@ typedef struct {
 #define DIAL_AT(dial, moment) ((dial).base + (u64)(((unsigned __int128)((moment) - (dial).since) * (dial).rate) >> 32))
 
 /**
- * Three words: the current time, the time of the next due event, and the time at which the running thread must rest. A
- * thread that only reads the clock yields when it reaches either deadline.
+ * Four words: the current time, the time of the nodes' next due event, and the time at which the running thread must
+ * rest. A node's thread that only reads the clock yields when it reaches either deadline. The last word is 0 while a node
+ * runs, and otherwise one more than the number of clock reads that the controller's thread has left.
  */
 extern volatile u64 *virtualTime;
 

@@ -8,8 +8,8 @@
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/mounts.h"
+#include "sandbox/pids.h"
 #include "scheduler/pauses.h"
-#include "scheduler/scheduler.h"
 #include "support/trace.h"
 #include "syscalls/timers.h"
 #include "syscalls/waits.h"
@@ -195,7 +195,7 @@ static int prepareDisks(Command *command) {
 
 static void powerOff(Machine *machine) {
   if (machine->isOff) return;
-  collectMessages(); // what its processes have sent is on the wire
+  collectMessages(NODES); // what its processes have sent is on the wire
   forgetTriggers(machine);
   machine->isOff = true;
   silenceConnections(machine);
@@ -228,8 +228,24 @@ static int losses(Command *command) {
   return snprintf(command->answer, (size_t)command->size, "%s", lines == NULL ? "" : lines);
 }
 
-static int seed(Command *command) {
-  return snprintf(command->answer, (size_t)command->size, "%llu\n", (unsigned long long)draw(&randomState));
+static int drawNumber(Command *command) {
+  static MomentCounter counter;
+  Stream stream = streamOfMoment(COMMANDS, &counter);
+  return snprintf(command->answer, (size_t)command->size, "%llu\n", (unsigned long long)drawFrom(&stream));
+}
+
+/** `reseed N`: all later random choices come from this seed. */
+static int reseed(Command *command) {
+  double seed;
+  if (command->count != 1 || !readNumber(command->words[0], &seed) || seed < 0 || seed > 0x1p53) return INVALID;
+  setSeed(~(u64)seed); // differs from a run that started with this seed
+  return DONE;
+}
+
+static int spawn(Command *command) {
+  (void)command;
+  expectNodeProcess();
+  return DONE;
 }
 
 static const struct {
@@ -255,7 +271,9 @@ static const struct {
     {"disk", prepareDisks},
     {"power", power},
     {"losses", losses},
-    {"seed", seed},
+    {"random", drawNumber},
+    {"reseed", reseed},
+    {"spawn", spawn},
 };
 
 /** Parses `at N EVENT COUNT: COMMAND`. */
@@ -269,10 +287,18 @@ static int addTriggerCommand(const char *text) {
   return addTrigger(machine, event, count, text + start) ? DONE : INVALID;
 }
 
+/** Nodes cannot observe a command that only asks for something. */
+static bool isQuery(const char *text) {
+  static const char *const queries[] = {"traffic", "processes ", "losses ", "random"};
+  for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
+    if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
+  return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;
+}
+
 int executeCommand(const char *text, char *answer, int size) {
   char copy[65536];
   Command command = {.answer = answer, .size = size};
-  trace("order %s", text);
+  if (!isQuery(text)) trace("command %s", text);
   if (strncmp(text, "at ", 3) == 0) return addTriggerCommand(text + 3);
   snprintf(copy, sizeof copy, "%s", text);
   const char *name = strtok(copy, " ");

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "sandbox/mounts.h"
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 
 enum { FIRST_PORT = 32768, LAST_PORT = 60999, CONTROLLER_LAST_BYTE = 100 };
@@ -27,7 +26,10 @@ Machine *machineNamed(const char *name) {
   *machine = (Machine){
       .number = machineCount,
       .address = htonl(0x0a000000u + (uint32_t)(machineCount == 0 ? CONTROLLER_LAST_BYTE : machineCount)),
-      .random = draw(&randomState),
+      .entropy = streamOf(ENTROPY, (u64)machineCount, 0),
+      .scheduling = streamOf(SCHEDULING, (u64)machineCount, 0),
+      .pauses = streamOf(PAUSES, (u64)machineCount, 0),
+      .diskStream = streamOf(DISK, (u64)machineCount, 0),
       .nextPort = FIRST_PORT,
       .clock = clockOfMachine(machineCount),
       .mounts = openMounts(),
@@ -46,10 +48,6 @@ Machine *machineAt(Machine *from, uint32_t address) {
   for (int i = 0; i < machineCount; i++)
     if (machines[i].address == address) return &machines[i];
   return NULL;
-}
-
-bool isControllerMachine(const Machine *machine) {
-  return machine->number == 0;
 }
 
 const char *addressText(const Machine *machine) {

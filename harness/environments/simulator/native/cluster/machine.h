@@ -6,15 +6,20 @@
 #include <stdint.h>
 
 #include "cluster/clock.h"
+#include "support/streams.h"
 
 enum { MAX_MACHINES = 64 };
+
+/** The controller machine is scheduled separately from all others; see scheduler/controller.h. */
+typedef enum { NODES, CONTROLLER } Party;
 
 typedef struct Machine {
   int number;
   char name[48];
   uint32_t address; // in network byte order
   bool isFrozen;
-  u64 random; // per machine, so that extra draws on one do not affect the others
+  Stream entropy, scheduling, pauses, diskStream;
+  int processCount; // including those that have exited
   int nextPort;
   int mounts; // its mount namespace's descriptor; -1 if it shares the simulator's
   MachineClock *clock;
@@ -32,7 +37,9 @@ Machine *machineNamed(const char *name);
 Machine *existingMachine(const char *name);
 /** Resolves an address as seen from `from`. Returns NULL if no machine has it. */
 Machine *machineAt(Machine *from, uint32_t address);
-bool isControllerMachine(const Machine *machine);
+static inline bool isControllerMachine(const Machine *machine) {
+  return machine->number == 0;
+}
 /** `10.0.0.2`, valid until the next call. */
 const char *addressText(const Machine *machine);
 /** Starts a machine that was off: it gets a new boot ID, and its monotonic clock starts again. */

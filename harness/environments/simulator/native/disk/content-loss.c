@@ -5,7 +5,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/trace.h"
 #include "tracing/tracee.h"
@@ -35,19 +34,19 @@ static void drawTornAppend(const File *file, Outcome *outcome) {
   for (int i = 0; i < file->changeCount; i++) {
     off_t first;
     const off_t boundaries = countBoundaries(&file->changes[i], &first);
-    if (boundaries == 0 || draw(&randomState) % ++candidates != 0) continue;
+    if (boundaries == 0 || drawForDisk(file->disk) % ++candidates != 0) continue;
     outcome->survivors = i;
-    outcome->tornAt = first + (off_t)(draw(&randomState) % (u64)boundaries) * SECTOR;
+    outcome->tornAt = first + (off_t)(drawForDisk(file->disk) % (u64)boundaries) * SECTOR;
   }
 }
 
 static Outcome drawOutcome(const File *file) {
-  Outcome outcome = {.survivors = drawSurvivors(file->changeCount), .salt = draw(&randomState)};
+  Outcome outcome = {.survivors = drawSurvivors(file->disk, file->changeCount), .salt = drawForDisk(file->disk)};
   for (int i = 0; i < file->changeCount; i++)
     outcome.shrinks |= file->changes[i].sizeAfter < file->changes[i].sizeBefore;
   outcome.stableSize = file->changes[0].sizeBefore / SECTOR * SECTOR;
-  outcome.isReordered = !outcome.shrinks && draw(&randomState) % 4 != 0;
-  if (draw(&randomState) % 3 != 0) drawTornAppend(file, &outcome);
+  outcome.isReordered = !outcome.shrinks && drawForDisk(file->disk) % 4 != 0;
+  if (drawForDisk(file->disk) % 3 != 0) drawTornAppend(file, &outcome);
   return outcome;
 }
 
@@ -98,7 +97,7 @@ static off_t sizeWithZeros(const File *file, const Outcome *outcome, off_t size)
   off_t committed = size;
   for (int i = outcome->survivors; i < file->changeCount && !outcome->shrinks; i++)
     if (file->changes[i].overlapsSync) committed = minOffset(file->changes[i].sizeAfter, blockEnd);
-  return committed > size && draw(&randomState) % 2 == 0 ? committed : size;
+  return committed > size && drawForDisk(file->disk) % 2 == 0 ? committed : size;
 }
 
 static int byStart(const void *a, const void *b) {

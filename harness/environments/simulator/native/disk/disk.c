@@ -8,7 +8,6 @@
 #include "disk/content.h"
 #include "disk/names.h"
 #include "scheduler/events.h"
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 
 // Linux's defaults: vm.dirty_writeback_centisecs, which is also ext4's commit interval, and vm.dirty_expire_centisecs.
@@ -39,7 +38,8 @@ dev_t diskDevice(void) {
 bool isDiskPath(const char *path) {
   // Assertions are output, like a log, and survive a power loss.
   if (strstr(path, "/faultline-assertions-") != NULL) return false;
-  return strncmp(path, root, strlen(root)) == 0 && path[strlen(root)] == '/';
+  if (strncmp(path, root, strlen(root)) != 0) return false;
+  return path[strlen(root)] == '/' && strncmp(path + strlen(root), "/host/", 6) != 0; // the user's own files
 }
 
 void prepareDisk(Machine *machine) {
@@ -81,9 +81,13 @@ bool hasUnsyncedChanges(const Disk *disk) {
   return disk->nameCount > 0;
 }
 
+u64 drawForDisk(const Disk *disk) {
+  return drawFrom(&disk->machine->diskStream);
+}
+
 // Losing everything is the most common outcome on a real machine.
-int drawSurvivors(int count) {
-  return draw(&randomState) % 3 == 0 ? 0 : (int)(draw(&randomState) % (u64)(count + 1));
+int drawSurvivors(const Disk *disk, int count) {
+  return drawForDisk(disk) % 3 == 0 ? 0 : (int)(drawForDisk(disk) % (u64)(count + 1));
 }
 
 void loseUnsynced(Disk *disk) {

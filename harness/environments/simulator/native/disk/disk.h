@@ -33,8 +33,10 @@ u64 nextSequence(Disk *disk);
 void syncDisk(Disk *disk, u64 sequence);
 bool hasUnsyncedChanges(const Disk *disk);
 
+/** A number from the disk's random stream. */
+u64 drawForDisk(const Disk *disk);
 /** How many of these changes, which reach the disk in order, were written before a power loss. */
-int drawSurvivors(int count);
+int drawSurvivors(const Disk *disk, int count);
 /** Undoes a random part of the unsynced changes. The machine's processes must have exited. */
 void loseUnsynced(Disk *disk);
 

@@ -80,7 +80,7 @@ static bool undo(const NameChange *change) {
 void loseNames(Disk *disk, Text *report) {
   static const char *const kinds[] = {"creation", "removal", "rename", "exchange"};
   if (disk->nameCount == 0) return;
-  const int survivors = drawSurvivors(disk->nameCount);
+  const int survivors = drawSurvivors(disk, disk->nameCount);
   for (int i = disk->nameCount - 1; i >= survivors; i--) {
     const NameChange *change = &disk->names[i];
     if (!undo(change)) continue;

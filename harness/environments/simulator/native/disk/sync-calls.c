@@ -6,7 +6,6 @@
 
 #include "cluster/triggers.h"
 #include "disk/names.h"
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "tracing/tracee.h"
 
@@ -58,11 +57,12 @@ static void finishSync(Thread *thread) {
 
 static void waitForSync(Thread *thread, Sync sync) {
   Machine *machine = thread->process->machine;
+  if (isControllerMachine(machine)) return; // its file access takes no time
   if (machine->disk != NULL) startSync(machine->disk, &sync);
   if (thread->sync == NULL) thread->sync = allocate(sizeof sync);
   *thread->sync = sync;
   noticeEvent(machine, SYNCS);
-  park(thread, ON_DISK, now() + MIN_SYNC_TIME + draw(&randomState) % MORE_SYNC_TIME, finishSync);
+  park(thread, ON_DISK, now() + MIN_SYNC_TIME + drawFrom(&machine->diskStream) % MORE_SYNC_TIME, finishSync);
 }
 
 /** The kernel writes back whole pages. */

@@ -1,7 +1,5 @@
 #include "network/links.h"
 
-#include "scheduler/scheduler.h"
-
 #define MIN_LATENCY (500 * MICROSECONDS)
 #define MORE_LATENCY (2 * MILLISECONDS)
 
@@ -18,6 +16,12 @@ Link *linkBetween(const Machine *from, const Machine *to) {
   return &links[from->number][to->number];
 }
 
+static u64 drawFor(const Machine *from, const Machine *to) {
+  Stream *stream = &linkBetween(from, to)->stream;
+  if (stream->position == 0) *stream = streamOf(LATENCY, (u64)from->number, (u64)to->number);
+  return drawFrom(stream);
+}
+
 bool isCut(const Machine *from, const Machine *to) {
   return from != to && (linkBetween(from, to)->rule.drops || from->isOff || to->isOff);
 }
@@ -25,12 +29,13 @@ bool isCut(const Machine *from, const Machine *to) {
 u64 arrivalOver(const Machine *from, const Machine *to, size_t bytes) {
   Link *link = linkBetween(from, to);
   const Rule *rule = &link->rule;
-  u64 at = now() + MIN_LATENCY + draw(&randomState) % MORE_LATENCY;
-  if (!isControllerMachine(from) && !isControllerMachine(to) && draw(&randomState) % ONE_IN_LATE == 0) at += draw(&randomState) % LATEST;
+  u64 at = now() + MIN_LATENCY + drawFor(from, to) % MORE_LATENCY;
+  if (!isControllerMachine(from) && !isControllerMachine(to) && drawFor(from, to) % ONE_IN_LATE == 0)
+    at += drawFor(from, to) % LATEST;
   if (rule->delay > 0) at += rule->delay;
   if (rule->jitter > 0) {
     const u64 most = rule->jitter < rule->delay ? rule->jitter : rule->delay; // never into the past
-    at += draw(&randomState) % (2 * rule->jitter);
+    at += drawFor(from, to) % (2 * rule->jitter);
     at -= most;
   }
   if (rule->bytesPerSecond > 0) {
@@ -43,7 +48,7 @@ u64 arrivalOver(const Machine *from, const Machine *to, size_t bytes) {
 
 bool isLost(const Machine *from, const Machine *to) {
   const double lost = linkBetween(from, to)->rule.lost;
-  return lost > 0 && (double)(draw(&randomState) % 1000000) < lost * 1000000;
+  return lost > 0 && (double)(drawFor(from, to) % 1000000) < lost * 1000000;
 }
 
 u64 arrivalInStream(const Machine *from, const Machine *to, size_t bytes) {

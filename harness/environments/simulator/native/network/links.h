@@ -13,6 +13,7 @@ typedef struct {
 
 typedef struct {
   Rule rule;
+  Stream stream;
   u64 carried, firstUse, lastUse;
   u64 busyUntil; // with a limit
 } Link;

@@ -13,7 +13,6 @@
 #include "network/connection.h"
 #include "scheduler/events.h"
 #include "scheduler/pauses.h"
-#include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/trace.h"
 #include "tracing/tracee.h"
@@ -30,14 +29,14 @@ enum {
 
 static Connection **connections;
 static int connectionCount;
-static int proxies; // an epoll descriptor
+static int proxies[2]; // an epoll descriptor for each party
 static Message *firstHeld, *lastHeld;
 
 static void arrive(void *subject, u64 detail);
 
 void openNetwork(void) {
-  proxies = epoll_create1(EPOLL_CLOEXEC);
-  if (proxies < 0) failCall("epoll_create1");
+  for (Party party = NODES; party <= CONTROLLER; party++)
+    if ((proxies[party] = epoll_create1(EPOLL_CLOEXEC)) < 0) failCall("epoll_create1");
 }
 
 Connection *addConnection(Machine *client, Machine *server) {
@@ -101,7 +100,8 @@ static void watchProxy(End *end) {
   const int number = end->connection->number * SIDES + (int)(end - end->connection->ends);
   struct epoll_event event = {.events = events, .data.u64 = (u64)number};
   const int operation = events == 0 ? EPOLL_CTL_DEL : end->watchedEvents == 0 ? EPOLL_CTL_ADD : EPOLL_CTL_MOD;
-  if (epoll_ctl(proxies, operation, end->proxy, &event) != 0) failCall("epoll_ctl");
+  const int epoll = proxies[isControllerMachine(end->machine) ? CONTROLLER : NODES];
+  if (epoll_ctl(epoll, operation, end->proxy, &event) != 0) failCall("epoll_ctl");
   end->watchedEvents = events;
 }
 
@@ -332,8 +332,8 @@ void silenceConnections(const Machine *machine) {
 // A peer notices the reboot when it next sends. An idle one would wait forever, unless a firewall in between resets the
 // connection; the seed decides this for each reboot. Client connections are always reset.
 void resetAfterReboot(const Machine *machine) {
-  u64 state = runSeed << 24 ^ (u64)machine->number << 16 ^ machine->reboots;
-  const bool resetsIdlePeers = draw(&state) % 2 != 0;
+  Stream stream = streamOf(REBOOTS, (u64)machine->number, machine->reboots);
+  const bool resetsIdlePeers = drawFrom(&stream) % 2 != 0;
   for (int i = 0; i < connectionCount * SIDES; i++) {
     End *end = endNumbered(i);
     if (end->machine != machine || !end->hasLostPower) continue;
@@ -385,9 +385,10 @@ static int byEnd(const void *a, const void *b) {
   return x < y ? -1 : x > y;
 }
 
-void collectMessages(void) {
+bool collectMessages(Party party) {
+  bool hasWorked = false;
   struct epoll_event ready[256];
-  for (int count; (count = epoll_wait(proxies, ready, 256, 0)) > 0;) {
+  for (int count; (count = epoll_wait(proxies[party], ready, 256, 0)) > 0; hasWorked = true) {
     qsort(ready, (size_t)count, sizeof *ready, byEnd); // the kernel's order may differ from run to run
     for (int i = 0; i < count; i++) {
       End *end = endNumbered((int)ready[i].data.u64);
@@ -395,4 +396,5 @@ void collectMessages(void) {
       if (end->isFull && ready[i].events != EPOLLIN) deliver(end);
     }
   }
+  return hasWorked;
 }

@@ -6,8 +6,11 @@
 #include "network/socket.h"
 
 void openNetwork(void);
-/** Collects what processes have sent, and delivers pending data to those that have room for it. */
-void collectMessages(void);
+/**
+ * Collects what the party's processes have sent, and delivers pending data to those that have room for it. Returns false
+ * if there was nothing to do.
+ */
+bool collectMessages(Party party);
 /** Retransmits messages that were held at cut links. */
 void releaseMessages(void);
 void resetConnections(const Machine *a, const Machine *b);

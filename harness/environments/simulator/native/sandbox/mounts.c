@@ -32,7 +32,7 @@ void useMounts(void) {
   hasMounts = true;
 }
 
-static void makeDirectories(const char *path) {
+void makeParentDirectories(const char *path) {
   char part[4096];
   snprintf(part, sizeof part, "%s", path);
   for (char *slash = strchr(part + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
@@ -42,10 +42,10 @@ static void makeDirectories(const char *path) {
   }
 }
 
-static void showAgain(const char *path, int original) {
+void bindMount(const char *path, int original) {
   char source[64];
   struct stat file;
-  makeDirectories(path);
+  makeParentDirectories(path);
   if (fstat(original, &file) != 0) failCall(path);
   if (S_ISDIR(file.st_mode)) {
     if (mkdir(path, 0755) != 0 && errno != EEXIST) failCall(path);
@@ -70,7 +70,7 @@ void mountMemory(const char *path, const char *mode) {
   }
   if (mount("tmpfs", path, "tmpfs", MS_NOSUID | MS_NODEV, mode) != 0) failCall(path);
   for (int i = 0; i < keptCount; i++)
-    if (originals[i] >= 0) showAgain(kept[i], originals[i]);
+    if (originals[i] >= 0) bindMount(kept[i], originals[i]);
   free(originals);
 }
 

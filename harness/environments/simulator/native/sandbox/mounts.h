@@ -16,5 +16,8 @@ void renewMounts(int *mounts);
 void enterMounts(int mounts);
 /** Mounts a tmpfs that is empty except for the paths given to `keepPath`. */
 void mountMemory(const char *path, const char *mode);
+/** Shows the file or directory `original` at `path`, and closes that descriptor. */
+void bindMount(const char *path, int original);
+void makeParentDirectories(const char *path);
 
 #endif

@@ -18,6 +18,7 @@
 #include <unistd.h>
 
 #include "sandbox/mounts.h"
+#include "sandbox/project-view.h"
 #include "support/fail.h"
 #include "tracing/tracee.h"
 
@@ -94,10 +95,11 @@ static void copyTo(int out, const char *root) {
 
 /** Removes the files of this run or an earlier one. */
 static void removeFiles(const char *root) {
-  char controller[300], hidden[300];
+  char controller[300], hidden[300], views[300];
   snprintf(controller, sizeof controller, "%s/controller", root);
   snprintf(hidden, sizeof hidden, "%s/.machines", root);
-  if (!runTool((char *[]){"rm", "-rf", controller, hidden, NULL})) fail("cannot empty %s", root);
+  snprintf(views, sizeof views, "%s/host", root);
+  if (!runTool((char *[]){"rm", "-rf", controller, hidden, views, NULL})) fail("cannot empty %s", root);
 }
 
 static void makeControllerDirectory(const char *root) {
@@ -126,6 +128,7 @@ static int awaitEnd(void) {
   int status;
   const int signals[] = {SIGINT, SIGTERM, SIGHUP};
   for (int i = 0; i < 3; i++) signal(signals[i], passOn);
+  prctl(PR_SET_PDEATHSIG, SIGKILL);
   awaitStop(inner, &status);
   return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
 }
@@ -158,6 +161,7 @@ int runInSandbox(const char *root, const char *out, int (*simulate)(void)) {
   const int directory = openOut(out);
   enterNamespaces(root);
   makeControllerDirectory(root);
+  createViews(true);
   useMounts();
   inner = forkInto(CLONE_NEWPID | CLONE_NEWNS);
   if (inner < 0) failCall("create a PID namespace");
@@ -176,10 +180,14 @@ bool hasFixedProcessNumbers(void) {
 
 int runInPlace(const char *root, const char *out, int (*simulate)(void)) {
   const int directory = openOut(out), place = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  // All runs use the same path, so they must run one at a time.
-  if (place < 0 || flock(place, LOCK_EX) != 0) failCall(root);
+  if (place < 0) failCall(root);
+  if (flock(place, LOCK_EX | LOCK_NB) != 0) {
+    if (errno != EWOULDBLOCK) failCall(root);
+    return ROOT_IS_BUSY;
+  }
   removeFiles(root);
   makeControllerDirectory(root);
+  createViews(false);
   inner = fork();
   if (inner < 0) failCall("fork");
   if (inner == 0) {

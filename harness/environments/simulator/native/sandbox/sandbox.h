@@ -15,7 +15,8 @@ void keepRights(void);
 int runInSandbox(const char *root, const char *out, int (*simulate)(void));
 /** Whether PIDs are the same in every run, as they are in a private PID namespace. Call it inside `simulate`. */
 bool hasFixedProcessNumbers(void);
-/** Like `runInSandbox`, but without namespaces: `root` is used as it is. */
+enum { ROOT_IS_BUSY = 124 };
+/** Like `runInSandbox`, but without namespaces: `root` is used as it is. Returns ROOT_IS_BUSY if another run has it. */
 int runInPlace(const char *root, const char *out, int (*simulate)(void));
 
 #endif

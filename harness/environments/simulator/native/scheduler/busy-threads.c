@@ -1,7 +1,5 @@
 #include "scheduler/busy-threads.h"
 
-#include "scheduler/scheduler.h"
-
 // 20,000 calls are free. After 100,000 the thread has rested for 2.4 s, after 250,000 for 15 s.
 #define FREE_TIME (10 * MILLISECONDS)
 #define FIRST_SLICE (50 * MICROSECONDS)
@@ -10,7 +8,6 @@
 // Detecting a loop without system calls takes about 40 ms of real time.
 #define MIN_LOOP_REST (3 * MILLISECONDS)
 #define MAX_LOOP_REST (24 * MILLISECONDS)
-#define REAL_COST_OF_CALL (30 * MICROSECONDS)
 enum { WAIT_PER_BUSY_TIME = 16 }; // waiting this many times as long cancels busy time
 
 /** The virtual time between two rests. */
@@ -20,15 +17,14 @@ static u64 sliceOf(const Pace *pace) {
   return slice < MIN_SLICE ? MIN_SLICE : slice;
 }
 
-static void rest(Pace *pace, u64 duration) {
-  pace->sinceRest = 0;
-  pace->restsUntil = now() + duration;
-  expectMoment(pace->restsUntil);
+static void rest(Thread *thread, u64 duration) {
+  thread->pace.sinceRest = 0;
+  thread->pace.restsUntil = now() + duration;
+  expectDeadline(thread, thread->pace.restsUntil);
 }
 
 u64 beginTurn(Thread *thread) {
   Pace *pace = &thread->pace;
-  if (isController(thread) && pace->hasParked) pace->busyTime = 0;
   const u64 waitsSince = pace->restsUntil > pace->countedUntil ? pace->restsUntil : pace->countedUntil;
   if (pace->hasParked && now() > waitsSince) {
     const u64 relief = (now() - waitsSince) / WAIT_PER_BUSY_TIME;
@@ -36,7 +32,6 @@ u64 beginTurn(Thread *thread) {
   }
   pace->hasParked = false;
   pace->countedUntil = now();
-  if (isController(thread)) return FOREVER;
   const u64 slice = sliceOf(pace);
   return now() + (slice > pace->sinceRest ? slice - pace->sinceRest : 0);
 }
@@ -46,20 +41,15 @@ void paceThread(Thread *thread) {
   pace->busyTime += now() - pace->countedUntil;
   pace->sinceRest += now() - pace->countedUntil;
   pace->countedUntil = now();
-  if (isController(thread)) { // throttling it would lower the test's rate
-    pace->busyTime += REAL_COST_OF_CALL;
-    refuseEndlessLoop(pace->busyTime);
-    return;
-  }
   // Otherwise it would retake a lock, such as Python's GIL, before the threads that it has woken.
   if (pace->busyTime >= FREE_TIME) thread->yields = true;
-  if (pace->sinceRest >= sliceOf(pace)) rest(pace, REST);
+  if (pace->sinceRest >= sliceOf(pace)) rest(thread, REST);
 }
 
 void restAfterLoop(Thread *thread) {
   Pace *pace = &thread->pace;
   pace->busyTime += MIN_LOOP_REST;
-  rest(pace, pace->busyTime < MAX_LOOP_REST ? pace->busyTime : MAX_LOOP_REST);
+  rest(thread, pace->busyTime < MAX_LOOP_REST ? pace->busyTime : MAX_LOOP_REST);
 }
 
 bool isResting(const Thread *thread) {

@@ -1,4 +1,4 @@
-// Throttles threads that never block, such as one that reads a closed connection or the clock in a loop. System calls
+// Throttles node threads that never block, such as one that reads a closed connection or the clock in a loop. System calls
 // and clock reads take almost no virtual time, so such a thread would make one simulated second take a minute. It is
 // forced to rest, more often the longer it spins.
 #ifndef SCHEDULER_BUSY_THREADS_H

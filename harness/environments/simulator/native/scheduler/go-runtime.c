@@ -47,7 +47,7 @@ void alertMonitor(const Thread *thread) {
     const bool isResting = other->state == ASLEEP && other->atDeadline == restIsOver;
     if (!isResting || other == thread || other->process != thread->process || other->deadline <= soon) continue;
     other->deadline = soon;
-    expectMoment(soon);
+    expectDeadline(other, soon);
   }
 }
 

@@ -4,8 +4,6 @@
 
 #include "scheduler/pauses.h"
 
-#include "scheduler/scheduler.h"
-
 #define LATEST_THREAD (50 * MILLISECONDS)
 #define LATEST_MESSAGE (100 * MILLISECONDS)
 
@@ -13,8 +11,8 @@
 static u64 lateOnes[MAX_MACHINES];
 
 /** Delays all senders or just some. A reply from before the pause can then renew a lease before the news arrives. */
-static void beginPause(const Machine *machine) {
-  lateOnes[machine->number] = draw(&randomState) % 2 == 0 ? ~0ull : draw(&randomState);
+static void beginPause(Machine *machine) {
+  lateOnes[machine->number] = drawFrom(&machine->pauses) % 2 == 0 ? ~0ull : drawFrom(&machine->pauses);
 }
 
 static bool isLate(const Machine *from, const Machine *paused) {
@@ -24,7 +22,8 @@ static bool isLate(const Machine *from, const Machine *paused) {
 static void resume(const Process *process) {
   if (!isLate(process->machine, process->machine)) return;
   for (int i = 0; i < threadCount; i++)
-    if (threads[i]->process == process) threads[i]->pace.restsUntil = now() + draw(&randomState) % LATEST_THREAD;
+    if (threads[i]->process == process)
+      threads[i]->pace.restsUntil = now() + drawFrom(&process->machine->pauses) % LATEST_THREAD;
 }
 
 void setStopped(Process *process, bool isStopped) {
@@ -56,7 +55,7 @@ static bool isPaused(const Machine *machine) {
   return hasProgram;
 }
 
-u64 delayForPause(const Machine *from, const Machine *to) {
+u64 delayForPause(const Machine *from, Machine *to) {
   if (!isLate(from, to) || isControllerMachine(from) || !isPaused(to)) return 0;
-  return LATEST_THREAD + draw(&randomState) % (LATEST_MESSAGE - LATEST_THREAD);
+  return LATEST_THREAD + drawFrom(&to->pauses) % (LATEST_MESSAGE - LATEST_THREAD);
 }

@@ -8,6 +8,6 @@
 void setStopped(Process *process, bool isStopped);
 void setFrozen(Machine *machine, bool isFrozen);
 /** How long to postpone a delivery; 0 means deliver now. */
-u64 delayForPause(const Machine *from, const Machine *to);
+u64 delayForPause(const Machine *from, Machine *to);
 
 #endif

@@ -11,7 +11,9 @@
 #include <unistd.h>
 
 #include "network/tcp.h"
+#include "sandbox/pids.h"
 #include "scheduler/busy-threads.h"
+#include "scheduler/controller.h"
 #include "scheduler/events.h"
 #include "scheduler/pauses.h"
 #include "scheduler/waiting-loops.h"
@@ -35,7 +37,6 @@ enum {
 };
 #define MAX_TURN (3 * MILLISECONDS) // for a thread that only reads the clock
 
-u64 runSeed, randomState;
 Thread *running, *pinned;
 int interruptions;
 const Machine *firstInterrupted;
@@ -192,11 +193,11 @@ static void addChild(Thread *parent, int event) {
   unsigned long tid;
   ptrace(PTRACE_GETEVENTMSG, parent->tid, 0, &tid);
   awaitFirstStop((pid_t)tid);
-  const Thread cloning = {.call = readRegisters(parent)}; // `clone` is not trapped, so `parent->call` is an older call
-  ARGUMENTS(&cloning, flags, stack, parentTid, childTid);
+  noticePid((pid_t)tid);
+  ARGUMENTS(parent, flags, stack, parentTid, childTid);
   u64 clone3[3] = {0}; // flags, pidfd, address of the thread's ID
   u64 flags = event == PTRACE_EVENT_CLONE ? args.flags : 0, clearTid = args.childTid;
-  if (callNumber(&cloning) == SYS_clone3 && readMemory(parent, args.flags, clone3, sizeof clone3)) {
+  if (callNumber(parent) == SYS_clone3 && readMemory(parent, args.flags, clone3, sizeof clone3)) {
     flags = clone3[0];
     clearTid = clone3[2];
   }
@@ -212,13 +213,13 @@ static void addChild(Thread *parent, int event) {
 static void receiveSignal(Thread *thread, int signal) {
   if (signal == SIGSTOP && isInterrupting) {
     isInterrupting = false;
-    trace("%s: a loop is interrupted", thread->process->machine->name);
+    traceProcess(thread->process, "is interrupted in a loop");
     thread->yields = true;
-    restAfterLoop(thread);
+    if (!isOnController(thread) || !canOtherControllerThreadRun(thread)) restAfterLoop(thread);
     return;
   }
   if ((signal == SIGTRAP || signal == SIGSEGV) && answerInstruction(thread, signal)) return;
-  trace("%s: process %d gets signal %d", thread->process->machine->name, thread->process->number, signal);
+  traceProcess(thread->process, "gets signal %d", signal);
   if (signal == SIGSTOP)
     setStopped(thread->process, true);
   else
@@ -247,13 +248,16 @@ static void letRun(Thread *thread) {
   void (*begin)(Thread *) = thread->begin;
   thread->begin = NULL;
   if (begin != NULL) begin(thread);
-  virtualTime[2] = beginTurn(thread);
+  const bool isFree = isOnController(thread);
+  virtualTime[2] = isFree ? FOREVER : beginTurn(thread);
+  virtualTime[3] = isFree ? beginControllerTurn(thread) + 1 : 0;
   thread->mayEnd = thread->signal != 0 || endsThreads(callNumber(thread));
   const long how = thread->stopsAtExit ? PTRACE_SYSCALL : PTRACE_CONT;
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
   thread->signal = 0;
   if (thread->state == LEAVING) return; // its exit is reported after all other threads have exited
   const int status = awaitThread(thread);
+  if (isFree) endControllerTurn(thread, virtualTime[3] - 1);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);
     return;
@@ -263,13 +267,17 @@ static void letRun(Thread *thread) {
   if (endsProcess) reapProcess(thread->process);
 }
 
-static bool canRun(const Thread *thread) {
+bool canRun(const Thread *thread) {
   return thread->state == RUNNABLE && !isHeld(thread) && !isResting(thread);
 }
 
-bool canAnyRun(void) {
+static bool canRunOnNode(const Thread *thread) {
+  return canRun(thread) && !isOnController(thread);
+}
+
+bool canAnyNodeRun(void) {
   for (int i = 0; i < threadCount; i++)
-    if (canRun(threads[i])) return true;
+    if (canRunOnNode(threads[i])) return true;
   return false;
 }
 
@@ -277,44 +285,59 @@ static bool isWaiting(const Thread *thread) {
   return thread->state >= ON_FUTEX && thread->state <= ON_SIGNAL && !isHeld(thread);
 }
 
-static u64 findNextMoment(void) {
-  u64 next = nextEvent();
+u64 nextDeadline(Party party) {
+  u64 next = FOREVER;
   for (int i = 0; i < threadCount; i++) {
     const Thread *thread = threads[i];
+    if (partyOf(thread) != party) continue;
     if (isWaiting(thread) && thread->deadline < next) next = thread->deadline;
     if (isResting(thread) && thread->pace.restsUntil < next) next = thread->pace.restsUntil;
   }
   return next;
 }
 
+void wakeDueThreads(Party party) {
+  for (int i = 0; i < threadCount; i++) {
+    Thread *thread = threads[i];
+    if (isWaiting(thread) && thread->deadline <= now() && partyOf(thread) == party) thread->atDeadline(thread);
+  }
+}
+
+static u64 nextNodeMoment(void) {
+  const u64 event = nextEvent(), deadline = nextDeadline(NODES);
+  return event < deadline ? event : deadline;
+}
+
 static void runDue(void) {
   runEvents();
-  for (int i = 0; i < threadCount; i++)
-    if (isWaiting(threads[i]) && threads[i]->deadline <= now()) threads[i]->atDeadline(threads[i]);
-  virtualTime[1] = findNextMoment();
+  wakeDueThreads(NODES);
+  virtualTime[1] = nextNodeMoment();
 }
 
-static Thread *choose(Thread *last) {
+static Thread *chooseNodeThread(Thread *last) {
+  Machine *first = NULL;
   int count = 0;
-  for (int i = 0; i < threadCount; i++) count += canRun(threads[i]);
+  for (int i = 0; i < threadCount; i++)
+    if (canRunOnNode(threads[i]) && count++ == 0) first = threads[i]->process->machine;
   if (count == 0) return NULL;
-  if (count > 1) expectMoment(now() + MAX_TURN);
-  if (last != NULL && canRun(last) && !last->yields && draw(&randomState) % switchOdds != 0) return last;
+  if (last != NULL && canRun(last) && !last->yields &&
+      drawFrom(&last->process->machine->scheduling) % switchOdds != 0)
+    return last;
   if (last != NULL) last->yields = false;
-  int chosen = (int)(draw(&randomState) % (u64)count);
+  int chosen = (int)(drawFrom(&first->scheduling) % (u64)count);
   for (int i = 0;; i++)
-    if (canRun(threads[i]) && chosen-- == 0) return threads[i];
+    if (canRunOnNode(threads[i]) && chosen-- == 0) return threads[i];
 }
 
-/** No thread can run, so advance to the next event. */
-static void skipTime(void) {
-  collectMessages();
-  checkDescriptors();
-  if (canAnyRun()) return;
-  const u64 next = findNextMoment();
-  if (next == FOREVER) fail("deadlock: all processes are blocked, and no timer is pending");
-  if (next > now()) passTime(next - now());
-  runDue();
+/** Runs the thread until its next system call that is not part of the current one. */
+static void runThread(Thread *thread) {
+  running = thread;
+  if (thread->looksAgain) lookAgain(thread);
+  do {
+    pinned = NULL;
+    letRun(thread);
+  } while (pinned == thread);
+  running = NULL;
 }
 
 static void passOutsideSignal(Process *first) {
@@ -325,34 +348,62 @@ static void passOutsideSignal(Process *first) {
   noticeSignal(first, NULL, signal);
 }
 
+/** Runs the controller's threads until all are blocked. Returns false if none could run. */
+static bool runController(Process *first) {
+  Thread *last = NULL;
+  for (;;) {
+    if (outsideSignal != 0) passOutsideSignal(first);
+    Thread *next = first->isAlive ? nextControllerThread(last) : NULL;
+    if (next == NULL) return last != NULL;
+    runThread(last = next);
+  }
+}
+
+static void exchangeMessages(void) {
+  collectMessages(NODES);
+  checkDescriptors(NODES);
+}
+
+/** No node can run, so the controller does, or time advances to the next event. */
+static void idle(Process *first) {
+  exchangeMessages();
+  if (canAnyNodeRun() || runController(first) || !first->isAlive) return;
+  const u64 ofNodes = nextNodeMoment(), ofController = nextControllerMoment();
+  const u64 next = ofNodes < ofController ? ofNodes : ofController;
+  if (next == FOREVER) fail("deadlock: all processes are blocked, and no timer is pending");
+  if (next > now()) passTime(next - now());
+  if (ofNodes <= now()) runDue();
+}
+
+// The controller runs only at points that the nodes alone determine: when they are idle, after every few of their calls,
+// and once in each millisecond. A timer that wakes it for nothing then leaves no trace.
 int runUntilEnd(Process *first) {
   Thread *last = NULL;
-  switchOdds = 4ull << (2 * (draw(&randomState) % 3)); // 4, 16 or 64
+  Stream stream = streamOf(SCHEDULING, 0, 1);
+  switchOdds = 4ull << (2 * (drawFrom(&stream) % 3)); // 4, 16 or 64
   awaitSignals();
   while (first->isAlive) {
     forgetDeadThreads();
     if (last != NULL && last->state == DEAD) last = NULL;
-    if (outsideSignal != 0) passOutsideSignal(first);
     if (virtualTime[1] <= now()) runDue();
-    if (callCount % CALLS_BETWEEN_MESSAGES == 0) {
-      collectMessages();
-      checkDescriptors();
-    }
-    Thread *next = choose(last);
+    Thread *next = chooseNodeThread(last);
     if (next == NULL) {
-      skipTime();
+      idle(first);
       continue;
     }
-    running = last = next;
-    if (next->looksAgain) lookAgain(next);
+    const u64 startedAt = now(), callsBefore = callCount;
     const bool writes = callNumber(next) == SYS_write;
-    do {
-      pinned = NULL;
-      letRun(next);
-    } while (pinned == next);
-    running = NULL;
-    // Collecting a message makes its socket writable. Doing that later would wake the process a second time.
-    if (writes && callNumber(next) == SYS_read) collectMessages();
+    expectMoment(now() + MAX_TURN);
+    runThread(last = next);
+    if (callCount / CALLS_BETWEEN_MESSAGES != callsBefore / CALLS_BETWEEN_MESSAGES ||
+        now() / MILLISECONDS != startedAt / MILLISECONDS || outsideSignal != 0) {
+      if (virtualTime[1] <= now()) runDue(); // a trigger fires before anything else happens
+      exchangeMessages();
+      runController(first);
+    } else if (writes && callNumber(next) == SYS_read) {
+      // Collecting a message makes its socket writable. Doing that later would wake the process a second time.
+      collectMessages(NODES);
+    }
   }
   return first->status;
 }

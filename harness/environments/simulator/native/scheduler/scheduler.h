@@ -4,10 +4,6 @@
 
 #include "scheduler/thread.h"
 
-/** As given on the command line. */
-extern u64 runSeed;
-/** The source of all of the simulator's random choices. */
-extern u64 randomState;
 /** The thread whose call is being handled. */
 extern Thread *running;
 /** Set for a call that can complete without blocking. No other thread may run first, or it could consume the data. */
@@ -23,7 +19,12 @@ extern int maxLoopSeconds;
  * Fails if the controller has been spinning for too long. Other processes may hang; detecting that is the test's job.
  */
 void refuseEndlessLoop(u64 duration);
-bool canAnyRun(void);
+bool canRun(const Thread *thread);
+bool canAnyNodeRun(void);
+/** The earliest time at which a timeout or a rest of one of the party's threads ends, or FOREVER. */
+u64 nextDeadline(Party party);
+/** Wakes the party's threads whose timeouts have passed. */
+void wakeDueThreads(Party party);
 /** Runs until the first process on the controller exits, and returns its `waitpid` status. */
 int runUntilEnd(Process *first);
 

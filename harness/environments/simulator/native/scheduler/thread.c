@@ -22,11 +22,13 @@ int processCount;
 static pid_t *early; // new threads that have stopped before their parent reported them
 static int earlyCount;
 static u64 waits;
+static MomentCounter controllerProcesses;
 
 Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
   Process *process = allocate(sizeof *process);
   *process = (Process){
       .number = processCount,
+      .numberOnMachine = machine->processCount++,
       .pid = pid,
       .pidfd = (int)syscall(SYS_pidfd_open, pid, 0),
       .machine = machine,
@@ -35,6 +37,7 @@ Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
       .startedAt = readClock(machine->clock, CLOCK_MONOTONIC),
   };
   if (process->pidfd < 0) failCall("pidfd_open");
+  if (isControllerMachine(machine)) process->ownEntropy = streamOfMoment(ENTROPY, &controllerProcesses);
   if (parent != NULL) {
     process->ignored = parent->ignored;
     process->handled = parent->handled;
@@ -77,6 +80,14 @@ bool isController(const Thread *thread) {
   return thread->process->number == 0;
 }
 
+Stream *entropyOf(const Thread *thread) {
+  return isOnController(thread) ? &thread->process->ownEntropy : &thread->process->machine->entropy;
+}
+
+void expectDeadline(const Thread *thread, u64 deadline) {
+  if (!isOnController(thread)) expectMoment(deadline);
+}
+
 bool isHeld(const Thread *thread) {
   return thread->process->isStopped || thread->process->machine->isFrozen;
 }
@@ -87,7 +98,7 @@ void park(Thread *thread, State state, u64 deadline, void (*atDeadline)(Thread *
   thread->atDeadline = atDeadline;
   thread->waitOrder = ++waits;
   thread->pace.hasParked = true;
-  expectMoment(deadline);
+  expectDeadline(thread, deadline);
   alertMonitor(thread);
 }
 
@@ -128,7 +139,7 @@ static void noticeEnd(Process *process) {
   process->isAlive = false;
   close(process->pidfd);
   releaseVforkParent(process);
-  trace("%s: process %d ended", process->machine->name, process->number);
+  traceProcess(process, "ended");
   Process *parent = process->parent;
   if (parent != NULL && parent->isAlive) {
     for (int i = 0; i < threadCount; i++)

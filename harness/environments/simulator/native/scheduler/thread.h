@@ -14,8 +14,14 @@ typedef struct Thread Thread;
 
 enum { KNOWN_STREAMS = 256 }; // descriptors below this number
 
+/** What a process on the controller may still do while time stands still; see scheduler/controller.h. */
+typedef struct {
+  u64 size, left, moment;
+} Allowance;
+
 typedef struct Process {
-  int number; // by order of creation
+  int number;          // by order of creation
+  int numberOnMachine; // for the trace
   pid_t pid;
   int pidfd;
   Machine *machine;
@@ -30,6 +36,8 @@ typedef struct Process {
   u64 ignored, handled, restarting; // signals, one bit each
   u64 startedAt;                    // by the monotonic clock of its machine
   bool knownStreams[KNOWN_STREAMS];
+  Stream ownEntropy; // on the controller
+  Allowance allowance;
 } Process;
 
 typedef enum {
@@ -114,6 +122,16 @@ Process *processOf(pid_t pid);
 void forgetDeadThreads(void);
 /** Whether it belongs to the first process, whose exit ends the run. */
 bool isController(const Thread *thread);
+static inline bool isOnController(const Thread *thread) {
+  return isControllerMachine(thread->process->machine);
+}
+static inline Party partyOf(const Thread *thread) {
+  return isOnController(thread) ? CONTROLLER : NODES;
+}
+/** The source of the random bytes that the thread reads. */
+Stream *entropyOf(const Thread *thread);
+/** Like `expectMoment`, for one of the thread's deadlines. The controller's deadlines never interrupt a node. */
+void expectDeadline(const Thread *thread, u64 deadline);
 /** Whether its machine is frozen or its process is stopped by SIGSTOP. */
 bool isHeld(const Thread *thread);
 

@@ -14,8 +14,4 @@ static inline u64 draw(u64 *state) {
   return z ^ (z >> 31);
 }
 
-static inline void drawBytes(u64 *state, unsigned char *to, size_t size) {
-  for (size_t i = 0; i < size; i++) to[i] = (unsigned char)draw(state);
-}
-
 #endif

@@ -12,6 +12,9 @@
 #include "tracing/program-start.h"
 #include "tracing/tracee.h"
 
+/** Increase this whenever a change makes a seed produce another run. A replay then says why it differs. */
+enum { MODEL_VERSION = 2 };
+
 /** Returns the rest of a line in /proc/cpuinfo. It matters because binaries choose code paths by CPU features. */
 static const char *processorLine(char *information, const char *name) {
   char *line = strstr(information, name);
@@ -28,7 +31,8 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   const char *features = processorLine(flags, "\nflags");
   FILE *file = fopen(path, "we");
   if (file == NULL) failCall(path);
-  fprintf(file, "{\"seed\":\"%s\",\"exitCode\":%d,\"simulatedMs\":%llu,\"calls\":%llu,\"hash\":\"%016llx\",", seed,
+  fprintf(file, "{\"model\":%d,", MODEL_VERSION);
+  fprintf(file, "\"seed\":\"%s\",\"exitCode\":%d,\"simulatedMs\":%llu,\"calls\":%llu,\"hash\":\"%016llx\",", seed,
           exitCode, (unsigned long long)(now() / MILLISECONDS), (unsigned long long)callCount,
           (unsigned long long)traceHash());
   const bool isRepeatable = interruptions == 0 && !wasSignalledFromOutside && hasFixedAddresses;

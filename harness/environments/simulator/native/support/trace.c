@@ -68,6 +68,16 @@ void trace(const char *format, ...) {
   fprintf(file, "%s\n", line);
 }
 
+void traceProcess(const Process *process, const char *format, ...) {
+  char event[400];
+  va_list arguments;
+  if (isControllerMachine(process->machine)) return;
+  va_start(arguments, format);
+  vsnprintf(event, sizeof event, format, arguments);
+  va_end(arguments);
+  trace("%s: process %d %s", process->machine->name, process->numberOnMachine, event);
+}
+
 void traceText(const char *bytes, size_t size) {
   enum { SHOWN = 1000 };
   char text[2 * SHOWN + 1];
@@ -92,10 +102,13 @@ void traceText(const char *bytes, size_t size) {
 void traceCall(const Thread *thread, int number, const char *name) {
   if (now() >= nextCheckpoint) keepCheckpoint();
   calls++;
-  mix(((u64)thread->process->number << 32) ^ ((u64)thread->number << 16) ^ (u64)number);
+  const Process *process = thread->process;
+  mix(now());
+  mix((u64)process->machine->number << 56 ^ (u64)process->numberOnMachine << 32 ^ (u64)thread->number << 16 ^
+      (u64)number);
   if (file == NULL) return;
   writeTime();
-  fprintf(file, "%s/%d.%d %s\n", thread->process->machine->name, thread->process->number, thread->number, name);
+  fprintf(file, "%s/%d.%d %s\n", process->machine->name, process->numberOnMachine, thread->number, name);
 }
 
 u64 traceHash(void) {

@@ -16,15 +16,15 @@
 #include "cluster/commands.h"
 #include "disk/inodes.h"
 #include "disk/name-calls.h"
-#include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
+#include "support/hash-table.h"
 #include "support/trace.h"
 #include "syscalls/named-pipes.h"
 #include "syscalls/system-files.h"
 #include "tracing/tracee.h"
 
-enum { MAX_ANSWER = 1 << 18, MAX_PATH = 65536, PROC_ROOT = 1 };
+enum { MAX_ANSWER = 1 << 18, MAX_PATH = 65536, PROC_ROOT = 1, FIRST_INODE = 1000 };
 
 static char answerFile[256];
 static time_t realStart;
@@ -54,7 +54,7 @@ static int readOrExecute(Thread *thread, const char *path, u64 flags, char *text
   return systemFile(thread, path, text, MAX_ANSWER);
 }
 
-/** Without a PID namespace, PIDs in paths vary between runs, so the trace replaces numbers with `#`. */
+/** Without namespaces, PIDs and the root's number vary between runs, so the trace replaces numbers with `#`. */
 static void traceOpen(const char *path) {
   static char shown[MAX_PATH];
   size_t length = 0;
@@ -65,14 +65,14 @@ static void traceOpen(const char *path) {
       shown[length++] = '#';
   }
   shown[length] = 0;
-  trace("open %s", hasFixedProcessNumbers() ? path : shown);
+  trace("open %s", shown);
 }
 
 void callOpen(Thread *thread) {
   static char path[MAX_PATH], text[MAX_ANSWER];
   const OpenArguments call = openArguments(thread);
   if (!readText(thread, call.path, path, sizeof path)) return;
-  traceOpen(path);
+  if (!isOnController(thread)) traceOpen(path);
   const int size = readOrExecute(thread, path, call.flags, text);
   if (size >= 0)
     openText(thread, text, size);
@@ -84,24 +84,29 @@ void callOpen(Thread *thread) {
     trackOpen(thread);
 }
 
-/** Renumbers devices, pipes and sockets, because the kernel's numbers depend on everything since boot. */
-static u64 numberOf(u64 *seen, int *count, int most, u64 value) {
-  for (int i = 0; i < *count; i++)
-    if (seen[i] == value) return (u64)i + 1;
-  if (*count < most) seen[(*count)++] = value;
-  return (u64)*count;
+/** Numbers devices or files in the order in which a party first looks at them. */
+typedef struct {
+  Table numbers;
+  u64 count;
+} Numbering;
+static Numbering devices[2], files[2];
+
+// The kernel's numbers depend on the host, and on the files that the controller has created.
+static u64 numberOf(Numbering *numbering, u64 first, u64 second) {
+  u64 *number = ensureRecord(&numbering->numbers, first, second, sizeof *number);
+  if (*number == 0) *number = ++numbering->count;
+  return *number;
 }
 
-static u64 deviceNumber(u64 device) {
-  static u64 seen[256];
-  static int count;
-  return numberOf(seen, &count, 256, device);
+static u64 deviceNumber(const Thread *thread, dev_t device) {
+  return numberOf(&devices[partyOf(thread)], device, 0);
 }
 
-static u64 fileNumber(unsigned mode, u64 inode) {
-  static u64 seen[4096];
-  static int count;
-  return S_ISSOCK(mode) || S_ISFIFO(mode) ? numberOf(seen, &count, 4096, inode) : inode;
+static u64 fileNumber(const Thread *thread, dev_t device, u64 number) {
+  const Inode *inode = findInode(device, number);
+  // A file that was created during the run may have the number of a removed one.
+  const bool isNew = inode != NULL && inode->createdAt != 0;
+  return FIRST_INODE + numberOf(&files[partyOf(thread)], isNew ? ~0ull : device, isNew ? inode->id : number);
 }
 
 /** A time that the kernel has set during this run becomes the simulated one, or else the start of the run. */
@@ -124,8 +129,8 @@ static bool returnStat(const Thread *thread, struct stat file) {
   const Inode inode = knownOrEmpty(file.st_dev, file.st_ino);
   if (file.st_ino == PROC_ROOT && S_ISDIR(file.st_mode)) file.st_nlink = 2; // one for each process of the real machine
   file.st_nlink -= (nlink_t)inode.hiddenLinks;
-  file.st_dev = deviceNumber(file.st_dev);
-  file.st_ino = fileNumber(file.st_mode, file.st_ino);
+  file.st_ino = fileNumber(thread, file.st_dev, file.st_ino);
+  file.st_dev = deviceNumber(thread, file.st_dev);
   file.st_atim =
       simulatedTime(file.st_atim.tv_sec, file.st_atim.tv_nsec, file.st_atim.tv_sec >= realStart ? inode.createdAt : 0);
   file.st_mtim = simulatedTime(file.st_mtim.tv_sec, file.st_mtim.tv_nsec, inode.modifiedAt);
@@ -171,9 +176,9 @@ static void finishStatx(Thread *thread, long result) {
   const dev_t device = makedev(file.stx_dev_major, file.stx_dev_minor);
   const Inode inode = knownOrEmpty(device, file.stx_ino);
   file.stx_nlink -= (uint32_t)inode.hiddenLinks;
-  file.stx_dev_minor = (uint32_t)deviceNumber(device);
+  file.stx_dev_minor = (uint32_t)deviceNumber(thread, device);
   file.stx_dev_major = 0;
-  file.stx_ino = fileNumber(file.stx_mode, file.stx_ino);
+  file.stx_ino = fileNumber(thread, device, file.stx_ino);
   simulateTimestamp(&file.stx_atime, file.stx_atime.tv_sec >= realStart ? inode.createdAt : 0);
   simulateTimestamp(&file.stx_btime, inode.createdAt);
   simulateTimestamp(&file.stx_mtime, inode.modifiedAt);

@@ -64,24 +64,24 @@ void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *
     park(thread, ON_DESCRIPTORS, until, timeIsUp);
 }
 
-static bool isWatching(const Thread *thread) {
-  return thread->state == ON_DESCRIPTORS && thread->watchedCount > 0 && !isHeld(thread);
+static bool isWatching(const Thread *thread, Party party) {
+  return thread->state == ON_DESCRIPTORS && thread->watchedCount > 0 && !isHeld(thread) && partyOf(thread) == party;
 }
 
 // One poll for all threads. Waking one can change what others would find, so each looks again when it is woken.
-void checkDescriptors(void) {
+void checkDescriptors(Party party) {
   static struct pollfd *all;
   static int room;
   int count = 0;
   for (int i = 0; i < threadCount; i++)
-    if (isWatching(threads[i])) count += threads[i]->watchedCount;
+    if (isWatching(threads[i], party)) count += threads[i]->watchedCount;
   if (count > room) {
     free(all);
     all = allocate((size_t)(room = count * 2) * sizeof *all);
   }
   count = 0;
   for (int i = 0; i < threadCount; i++) {
-    if (!isWatching(threads[i])) continue;
+    if (!isWatching(threads[i], party)) continue;
     memcpy(all + count, threads[i]->watched, (size_t)threads[i]->watchedCount * sizeof *all);
     count += threads[i]->watchedCount;
   }
@@ -89,7 +89,7 @@ void checkDescriptors(void) {
   const struct pollfd *next = all;
   for (int i = 0; i < threadCount; i++) {
     Thread *thread = threads[i];
-    if (!isWatching(thread)) continue;
+    if (!isWatching(thread, party)) continue;
     int ready = 0;
     for (int k = 0; k < thread->watchedCount; k++) {
       thread->watched[k].revents = next++->revents;
@@ -277,8 +277,10 @@ void callEpollWait(Thread *thread) {
   const bool hasTimespec = callNumber(thread) == SYS_epoll_pwait2;
   if (hasTimespec && readTimespec(thread, args.timeout) == 0) return; // the kernel does not wait
   if (callNumber(thread) != SYS_epoll_wait && isInterruptedWith(thread, args.signalMask)) return;
-  const u64 deadline = hasTimespec ? deadlineAfter(thread, args.timeout)
-                                   : deadlineInMilliseconds(thread, joinedTimeout(thread, (int)args.timeout));
+  u64 deadline = hasTimespec ? deadlineAfter(thread, args.timeout)
+                             : deadlineInMilliseconds(thread, joinedTimeout(thread, (int)args.timeout));
+  // An event loop's timers are due at whole milliseconds. They must fire then, however often the loop woke in between.
+  if (isOnController(thread) && !hasTimespec && deadline != FOREVER) deadline -= deadline % MILLISECONDS;
   thread->deadline = keptDeadline(thread, deadline);
   if (thread->process->usesSignalfd) {
     askEpoll(thread);
@@ -286,5 +288,5 @@ void callEpollWait(Thread *thread) {
   }
   waitForEpoll(thread, answerEpoll);
   // Otherwise the descriptors of all threads are polled next.
-  if (canAnyRun() && poll(thread->watched, 1, 0) > 0) callNow(thread, 1);
+  if (!isOnController(thread) && canAnyNodeRun() && poll(thread->watched, 1, 0) > 0) callNow(thread, 1);
 }

@@ -8,8 +8,8 @@
 void watchDescriptor(Thread *thread, int borrowed, short events);
 /** `whenReady` runs as soon as a watched descriptor is ready, or at the deadline. */
 void waitForDescriptors(Thread *thread, u64 deadline, void (*whenReady)(Thread *, int readyCount));
-/** Wakes threads whose descriptors have become ready. */
-void checkDescriptors(void);
+/** Wakes the party's threads whose descriptors have become ready. */
+void checkDescriptors(Party party);
 /** For `whenReady`: the kernel does the call, now or at the thread's next turn. */
 void callNow(Thread *thread, int readyCount);
 /** Like `callNow`, but after the deadline the call returns what it has transferred, or EAGAIN. */

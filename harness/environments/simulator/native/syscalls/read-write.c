@@ -27,7 +27,7 @@ static void answerRandom(Thread *thread, const Buffers *buffers) {
   size_t done = 0;
   for (struct iovec part; (part = partAfter(thread, buffers, done)).iov_len > 0;) {
     const size_t size = part.iov_len < sizeof bytes ? part.iov_len : sizeof bytes;
-    drawBytes(&thread->process->machine->random, bytes, size);
+    drawBytes(entropyOf(thread), bytes, size);
     if (!writeMemory(thread, (u64)part.iov_base, bytes, size)) {
       answerCall(thread, done > 0 ? (long)done : -EFAULT);
       return;

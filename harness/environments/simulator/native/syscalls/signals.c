@@ -211,7 +211,7 @@ static bool signalAtOnce(Thread *thread, pid_t target, int signal) {
     else
       setStopped(process, signal == SIGSTOP);
   }
-  expectMoment(now()); // timers may have expired meanwhile
+  if (signal == SIGCONT) expectMoment(now()); // timers may have expired meanwhile
   if (!isFound || isSender) return false;
   answerCall(thread, 0);
   return true;

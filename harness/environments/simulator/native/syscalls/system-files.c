@@ -51,8 +51,7 @@ static void writeProcessorInfo(Thread *thread, Text *text) {
 }
 
 static void writeUuid(Thread *thread, Text *text) {
-  u64 *random = &thread->process->machine->random;
-  const u64 a = draw(random), b = draw(random);
+  const u64 a = drawFrom(entropyOf(thread)), b = drawFrom(entropyOf(thread));
   appendText(text, "%08x-%04x-4%03x-a%03x-%012llx\n", (unsigned)a, (unsigned)(a >> 32) & 0xffff,
              (unsigned)(a >> 48) & 0xfff, (unsigned)b & 0xfff, (unsigned long long)b >> 16);
 }

@@ -21,7 +21,9 @@
 #include "network/interface-calls.h"
 #include "network/option-calls.h"
 #include "network/socket-calls.h"
+#include "sandbox/pids.h"
 #include "scheduler/busy-threads.h"
+#include "scheduler/controller.h"
 #include "support/fail.h"
 #include "support/trace.h"
 #include "syscalls/aio.h"
@@ -121,7 +123,8 @@ static const Call calls[] = {
     // threads and children
     HANDLED(futex, callFutex), HANDLED(sched_yield, callYield), HANDLED(wait4, callWait4), HANDLED(waitid, callWaitid),
     HANDLED(exit, callExit), HANDLED(exit_group, letKernel), HANDLED(execve, letKernel), HANDLED(execveat, letKernel),
-    HANDLED(set_tid_address, callSetTidAddress),
+    HANDLED(set_tid_address, callSetTidAddress), HANDLED(clone, callClone), HANDLED(clone3, callClone),
+    HANDLED(fork, callClone), HANDLED(vfork, callClone),
     ONLY(prctl, callPrctl, 0, IS, PR_SET_PDEATHSIG),
     // signals
     HANDLED(rt_sigaction, callSigaction), HANDLED(rt_sigsuspend, callSigsuspend), HANDLED(pause, callPause),
@@ -197,8 +200,8 @@ static const struct {
     KERNEL(close), KERNEL(lseek), KERNEL(mmap), KERNEL(mprotect), KERNEL(munmap), KERNEL(brk), KERNEL(rt_sigprocmask),
     KERNEL(rt_sigreturn), KERNEL(ioctl), KERNEL(pread64), KERNEL(access), KERNEL(pipe), KERNEL(mremap),
     KERNEL(mincore), KERNEL(madvise), KERNEL(shmget), KERNEL(shmat), KERNEL(shmctl), KERNEL(dup),
-    KERNEL(getpid), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair), KERNEL(clone), KERNEL(fork),
-    KERNEL(vfork), KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
+    KERNEL(getpid), KERNEL(shutdown), KERNEL(listen), KERNEL(socketpair),
+    KERNEL(semget), KERNEL(semctl), KERNEL(shmdt), KERNEL(msgget), KERNEL(msgctl),
     KERNEL(fcntl), KERNEL(getdents), KERNEL(getcwd), KERNEL(chdir), KERNEL(fchdir),
     KERNEL(readlink), KERNEL(chmod), KERNEL(fchmod), KERNEL(chown), KERNEL(fchown), KERNEL(lchown), KERNEL(umask),
     KERNEL(getrlimit), KERNEL(getuid), KERNEL(getgid), KERNEL(setuid), KERNEL(setgid), KERNEL(geteuid), KERNEL(getegid),
@@ -222,7 +225,7 @@ static const struct {
     KERNEL(prlimit64), KERNEL(name_to_handle_at), KERNEL(process_vm_readv), KERNEL(process_vm_writev),
     KERNEL(kcmp), KERNEL(sched_getattr), KERNEL(seccomp), KERNEL(memfd_create),
     KERNEL(membarrier), KERNEL(mlock2), KERNEL(preadv2),
-    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free), KERNEL(clone3),
+    KERNEL(pkey_mprotect), KERNEL(pkey_alloc), KERNEL(pkey_free),
     KERNEL(faccessat2), KERNEL(pidfd_open),
 };
 // clang-format on
@@ -307,12 +310,16 @@ void handleCall(Thread *thread) {
   thread->written = thread->isRepeat ? thread->kept.written : 0;
   if (thread->isRepeat) thread->kept.call.rip = 0;
   thread->loopTime = 0;
-  passTime(COST_OF_CALL);
-  callCount++;
-  paceThread(thread);
   const long number = callNumber(thread);
   const Call *call = number >= 0 && number < CALL_NUMBERS ? byNumber[number] : NULL;
-  traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
+  if (isOnController(thread)) {
+    chargeControllerCall(thread);
+  } else {
+    passTime(COST_OF_CALL);
+    callCount++;
+    paceThread(thread);
+    traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
+  }
   if (call != NULL)
     call->handle(thread);
   else

@@ -4,7 +4,7 @@
 
 #include "scheduler/thread.h"
 
-/** How many calls were handled. */
+/** How many calls the nodes have made. */
 extern u64 callCount;
 
 void prepareCalls(void);

@@ -98,7 +98,7 @@ static void expire(void *subject, u64 generation) {
     if (write(timer->id, &expirations, sizeof expirations) < 0 && errno != EAGAIN) failCall("timerfd");
     return;
   }
-  trace("%s: timer of process %d", process->machine->name, process->number);
+  traceProcess(process, "has an expired timer");
   if (timer->kind == POSIX) {
     sendTimerSignal(timer, expirations);
     return;

@@ -50,7 +50,7 @@ void rescheduleWaits(const Machine *machine, const MachineClock *before) {
       thread->deadline = momentOf(machine->clock, CLOCK_REALTIME, thread->wallDeadline);
     else if (hasNewRate && thread->deadline > now())
       thread->deadline = momentOf(machine->clock, CLOCK_MONOTONIC, DIAL_AT(before->monotonic, thread->deadline));
-    expectMoment(thread->deadline);
+    expectDeadline(thread, thread->deadline);
   }
 }
 

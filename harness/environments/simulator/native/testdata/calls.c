@@ -982,12 +982,10 @@ static void *readClock(void *nothing) {
   return nothing;
 }
 
-/** One thread overlooks the end of a stream, and one reads the clock. In a child, since the first process never rests. */
-static void busyThreads(void) {
+/** One thread overlooks the end of a stream, and one reads the clock. */
+static void spinningThreads(void) {
   pthread_t reader, watcher;
   int ends[2];
-  const pid_t child = fork();
-  if (child != 0) exit(endOf(child));
   if (pipe(ends) != 0) exit(1);
   pthread_create(&reader, NULL, readEnd, ends);
   pthread_create(&watcher, NULL, readClock, NULL);
@@ -997,6 +995,18 @@ static void busyThreads(void) {
   say("others go on", milliseconds(CLOCK_MONOTONIC) - start < 10);
   say("few reads", reads < 50000);
   _exit(0);
+}
+
+static void busyThreads(void) {
+  exit(endOf(startOn("n1", "spinningThreads")));
+}
+
+static void busyController(void) {
+  const long start = milliseconds(CLOCK_MONOTONIC);
+  for (int i = 0; i < 10000; i++) close(open("/dev/null", O_RDONLY));
+  say("work took", milliseconds(CLOCK_MONOTONIC) - start);
+  while (milliseconds(CLOCK_MONOTONIC) < start + 50) continue;
+  say("spinning took", milliseconds(CLOCK_MONOTONIC) - start);
 }
 
 static void endlessCalls(void) {
@@ -1030,7 +1040,8 @@ int main(int count, char **arguments) {
       PROGRAM(receiveNumbers), PROGRAM(sendNumbers), PROGRAM(configure),
       PROGRAM(mapFile), PROGRAM(interfaces), PROGRAM(calculation), PROGRAM(children), PROGRAM(asynchronousFiles), PROGRAM(namedPipe),
       PROGRAM(goMonitor), PROGRAM(writeSynced), PROGRAM(syncMapped), PROGRAM(otherSyncs),
-      PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
+      PROGRAM(endlessLoop), PROGRAM(busyThreads), PROGRAM(spinningThreads), PROGRAM(busyController),
+      PROGRAM(endlessCalls), PROGRAM(changedDescriptors),
       PROGRAM(pausedServer), PROGRAM(heartbeats), PROGRAM(pauses), PROGRAM(goTimers), PROGRAM(edgeClient), PROGRAM(edges),
   };
   self = arguments[0];

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "scheduler/controller.h"
 #include "support/fail.h"
 #include "tracing/tracee.h"
 
@@ -205,7 +206,7 @@ static void answerRandomNumber(const Thread *thread, Registers *registers, const
       &registers->rax, &registers->rcx, &registers->rdx, &registers->rbx,
       &registers->rsp, &registers->rbp, &registers->rsi, &registers->rdi,
   };
-  *targets[code[1] & 7] = (uint32_t)draw(&thread->process->machine->random);
+  *targets[code[1] & 7] = (uint32_t)drawFrom(entropyOf(thread));
   registers->eflags = (registers->eflags & ~(u64)RESULT_FLAGS) | CARRY;
   registers->rip += 2;
   writeRegisters(thread, registers);
@@ -229,7 +230,10 @@ bool answerInstruction(Thread *thread, int signal) {
     if (!isSecondForm && memcmp(code, rdtsc, sizeof rdtsc) != 0) return false;
     registers.rip += isSecondForm ? sizeof rdtscp : sizeof rdtsc;
   }
-  passTime(COST_OF_READING);
+  if (isOnController(thread))
+    chargeControllerCall(thread);
+  else
+    passTime(COST_OF_READING);
   const u64 counter = now() + UPTIME_AT_START;
   registers.rax = (uint32_t)counter;
   registers.rdx = counter >> 32;

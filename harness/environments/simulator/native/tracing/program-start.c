@@ -110,8 +110,10 @@ static void moveTo(const Injection *injection, Machine *machine) {
   Thread *thread = injection->thread;
   char path[64], directory[4096];
   if (machine == thread->process->machine) return;
-  trace("process %d moves to %s", thread->process->number, machine->name);
   thread->process->machine = machine;
+  thread->process->numberOnMachine = machine->processCount++;
+  thread->pace = (Pace){0};
+  thread->yields = false;
   thread->process->startedAt = readClock(machine->clock, CLOCK_MONOTONIC);
   if (machine->mounts < 0) return;
   snprintf(path, sizeof path, "/proc/%d/cwd", thread->tid);
@@ -175,7 +177,6 @@ static void replaceVdso(const Thread *thread, u64 vdso) {
 /** The auxiliary vector gives a process random bytes and the vDSO's address. */
 static void changeAuxiliaryVector(Thread *thread) {
   u64 at = environmentOf(thread), entry[2], bytes[2];
-  u64 *random = &thread->process->machine->random;
   do {
     if (!readMemory(thread, at, entry, 8)) return;
     at += 8;
@@ -183,19 +184,20 @@ static void changeAuxiliaryVector(Thread *thread) {
   for (; readMemory(thread, at, entry, sizeof entry) && entry[0] != AT_NULL; at += sizeof entry) {
     if (entry[0] == AT_SYSINFO_EHDR) replaceVdso(thread, entry[1]);
     if (entry[0] != AT_RANDOM) continue;
-    bytes[0] = draw(random);
-    bytes[1] = draw(random);
+    bytes[0] = drawFrom(entropyOf(thread));
+    bytes[1] = drawFrom(entropyOf(thread));
     writeMemory(thread, entry[1], bytes, sizeof bytes);
   }
 }
 
-/** The trace names processes by number. */
+/** Only the file name, because the directory differs between hosts. */
 static void traceProgram(const Thread *thread) {
   char link[64], path[4096];
   snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
   const ssize_t length = readlink(link, path, sizeof path - 1);
   path[length < 0 ? 0 : length] = 0;
-  trace("%s: process %d runs %s", thread->process->machine->name, thread->process->number, path);
+  const char *slash = strrchr(path, '/');
+  traceProcess(thread->process, "runs %s", slash == NULL ? path : slash + 1);
 }
 
 void startProgram(Thread *thread) {

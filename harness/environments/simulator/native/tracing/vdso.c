@@ -14,11 +14,15 @@
 /** A thread that makes no system call may overrun another's deadline by up to 2^PATIENCE nanoseconds. */
 enum { PATIENCE = 20 };
 
-/** Each clock read advances time, so that loops that poll the clock terminate. */
+/** Each clock read on a node advances time, so that loops that poll the clock terminate. */
 static inline __attribute__((always_inline)) u64 tick(void) {
   volatile u64 *const time = (volatile u64 *)TIME_PAGE;
-  time[0] += 100;
-  if (time[0] >> PATIENCE > time[1] >> PATIENCE || time[0] > time[2]) {
+  if (time[3] > 1) {
+    time[3]--;
+    return time[0];
+  }
+  if (time[3] == 0) time[0] += 100;
+  if (time[3] == 1 || time[0] >> PATIENCE > time[1] >> PATIENCE || time[0] > time[2]) {
     long yield = SYS_sched_yield;
     __asm__ volatile("syscall" : "+a"(yield) : : "rcx", "r11", "memory");
   }

@@ -1,0 +1,104 @@
+// Settings that vary a test from some time on: a fixed list of fault calls, stopped clients and keys, and new seeds. In a
+// simulation, everything before that time stays identical. All times are milliseconds in the history.
+
+import * as v from 'valibot';
+import type { History } from '../../../checkers/history/history.ts';
+import type { Json } from '../../../checkers/json.ts';
+import { UsageError } from '../../core/errors.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import { script } from '../../run/generator/script.ts';
+import type { TestPlan } from '../../run/test-plan.ts';
+import { jsonOf } from '../config/json-text.ts';
+import type { SavedConfig } from '../config/saved-config.ts';
+import type { TestConfig } from '../config/test-config.ts';
+import { durationMs } from '../flags/duration.ts';
+import { parseSeed } from '../settings/value-types.ts';
+import { type RecordedCall, recordedBands } from './fault-recording.ts';
+import { simulatedWarmUpMs } from './simulated-timing.ts';
+
+/** The nemesis's calls in the main phase, exactly as they were invoked, including those that had no effect. */
+export function invokedFaultCalls(history: History): readonly RecordedCall[] {
+  const calls: RecordedCall[] = [];
+  let isMain = false;
+  for (let index = 0; index < history.length; index++) {
+    if (!history.isNemesis(index) || history.type(index) !== 'invoke') continue;
+    const [f, value] = [history.f(index), history.value(index)];
+    if (f === 'phase') isMain = value === 'main';
+    else if (isMain) {
+      const atMs = Math.floor(history.time(index) / nanosPerMs);
+      calls.push({ atMs, tookMs: 0, f, ...(value !== undefined && { value }) });
+    }
+  }
+  return calls;
+}
+
+/** The test of a simulated store with only these fault calls. With all of its own, it repeats exactly. */
+export function withFaultCalls(config: SavedConfig, calls: readonly RecordedCall[]): SavedConfig {
+  const entries = calls.map(({ atMs, f, value }) => (value === undefined ? [atMs, f] : [atMs, f, value]));
+  return { ...config, faultCalls: JSON.stringify(entries) };
+}
+
+/** The test of a simulated store whose main phase ends at this time, or right after the warm-up if that is later. Recovery and final reads still follow. */
+export function endingAt(config: SavedConfig, endMs: number): SavedConfig {
+  const warmUpMs = simulatedWarmUpMs(config);
+  return { ...config, warmUpMs, timeLimitMs: Math.max(warmUpMs + 1, Math.ceil(endMs)) };
+}
+
+/** An entry of `stopClients`, `stopKeys` or `reseed`. */
+export function fromTime(what: string | number, atMs: number): string {
+  return `${what}@${Math.floor(atMs)}ms`;
+}
+
+/** Adds the variations that the config has. Throws UsageError. */
+export function withVariations(plan: TestPlan, config: TestConfig): TestPlan {
+  const { faultCalls, stopClients = [], stopKeys = [], reseed = [] } = config;
+  if (reseed.length > 0 && plan.environment.simulatesController !== true)
+    throw new UsageError('--reseed needs --env sim and a store that is not built in');
+  const threads = timed('stop-clients', stopClients).map(
+    ([thread, atMs]) => [parseThread(thread, plan.summary.concurrency), atMs] as const,
+  );
+  const reseeds = timed('reseed', reseed).map(([seed, atMs]) => ({ seed: parseSeed(seed, 'reseed'), atMs }));
+  const stopped = { threads: new Map(threads), keys: new Map(timed('stop-keys', stopKeys)) };
+  return {
+    ...plan,
+    ...(faultCalls !== undefined && { faultCalls: parseFaultCalls(faultCalls, plan.faults) }),
+    ...(stopClients.length + stopKeys.length > 0 && { stopped }),
+    ...(reseeds.length > 0 && { reseeds }),
+  };
+}
+
+/** Splits entries such as `3@1.5s`. Without a time, an entry applies from the start. */
+function timed(flag: string, entries: readonly string[]): readonly (readonly [string, number])[] {
+  return entries.map((entry) => {
+    const [, what = entry, time] = /^(.*)@([^@]*)$/s.exec(entry) ?? [];
+    return [what, time === undefined ? 0 : durationMs(flag, time)];
+  });
+}
+
+function parseThread(text: string, concurrency: number): number {
+  if (/^\d+$/.test(text) && Number(text) < concurrency) return Number(text);
+  throw new UsageError(`--stop-clients: "${text}" is not a client thread; allowed: 0 to ${concurrency - 1}`);
+}
+
+const callsShape = v.array(
+  v.strictTuple([v.pipe(v.number(), v.minValue(0)), v.string(), v.optional(v.custom<Json>(() => true))]),
+);
+
+function parseFaultCalls(text: string, faults: readonly string[]): NonNullable<TestPlan['faultCalls']> {
+  const parsed = v.safeParse(callsShape, jsonOf(text, '--fault-calls'));
+  if (!parsed.success)
+    throw new UsageError('--fault-calls: expected a list such as [[1200,"kill",["n1"]],[2500,"start"]]');
+  const known = recordedBands({ faults }).flatMap(({ from, to }) => [...from, ...to]);
+  const unknown = parsed.output.find(([, f]) => !known.includes(f));
+  if (unknown !== undefined)
+    throw new UsageError(
+      `--fault-calls: no fault in --nemesis has the call "${unknown[1]}"; allowed: ${known.join(', ') || 'none'}`,
+    );
+  return script(
+    parsed.output.map(([atMs, f, value]) => ({
+      time: Math.round(atMs * nanosPerMs),
+      thread: 'nemesis' as const,
+      call: { f, ...(value !== undefined && { value }) },
+    })),
+  );
+}

@@ -1,0 +1,25 @@
+// Decides which calls are left out because their client thread or their key has been stopped.
+
+import { awaitRecoveryCall } from '../../../checkers/faults/liveness.ts';
+import { nanosPerMs } from '../../core/time/clock.ts';
+import type { Planned } from '../generator/generator.ts';
+
+/** For each stopped thread and key, the time in the history from which it gets no calls, in milliseconds. */
+export interface Stopped {
+  readonly threads: ReadonlyMap<number, number>;
+  readonly keys: ReadonlyMap<string, number>;
+}
+
+/**
+ * The returned function must see every planned call, in order. All clients return for the liveness check and the final
+ * reads, which would otherwise blame the store for calls that nobody made.
+ */
+export function stoppedCalls({ threads, keys }: Stopped): (planned: Planned, now: number) => boolean {
+  let isOver = false;
+  return ({ thread, call: { f, key, value } }, now) => {
+    if (thread === 'nemesis') isOver ||= f === awaitRecoveryCall || (f === 'phase' && value === 'final');
+    if (thread === 'nemesis' || isOver) return false;
+    const keyMs = key === undefined ? undefined : keys.get(key);
+    return now >= Math.min(threads.get(thread) ?? Infinity, keyMs ?? Infinity) * nanosPerMs;
+  };
+}
