@@ -3,6 +3,7 @@ import { type AddressInfo, createServer, type Server } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Node } from '../../harness/core/environment.ts';
+import type { System } from '../../harness/core/system.ts';
 import type { Store, StoreNode } from './adapter.ts';
 import { storeSystem } from './adapter-system.ts';
 
@@ -205,6 +206,70 @@ describe("the nodes of a user's store", () => {
     done.length = 0;
     await system.administration?.join?.(nodes[1] as Node, nodes, signal);
     expect(done).toEqual(['n2 starts n2', 'n2 is told to join', 'n2 is told to join']);
+  });
+
+  it('join for the first time in turn, once they listen and the first is prepared', async () => {
+    const { done, nodes } = cluster(['n1', 'n2', 'n3']);
+    let attempts = 0;
+    const store: Store = {
+      ...small,
+      prepare: () => void done.push('prepare'),
+      async finishJoin({ name, rejoins }) {
+        await sleep(name === 'n2' ? 5 : 0);
+        if (++attempts === 1) throw new Error('no leader');
+        done.push(`${name} ${rejoins ? 'rejoins' : 'joins'}`);
+      },
+      leave: () => undefined,
+    };
+    const system = await up(store, nodes);
+    expect(done.slice(3)).toEqual(['prepare', 'n2 joins', 'n3 joins']);
+    await system.administration?.join?.(nodes[1] as Node, nodes, new AbortController().signal);
+    expect(done.at(-1)).toBe('n2 rejoins');
+  });
+
+  it('leave between two attempts to rejoin, since the first may have added a member', async () => {
+    const { nodes } = cluster(['n1', 'n2', 'n3']);
+    const calls: string[] = [];
+    const rejoin = () => {
+      if (calls.push('rejoin') === 1) throw new Error('timeout');
+    };
+    const system = await up({ ...small, leave: () => calls.push('leave'), rejoin }, nodes);
+    await system.administration?.join?.(nodes[1] as Node, nodes, new AbortController().signal);
+    expect(calls).toEqual(['rejoin', 'leave', 'rejoin']);
+  });
+
+  it.each(['rejoin', 'finishRejoin'])('name %s if a join times out in it', async (f) => {
+    const { nodes } = cluster(['n1', 'n2', 'n3']);
+    const timeout = new AbortController();
+    const hang = () => new Promise(() => setImmediate(() => timeout.abort()));
+    const system = await up({ ...small, leave: () => undefined, [f]: hang }, nodes);
+    await expect(system.administration?.join?.(nodes[1] as Node, nodes, timeout.signal)).rejects.toThrow(
+      `${f} did not return in time`,
+    );
+  });
+
+  it('keep a connection for three definite errors in a row, if asked to', async () => {
+    const [node] = cluster(['n1']).nodes as [Node];
+    const store: Store = {
+      ...small,
+      connect: (at) => at,
+      write: () => Promise.reject(new Error('BUSY')),
+      definite: ['BUSY'],
+    };
+    const { signal } = new AbortController();
+    const callsUntilClosed = async (open: System['openClient'] | undefined, calls: readonly string[]) => {
+      const client = await open?.(node, signal);
+      for (const [i, f] of calls.entries()) {
+        await client?.invoke({ f, key: 'absent', ...(f === 'write' && { value: 1 }) }, signal);
+        if (client?.isSpent) return i + 1;
+      }
+      return undefined;
+    };
+    const calls = ['write', 'write', 'read', 'write', 'write', 'write', 'write'];
+    expect(await callsUntilClosed(storeSystem(store).openClient, calls)).toBe(1);
+    expect(await callsUntilClosed(storeSystem(store).openKeptClient, calls)).toBe(7);
+    expect(await callsUntilClosed(storeSystem({ ...store, definite: [] }).openKeptClient, calls)).toBe(1);
+    expect(storeSystem({ ...store, alwaysReconnect: true }).openKeptClient).toBeUndefined();
   });
 
   it('report how far their logs go, as one number or several', async () => {

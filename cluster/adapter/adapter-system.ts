@@ -106,19 +106,32 @@ export function storeSystem<Connection = StoreNode>(
         pool.start(nodes.map(viewOf), object, nodes[0]?.time ?? realTime, signal),
     }),
 
-    async openClient(node, signal, object) {
-      const open = (at: StoreNode, late: AbortSignal) =>
-        openStoreClient(store, at, node.time ?? realTime, late, object);
-      if (store.clientsFollowLeader !== true) return open(viewOf(node), signal);
-      const others = cluster.nodes.filter((other) => other !== node);
-      return followingClient([node, ...others].map(viewOf), open);
-    },
+    openClient: clientOpener(store, cluster, false),
+    ...(given.connect &&
+      store.alwaysReconnect !== true && { openKeptClient: clientOpener(store, cluster, true) }),
 
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
     async stop(node) {
       await node.signal('SIGTERM');
     },
+  };
+}
+
+function clientOpener<Connection>(
+  store: Store<Connection>,
+  cluster: StoreCluster<Connection>,
+  keepsConnection: boolean,
+): System['openClient'] {
+  return async (node, signal, object) => {
+    const open = (at: StoreNode, late: AbortSignal) =>
+      openStoreClient(store, at, node.time ?? realTime, late, object, keepsConnection);
+    if (store.clientsFollowLeader !== true) return open(cluster.viewOf(node), signal);
+    const nodes = [node, ...cluster.nodes.filter((other) => other !== node)];
+    return followingClient(
+      nodes.map((each) => cluster.viewOf(each)),
+      open,
+    );
   };
 }
 

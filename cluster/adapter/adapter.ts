@@ -67,8 +67,8 @@ export interface StoreCall {
  * An adapter, which tells Faultline how to start a store and talk to it.
  *
  * If a call throws, its outcome is unknown, unless the error has `definite: true` or matches the `definite` list, which means
- * that the store rejected the call and it will never take effect. After any error, the client's connection is closed and the next
- * call opens a new one. Each call must be a single attempt: a client library that retries turns one operation into two.
+ * that the store rejected the call and it will never take effect. After an error, the client's connection is closed and the next
+ * call opens a new one, except after a definite error with `--keep-connections`. Each call must be a single attempt: a client library that retries turns one operation into two.
  */
 export interface Store<Connection = StoreNode> {
   readonly name: string;
@@ -120,6 +120,11 @@ export interface Store<Connection = StoreNode> {
   start(node: StoreNode): readonly string[] | Readonly<Record<string, readonly string[]>>;
   /** Called with the first node once it is listening. Retried after an error, unless the error has `definite: true`. */
   prepare?(node: StoreNode, signal: AbortSignal): unknown;
+  /**
+   * Adds a node to the cluster once it is listening, for stores whose nodes are told to join after they start. Called after `prepare`,
+   * with every node but the first in turn. Retried after an error.
+   */
+  finishJoin?(node: StoreNode, signal: AbortSignal): unknown;
   /** Called once after `prepare`, with the first node for which `leads` returns true. */
   prepareLeader?(node: StoreNode, signal: AbortSignal): unknown;
   /** Whether the cluster has fully formed, with this node in it. */
@@ -137,7 +142,7 @@ export interface Store<Connection = StoreNode> {
   leave?(node: StoreNode, signal: AbortSignal): unknown;
   /** Prepares a removed node to rejoin, before it starts with an empty data directory. Defaults to `join`, then to `setUp`. */
   rejoin?(node: StoreNode, signal: AbortSignal): unknown;
-  /** Completes a rejoin once the restarted node is listening, for stores whose nodes are told to join after they start. */
+  /** Completes a rejoin once the restarted node is listening. Defaults to `finishJoin`. */
   finishRejoin?(node: StoreNode, signal: AbortSignal): unknown;
   /** The names of the cluster's members, as this node sees them. If defined, a `membership` fault counts only once they change. */
   members?(node: StoreNode, signal: AbortSignal): readonly string[] | Promise<readonly string[]>;
@@ -157,6 +162,8 @@ export interface Store<Connection = StoreNode> {
   /** Opens a client connection. Without it, calls receive the node. If it throws, the call definitely did not happen. */
   connect?(node: StoreNode, signal: AbortSignal): Connection | Promise<Connection>;
   disconnect?(connection: Connection): unknown;
+  /** Set if a connection is unsafe to reuse after a definite error, as with an open transaction. It rules out `--keep-connections`. */
+  readonly alwaysReconnect?: boolean;
   /**
    * The node that answered the last call on this connection, by name or `host:port`, for clients that are redirected to another
    * node. Called after each call that returns. `undefined` means the node that the client was opened for.

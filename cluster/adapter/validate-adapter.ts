@@ -7,7 +7,7 @@ import { findFaultError } from './nodes/store-faults.ts';
 const expected = 'an adapter needs a name and the functions start, read and write';
 const functions =
   `read write cas connect disconnect answeredBy client files logFiles setUp join prepare isComplete leads status logEnd
-  leave rejoin finishRejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
+  finishJoin leave rejoin finishRejoin members prepareLeader transferLeadership takeSnapshot`.split(/\s+/);
 /** Functions that are useless without another one. */
 const companions: Readonly<Record<string, string>> = {
   rejoin: 'leave',
@@ -57,7 +57,7 @@ function findListError(store: Fields): string | undefined {
   });
   if (wrong !== undefined)
     return `has invalid ${wrong}; expected a list of strings, such as ['${wrong === 'usualFaults' ? 'kill:all' : 'redis-server'}']`;
-  const unclear = ['syncsLater', 'clientsFollowLeader', 'canDowngrade'].find(
+  const unclear = ['syncsLater', 'clientsFollowLeader', 'canDowngrade', 'alwaysReconnect'].find(
     (name) => !['undefined', 'boolean'].includes(typeof store[name]),
   );
   if (unclear !== undefined) return `has an invalid ${unclear}; expected true or false`;

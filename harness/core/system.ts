@@ -53,6 +53,8 @@ export interface System {
    * which case nothing was sent.
    */
   openClient(node: Node, signal: AbortSignal, object?: string): Promise<Client>;
+  /** Like `openClient`, but the connection survives a few definite errors in a row. Absent if the system cannot do that. */
+  readonly openKeptClient?: System['openClient'];
   /** The nodes that claim to be the leader, with their terms. Several or none is a valid result, not an error. */
   leaders?(nodes: readonly Node[], signal: AbortSignal): Promise<readonly LeaderClaim[]>;
   /**
@@ -167,16 +169,21 @@ export interface Administration extends Partial<Membership> {
   readonly snapshots?: Snapshots;
 }
 
+/**
+ * A removal that is not confirmed. `declined`: the system cannot remove this node now, and changed nothing. `unlisted`: every request
+ * failed, but the node is not listed as a member, so its abandoned join may never have added it.
+ */
+export type Removal = 'declined' | 'unlisted';
+
 /** A system implements either all of these methods or, if it cannot replace members, none. */
 export interface Membership {
   /** The voting members. */
   voters(nodes: readonly Node[], signal: AbortSignal): Promise<readonly NodeName[]>;
   /**
    * Removes the node from the cluster; its process keeps running. If this throws, the removal may still take effect later, but
-   * only for the current member, never for one that a later `join` adds. `declined` means that the system cannot remove this node
-   * now and changed nothing.
+   * only for the current member, never for one that a later `join` adds.
    */
-  remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void | 'declined'>;
+  remove(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<Removal | void>;
   /** Starts the process on an empty node as a new member, and makes it a voter. */
   join(node: Node, nodes: readonly Node[], signal: AbortSignal): Promise<void>;
   /** How long a join may delay the healing of other faults. It is then retried with twice the timeout. Default: until it times out. */

@@ -38,6 +38,9 @@ const openForMs = 30;
 /** Such as ECONNREFUSED: the node has not answered. */
 const systemError = /\bE[A-Z]{4,}\b/;
 
+/** A kept connection is replaced after this many definite errors in a row, since it may be closed, or lead to the wrong node. */
+const maxKeptErrors = 3;
+
 /** The kinds of values that the clients of a store have written to its registers. */
 const writtenKinds = new WeakMap<object, Set<ReturnType<typeof kindOf>>>();
 
@@ -48,6 +51,7 @@ export async function openStoreClient<Connection>(
   time: Pick<RunTime, 'sleep'>,
   signal: AbortSignal,
   object = 'register',
+  keepsConnection = false,
 ): Promise<Client> {
   const functions = callsOf(store)[object] ?? {};
   const watch = object === 'kv' && functions['poll'] === undefined ? functions['watch'] : undefined;
@@ -64,6 +68,7 @@ export async function openStoreClient<Connection>(
   writtenKinds.set(store, written);
   const signals = new CallSignals();
   let isSpent = false;
+  let errorsInARow = 0;
   return {
     ...(connection instanceof ClientProcess && { startupMs: startupFromNow(connection) }),
     get isSpent() {
@@ -77,12 +82,14 @@ export async function openStoreClient<Connection>(
         const outcome = await invokeStore(does, connection, call, object, signals.next(late));
         if (outcome.type === 'ok' && outcome.value !== undefined)
           refuseOtherKind(outcome.value, object, call.f, written);
+        errorsInARow = 0;
         const node = store.answeredBy?.(connection);
         return node === undefined ? outcome : { ...outcome, node };
       } catch (error) {
         const definite = isDefinite(error, store.definite);
         // A node that rejects a call is evidently up, and without `connect` there is no connection to replace.
-        const isRefusal = definite && store.connect === undefined && !systemError.test(errorText(error));
+        const isKept = store.connect === undefined || (keepsConnection && ++errorsInARow <= maxKeptErrors);
+        const isRefusal = definite && isKept && !systemError.test(errorText(error));
         isSpent = !(error instanceof RefusedError || isRefusal);
         const place = placeOfCall(store, object, call.f);
         const outcome = outcomeOfError(call, error, { gaveUp: late.aborted, definite, place, object });

@@ -10,7 +10,7 @@ import { storeAdministration } from './store-administration.ts';
 const small: Store = { name: 'small', start: () => ['store'], read: () => 0, write: () => 0 };
 
 /** A store with these functions on three nodes, of which the first leads. */
-function administered(functions: Partial<Store>) {
+function administered(functions: Partial<Store>, startAgain = (node: Node) => node.start({ argv: [] })) {
   const cluster = new FakeCluster(3);
   cluster.claims = [[{ node: 'n1', term: 1 }]];
   for (const node of cluster.nodes) {
@@ -25,7 +25,7 @@ function administered(functions: Partial<Store>) {
       absences: new Map(),
       nodes: environment.nodes,
       viewOf: ({ name }: Node) => ({ name }) as StoreNode,
-      startAgain: (node) => node.start({ argv: [] }),
+      startAgain,
     },
     async (nodes, signal) => (await system.leaders?.(nodes, signal)) ?? [],
   );
@@ -96,6 +96,59 @@ describe('the administration of a store', () => {
     expect(await makeFault('membership', stubborn).nemesis.invoke(shrink, never)).toMatchObject({
       status: 'skipped',
       reason: 'timed out after 15 s: leave returned, but members still lists n2',
+    });
+  });
+
+  it('names the function that a timeout waited for', async () => {
+    const hang = () => new Promise<never>(() => {});
+    expect(await administered({ leave: hang }).invoke('membership', 'shrink')).toMatchObject({
+      reason: 'timed out after 15 s: leave did not return in time',
+    });
+    expect(await administered({ leave() {}, members: hang }).invoke('membership', 'shrink')).toMatchObject({
+      reason: 'timed out after 15 s: members did not return in time',
+    });
+  });
+
+  describe('after an abandoned join that members does not show', () => {
+    async function abandoned() {
+      const store = { members: ['n1', 'n2', 'n3'], canLeave: true, canJoin: false, done: [] as string[] };
+      const { own, cluster } = administered(
+        {
+          members: () => store.members,
+          leave({ name }) {
+            if (!store.canLeave) throw new Error('no leader');
+            store.done.push('leave');
+            store.members = store.members.filter((member) => member !== name);
+          },
+        },
+        async (node) => {
+          await node.start({ argv: [] });
+          if (store.canJoin) store.members.push(node.name);
+        },
+      );
+      cluster.node('n2').wipe = async () => void store.done.push('wipe');
+      const { nemesis } = makeFault('membership', own);
+      const grow = () => nemesis.invoke({ f: 'grow' }, never);
+      await nemesis.invoke({ f: 'shrink', value: ['n2'] }, never);
+      expect(await grow()).toMatchObject({ reason: 'timed out after 5 s: members does not list n2' });
+      Object.assign(store, { canLeave: false, canJoin: true, done: [] });
+      return { store, own, grow };
+    }
+
+    it('wipes the node only once leave has returned', async () => {
+      const { store, own, grow } = await abandoned();
+      const partition = makeFault('partition', own).nemesis;
+      await partition.invoke({ f: 'start-partition', value: 'halves' }, never);
+      expect(await grow()).toMatchObject({ status: 'skipped' });
+      expect(store.done).toEqual([]);
+      store.canLeave = true;
+      expect(await grow()).toMatchObject({ status: 'applied' });
+      expect(store.done).toEqual(['leave', 'wipe']);
+    });
+
+    it('assumes that it was never added if leave keeps failing in a healthy cluster', async () => {
+      const { grow } = await abandoned();
+      expect(await grow()).toMatchObject({ status: 'applied' });
     });
   });
 

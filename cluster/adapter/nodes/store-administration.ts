@@ -2,17 +2,20 @@
 
 import type { Node, NodeName } from '../../../harness/core/environment.ts';
 import { EnvironmentError, UsageError } from '../../../harness/core/errors.ts';
-import type { Administration, Membership, System } from '../../../harness/core/system.ts';
+import type { Administration, Membership, Removal, System } from '../../../harness/core/system.ts';
+import { elapsedMs } from '../../../harness/core/time/clock.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import type { Store } from '../adapter.ts';
 import { describeResult } from '../clients/call-results.ts';
-import { untilAborted } from '../clients/fresh-signal.ts';
+import { untilAborted, withFreshSignal } from '../clients/fresh-signal.ts';
 import type { StoreCluster } from '../startup/store-cluster.ts';
-import { CallError, untilDone } from '../startup/until-done.ts';
+import { type AdapterCall, CallError, untilDone } from '../startup/until-done.ts';
 
 /** Longer than any administrative command may take. */
 const stepMs = 60_000;
 const joinTimeoutMs = 5_000;
+/** If `leave` keeps failing for this long on a node that `members` omits, its abandoned join may never have added it. */
+const unlistedMs = 2_000;
 
 type Cluster = Pick<StoreCluster<unknown>, 'absences' | 'nodes' | 'startAgain' | 'viewOf'>;
 
@@ -37,7 +40,8 @@ export function storeAdministration<Connection>(
           );
           await until(store, to, signal, async () => {
             const now = await leading();
-            return now.length > 0 && !now.includes(from.name);
+            if (now.length === 0 || now.includes(from.name))
+              throw new EnvironmentError('transferLeadership returned, but leads shows no new leader');
           });
         },
       }),
@@ -58,15 +62,15 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
   const { absences } = cluster;
   /** Nodes whose removal was requested but not confirmed. */
   const requested = new Set<Node>();
-  const voters: Membership['voters'] = async (running, signal) => {
+  const voters = async (running: readonly Node[], signal: AbortSignal, call = untilAbortedCall(signal)) => {
     const present = cluster.nodes.filter((node) => !absences.has(node));
     if (store.members === undefined) return present.map(({ name }) => name);
     let last: unknown = new EnvironmentError('no member is running');
-    for (const node of running.filter((each) => present.includes(each))) {
+    // A node that is being removed may never learn of later changes.
+    for (const node of running.filter((each) => present.includes(each) && !requested.has(each))) {
       try {
-        return namesFrom(
-          await called('members', signal, (fresh) => store.members?.(cluster.viewOf(node), fresh)),
-        );
+        const ask = (fresh: AbortSignal) => store.members?.(cluster.viewOf(node), fresh);
+        return namesFrom(await call('members', () => withFreshSignal(signal, ask)));
       } catch (error) {
         if (signal.aborted || error instanceof UsageError) throw error;
         last = error;
@@ -74,8 +78,6 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
     }
     throw last;
   };
-  const isMember = async (node: Node, nodes: readonly Node[], signal: AbortSignal) =>
-    (await voters(nodes, signal)).includes(node.name);
   return {
     voters,
     joinTimeoutMs,
@@ -84,42 +86,59 @@ function membership<Connection>(store: Store<Connection>, cluster: Cluster): Mem
       // Some stores exit when their node is removed from the cluster.
       node.excuseExits(true);
       const others = nodes.filter((other) => other !== node);
-      let isDeclined = false;
-      await until(store, node, signal, async () => {
+      // `members` may omit a node whose join was abandoned, as a learner or a member without a name.
+      const mayBeUnlisted = absences.get(node) === 'rejoining';
+      const { time = realTime } = node;
+      const startedAt = time.now();
+      let result = undefined as Removal | undefined;
+      await until(store, node, signal, async (fresh, call) => {
         const wasRequested = requested.has(node);
         requested.add(node);
-        const refusal = await called('leave', signal, (fresh) =>
-          store.leave?.(cluster.viewOf(node), fresh),
-        ).then(
-          (result) =>
-            result === 'declined' ? new EnvironmentError(`leave declined to remove ${node.name}`) : undefined,
+        const refusal = await call('leave', () => store.leave?.(cluster.viewOf(node), fresh)).then(
+          (answer) =>
+            answer === 'declined' ? new EnvironmentError(`leave declined to remove ${node.name}`) : undefined,
           (error: Error) => error,
         );
+        fresh.throwIfAborted();
         // After a request with an unknown outcome, the node may still be removed.
-        isDeclined = refusal instanceof EnvironmentError && !wasRequested;
-        if (isDeclined) return true;
+        if (refusal instanceof EnvironmentError && !wasRequested) {
+          result = 'declined';
+          return;
+        }
+        const isListed = store.members && (await voters(others, fresh, call)).includes(node.name);
+        if (refusal === undefined) {
+          if (isListed) throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
+          return;
+        }
+        if (isListed !== false) throw refusal;
         // An earlier call may have succeeded even though it threw.
-        if (store.members !== undefined && !(await isMember(node, others, signal))) return true;
-        if (refusal !== undefined) throw refusal;
-        if (store.members === undefined) return true;
-        throw new EnvironmentError(`leave returned, but members still lists ${node.name}`);
+        if (!mayBeUnlisted) return;
+        if (elapsedMs(time, startedAt) < unlistedMs) throw new EnvironmentError(refusal.message);
+        result = 'unlisted';
       });
       requested.delete(node);
-      if (isDeclined) {
-        node.excuseExits(absences.has(node));
-        return 'declined';
-      }
-      absences.set(node, 'left');
-      return undefined;
+      if (result === 'declined') node.excuseExits(absences.has(node));
+      if (result === undefined) absences.set(node, 'left');
+      return result;
     },
     async join(node, nodes, signal) {
       absences.set(node, 'rejoining');
       await cluster.startAgain(node, signal);
-      if (store.members !== undefined) await until(store, node, signal, () => isMember(node, nodes, signal));
+      if (store.members !== undefined) {
+        await until(store, node, signal, async (fresh, call) => {
+          if (!(await voters(nodes, fresh, call)).includes(node.name))
+            throw new EnvironmentError(`members does not list ${node.name}`);
+        });
+      }
       absences.delete(node);
       node.excuseExits(false);
     },
   };
+}
+
+/** For a single call, outside of `until`. */
+function untilAbortedCall(signal: AbortSignal): AdapterCall {
+  return (f, call) => called(f, signal, call);
 }
 
 async function called<T>(
@@ -130,7 +149,9 @@ async function called<T>(
   try {
     return await untilAborted(signal, call);
   } catch (error) {
-    throw new CallError(name, error);
+    throw signal.aborted
+      ? new EnvironmentError(`${name} did not return in time`)
+      : new CallError(name, error);
   }
 }
 
@@ -139,9 +160,9 @@ function until<Connection>(
   store: Store<Connection>,
   { time = realTime }: Node,
   signal: AbortSignal,
-  isDone: () => Promise<boolean>,
+  step: (fresh: AbortSignal, call: AdapterCall) => Promise<void>,
 ): Promise<void> {
-  return untilDone(store, time, signal, isDone, stepMs);
+  return untilDone(store, time, signal, step, stepMs);
 }
 
 function namesFrom(members: unknown): readonly NodeName[] {

@@ -15,7 +15,7 @@ import { type StartFacts, storeNode } from '../nodes/store-node.ts';
 import { prepareNode } from './first-start.ts';
 import { smokeCheck } from './smoke-check.ts';
 import { commandsOf, isCommand, isVariable, startCommand } from './start-command.ts';
-import { CallError, untilDone } from './until-done.ts';
+import { type AdapterCall, type CallError, untilDone } from './until-done.ts';
 
 const readyPollMs = 50;
 const preparationMs = 60_000;
@@ -44,6 +44,7 @@ export class StoreCluster<Connection> {
   readonly #wereEmptied = new WeakSet<Node>();
   readonly #haveStarted = new WeakSet<Node>();
   #isPrepared: Promise<void> | undefined;
+  #haveJoined: Promise<void> | undefined;
   #leaderIsPrepared: Promise<void> | undefined;
   #hasServed = false;
 
@@ -95,6 +96,7 @@ export class StoreCluster<Connection> {
     this.versions.delete(node);
     this.nodes = nodes;
     this.#isPrepared = undefined;
+    this.#haveJoined = undefined;
     this.#leaderIsPrepared = undefined;
     this.#hasServed = false;
   }
@@ -118,25 +120,24 @@ export class StoreCluster<Connection> {
     this.#haveServed.delete(node);
     const view = this.viewOf(node, { isNew: true, rejoins: true });
     const step = this.#store.rejoin ? 'rejoin' : this.#store.join ? 'join' : 'setUp';
+    let mayBeAdded = false;
     // The others may refuse it for a while.
-    const prepareAgain = async (fresh: AbortSignal) => {
+    const prepareAgain = async (fresh: AbortSignal, call: AdapterCall) => {
+      // Otherwise an attempt with an unknown outcome could leave a second member behind. It fails if there is none.
+      if (mayBeAdded) await call('leave', () => this.#store.leave?.(view, fresh)).catch(() => {});
+      fresh.throwIfAborted();
       await node.wipe();
       await this.#useImage(node);
-      await prepareNode(this.#store, view, step, fresh);
+      mayBeAdded = step !== 'setUp';
+      await call(step, () =>
+        prepareNode(this.#store, view, step, fresh).catch((error: Error) => {
+          throw error.cause ?? error;
+        }),
+      );
     };
-    const time = node.time ?? realTime;
-    await untilDone(this.#store, time, signal, prepareAgain, preparationMs);
+    await untilDone(this.#store, node.time ?? realTime, signal, prepareAgain, preparationMs);
     await this.#startProcesses(node, view);
-    if (this.#store.finishRejoin !== undefined) {
-      await awaitListening(node, time, signal);
-      await untilDone(this.#store, time, signal, async (fresh) => {
-        try {
-          await this.#store.finishRejoin?.(view, fresh);
-        } catch (error) {
-          throw new CallError('finishRejoin', error);
-        }
-      });
-    }
+    await this.#finishJoin(this.#store.finishRejoin ? 'finishRejoin' : 'finishJoin', node, view, signal);
     await this.awaitReady(node, signal);
   }
 
@@ -146,6 +147,8 @@ export class StoreCluster<Connection> {
     await awaitListening(node, time, signal);
     if (this.#haveServed.has(node)) return;
     if (store.prepare !== undefined) await (this.#isPrepared ??= this.#prepare(node, signal));
+    if (store.finishJoin !== undefined && this.#wereEmptied.has(node))
+      await (this.#haveJoined ??= this.#finishFirstJoins(node, signal));
     if (store.prepareLeader !== undefined)
       await (this.#leaderIsPrepared ??= this.#prepareLeader(time, signal));
     const view = this.viewOf(node);
@@ -193,6 +196,27 @@ export class StoreCluster<Connection> {
     await untilPrepared(this.#store, 'prepare', time, signal, () => Promise.resolve(view));
   }
 
+  /** One at a time, since most stores refuse a membership change while another is pending. */
+  async #finishFirstJoins(caller: Node, signal: AbortSignal): Promise<void> {
+    await (this.#isPrepared ??= this.#prepare(caller, signal));
+    for (const node of this.nodes.slice(1))
+      await this.#finishJoin('finishJoin', node, this.viewOf(node, { isNew: true }), signal);
+  }
+
+  async #finishJoin(
+    f: 'finishJoin' | 'finishRejoin',
+    node: Node,
+    view: StoreNode,
+    signal: AbortSignal,
+  ): Promise<void> {
+    if (this.#store[f] === undefined) return;
+    const time = node.time ?? realTime;
+    await awaitListening(node, time, signal);
+    await untilDone(this.#store, time, signal, async (fresh, call) => {
+      await call(f, () => this.#store[f]?.(view, fresh));
+    });
+  }
+
   async #prepareLeader(time: RunTime, signal: AbortSignal): Promise<void> {
     await untilPrepared(this.#store, 'prepareLeader', time, signal, async (fresh) => {
       for (const node of this.nodes) {
@@ -215,22 +239,23 @@ async function untilPrepared<Connection>(
   find: (fresh: AbortSignal) => Promise<StoreNode>,
 ): Promise<void> {
   let refusal: CallError | undefined;
-  await untilDone(store, time, signal, async (fresh) => {
+  await untilDone(store, time, signal, async (fresh, call) => {
     const view = await find(fresh);
-    try {
-      await store[f]?.(view, fresh);
-    } catch (error) {
-      const failure = new CallError(f, error);
-      if (Object(error).definite !== true) throw failure;
-      refusal = failure;
-    }
+    await call(f, () => store[f]?.(view, fresh)).catch((error: CallError) => {
+      if (Object(error.cause).definite !== true) throw error;
+      refusal = error;
+    });
   });
   if (refusal !== undefined) throw new EnvironmentError(refusal.message, { cause: refusal });
 }
 
 function isComplete<Connection>(store: Store<Connection>, view: StoreNode) {
-  return async (fresh: AbortSignal): Promise<void> => {
-    if (await store.isComplete?.(view, fresh)) return;
+  return async (fresh: AbortSignal, call: AdapterCall): Promise<void> => {
+    // An error only means that the node is not ready, even a TypeError from a reply that is still incomplete.
+    const result = await call('isComplete', () => store.isComplete?.(view, fresh)).catch((error: Error) => {
+      throw error.cause;
+    });
+    if (result) return;
     throw new EnvironmentError(
       'isComplete has not returned true. Check that the nodes announce `advertise`, not `listen` (which is 0.0.0.0 in Docker)',
     );

@@ -33,35 +33,52 @@ export function describeUserBug(f: string, error: unknown, place: string): strin
   return thrownAt && `${f}: ${errorText(error)} (${basename(thrownAt.file)}:${thrownAt.line})`;
 }
 
+/** Calls the adapter function named `f`, so that an error or a timeout names it. Throws CallError. */
+export type AdapterCall = <T>(f: string, call: () => T | Promise<T>) => Promise<T>;
+
 /**
  * Retries until `step` returns anything but `false`. Throws UsageError for a persistent adapter bug, and EnvironmentError with
- * the last error when the signal aborts.
+ * the last error, or the function that is still running, when the signal aborts.
  */
 export async function untilDone(
   store: { readonly name: string },
   time: RunTime,
   signal: AbortSignal,
-  step: (fresh: AbortSignal) => unknown,
+  step: (fresh: AbortSignal, call: AdapterCall) => unknown,
   timeoutMs = stepMs,
 ): Promise<void> {
   const startedAt = performance.now();
-  let last = 'no answer';
+  let last: string | undefined;
   for (;;) {
     const limit = time.timeout(timeoutMs);
+    const aborted = AbortSignal.any([signal, limit]);
+    let running: string | undefined;
+    const call: AdapterCall = async (f, work) => {
+      running = f;
+      try {
+        return await work();
+      } catch (error) {
+        throw new CallError(f, error);
+      } finally {
+        if (!aborted.aborted) running = undefined;
+      }
+    };
     try {
-      if ((await untilAborted(AbortSignal.any([signal, limit]), step)) !== false) return;
+      if ((await untilAborted(aborted, (fresh) => step(fresh, call))) !== false) return;
     } catch (error) {
       if (error instanceof UsageError) throw error;
-      // If the signal aborted, the error comes from the abort, not from the store.
-      if (!signal.aborted) last = limit.aborted ? `no result after ${timeoutMs / 1000} s` : errorText(error);
+      const prefix = running === undefined ? '' : `${running}: `;
+      // After an abort, the error comes from the abort, not from the store.
+      if (signal.aborted) last ??= running && `${running} did not return in time`;
+      else last = limit.aborted ? `${prefix}no result after ${timeoutMs / 1000} s` : errorText(error);
       if (error instanceof CallError && isUserBug(error.cause)) {
         const toleratedMs = error.cause instanceof ClientProcessError ? clientProcessGraceMs : adapterGraceMs;
         if (performance.now() - startedAt > toleratedMs)
           throw new UsageError(`${store.name}: ${error.message}`);
       }
     }
-    if (signal.aborted) throw new EnvironmentError(last);
     await time.sleep(pollMs, signal);
+    if (signal.aborted) throw new EnvironmentError(last ?? 'no answer');
   }
 }
 

@@ -27,7 +27,7 @@ function complaint(text: string): string {
 describe('the fault registry', () => {
   it('describes each fault in one line', () => {
     expect(faultNames.join(' ')).toBe(
-      'partition loss slow delay long-delay reset duplicate reorder crash-voter pause freeze slow-cpu disk-full disk-read-only ' +
+      'partition loss slow delay long-delay reset duplicate reorder crash-voter catch-up pause freeze slow-cpu disk-full disk-read-only ' +
         'kill power terminate crash-loop corrupt upgrade snapshot transfer membership ' +
         'stop-group move-shard leave-group clock monotonic',
     );
@@ -115,7 +115,8 @@ describe('fault traits', () => {
       const outcome = await nemesis.invoke({ f: band.from[0] ?? '', value: ['n2'] }, never);
       const { effect } = faultTraits(name);
       const state = await cluster.node('n2').state();
-      const wasKilled = state === 'dead' || cluster.journal.includes('start n2');
+      await nemesis.invoke({ f: band.to[0] ?? '' }, never);
+      const wasKilled = state === 'dead' || cluster.journal.some((entry) => entry.startsWith('start '));
       expect(outcome.status, outcome.reason).toBe('applied');
       expect({ kills: wasKilled, pauses: state === 'paused' }).toEqual({
         kills: effect === 'kills',

@@ -16,6 +16,7 @@ import type { Fault, FaultBand, FaultDescription } from './nemesis.ts';
 import { linkFaults } from './network/link-faults.ts';
 import { partition } from './network/partition.ts';
 import { ownBand, ownFault, ownTraits } from './own-fault.ts';
+import { catchUp } from './process/catch-up.ts';
 import { crashVoter } from './process/crash-voter.ts';
 import { crashLoop, kill, pause, terminate } from './process/process-faults.ts';
 import { upgrade } from './process/upgrade.ts';
@@ -25,6 +26,7 @@ const faults: readonly FaultType[] = [
   partition,
   ...linkFaults,
   crashVoter,
+  catchUp,
   pause,
   freeze,
   slowCpu,

@@ -37,6 +37,7 @@ export const trialFaults: readonly string[] = [
 export const excludedFaults: Readonly<Record<string, string>> = {
   'long-delay': 'late-kind delays messages past the election timeout',
   'crash-voter': 'crash-after-vote hits the same moment exactly',
+  'catch-up': 'snapshot forces the same transfer, and verifies it',
   'slow-cpu': 'the simulated register uses no CPU time',
   upgrade: 'the register has one version',
   'stop-group': 'it needs several Raft groups, and trials of the correct register have one',

@@ -28,18 +28,18 @@ export interface AdminCommands {
   restore?(): Promise<FaultOutcome>;
 }
 
-interface OrderSettings {
+interface CommandOptions {
   readonly timeoutMs?: number;
-  readonly injections?: readonly Injection[];
+  readonly injections?: (context: FaultContext) => readonly Injection[];
   /** The final heal, if it differs from the others. */
   readonly recovery?: Call;
 }
 
-/** `ordersOf` returns undefined if the system does not support these commands. */
+/** `commandsOf` returns undefined if the system does not support these commands. */
 export function commandFault(
   description: FaultDescription,
   commandsOf: (context: FaultContext) => AdminCommands | undefined,
-  { timeoutMs = 20_000, injections, recovery }: OrderSettings = {},
+  { timeoutMs = 20_000, injections, recovery }: CommandOptions = {},
 ): FaultType {
   const { from, to } = description.band;
   const [settle = ''] = to;
@@ -68,7 +68,7 @@ export function commandFault(
           },
           restore: async () => commands?.restore?.() ?? skipped('there is nothing to undo'),
         },
-        ...scheduled(context, stream, injections ?? defaults, { f: settle }),
+        ...scheduled(context, stream, injections?.(context) ?? defaults, { f: settle }),
         ...(recovery && { recovery: sequence([recovery]) }),
       };
     },

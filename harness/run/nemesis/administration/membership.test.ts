@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Node } from '../../../core/environment.ts';
-import type { Administration } from '../../../core/system.ts';
+import type { Administration, Membership } from '../../../core/system.ts';
 import type { FaultContext } from '../fault-context.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
@@ -215,6 +215,51 @@ describe('the membership fault', () => {
       reason: 'no voter can be removed: only 2 of 3 voters are running with intact data',
     });
     expect(cluster.done).toEqual([]);
+  });
+
+  it('overlaps two removals, and then two joins, if three voters remain', async () => {
+    const cluster = new Administered(5);
+    const context = cluster.context();
+    const { voters, remove, join } = cluster.administration() as Membership;
+    let active = 0;
+    const peaks: number[] = [];
+    const slowly = async (change: () => Promise<unknown>): Promise<void> => {
+      peaks.push(++active);
+      await cluster.timer.sleep(100);
+      await change();
+      active--;
+    };
+    const administration: Membership = {
+      voters,
+      remove: (...args) => slowly(() => remove(...args)),
+      join: (...args) => slowly(() => join(...args)),
+    };
+    const { nemesis } = makeFault('membership', {
+      ...context,
+      system: { ...context.system, administration },
+    });
+    expect(await nemesis.invoke({ f: 'shrink-twice', value: ['n4', 'n2'] }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { targets: ['n4', 'n2'], voters: ['n1', 'n3', 'n5'] },
+    });
+    expect(peaks.splice(0)).toEqual([1, 2]);
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { voters: ['n1', 'n2', 'n3', 'n4', 'n5'] },
+    });
+    expect(peaks.at(-1)).toBe(2);
+    expect(cluster.activeFaults()).toEqual([]);
+  });
+
+  it('removes only one node if it cannot spare two', async () => {
+    const cluster = new Administered(5);
+    const context = cluster.administered();
+    await makeFault('kill', context).nemesis.invoke({ f: 'kill', value: ['n5'] }, never);
+    const { nemesis } = makeFault('membership', context);
+    expect(await nemesis.invoke({ f: 'shrink-twice', value: 'primaries' }, never)).toMatchObject({
+      status: 'applied',
+      evidence: { targets: ['n1'] },
+    });
   });
 
   it('is skipped if the system has no administration', async () => {

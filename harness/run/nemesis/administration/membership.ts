@@ -1,11 +1,13 @@
 // Removes a node from the cluster and adds it back, with these safeguards:
 //
-// Only one change runs at a time, and a node is removed only if a majority of the remaining voters is running.
+// A node is removed only if a majority of the remaining voters is running. Two changes overlap only if at least three other
+// voters are running, which are a majority whatever becomes of the two.
 //
 // A removed node rejoins empty, as a new member, because the cluster no longer relies on its earlier votes or log.
 //
 // If a removal's outcome is unknown, the node is removed again before it rejoins. The voter list cannot settle the
-// question, since a pending removal may still take effect.
+// question, since a pending removal may still take effect. After an abandoned join it is removed again too, before it is
+// wiped, or it would become two members.
 
 import type { Call } from '../../../../checkers/history/operation.ts';
 import type { Json } from '../../../../checkers/json.ts';
@@ -23,6 +25,7 @@ import {
   runningNodes,
   skipped,
 } from '../fault-context.ts';
+import type { Injection } from '../fault-schedule.ts';
 import { commandTraits } from '../fault-traits.ts';
 import type { FaultOutcome } from '../nemesis.ts';
 import { type AdminCommands, commandFault } from './command-fault.ts';
@@ -36,10 +39,18 @@ const ELECTION_MS = 10_000;
 const RETRY_MS = 100;
 const LAST_ERROR_MS = 500;
 const minVoters = 2;
+const minVotersForOverlap = 5;
+/** The second of two overlapping changes begins up to this long after the first. */
+const maxOverlapDelayMs = 20;
+
+const overlapping: readonly Injection[] = [
+  { call: { f: 'shrink-twice', value: 'primaries' }, weight: 2 },
+  { call: { f: 'shrink-twice', value: 'one' }, weight: 2 },
+];
 
 /**
- * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`, and `{f: 'grow', value?: 'patient'}`, which restores the full size;
- * with `patient` it waits for a leader.
+ * Calls: `{f: 'shrink', value: 'one' | 'primaries' | [node]}`; `shrink-twice`, which removes two nodes at the same time; and
+ * `{f: 'grow', value?: 'patient'}`, which restores the full size. With `patient` it waits for a leader.
  */
 export const membership: FaultType = commandFault(
   {
@@ -51,7 +62,7 @@ export const membership: FaultType = commandFault(
     ),
     minNodes: 2,
     effect: 'kills',
-    band: { name: 'membership', from: ['shrink'], to: ['grow'], colour: '#C0A0E9' },
+    band: { name: 'membership', from: ['shrink', 'shrink-twice'], to: ['grow'], colour: '#C0A0E9' },
   },
   (context) => {
     const { administration } = context.system;
@@ -59,9 +70,10 @@ export const membership: FaultType = commandFault(
   },
   {
     timeoutMs: TIMEOUT_MS,
-    injections: [
+    injections: ({ environment }) => [
       { call: { f: 'shrink', value: 'primaries' }, weight: 1 },
       { call: { f: 'shrink', value: 'one' }, weight: 2 },
+      ...(environment.nodes.length < minVotersForOverlap ? [] : overlapping),
     ],
     recovery: { f: 'grow', value: 'patient' },
   },
@@ -80,6 +92,8 @@ class MembershipCommands implements AdminCommands {
   readonly #removed = new Set<string>();
   /** The nodes whose removal was requested but not confirmed. */
   readonly #unconfirmed = new Set<string>();
+  /** Whether the next grow adds the removed nodes at the same time. If that fails, later ones add them in turn. */
+  #joinsOverlap = false;
 
   /** The time limit of a grow while other faults may be waiting for their heal. */
   #growTimeoutMs: number;
@@ -90,14 +104,12 @@ class MembershipCommands implements AdminCommands {
     this.#administration = administration;
   }
 
-  async inject({ value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
-    return skipOnFailure(
-      await this.#withTimeout(
-        SHRINK_TIMEOUT_MS,
-        (timeoutSignal) => this.#shrink(value, random, timeoutSignal),
-        signal,
-      ),
-    );
+  async inject({ f, value }: Call, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+    const shrink = (timeoutSignal: AbortSignal) =>
+      f === 'shrink-twice'
+        ? this.#shrinkTwice(value, random, timeoutSignal)
+        : this.#shrink(value, random, timeoutSignal);
+    return skipOnFailure(await this.#withTimeout(SHRINK_TIMEOUT_MS, shrink, signal));
   }
 
   async settle(signal: AbortSignal, { value }: Call): Promise<FaultOutcome> {
@@ -144,10 +156,32 @@ class MembershipCommands implements AdminCommands {
   async #tryRemove(node: Node, signal: AbortSignal): Promise<boolean> {
     const wasUnconfirmed = this.#unconfirmed.has(node.name);
     this.#unconfirmed.add(node.name);
-    const isDeclined =
-      (await this.#administration.remove(node, runningNodes(this.#context), signal)) === 'declined';
+    const removal = await this.#administration.remove(node, runningNodes(this.#context), signal);
+    // In an impaired cluster, the request may have failed for lack of a quorum.
+    if (removal === 'unlisted' && !this.#areOthersHealthy())
+      throw new Error(`the removal of ${node.name} cannot be confirmed while other faults are active`);
+    const isDeclined = removal === 'declined';
     if (!isDeclined || !wasUnconfirmed) this.#unconfirmed.delete(node.name);
     return !isDeclined;
+  }
+
+  #areOthersHealthy(): boolean {
+    const { environment, nodeStates, linkRules } = this.#context;
+    const members = environment.nodes.filter(({ name }) => !nodeStates.has(name, 'removed'));
+    const isHealthy = ({ name }: Node) =>
+      nodeStates.state(name) === 'running' || nodeStates.has(name, 'damaged');
+    return linkRules.all().length === 0 && members.every(isHealthy);
+  }
+
+  /** Removes a member, and marks it for the next grow. False if the system declines. */
+  async #removeMember(node: Node, signal: AbortSignal): Promise<boolean> {
+    const wasRemoved = this.#removed.has(node.name);
+    this.#removed.add(node.name);
+    this.#context.nodeStates.set(node.name, 'removed', true);
+    if (await this.#tryRemove(node, signal)) return true;
+    if (!wasRemoved) this.#removed.delete(node.name);
+    this.#context.nodeStates.set(node.name, 'removed', wasRemoved);
+    return false;
   }
 
   async #remove(node: Node, signal: AbortSignal): Promise<void> {
@@ -173,25 +207,63 @@ class MembershipCommands implements AdminCommands {
         return skipped(this.#whyNoneRemovable(voters), { voters });
       const refused = await recordIntent(this.#context, { f: 'shrink', targets: [node.name] });
       if (refused !== undefined) return refused;
-      const wasRemoved = this.#removed.has(node.name);
-      this.#removed.add(node.name);
-      this.#context.nodeStates.set(node.name, 'removed', true);
-      if (!(await this.#tryRemove(node, signal))) {
-        if (!wasRemoved) this.#removed.delete(node.name);
-        this.#context.nodeStates.set(node.name, 'removed', wasRemoved);
+      if (!(await this.#removeMember(node, signal))) {
         const others = candidates.filter((other) => other !== node).map(({ name }) => name);
         if (others.length > 0) return await this.#shrink(others, random, signal);
         return skipped(`the system refused to remove ${node.name}`, { voters });
       }
-      // A removed leader steps down, and the others elect the next one first.
-      const now = await this.#votersWithin(ELECTION_MS, signal);
-      const evidence = { targets: [node.name], voters: now, ms: elapsedMs(this.#context.timer, startedAt) };
-      if (!now.includes(node.name)) return { status: 'applied', evidence };
-      return failed(`${node.name} was removed, but is still a voter`, evidence);
+      return await this.#verifyRemoval([node.name], startedAt, signal);
     } catch (error) {
       // The cluster may be unable to commit while other faults are active. The next grow finishes the job.
       return skipped(reasonOf(error));
     }
+  }
+
+  /** Requests a second removal before the first is committed. Removes only one node if the cluster cannot spare two. */
+  async #shrinkTwice(spec: Json | undefined, random: Random, signal: AbortSignal): Promise<FaultOutcome> {
+    const { timer } = this.#context;
+    const startedAt = timer.now();
+    try {
+      const delayMs = random.integer(maxOverlapDelayMs);
+      const voters = await this.#administration.voters(runningNodes(this.#context), signal);
+      const [leader] = spec === 'primaries' ? await runningLeaders(this.#context, signal) : [];
+      const shuffled = random.shuffle(voters);
+      const preferred = Array.isArray(spec) ? spec : [leader, ...shuffled.filter((name) => name !== leader)];
+      const pair = preferred
+        .flatMap((name) => runningNodes(this.#context).filter((node) => node.name === name))
+        .slice(0, 2);
+      const canSpareTwo =
+        this.#removed.size === 0 &&
+        this.#runningVoters(voters) >= Math.max(minVotersForOverlap, voters.length);
+      if (!canSpareTwo || pair.length < 2) return await this.#shrink(spec, random, signal);
+      const refused = await recordIntent(this.#context, { f: 'shrink-twice', targets: namesOf(pair) });
+      if (refused !== undefined) return refused;
+      this.#joinsOverlap = true;
+      await allFinished(
+        pair.map(async (node, i) => {
+          if (i > 0) await timer.sleep(delayMs, signal);
+          await this.#removeMember(node, signal);
+        }),
+      );
+      const targets = namesOf(pair).filter((name) => this.#removed.has(name));
+      if (targets.length === 0) return skipped(`the system refused to remove ${namesOf(pair).join(' and ')}`);
+      return await this.#verifyRemoval(targets, startedAt, signal);
+    } catch (error) {
+      return skipped(reasonOf(error));
+    }
+  }
+
+  async #verifyRemoval(
+    targets: readonly string[],
+    startedAt: number,
+    signal: AbortSignal,
+  ): Promise<FaultOutcome> {
+    // A removed leader steps down, and the others elect the next one first.
+    const voters = await this.#votersWithin(ELECTION_MS, signal);
+    const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, startedAt) };
+    const stayed = targets.find((name) => voters.includes(name));
+    if (stayed === undefined) return { status: 'applied', evidence };
+    return failed(`${stayed} was removed, but is still a voter`, evidence);
   }
 
   /**
@@ -219,17 +291,11 @@ class MembershipCommands implements AdminCommands {
     const startedAt = this.#context.timer.now();
     const targets = [...this.#removed];
     try {
-      for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
-        const voters = await this.#votersWithin(timeoutMs, signal, node.name);
-        const votes = voters.includes(node.name);
-        if (!votes || this.#unconfirmed.has(node.name)) {
-          // The node keeps running meanwhile, since the others may need its vote to commit the
-          // removal.
-          if (votes) await this.#tryRemove(node, signal);
-          await this.#rejoin(node, signal);
-        }
-        this.#context.nodeStates.set(node.name, 'removed', false);
-      }
+      const nodes = this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name));
+      const overlaps = this.#joinsOverlap && this.#unconfirmed.size === 0;
+      this.#joinsOverlap = false;
+      if (overlaps) await allFinished(nodes.map((node) => this.#addBack(node, timeoutMs, signal)));
+      else for (const node of nodes) await this.#addBack(node, timeoutMs, signal);
       const voters = await this.#votersWithin(timeoutMs, signal);
       const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, startedAt) };
       const missing = targets.filter((name) => !voters.includes(name));
@@ -240,6 +306,16 @@ class MembershipCommands implements AdminCommands {
     } catch (error) {
       return failed(reasonOf(error), { targets });
     }
+  }
+
+  async #addBack(node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
+    const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
+    if (!votes || this.#unconfirmed.has(node.name)) {
+      // The node keeps running meanwhile, since the others may need its vote to commit the removal.
+      if (votes) await this.#tryRemove(node, signal);
+      await this.#rejoin(node, signal);
+    }
+    this.#context.nodeStates.set(node.name, 'removed', false);
   }
 
   async #rejoin(node: Node, signal: AbortSignal): Promise<void> {
@@ -294,10 +370,17 @@ class MembershipCommands implements AdminCommands {
   }
 }
 
-/**
- * Reports a failure as skipped, since other faults may be the cause. The final restore fails if a
- * node is still missing.
- */
+function namesOf(nodes: readonly Node[]): readonly string[] {
+  return nodes.map(({ name }) => name);
+}
+
+/** Like `Promise.all`, but rejects only once all have finished, so that no change outlives its call. */
+async function allFinished(changes: readonly Promise<void>[]): Promise<void> {
+  await Promise.allSettled(changes);
+  await Promise.all(changes);
+}
+
+/** Reports a failure as skipped, since other faults may be the cause. The final restore fails if a node is still missing. */
 function skipOnFailure(outcome: FaultOutcome): FaultOutcome {
   return outcome.status === 'failed' ? { ...outcome, status: 'skipped' } : outcome;
 }

@@ -63,7 +63,7 @@ export const snapshot: FaultType = commandFault(
   },
   {
     timeoutMs: TIMEOUT_MS,
-    injections: [
+    injections: () => [
       { call: { f: 'install-snapshot' }, weight: 6 },
       { call: { f: 'take-snapshot', value: 'one' }, weight: 1 },
       { call: { f: 'take-snapshot', value: 'primaries' }, weight: 1 },
