@@ -251,6 +251,31 @@ describe('the membership fault', () => {
     expect(cluster.activeFaults()).toEqual([]);
   });
 
+  it('removes both nodes of abandoned joins before either joins again', async () => {
+    const cluster = new Administered(5);
+    const context = cluster.context();
+    const members = cluster.administration() as Membership;
+    let isAbandoned = true;
+    const administration: Membership = {
+      ...members,
+      joinTimeoutMs: 5_000,
+      async join(...args) {
+        await members.join(...args);
+        if (isAbandoned) throw new Error('not ready');
+      },
+    };
+    const { nemesis } = makeFault('membership', {
+      ...context,
+      system: { ...context.system, administration },
+    });
+    await nemesis.invoke({ f: 'shrink-twice', value: ['n2', 'n4'] }, never);
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ reason: 'not ready' });
+    isAbandoned = false;
+    cluster.done.length = 0;
+    expect(await nemesis.invoke({ f: 'grow' }, never)).toMatchObject({ status: 'applied' });
+    expect([...new Set(cluster.done)]).toEqual(['remove n2', 'remove n4', 'join n2', 'join n4']);
+  });
+
   it('removes only one node if it cannot spare two', async () => {
     const cluster = new Administered(5);
     const context = cluster.administered();

@@ -238,13 +238,13 @@ class MembershipCommands implements AdminCommands {
       if (!canSpareTwo || pair.length < 2) return await this.#shrink(spec, random, signal);
       const refused = await recordIntent(this.#context, { f: 'shrink-twice', targets: namesOf(pair) });
       if (refused !== undefined) return refused;
-      this.#joinsOverlap = true;
       await allFinished(
         pair.map(async (node, i) => {
           if (i > 0) await timer.sleep(delayMs, signal);
           await this.#removeMember(node, signal);
         }),
       );
+      this.#joinsOverlap = true;
       const targets = namesOf(pair).filter((name) => this.#removed.has(name));
       if (targets.length === 0) return skipped(`the system refused to remove ${namesOf(pair).join(' and ')}`);
       return await this.#verifyRemoval(targets, startedAt, signal);
@@ -291,11 +291,23 @@ class MembershipCommands implements AdminCommands {
     const startedAt = this.#context.timer.now();
     const targets = [...this.#removed];
     try {
-      const nodes = this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name));
-      const overlaps = this.#joinsOverlap && this.#unconfirmed.size === 0;
+      const overlaps = this.#joinsOverlap;
       this.#joinsOverlap = false;
-      if (overlaps) await allFinished(nodes.map((node) => this.#addBack(node, timeoutMs, signal)));
-      else for (const node of nodes) await this.#addBack(node, timeoutMs, signal);
+      // All removals are settled first, so that a joining node is told exactly who the members are.
+      const outside: Node[] = [];
+      for (const node of this.#context.environment.nodes.filter(({ name }) => this.#removed.has(name))) {
+        const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
+        if (votes && !this.#unconfirmed.has(node.name)) {
+          this.#context.nodeStates.set(node.name, 'removed', false);
+          continue;
+        }
+        // The node keeps running meanwhile, since the others may need its vote to commit the removal.
+        if (votes) await this.#tryRemove(node, signal);
+        await this.#evict(node, signal);
+        outside.push(node);
+      }
+      if (overlaps) await allFinished(outside.map((node) => this.#join(node, signal)));
+      else for (const node of outside) await this.#join(node, signal);
       const voters = await this.#votersWithin(timeoutMs, signal);
       const evidence = { targets, voters, ms: elapsedMs(this.#context.timer, startedAt) };
       const missing = targets.filter((name) => !voters.includes(name));
@@ -308,17 +320,8 @@ class MembershipCommands implements AdminCommands {
     }
   }
 
-  async #addBack(node: Node, timeoutMs: number, signal: AbortSignal): Promise<void> {
-    const votes = (await this.#votersWithin(timeoutMs, signal, node.name)).includes(node.name);
-    if (!votes || this.#unconfirmed.has(node.name)) {
-      // The node keeps running meanwhile, since the others may need its vote to commit the removal.
-      if (votes) await this.#tryRemove(node, signal);
-      await this.#rejoin(node, signal);
-    }
-    this.#context.nodeStates.set(node.name, 'removed', false);
-  }
-
-  async #rejoin(node: Node, signal: AbortSignal): Promise<void> {
+  /** Leaves the node dead, and certainly not a member. */
+  async #evict(node: Node, signal: AbortSignal): Promise<void> {
     const state = await node.state();
     this.#context.nodeStates.observe(node.name, state);
     // Another fault will resume the node, and the next grow continues here.
@@ -335,6 +338,9 @@ class MembershipCommands implements AdminCommands {
       this.#context.nodeStates.observe(node.name, await node.state());
       throw error;
     }
+  }
+
+  async #join(node: Node, signal: AbortSignal): Promise<void> {
     await node.wipe();
     try {
       await this.#administration.join(node, this.#context.environment.nodes, signal);
@@ -346,6 +352,7 @@ class MembershipCommands implements AdminCommands {
       throw error;
     }
     this.#context.nodeStates.observe(node.name, await node.state());
+    this.#context.nodeStates.set(node.name, 'removed', false);
   }
 
   /** Runs `act` with a timeout. The next grow finishes anything left half-done. */

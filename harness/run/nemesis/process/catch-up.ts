@@ -163,6 +163,7 @@ class CatchUp {
 
   async restore(): Promise<FaultOutcome> {
     const healed = await this.#reconnect();
+    if (this.#killed.size === 0) return { ...healed, evidence: { healed: healed.evidence.links ?? {} } };
     const started = await this.#startKilled(new AbortController().signal);
     const outcome = joinOutcomes([
       ['links', { ...healed }],
