@@ -256,6 +256,10 @@ export const collectionReasons: readonly Form[] = [
     (evidence, element, puts, takes) =>
       putsOf(evidence, element).length === puts && returnersOf(evidence, element).length === takes,
   ),
+  form`${value} was dequeued ${integer} times before its next enqueue began`((evidence, element, count) => {
+    const last = returnersOf(evidence, element).toSorted((a, b) => a.end - b.end)[count - 1];
+    return last !== undefined && putsOf(evidence, element, last).length < count;
+  }),
   rules('a set contains each element only once', 'an appended value stays in the list'),
 ];
 

@@ -174,6 +174,13 @@ const lockHeadlines: readonly Form[] = [
       first.result === newer &&
       isGap(first, later),
   ),
+  form`fencing token issued twice: ${actor} and ${actor} both issued token ${integer}, to concurrent acquires`(
+    (_, a, b, token) =>
+      a !== b &&
+      [a, b].every((call) => isAcquire(call) && call.result === token) &&
+      !precedes(a, b) &&
+      !precedes(b, a),
+  ),
 ];
 
 const logHeadlines: readonly Form[] = [
@@ -185,10 +192,10 @@ const logHeadlines: readonly Form[] = [
       poll.f === 'poll' &&
       hasRecord(poll, next),
   ),
-  form`skipped record: ${actor} acknowledged ${value} at offset ${integer}, but ${actor} polled offset ${integer} without it`(
-    (_, send, record, offset, poll, next) =>
-      send.f === 'send' &&
-      hasRecord(send, offset, record) &&
+  form`skipped record: ${actor} ${oneOf('acknowledged', 'polled')} ${value} at offset ${integer}, but ${actor} polled offset ${integer} without it`(
+    (_, witness, verb, record, offset, poll, next) =>
+      witness.f === (verb === 'polled' ? 'poll' : 'send') &&
+      hasRecord(witness, offset, record) &&
       hasRecord(poll, next) &&
       !hasRecord(poll, offset),
   ),
@@ -207,6 +214,12 @@ const logHeadlines: readonly Form[] = [
     (evidence, poll, record, offset) =>
       hasRecord(poll, offset, record) && putsOf(evidence, record).length === 0,
   ),
+  form`unexpected record: ${actor} polled ${value} at offset ${integer}, which was sent only later`(
+    (evidence, poll, record, offset) =>
+      hasRecord(poll, offset, record) &&
+      putsOf(evidence, record).length > 0 &&
+      putsOf(evidence, record, poll).length === 0,
+  ),
   form`unexpected record: ${actor} polled ${value} at offset ${integer}, though its send by ${actor} had failed`(
     (_, poll, record, offset, send) =>
       hasRecord(poll, offset, record) && send.outcome === 'fail' && show(send.argument) === record,
@@ -216,7 +229,11 @@ const logHeadlines: readonly Form[] = [
   ),
   form`records out of order: ${actor} sent ${value} before ${value}, but their offsets are ${integer} and ${integer}`(
     ({ calls }, send, first, second, a, b) =>
-      hasRecord(send, b, second) && calls.some((call) => precedes(call, send) && hasRecord(call, a, first)),
+      a > b &&
+      show(send.argument) === second &&
+      calls.some((call) => precedes(call, send) && show(call.argument) === first) &&
+      calls.some((call) => hasRecord(call, a, first)) &&
+      calls.some((call) => hasRecord(call, b, second)),
   ),
   form`${oneOf('records out of order', 'consumer went backward')}: ${actor} polled offset ${integer} after offset ${integer}`(
     ({ calls }, _, poll, offset, before) =>

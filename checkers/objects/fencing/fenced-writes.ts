@@ -40,7 +40,10 @@ function analyseFencing({ history, operations }: ObjectOperations, found: Anomal
       evidence: { found: String(token), least: newest.token },
     }));
   }
-  for (const reused of withOlderToken(done('acquire'), ({ result }) => Number(result?.value), true)) {
+  const acquires = done('acquire').filter(({ result }) => result?.value !== undefined);
+  const tokenOf = ({ result }: Operation): number => Number(result?.value);
+  const older = withOlderToken(acquires, tokenOf, true);
+  for (const reused of older) {
     const { operation, token, newest } = reused;
     found.find('reused', () => ({
       shape: 'token-went-back',
@@ -49,6 +52,22 @@ function analyseFencing({ history, operations }: ObjectOperations, found: Anomal
       because: ['each holder must get a larger token than all earlier holders'],
       operations: [newest.operation, operation],
       evidence: { found: String(token), least: newest.token + 1 },
+    }));
+  }
+  const counted = new Set(older.map(({ operation }) => operation));
+  const holders = new Map<number, Operation>();
+  for (const operation of acquires) {
+    const token = tokenOf(operation);
+    const first = holders.get(token) ?? operation;
+    holders.set(token, first);
+    if (first === operation || counted.has(operation)) continue;
+    found.find('reused', () => ({
+      shape: 'token-went-back',
+      title: 'fencing token issued twice',
+      happened: `${actor(first)} and ${actor(operation)} both issued token ${token}, to concurrent acquires`,
+      because: ['each holder must get a larger token than all earlier holders'],
+      operations: [first, operation],
+      evidence: { found: String(token), least: token + 1 },
     }));
   }
   return writes.length === 0 ? 'no write was accepted' : undefined;

@@ -58,6 +58,7 @@ function analyseLog(object: LogOperations, found: Anomalies): string | undefined
   for (const send of sends) log.addValue(send);
   for (const send of repeatsValues(sends, polls) ? [] : sends) log.send(send);
   for (const poll of polls) log.poll(poll);
+  log.findReordered(sends);
   log.findMissing();
   log.findUnseen(sends);
   findUncommitted(operations, found);
@@ -71,7 +72,6 @@ class Log {
   readonly #sends = new Map<unknown, { readonly first: Operation; count: number }>();
   readonly #byOffset = new Map<number, LogRecord>();
   readonly #byValue = new Map<unknown, LogRecord[]>();
-  readonly #lastSent = new Map<number, LogRecord>();
   /** Where the next poll of a process continues. */
   readonly #positions = new Map<number, Omit<LogRecord, 'value'>>();
   /** The records that a consumer got after a gap, and the offset before the gap. */
@@ -97,20 +97,33 @@ class Log {
     const { value = null } = send.call;
     const offset = send.result?.value;
     if (!isInteger(offset)) return;
-    const record = { offset, value, by: send };
     this.#offsetsOfSends.set(send, offset);
-    this.#place(record);
-    const before = this.#lastSent.get(send.process);
-    if (before !== undefined && before.offset > offset) {
-      const [first, second] = [valueText(before.value), valueText(value)];
-      this.#find(
-        'reordered',
-        record,
-        `${actor(send)} sent ${first} before ${second}, but their offsets are ${before.offset} and ${offset}`,
-        before.by,
-      );
+    this.#place({ offset, value, by: send });
+  }
+
+  /** Finds records that are not in the order of their producer. A send without an offset gets it from the polls. */
+  findReordered(sends: readonly Operation[]): void {
+    const lastSent = new Map<number, LogRecord>();
+    for (const send of sends) {
+      const { value = null } = send.call;
+      const offset = this.#offsetsOfSends.get(send) ?? this.#onlyOffsetOf(value);
+      if (offset === undefined) continue;
+      const record = { offset, value, by: send };
+      const before = lastSent.get(send.process);
+      if (before !== undefined && before.offset > offset) {
+        const text = `${actor(send)} sent ${valueText(before.value)} before ${valueText(value)}, but their offsets are ${before.offset} and ${offset}`;
+        this.#find('reordered', record, text, before.by);
+      }
+      // A send with an unknown outcome may take effect after the next one.
+      if (send.result !== undefined) lastSent.set(send.process, record);
     }
-    this.#lastSent.set(send.process, record);
+  }
+
+  /** Undefined unless the value was sent once, and seen at one offset. */
+  #onlyOffsetOf(value: Json): number | undefined {
+    const id = registerKey(value);
+    const places = this.#byValue.get(id);
+    return this.#sends.get(id)?.count === 1 && places?.length === 1 ? places[0]?.offset : undefined;
   }
 
   poll(poll: LogOperation): void {
@@ -119,12 +132,16 @@ class Log {
     if (poll.restart !== undefined) last = undefined;
     for (const [offset, value] of recordsOf(poll)) {
       const record = { offset, value, by: poll };
-      if (!this.#sends.has(registerKey(value))) {
+      const send = this.#sends.get(registerKey(value))?.first;
+      if (send === undefined) {
         const refused = refusedCall(this.#object, 'send', value);
         const why =
           refused === undefined ? 'which was never sent' : `though its send by ${actor(refused)} had failed`;
         const text = `${actor(poll)} polled ${valueText(value)} at offset ${offset}, ${why}`;
         this.#find('unexpected', record, text, refused);
+      } else if (send.invokedAt > poll.completedAt) {
+        const text = `${actor(poll)} polled ${valueText(value)} at offset ${offset}, which was sent only later`;
+        this.#find('unexpected', record, text);
       }
       this.#place(record);
       this.#polled.add(offset);
@@ -141,18 +158,18 @@ class Log {
     if (last !== undefined) this.#positions.set(poll.process, last);
   }
 
-  /** Finds acknowledged records that a consumer should have got: lost if no poll returned them, else skipped. */
+  /** Finds records that a consumer should have received: lost if no poll returned them, else skipped. */
   findMissing(): void {
-    const acknowledged = [...this.#byOffset.values()].filter(({ by }) => by.call.f === 'send');
-    acknowledged.sort((a, b) => a.offset - b.offset);
+    const known = [...this.#byOffset.values()].sort((a, b) => a.offset - b.offset);
     this.#found.count('records', this.#byOffset.size);
     let first = 0;
     for (const { after, record, isFirst } of this.#gaps.sort((a, b) => a.after - b.after)) {
-      while ((acknowledged[first]?.offset ?? Infinity) <= after) first++;
-      for (let i = first; (acknowledged[i]?.offset ?? Infinity) < record.offset; i++) {
-        const missing = acknowledged[i] as LogRecord;
+      while ((known[first]?.offset ?? Infinity) <= after) first++;
+      for (let i = first; (known[i]?.offset ?? Infinity) < record.offset; i++) {
+        const missing = known[i] as LogRecord;
         if (this.#lost.has(missing.offset)) continue;
-        const what = `${actor(missing.by)} acknowledged ${valueText(missing.value)} at offset ${missing.offset}`;
+        const verb = missing.by.call.f === 'send' ? 'acknowledged' : 'polled';
+        const what = `${actor(missing.by)} ${verb} ${valueText(missing.value)} at offset ${missing.offset}`;
         const next = `${actor(record.by)} polled offset ${record.offset}`;
         const seen = { ...record, value: missing.value };
         if (this.#polled.has(missing.offset)) {

@@ -47,7 +47,19 @@ describe('in a run', () => {
     });
   });
 
-  it('so is one whose send returned no offset, and one missed by a poll without a result', async () => {
+  it.each([
+    ['bump-clock', 'applied', 'unknown'],
+    ['bump-clock', 'skipped', 'invalid'],
+    ['kill', 'applied', 'invalid'],
+  ])('after a %s that was %s, it is %s', async (f, status, validity) => {
+    const fault: Event[] = [
+      { process: 'nemesis', f, type: 'invoke' },
+      { process: 'nemesis', f, type: 'info', value: { status, evidence: {} } },
+    ];
+    expect((await check([fault, ...timedOut(poll(1, []))])).validity).toBe(validity);
+  });
+
+  it('a record whose send returned no offset is a violation too, also if a poll without a result missed it', async () => {
     const calls = [send('a'), phase('final'), poll(0), phase('final-timeout')];
     expect(await check(calls)).toMatchObject({ validity: 'invalid', details: { unseen: 1 } });
   });

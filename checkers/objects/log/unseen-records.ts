@@ -28,8 +28,10 @@ export function findUnseen(
   for (const record of records) {
     const isAhead = record.offset === undefined || record.offset > lastDelivered;
     const witness = isAhead ? lastPolls.find((each) => each && missed(each, record)) : undefined;
-    if (witness?.isFinal === true) found.find('unseen', () => unseen(log, record, witness.poll));
+    if (witness?.isFinal === true && !log.mayBeDelayed)
+      found.find('unseen', () => unseen(log, record, witness.poll));
     else found.count(witness !== undefined || log.timedOut ? 'pending' : 'unpolled');
+    if (log.mayBeDelayed) found.count('delayed');
   }
 }
 
@@ -65,9 +67,10 @@ export function undeliveredReason(total: Total, allow: readonly string[]): Incon
   const isUnproven = pending > 0 || (unpolled > 0 && total('delivered') === 0);
   if (!isUnproven || allow.includes('unseen')) return undefined;
   const neverSeen = `no poll returned ${plural(pending + unpolled, 'acknowledged record')}`;
-  const summary =
-    pending === 0
-      ? `${neverSeen}, or any other`
-      : `${neverSeen}, and no final poll reached the end of the log to rule out late delivery`;
+  const whyLate =
+    total('delayed') > 0
+      ? 'which is not a violation, because a clock or disk fault may delay delivery'
+      : 'and no final poll reached the end of the log to rule out late delivery';
+  const summary = `${neverSeen}, ${pending === 0 ? 'or any other' : whyLate}`;
   return { summary, lack: { of: 'final-polls' } };
 }

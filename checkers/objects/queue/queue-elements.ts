@@ -63,30 +63,42 @@ function analyseQueue(object: ObjectOperations, found: Anomalies): string | unde
   if (dequeues === 0) return 'no dequeue succeeded';
 
   found.count('elements', elements.size);
-  const missing: Element[] = [];
+  const missing: Missing[] = [];
   for (const element of elements.values()) {
     const { enqueues, dequeues } = element;
-    if (dequeues.length === 0) {
-      const isPastEmpty =
-        empty !== undefined && enqueues.some(({ completedAt }) => completedAt < empty.invokedAt);
-      if (isPastEmpty) missing.push(element);
-      else found.count('remaining');
-      continue;
-    }
-    found.count('delivered');
-    const early = dequeues.find((dequeue) =>
-      enqueues.every(({ invokedAt }) => invokedAt > dequeue.completedAt),
+    dequeues.sort((a, b) => a.completedAt - b.completedAt);
+    const owed = enqueues.filter(({ completedAt }) => completedAt < (empty?.invokedAt ?? -1));
+    const undelivered = owed.slice(countDelivered(owed, dequeues));
+    for (const enqueue of undelivered) missing.push({ element, enqueue });
+    if (dequeues.length > 0) found.count('delivered');
+    else if (undelivered.length === 0) found.count('remaining');
+    // The nth delivery of a value needs n enqueues that have begun.
+    const surplus = dequeues.findIndex(
+      ({ completedAt }, n) => (enqueues[n]?.invokedAt ?? Infinity) > completedAt,
     );
-    if (early !== undefined) found.find('unexpected', () => unexpected(object, element, early));
-    else if (dequeues.length > enqueues.length) found.find('duplicated', () => duplicated(object, element));
+    if (surplus === 0) found.find('unexpected', () => unexpected(object, element, dequeues[0] as Operation));
+    else if (surplus > 0) found.find('duplicated', () => duplicated(object, element, surplus));
   }
   const [lost] = missing;
-  // Dequeues of unknown outcome explain as many missing elements.
+  // Each dequeue with an unknown outcome explains one missing element.
   if (missing.length > unknownDequeues && lost !== undefined && empty !== undefined) {
     const finding = () => lostElement(object, lost, empty, missing.length, unknownDequeues);
     found.find('lost', finding, missing.length - unknownDequeues);
   }
   return undefined;
+}
+
+interface Missing {
+  readonly element: Element;
+  readonly enqueue: Operation;
+}
+
+/** How many of these enqueues of one value, by invocation, the dequeues can have delivered. `dequeues` are by completion. */
+function countDelivered(enqueues: readonly Operation[], dequeues: readonly Operation[]): number {
+  return dequeues.reduce(
+    (count, { completedAt }) => count + Number((enqueues[count]?.invokedAt ?? Infinity) < completedAt),
+    0,
+  );
 }
 
 function takenBy({ call, result }: Operation): readonly Json[] {
@@ -97,18 +109,17 @@ function takenBy({ call, result }: Operation): readonly Json[] {
 
 function lostElement(
   { history }: ObjectOperations,
-  { value, enqueues }: Element,
+  { element: { value, enqueues, dequeues }, enqueue }: Missing,
   empty: Operation,
   missing: number,
   unknownDequeues: number,
 ): Anomaly {
-  const enqueue = enqueues.find(({ completedAt }) => completedAt < empty.invokedAt) as Operation;
   return {
     shape: 'lost-element',
     title: 'lost element',
     happened: `${acted(empty)} and missed ${confirmed({ history }, enqueue, empty)}`,
     because: [
-      `no dequeue returned ${valueText(value)}`,
+      dequeues.length === 0 ? `no dequeue returned ${valueText(value)}` : tally(value, enqueues, dequeues),
       unknownDequeues === 0
         ? 'every dequeue has a known outcome'
         : `${missing} elements are missing, and only ${plural(unknownDequeues, 'dequeue')} had an unknown outcome`,
@@ -136,18 +147,29 @@ function unexpected(object: ObjectOperations, { value, enqueues }: Element, dequ
   };
 }
 
-function duplicated({ history }: ObjectOperations, { value, enqueues, dequeues }: Element): Anomaly {
-  const [first, second] = dequeues as [Operation, Operation];
+/** `surplus`: the position of the first dequeue that no enqueue accounts for. */
+function duplicated(
+  { history }: ObjectOperations,
+  { value, enqueues, dequeues }: Element,
+  surplus: number,
+): Anomaly {
+  const [first, second] = dequeues.slice(surplus - 1) as [Operation, Operation];
   return {
     shape: 'taken-twice',
     title: 'duplicate delivery',
     happened: `${acted(second)}, which ${actor(first)} had delivered${when(history, first, second)}`,
     because: [
-      `${valueText(value)} was enqueued ${times(enqueues.length)} and dequeued ${times(dequeues.length)}`,
+      dequeues.length > enqueues.length
+        ? tally(value, enqueues, dequeues)
+        : `${valueText(value)} was dequeued ${times(surplus + 1)} before its next enqueue began`,
     ],
     operations: [enqueues[0], first, second],
     evidence: { element: value, addedBy: enqueues[0] },
   };
+}
+
+function tally(value: Json, enqueues: readonly Operation[], dequeues: readonly Operation[]): string {
+  return `${valueText(value)} was enqueued ${times(enqueues.length)} and dequeued ${times(dequeues.length)}`;
 }
 
 function times(count: number): string {

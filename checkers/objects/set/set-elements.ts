@@ -66,13 +66,14 @@ export function followElements(object: ObjectOperations, found: Anomalies): Map<
     const { call, result } = operation;
     if (call.f === 'remove') return 'the history removes elements; check it with --model set';
     if (call.f === 'read' && result !== undefined) reads.push(operation);
-    if (call.f !== 'add' || call.value === undefined || elements.has(registerKey(call.value))) continue;
-    elements.set(registerKey(call.value), {
+    if (call.f !== 'add' || call.value === undefined) continue;
+    const element = elements.get(registerKey(call.value)) ?? {
       value: call.value,
       add: operation,
       seenIn: [],
-      ...(result === undefined ? {} : { known: operation }),
-    });
+    };
+    elements.set(registerKey(call.value), element);
+    if (operation.completedAt < (element.known?.completedAt ?? Infinity)) element.known = operation;
   }
   if (reads.length === 0) return 'no read succeeded';
 
@@ -151,8 +152,9 @@ function missing(
   witness?: string,
 ): Anomaly {
   const isGone = witness === undefined;
+  const addedBy = known.call.f === 'add' ? known : add;
   const proof =
-    known === add
+    known.call.f === 'add'
       ? confirmed({ history }, known, missedBy)
       : `${valueText(value)}, which ${actor(known)} had read${earlier(history, known, missedBy)}`;
   return {
@@ -160,8 +162,8 @@ function missing(
     title: isGone ? 'lost element' : 'stale read',
     happened: `${acted(missedBy)} and missed ${proof}`,
     because: [witness ?? `no later read returned ${valueText(value)} either`],
-    operations: [add, known, missedBy],
-    evidence: { element: value, addedBy: add },
+    operations: [addedBy, known, missedBy],
+    evidence: { element: value, addedBy },
   };
 }
 
