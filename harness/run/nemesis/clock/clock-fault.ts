@@ -29,8 +29,8 @@ const TOLERANCE_MS = 100;
 /** The clock error that is tolerated after a reset. */
 const RESET_TOLERANCE_MS = 50;
 /** A change may take a moment to become visible. */
-const READINGS = 3;
-const BETWEEN_READINGS_MS = 200;
+const MAX_READINGS = 3;
+const READING_INTERVAL_MS = 200;
 /** The longest wait until a wrong rate is measurable. */
 const MAX_WAIT_MS = 15_000;
 /** The longest strobe, with the readings before and after it. */
@@ -41,7 +41,7 @@ interface Expected {
   /** The reading on which the expected offset is based. */
   readonly before?: ClockReading;
   readonly expectedMs: (at: number) => number;
-  readonly otherwise: (errorMs: number) => string;
+  readonly describeError: (errorMs: number) => string;
 }
 
 /**
@@ -96,7 +96,7 @@ class NodeClocks {
   }
 
   async perform(f: string, call: ClockCall, signal: AbortSignal): Promise<FaultOutcome> {
-    const begun = this.#context.timer.now();
+    const startedAt = this.#context.timer.now();
     const draws = this.#stream.fork('harm').fork(callKey(this.#context, this.#invocations++));
     const { nodes: targets, note } = await chooseNodes(this.#context, call.targets, draws.source(), signal);
     const refused = f === this.#heal ? undefined : await recordIntent(this.#context, { f, targets });
@@ -120,7 +120,7 @@ class NodeClocks {
         ...(note === undefined ? {} : { note }),
         nodes: Object.fromEntries(outcomes) as Details,
         'clock-offsets': Object.fromEntries(offsets),
-        ms: elapsedMs(this.#context.timer, begun),
+        ms: elapsedMs(this.#context.timer, startedAt),
       },
     };
   }
@@ -157,7 +157,7 @@ class NodeClocks {
       amounts: { byMs },
       before,
       expectedMs: (at) => this.#extrapolate(node.name, before, at) + byMs,
-      otherwise: (errorMs) =>
+      describeError: (errorMs) =>
         `bumped by ${byMs} ms, but the clock then read ${errorMs} ms off the expected time`,
     });
   }
@@ -183,7 +183,7 @@ class NodeClocks {
       amounts: { rate },
       before: first,
       expectedMs: (at) => this.#extrapolate(node.name, first, at),
-      otherwise: (errorMs) => `at rate ${rate}, its clock is ${errorMs} ms off the expected time`,
+      describeError: (errorMs) => `at rate ${rate}, its clock is ${errorMs} ms off the expected time`,
     });
   }
 
@@ -205,7 +205,7 @@ class NodeClocks {
     await requireCapability(node, 'clock').reset();
     const outcome = await this.#confirm(node, signal, {
       expectedMs: () => 0,
-      otherwise: (errorMs) => `reset, but still ${errorMs} ms off`,
+      describeError: (errorMs) => `reset, but still ${errorMs} ms off`,
     });
     if (outcome.status === 'failed' || this.#changed.delete(node.name)) return outcome;
     return { ...outcome, status: 'skipped', reason: 'its clock was not changed' };
@@ -214,7 +214,7 @@ class NodeClocks {
   async #confirm(
     node: Node,
     signal: AbortSignal,
-    { amounts, before, expectedMs, otherwise }: Expected,
+    { amounts, before, expectedMs, describeError }: Expected,
   ): Promise<NodeOutcome> {
     for (let readings = 1; ; readings++) {
       const { offsetMs, roundTripMs, by, at } = await readClock(this.#context, node, signal);
@@ -227,9 +227,9 @@ class NodeClocks {
         'read by': by,
       };
       if (Math.abs(errorMs) <= toleranceMs + roundTripMs) return { status: 'applied', ...seen };
-      if (readings === READINGS || signal.aborted)
-        return { status: 'failed', reason: otherwise(Math.round(errorMs)), ...seen };
-      await this.#context.timer.sleep(BETWEEN_READINGS_MS, signal);
+      if (readings === MAX_READINGS || signal.aborted)
+        return { status: 'failed', reason: describeError(Math.round(errorMs)), ...seen };
+      await this.#context.timer.sleep(READING_INTERVAL_MS, signal);
     }
   }
 
@@ -250,8 +250,10 @@ class NodeClocks {
   /** A heal that could not reach every skewed clock counts as skipped, since the fault is still active. */
   #combine(f: string, outcomes: readonly (readonly [NodeName, NodeOutcome])[]) {
     const joined = joinOutcomes(outcomes);
-    const left = outcomes.filter(([name, { status }]) => status === 'skipped' && this.#changed.has(name));
-    if (f !== this.#heal || left.length === 0 || joined.status === 'failed') return joined;
-    return { status: 'skipped' as const, reason: `still skewed: ${reasonsOf(left, 'skipped')}` };
+    const stillSkewed = outcomes.filter(
+      ([name, { status }]) => status === 'skipped' && this.#changed.has(name),
+    );
+    if (f !== this.#heal || stillSkewed.length === 0 || joined.status === 'failed') return joined;
+    return { status: 'skipped' as const, reason: `still skewed: ${reasonsOf(stillSkewed, 'skipped')}` };
   }
 }

@@ -22,7 +22,7 @@ import { changeNet } from './change-net.ts';
 /** Favor the leader's links. Rarely take all links, since that leaves none for other link faults. */
 const weights = { primaries: 4, one: 2, minority: 2, all: 1 };
 
-const ELSEWHERE = "other faults are using these nodes' links, so all free links were used instead";
+const FALLBACK_NOTE = "other faults are using these nodes' links, so all free links were used instead";
 
 /** A call may specify the bandwidth limit; otherwise it is random. */
 const limitedCall = v.strictObject({
@@ -42,7 +42,7 @@ export function linkFault(
   const stream = context.stream.fork(`nemesis/${name}`);
   let invocations = 0;
 
-  async function impose(
+  async function inject(
     spec: TargetSpec,
     bytesPerSecond: number | undefined,
     signal: AbortSignal,
@@ -54,11 +54,11 @@ export function linkFault(
     const rule = bytesPerSecond === undefined ? drawn : ({ kind: 'limit', bytesPerSecond } as const);
     const links = linksOf(nodeNames(environment), targets.nodes);
     const isFree = (link: Link) => rules.holder(link) === undefined;
-    const ofTargets = links.filter(isFree);
+    const targetLinks = links.filter(isFree);
     // Fall back on other links, or this fault could never run alongside faults that hold many links.
-    const isElsewhere = ofTargets.length === 0;
-    const free = isElsewhere ? linksOf(nodeNames(environment)).filter(isFree) : ofTargets;
-    const notes = [targets.note ?? [], isElsewhere && free.length > 0 ? ELSEWHERE : []].flat();
+    const isFallback = targetLinks.length === 0;
+    const free = isFallback ? linksOf(nodeNames(environment)).filter(isFree) : targetLinks;
+    const notes = [targets.note ?? [], isFallback && free.length > 0 ? FALLBACK_NOTE : []].flat();
     const chosen = {
       targets: targets.nodes,
       ...(notes.length > 0 && { note: notes.join('; ') }),
@@ -70,7 +70,7 @@ export function linkFault(
         links.length === 0 ? 'there is no such link' : 'other faults are using all links',
         chosen,
       );
-    const intent = { f: start, targets: isElsewhere ? free.map(linkName) : targets.nodes };
+    const intent = { f: start, targets: isFallback ? free.map(linkName) : targets.nodes };
     const refused = await recordIntent(context, intent);
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
@@ -80,7 +80,7 @@ export function linkFault(
     return changeNet(timer, shape, 'the rule could not be verified on every link', chosen);
   }
 
-  async function lift(): Promise<FaultOutcome> {
+  async function heal(): Promise<FaultOutcome> {
     const links = rules.of(name)?.links;
     if (links === undefined) return skipped(`no ${name} fault was active`);
     const own = links.filter((link) => rules.holder(link) === name);
@@ -105,16 +105,16 @@ export function linkFault(
       fs: [start, stop],
       restoreOrder: restoreOrder.net,
       async invoke(call, signal) {
-        if (call.f === stop) return lift();
+        if (call.f === stop) return heal();
         const limited = v.safeParse(limitedCall, call.value);
         if (limited.success && description.needs?.includes('limit'))
-          return impose(limited.output.targets, limited.output.bytesPerSecond, signal);
+          return inject(limited.output.targets, limited.output.bytesPerSecond, signal);
         const spec = parseTargets(call.value);
         return spec === undefined
           ? failed(`unknown targets ${JSON.stringify(call.value)}`)
-          : impose(spec, undefined, signal);
+          : inject(spec, undefined, signal);
       },
-      restore: lift,
+      restore: heal,
     },
     ...scheduled(context, stream, injectionsOn(start, weights), { f: stop }),
   };

@@ -55,7 +55,7 @@ const injections: readonly Injection[] = [
 const needThreeNodes: readonly unknown[] = ['bridge', 'majorities-ring'];
 
 /** How long to wait for the next leader to be elected. */
-const electionMs = 10_000;
+const electionTimeoutMs = 10_000;
 const pollMs = 50;
 
 export const partition: FaultType = { description, make };
@@ -72,8 +72,8 @@ function make(context: FaultContext): Fault {
   let minority: readonly NodeName[] = [];
 
   async function start(shape: Shape, signal: AbortSignal): Promise<FaultOutcome> {
-    const isNext = links.areCut();
-    if (isNext && !replacesOthers(shape)) return skipped('a partition is already active');
+    const isReplacing = links.areCut();
+    if (isReplacing && !replacesOthers(shape)) return skipped('a partition is already active');
     const leaders =
       shape === 'last-writer'
         ? lastWriters(context)
@@ -83,21 +83,21 @@ function make(context: FaultContext): Fault {
     if (leaders === undefined) return skipped('the other nodes have no leader');
     const random = stream.fork('shape').fork(callKey(context, invocations++)).source();
     const { grudge, note } = planPartition(shape, nodes, leaders[0], random, isRunning);
-    const alone = withoutMajority(grudge, nodes);
-    const clients = context.cutClients === true ? alone : [];
+    const isolated = withoutMajority(grudge, nodes);
+    const clients = context.cutClients === true ? isolated : [];
     const chosen = {
       shape,
       ...(note === undefined ? {} : { note }),
       grudge: grudgeJson(grudge),
       ...(clients.length === 0 ? {} : { clients }),
-      ...(isNext && { replaces: true }),
+      ...(isReplacing && { replaces: true }),
     };
     if (grudge.size === 0) return skipped(`this shape cuts no links on ${nodes.length} nodes`, chosen);
     const targets = clients.length === 0 ? chosen.grudge : { grudge: chosen.grudge, clients };
     const refused = await recordIntent(context, { f: 'start-partition', targets });
     if (refused !== undefined) return refused;
     if (signal.aborted) return skipped('interrupted', chosen);
-    minority = alone;
+    minority = isolated;
     return changeNet(
       timer,
       () => links.cut(grudge, clients),
@@ -108,12 +108,12 @@ function make(context: FaultContext): Fault {
 
   /** Waits for a new leader, since an isolated one may still claim leadership. Returns undefined on timeout. */
   async function leadersOfMajority(signal: AbortSignal): Promise<readonly NodeName[] | undefined> {
-    const begun = timer.now();
+    const startedAt = timer.now();
     for (;;) {
       const claims = await runningLeaders(context, signal);
       const others = links.areCut() ? claims.filter((name) => !minority.includes(name)) : claims;
       if (others.length > 0 || claims.length === 0) return others;
-      if (signal.aborted || elapsedMs(timer, begun) > electionMs) return undefined;
+      if (signal.aborted || elapsedMs(timer, startedAt) > electionTimeoutMs) return undefined;
       await timer.sleep(pollMs, signal);
     }
   }

@@ -23,14 +23,14 @@ import { cutLinks } from '../network/cut-links.ts';
 import { halves } from '../network/grudges.ts';
 import { parseTargets, type TargetSpec } from '../targets.ts';
 import { actOnNodes } from './act-on-nodes.ts';
-import { crashAsItStarts } from './process-faults.ts';
+import { crashDuringStartup } from './process-faults.ts';
 import { startProcess } from './start-process.ts';
 
 const [injectCall, healCall] = ['crash-voter', 'end-crash-voter'] as const;
 
 /** Shorter than most election timeouts. Some servers need seconds of CPU time for each start. */
-const maxLifeMs = 100;
-const maxLives = 3;
+const maxUptimeMs = 100;
+const maxCrashes = 3;
 
 const description: FaultDescription = {
   name: injectCall,
@@ -56,7 +56,7 @@ function make(context: FaultContext): Fault {
 
   async function start(spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
     if (links.areCut()) return skipped('it is already active');
-    const begun = timer.now();
+    const startedAt = timer.now();
     const draws = stream.fork(callKey(context, invocations++));
     const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
     const chosen: Details = { targets, ...(note !== undefined && { note }) };
@@ -75,11 +75,11 @@ function make(context: FaultContext): Fault {
     // Restart both candidates together, so that they campaign in the same term.
     const kill = { action: 'kill', act: (node: Node) => node.signal('SIGKILL') } as const;
     const killed = await actOnNodes(context, environment.nodes, kill, signal);
-    const act = async (node: Node, late: AbortSignal): Promise<Details> => {
+    const act = async (node: Node, timeoutSignal: AbortSignal): Promise<Details> => {
       const random = draws.fork(node.name).source();
-      const lives = { count: 1 + random.integer(maxLives), longestMs: maxLifeMs };
+      const schedule = { count: 1 + random.integer(maxCrashes), maxUptimeMs: maxUptimeMs };
       const isVoter = targets.includes(node.name);
-      const seen = isVoter ? await crashAsItStarts(node, context, lives, late, random) : {};
+      const seen = isVoter ? await crashDuringStartup(node, context, schedule, timeoutSignal, random) : {};
       await system.start(node, environment.nodes);
       return seen;
     };
@@ -92,13 +92,13 @@ function make(context: FaultContext): Fault {
       ...outcome,
       // Avoid the names `nodes` and `links`, which reports would show as down or cut off. All nodes are running and can
       // reach a majority.
-      evidence: { ...chosen, cut: evidence['links'] ?? {}, programs: seen, ms: elapsedMs(timer, begun) },
+      evidence: { ...chosen, cut: evidence['links'] ?? {}, programs: seen, ms: elapsedMs(timer, startedAt) },
     };
   }
 
   async function stop(signal: AbortSignal): Promise<FaultOutcome> {
     const healed = await heal();
-    const act = (node: Node, late: AbortSignal) => startProcess(node, context, late);
+    const act = (node: Node, timeoutSignal: AbortSignal) => startProcess(node, context, timeoutSignal);
     const {
       seen,
       nothingLeft: _,

@@ -33,11 +33,11 @@ export interface NodeFault extends Omit<FaultDescription, 'band'> {
    * other targets.
    */
   readonly losesData?: (context: FaultContext) => boolean;
-  /** Its call takes targets. */
+  /** The call that injects the fault. It takes targets. */
   readonly inject: NodeCall;
-  /** Its call also takes targets, and defaults to all nodes. */
+  /** The call that heals the fault. It takes targets, and defaults to all nodes. */
   readonly heal: NodeCall;
-  /** The actions on one of several processes of a node. If it is absent, the fault hits all of them. */
+  /** The actions on one of a node's processes. If absent, the fault hits all of them. */
   readonly perProcess?: ProcessActions;
 }
 
@@ -58,7 +58,7 @@ export interface NodeCall {
 
 /** Favor leaders and small groups: violations occur while the rest of the cluster keeps running. */
 const weights = { primaries: 4, one: 2, minority: 2, 'minority-third': 1, majority: 1, all: 1 };
-const breakingQuorum: readonly unknown[] = ['majority', 'all'];
+const quorumBreakingTargets: readonly unknown[] = ['majority', 'all'];
 /** The majority keeps its data. */
 const minorityWeights = { one: 2, minority: 1 };
 
@@ -66,7 +66,7 @@ export function nodeFault(fault: NodeFault): FaultType {
   const { colour, inject, heal, restoreOrder: _order, losesData: _loses, perProcess, ...traits } = fault;
   if ((traits.targets === 'processes') !== (perProcess !== undefined))
     throw new TypeError(
-      `the fault ${fault.name} must have ofPrograms if and only if its targets are processes`,
+      `the fault ${fault.name} must have perProcess if and only if its targets are processes`,
     );
   const band = {
     name: fault.name,
@@ -83,7 +83,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
   const stream = context.stream.fork(`nemesis/${fault.name}`);
   const [injectName = '', healName = ''] = [...description.band.from, ...description.band.to];
   const losesData = fault.losesData?.(context) === true;
-  const programs = fault.perProcess && namedProcessFault(context, fault.perProcess);
+  const processFault = fault.perProcess && namedProcessFault(context, fault.perProcess);
   let invocations = 0;
 
   async function perform(
@@ -93,7 +93,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
     isLast = false,
   ): Promise<FaultOutcome> {
     const { action, act, require } = f === injectName ? fault.inject : fault.heal;
-    const begun = timer.now();
+    const startedAt = timer.now();
     const invocation = callKey(context, invocations++);
     // The minority that may lose data is the same for all faults.
     const choices = losesData
@@ -109,7 +109,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       environment.nodes.filter((node) => targets.includes(node.name)),
       {
         action,
-        act: (node, late) => act(node, context, late, draws.fork(node.name).source()),
+        act: (node, timeoutSignal) => act(node, context, timeoutSignal, draws.fork(node.name).source()),
         isLast,
         ...(require && { require: (node) => require(node, context) }),
       },
@@ -120,14 +120,14 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       ...(note === undefined ? {} : { note }),
       ...(nothingLeft === undefined ? {} : { nothingLeft }),
       nodes: seen,
-      ms: elapsedMs(timer, begun),
+      ms: elapsedMs(timer, startedAt),
     };
     return { ...outcome, evidence };
   }
 
   async function healAll(spec: TargetSpec, signal: AbortSignal, isLast = false): Promise<FaultOutcome> {
-    const ofNodes = await perform(healName, spec, signal, isLast);
-    return joinHeals(ofNodes, await programs?.heal());
+    const perNode = await perform(healName, spec, signal, isLast);
+    return joinHeals(perNode, await processFault?.heal());
   }
 
   return {
@@ -136,10 +136,10 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
       fs: [injectName, healName],
       restoreOrder: fault.restoreOrder,
       async invoke({ f, value }, signal) {
-        const one = parseProcessTarget(value);
-        if (programs !== undefined && one !== undefined)
-          return programs.inject(
-            one,
+        const processTarget = parseProcessTarget(value);
+        if (processFault !== undefined && processTarget !== undefined)
+          return processFault.inject(
+            processTarget,
             stream.fork('targets').fork(callKey(context, invocations++)).source(),
             signal,
           );
@@ -157,7 +157,7 @@ function makeNodeFault(fault: NodeFault, description: FaultDescription, context:
         : [
             ...hostInjections(context, injectName, 'nodes'),
             ...injectionsOn(injectName, weights).map((each) =>
-              breakingQuorum.includes(each.call.value) ? { ...each, breaksQuorum: true } : each,
+              quorumBreakingTargets.includes(each.call.value) ? { ...each, breaksQuorum: true } : each,
             ),
           ],
       { f: healName, value: 'all' },

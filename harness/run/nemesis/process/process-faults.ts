@@ -83,8 +83,8 @@ export const crashLoop = nodeFault({
     action: 'crash-loop',
     async act(node, context, signal, random) {
       await node.signal('SIGKILL');
-      const lives = { count: 3 + random.integer(3), longestMs: MAX_UPTIME_MS };
-      return crashAsItStarts(node, context, lives, signal, random);
+      const lives = { count: 3 + random.integer(3), maxUptimeMs: MAX_UPTIME_MS };
+      return crashDuringStartup(node, context, lives, signal, random);
     },
   },
   heal: { action: 'start', f: 'end-crash-loop', act: startProcess },
@@ -92,14 +92,14 @@ export const crashLoop = nodeFault({
 
 interface CrashSchedule {
   readonly count: number;
-  readonly longestMs: number;
+  readonly maxUptimeMs: number;
 }
 
 /** Starts and kills the process of a dead node several times, and leaves it dead. */
-export async function crashAsItStarts(
+export async function crashDuringStartup(
   node: Node,
   { environment, system, timer }: FaultContext,
-  { count, longestMs }: CrashSchedule,
+  { count, maxUptimeMs }: CrashSchedule,
   signal: AbortSignal,
   random: Random,
 ): Promise<Details> {
@@ -108,7 +108,7 @@ export async function crashAsItStarts(
   while (lives.length < count && !signal.aborted) {
     const startedAt = timer.now();
     await system.start(node, environment.nodes);
-    await timer.sleep(random.integer(longestMs), signal);
+    await timer.sleep(random.integer(maxUptimeMs), signal);
     if ((await node.state()) === 'dead') endedByItself++;
     else await node.signal('SIGKILL');
     lives.push(`${elapsedMs(timer, startedAt)} ms`);

@@ -24,9 +24,12 @@ import { terminateNode } from './terminate-node.ts';
 import { parseVersionPair, type VersionPair } from './version-pair.ts';
 
 /** The duration of a rolling upgrade, in fault intervals, so that a run of default length upgrades every node. */
-const wayInIntervals = 3;
+const rolloutIntervals = 3;
 
-/** Calls: `upgrade` and `downgrade` move one node, `settle-upgrade` all that are left. A value such as `['n1']` names the node. */
+/**
+ * Calls: `upgrade` and `downgrade` move one node, and `settle-upgrade` moves all remaining nodes. A
+ * value such as `['n1']` names the node.
+ */
 export const upgrade: FaultType = {
   description: {
     name: 'upgrade',
@@ -53,12 +56,12 @@ export const upgrade: FaultType = {
     const back = releases?.canDowngrade === false ? [] : steps.map(() => ({ f: 'downgrade' }));
     const settle = { f: 'settle-upgrade' };
     const calls = sequence([...steps, ...back, settle]);
-    const everyMs = (wayInIntervals * context.intervalMs) / steps.length;
+    const everyMs = (rolloutIntervals * context.intervalMs) / steps.length;
     let invocations = 0;
     const invoke = async ({ f, value }: Call, signal: AbortSignal): Promise<FaultOutcome> => {
       if (releases === undefined || pair === undefined)
         return skipped(`${context.system.name} does not support this fault in this configuration`);
-      const cluster = mover(context, releases);
+      const cluster = versionChanger(context, releases);
       if (f === settle.f) return cluster.settleAll(pair, signal);
       const random = stream.fork('targets').fork(callKey(context, invocations++)).source();
       const version = f === 'upgrade' ? pair.to : pair.from;
@@ -90,7 +93,7 @@ export const upgrade: FaultType = {
 };
 
 /** Moves nodes of the cluster to a version. */
-function mover(context: FaultContext, releases: Releases) {
+function versionChanger(context: FaultContext, releases: Releases) {
   async function moveNodes(
     nodes: readonly Node[],
     version: string,
