@@ -42,7 +42,7 @@ export const smallestSize: WorkloadSize = {
 /** Name and object are in the registry. */
 export type WorkloadParts = Omit<Workload, 'name' | 'object'>;
 
-interface WorkloadEntry {
+export interface WorkloadEntry {
   readonly name: string;
   readonly about: string;
   /** The type of object that the calls use. A system declares which objects its clients support. */
@@ -50,23 +50,30 @@ interface WorkloadEntry {
   readonly make: (size: WorkloadSize) => Workload;
   /** Absent if the workload keeps its keys for the whole run. */
   readonly defaultOpsPerKey: number | undefined;
+  /** The calls that `--skip-calls` accepts, each followed by the calls that depend on it. */
+  readonly optionalCalls: readonly (readonly string[])[];
 }
 
 export const defaultOpsPerKey = 200;
 const replacesKeys = { opsPerKey: defaultOpsPerKey };
 const replacesFullKeys = { opsPerKey: defaultWritesPerKey };
 
+interface EntryOptions extends Partial<Pick<WorkloadEntry, 'object' | 'optionalCalls'>> {
+  readonly opsPerKey?: number | undefined;
+}
+
 function entry(
   name: string,
   about: string,
   make: (size: WorkloadSize) => WorkloadParts,
-  { object = name, opsPerKey }: { readonly object?: string; readonly opsPerKey?: number | undefined } = {},
+  { object = name, opsPerKey, optionalCalls = [] }: EntryOptions = {},
 ): WorkloadEntry {
   return {
     name,
     about,
     object,
     defaultOpsPerKey: opsPerKey,
+    optionalCalls,
     make: (size) => ({ ...make(size), name, object }),
   };
 }
@@ -77,7 +84,7 @@ export const workloads: readonly WorkloadEntry[] = [
     'register',
     'reads, writes and compare-and-sets on independent keys; checks linearizability',
     registerWorkload,
-    replacesKeys,
+    { ...replacesKeys, optionalCalls: [['cas']] },
   ),
   entry(
     'set',
@@ -109,12 +116,24 @@ export const workloads: readonly WorkloadEntry[] = [
     'log',
     'sends to and polls an append-only log; checks for lost, reordered and skipped records',
     logWorkload,
+    { optionalCalls: [['commit', 'committed']] },
   ),
   entry(
     'kv',
     'conditional writes and deletes, plus lists and watches if supported; checks linearizability and missed events',
     kvWorkload,
-    { opsPerKey: defaultKvOpsPerKey },
+    {
+      opsPerKey: defaultKvOpsPerKey,
+      optionalCalls: [
+        ['create'],
+        ['update'],
+        ['delete'],
+        ['batch'],
+        ['list'],
+        ['watch', 'poll'],
+        ['compact'],
+      ],
+    },
   ),
   entry(
     'append',
@@ -160,10 +179,10 @@ export const allWorkloads: readonly WorkloadEntry[] = [
     object: 'counter',
   }),
   entry('echo', 'checks that a node echoes each request', echoWorkload),
-  ...workloads.flatMap(({ name, object, make, defaultOpsPerKey: opsPerKey }) => {
+  ...workloads.flatMap(({ name, object, make, defaultOpsPerKey: opsPerKey, optionalCalls }) => {
     const other = otherNames[name];
     return other === undefined
       ? []
-      : [entry(other, `Maelstrom's name for ${name}`, make, { object, opsPerKey })];
+      : [entry(other, `Maelstrom's name for ${name}`, make, { object, opsPerKey, optionalCalls })];
   }),
 ];

@@ -50,3 +50,13 @@ describe('--follow-leader', () => {
       );
   });
 });
+
+describe('--keep-connections', () => {
+  it('replaces the clients of an adapter with connections, and is rejected for other systems', async () => {
+    const { system } = (
+      await planned('--env', 'sim', '--system', 'redis', '--nemesis', 'kill', '--keep-connections')
+    ).plan;
+    expect(system.openKeptClient).toBe(Reflect.get(system, 'openClient'));
+    await expect(planned('--keep-connections')).rejects.toThrow('needs an adapter with a connect function');
+  });
+});

@@ -36,6 +36,7 @@ import { versionPair } from './faults/version-pair.ts';
 import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
+import { withoutCalls } from './skip-calls.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
@@ -67,7 +68,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const provider = environmentOf(config, seed);
   const program = bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, stream);
   const environment = program?.environment ?? provider;
-  const own = program?.system ?? systemOf(config, entry);
+  const own = withConnections(program?.system ?? systemOf(config, entry), config);
   const faults = parseFaultNames(wanted.names, {
     ...(named?.all && { all: named.all }),
     own: Object.keys(own.faults ?? {}),
@@ -176,11 +177,21 @@ function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | u
   throw new UsageError('--groups: only the built-in register has Raft groups');
 }
 
+function withConnections(system: System, { keepConnections }: TestConfig): System {
+  if (keepConnections !== true) return system;
+  if (system.openKeptClient !== undefined) return { ...system, openClient: system.openKeptClient };
+  throw new UsageError(
+    '--keep-connections needs an adapter with a connect function and without alwaysReconnect',
+  );
+}
+
 function workloadOf(
-  { workload, values, opsPerKey, rereadKeys }: ResolvedConfig,
+  { workload, values, opsPerKey, rereadKeys, skipCalls = [] }: ResolvedConfig,
   system: System,
   size: { readonly nodes: number; readonly concurrency: number; readonly stream: Stream },
 ): Workload {
+  if (typeof workload !== 'string' && skipCalls.length > 0)
+    throw new UsageError('--skip-calls only applies to built-in workloads');
   if (typeof workload === 'object') return workload;
   const sizes = {
     nodes: size.nodes,
@@ -192,7 +203,7 @@ function workloadOf(
   };
   if (typeof workload === 'function') return workload(sizes);
   const entry = entryNamed('workload', workload, allWorkloads);
-  const calls = servedObjects(system)[entry.object];
+  const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
   return entry.make({ ...sizes, opsPerKey: perKey, ...(calls && { calls }) });
 }

@@ -91,6 +91,8 @@ const flags: Readonly<
     { opsOnFirstKey: expect.closeTo(10, -1), rereadsFirstKey: false },
   ],
   'reread-keys': ['--reread-keys --ops-per-key 10 --concurrency 5 --seed 1', { rereadsFirstKey: true }],
+  'skip-calls': ['--skip-calls cas', { summary: { required: ['read', 'write'] } }],
+  'keep-connections': ofStores,
   'follow-leader': ofStores,
   seed: ['--seed 5', { summary: { seed: 5 } }],
   env: ['--env sim', { environment: { name: 'sim' } }],

@@ -241,6 +241,19 @@ const clients = {
     help: 'send half of the reads to retired keys, to detect data loss',
     usedBy: [scope.registerWorkloads],
   },
+  skipCalls: {
+    flag: 'skip-calls',
+    type: type.keywords,
+    help: 'optional calls that the workload leaves out, such as cas or compact,delete',
+    usedBy: [scope.rejectedOutside('workloads `register`, `kv`, `log`')],
+  },
+  keepConnections: {
+    flag: 'keep-connections',
+    type: type.boolean,
+    help: 'reuse a connection after a definite error (adapters)',
+    link: 'adapters.md#connections',
+    usedBy: [scope.rejectedOutside('adapters with `connect`')],
+  },
   followLeader: {
     flag: 'follow-leader',
     type: type.boolean,

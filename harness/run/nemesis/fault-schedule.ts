@@ -46,6 +46,8 @@ export interface ScheduleOptions {
   readonly shortestWaitMs?: number;
   /** The interval starts at `intervalMs`, and grows with the length of the run so far. */
   readonly intervalGrows?: boolean;
+  /** The minimum for every wait but the first, whatever the interval is. */
+  readonly minWaitMs?: number;
 }
 
 /** Builds a fault's generators, using the heal as its final recovery. */
@@ -54,6 +56,7 @@ export function scheduled(
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
+  minWaitMs = 0,
 ): Pick<Fault, 'generator' | 'recovery'> {
   const injections = targets === undefined ? defaults : aimedAt(targets, defaults);
   const options = {
@@ -61,6 +64,7 @@ export function scheduled(
     heal,
     stream: stream.fork('schedule'),
     intervalMs,
+    minWaitMs,
     ...(minimumFaultMs !== undefined && { minimumFaultMs }),
     ...(intervalGrows && { intervalGrows }),
     ...(shortestWaitMs !== undefined && { shortestWaitMs }),
@@ -143,7 +147,12 @@ function intervalAt({ intervalMs, intervalGrows }: ScheduleOptions, time: number
 }
 
 /** Nanoseconds from `time` to the next call. Asking twice gives the same answer. */
-function wait(
+function wait(options: ScheduleOptions, state: Pick<State, 'count' | 'isInjected'>, time: number): number {
+  const minMs = state.count === 0 && !state.isInjected ? 0 : (options.minWaitMs ?? 0);
+  return Math.max(minMs * nanosPerMs, drawWait(options, state, time));
+}
+
+function drawWait(
   options: ScheduleOptions,
   { count, isInjected }: Pick<State, 'count' | 'isInjected'>,
   time: number,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { invocations, simulate } from '../../generator/simulate.ts';
 import { makeFault } from '../registry.ts';
 import { FakeCluster, never } from '../testdata/fake-cluster.ts';
 
@@ -57,6 +58,17 @@ describe('the catch-up fault', () => {
       status: 'failed',
       reason: 'restart: kill: n2: it is running after kill',
     });
+  });
+
+  it('gives the others two seconds to get ahead, however short the interval is', () => {
+    const context = new FakeCluster(3).context({ shortestWaitMs: 10, intervalMs: 100 });
+    const times = invocations(simulate(makeFault('catch-up', context).generator, { maxOps: 6 })).map(
+      ({ time }) => time / 1e6,
+    );
+    expect(times[0]).toBeLessThanOrEqual(100);
+    expect(Math.min(...times.slice(1).map((time, i) => time - (times[i] ?? 0)))).toBeGreaterThanOrEqual(
+      2_000,
+    );
   });
 
   it('is restored without a restart', async () => {

@@ -6,6 +6,7 @@ import type { Node, NodeName } from '../../../core/environment.ts';
 import type { Random } from '../../../core/random.ts';
 import { elapsedMs, withTimeout } from '../../../core/time/clock.ts';
 import {
+  callKey,
   chooseNodes,
   type Details,
   type FaultContext,
@@ -77,12 +78,6 @@ export const catchUp: FaultType = { description, make };
 
 function make(context: FaultContext): Fault {
   const commands = new CatchUp(context);
-  const { intervalMs, shortestWaitMs } = context;
-  const slower = {
-    ...context,
-    intervalMs: Math.max(intervalMs, 2 * minWaitMs),
-    ...(shortestWaitMs !== undefined && { shortestWaitMs: Math.max(shortestWaitMs, minWaitMs) }),
-  };
   return {
     ...description,
     nemesis: {
@@ -97,7 +92,7 @@ function make(context: FaultContext): Fault {
       },
       restore: () => commands.restore(),
     },
-    ...scheduled(slower, context.stream.fork(`nemesis/${name}`), injections, { f: healCall }),
+    ...scheduled(context, context.stream.fork(`nemesis/${name}`), injections, { f: healCall }, minWaitMs),
   };
 }
 
@@ -123,7 +118,7 @@ class CatchUp {
   async isolate(f: InjectCall, spec: TargetSpec, signal: AbortSignal): Promise<FaultOutcome> {
     const context = this.#context;
     if (this.#links.areCut()) return skipped('a node is already isolated');
-    const draws = context.stream.fork(`nemesis/${name}`).fork(this.#invocations++);
+    const draws = context.stream.fork(`nemesis/${name}`).fork(callKey(context, this.#invocations++));
     const { nodes: targets, note } = await chooseNodes(context, spec, draws.fork('targets').source(), signal);
     const chosen = { targets, ...(note !== undefined && { note }) };
     if (targets.length === 0) return skipped('no node was chosen', chosen);
