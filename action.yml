@@ -16,23 +16,39 @@ runs:
     - run: npm ci
       shell: bash
       working-directory: ${{ github.action_path }}
+    - id: results
+      run: |
+        set -f
+        out=faultline-runs previous=
+        for word in $FAULTLINE_RUN; do
+          if [ "$previous" = --out ]; then out=$word; fi
+          case $word in --out=*) out=${word#--out=} ;; esac
+          previous=$word
+        done
+        mkdir -p "$out"
+        echo "path=$(cd "$out" && pwd)" >> "$GITHUB_OUTPUT"
+      shell: bash
+      env:
+        FAULTLINE_RUN: ${{ inputs.run }}
     # The arguments come from a variable, so that the shell does not evaluate them. exec forwards the signal of a canceled job, so
     # that faults are healed.
     - run: set -f; exec node "$GITHUB_ACTION_PATH/dist/harness/cli/main.js" $FAULTLINE_RUN
       shell: bash
       env:
         FAULTLINE_RUN: ${{ inputs.run }}
-    # A gate writes its own summary.
+    # gate, fuzz and merge write their own summary.
     - if: always() && startsWith(inputs.run, 'test ')
-      run: cat faultline-runs/latest/summary.md >> "$GITHUB_STEP_SUMMARY"
+      run: if [ -f "$RESULTS/latest/summary.md" ]; then cat "$RESULTS/latest/summary.md" >> "$GITHUB_STEP_SUMMARY"; fi
       shell: bash
-    - if: always()
+      env:
+        RESULTS: ${{ steps.results.outputs.path }}
+    - if: always() && steps.results.outputs.path != ''
       uses: actions/upload-artifact@v7
       with:
         name: ${{ inputs.artifact }}
         path: |
-          faultline-runs
-          !faultline-runs/**/latest
+          ${{ steps.results.outputs.path }}
+          !${{ steps.results.outputs.path }}/**/latest
         if-no-files-found: ignore
 branding:
   icon: activity

@@ -21,6 +21,8 @@ function rowsOf(page: string): string[] {
   return [...firstCells.matchAll(/`(?:[^`(]*\.)?([\w-]+)[`(]/g)].map(([, name = '']) => name);
 }
 
+/** Still accepted, but the manual uses `minAvailability` and `maxRecoveryMs`. */
+const olderNames = ['leastAvailability', 'longestRecoveryMs'];
 const adapter = 'cluster/adapter/adapter.ts';
 
 it.each([
@@ -29,11 +31,12 @@ it.each([
   ['docs/configuration.md', 'GateConfig', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/configuration.md', 'GateTest', 'harness/campaigns/gate/gate-config.ts'],
   ['docs/configuration.md', 'Policy', 'harness/campaigns/gate/gate.ts'],
-  ['docs/configuration.md', 'ExpectedViolation', 'harness/campaigns/gate/gate.ts'],
+  ['docs/configuration.md', 'ExpectedViolation', 'harness/campaigns/runner/expected-violations.ts'],
+  ['docs/configuration.md', 'FuzzConfig', 'harness/campaigns/gate/fuzz-config.ts'],
 ])('%s has a row for each field of %s', (page, type, file) => {
   const fields = fieldsOf(file, type);
   expect(fields).not.toEqual([]);
-  expect(fields.filter((field) => !rowsOf(page).includes(field))).toEqual([]);
+  expect(fields.filter((field) => ![...rowsOf(page), ...olderNames].includes(field))).toEqual([]);
 });
 
 it('docs/systems.md has one row for each system', () => {

@@ -11,7 +11,7 @@ export type {
 } from '../cluster/adapter/adapter.ts';
 export { storeSystem } from '../cluster/adapter/adapter-system.ts';
 
-import { type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
+import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './campaigns/gate/gate-config.ts';
 import { writeReports } from './check/write-reports.ts';
 import type { Environment } from './core/environment.ts';
 import { rememberStart } from './core/started-here.ts';
@@ -43,13 +43,14 @@ export { imperfect, perfect, perfectInfo, quick, simulate } from './run/generato
 export type { Workload } from './run/workload.ts';
 
 /**
- * Validates a configuration for `run`, or for `faultline gate` if it has `tests`, and returns it unchanged. Throws UsageError if
+ * Validates a configuration for `run`, or for `faultline gate` if it has `tests` or `fuzz`, and returns it unchanged. Throws UsageError if
  * a setting is unknown or has the wrong type.
  */
 export function defineConfig(config: TestConfig): TestConfig;
 export function defineConfig(config: GateConfig): GateConfig;
-export function defineConfig(config: TestConfig | GateConfig): TestConfig | GateConfig {
-  if ('tests' in config) refuseMisshapenGate(config);
+export function defineConfig(config: ConfigFile): ConfigFile;
+export function defineConfig(config: TestConfig | ConfigFile): TestConfig | ConfigFile {
+  if ('tests' in config || 'fuzz' in config) refuseMisshapenGate(config);
   else refuseUnknownSettings(config);
   return config;
 }

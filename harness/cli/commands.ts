@@ -17,6 +17,8 @@ import { scorecardSyntax } from './arguments/scorecard-arguments.ts';
 interface Described<Positionals extends Flags = Flags, Options extends Flags = Flags>
   extends Syntax<Positionals, Options> {
   readonly about: string;
+  /** Accepted for older scripts, but not listed in the help. */
+  readonly isHidden?: boolean;
   /** Keyed by the section titles of the help. */
   readonly groups?: Readonly<Record<string, Flags>>;
 }
@@ -38,8 +40,8 @@ const mergeSyntax = {
   about: 'combine the shards of a gate or a fuzz campaign',
   positionals: {
     paths: list(
-      'gate directories or their parents, or files with the output of "faultline fuzz --json"',
-      'the gate directories are missing',
+      'gate or campaign directories or their parents, or files with the output of "faultline fuzz --json"',
+      'the directories to merge are missing',
     ),
   },
   flags: { out: testOptions.out },
@@ -143,6 +145,7 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
       const { resolveNamedTest } = await import('./arguments/named-test.ts');
       return (await import('./test-command.ts')).testCommand(await resolveNamedTest(args, argv));
     }),
+    command(fuzzSyntax, async (args) => (await import('./fuzz-command.ts')).fuzzCommand(args)),
     command(gateSyntax, async (args) => (await import('./gate-command.ts')).gateCommand(args)),
     command(mergeSyntax, async ({ paths, out }) =>
       (await import('./merge-command.ts')).mergeCommand(paths, out),
@@ -166,7 +169,6 @@ export const commandGroups: Readonly<Record<string, readonly Command[]>> = {
     command(convertSyntax, async (args) => (await import('./convert-command.ts')).convertCommand(args)),
   ],
   Simulation: [
-    command(fuzzSyntax, async (args) => (await import('./fuzz-command.ts')).fuzzCommand(args)),
     command(replaySyntax, async (args) => (await import('./replay-command.ts')).replayCommand(args)),
     command(shrinkSyntax, async (args) => (await import('./shrink-command.ts')).shrinkCommand(args)),
     command(demoSyntax, async ({ name }) => (await import('./demo-command.ts')).demoCommand(name)),

@@ -1,18 +1,38 @@
 // `faultline explain`: describes a violation, with a diagram.
 
 import { explanationText } from '../../reports/model/verdict-text.ts';
+import { safeLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
+import { representativeRun } from '../campaigns/fuzz/campaign.ts';
+import { isCampaignDirectory, readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
+import { readTrial, trialFileOf } from '../campaigns/fuzz/corpus.ts';
+import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { shellWords } from '../core/process/shell-words.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { isRunDirectory } from '../run/run-directory/is-run-directory.ts';
 import { withLeaders } from '../run/run-directory/read-leaders.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { checkArgument } from './arguments/check-argument.ts';
-import { chosenRun } from './arguments/chosen-run.ts';
+import { chosenResult, chosenRun } from './arguments/chosen-run.ts';
 import type { CheckedRunArguments } from './arguments/run-arguments.ts';
 
 export async function explainCommand(args: CheckedRunArguments): Promise<number> {
+  const result = await chosenResult(args);
+  const campaign = isCampaignDirectory(result) ? await readCampaign(result) : undefined;
+  if (campaign !== undefined && representativeRun(campaign) === undefined) {
+    print(campaignText(campaign, result));
+    return exitCodeOf(campaign.verdict.conclusion);
+  }
   const path = await chosenRun(args);
+  const file = (await isRunDirectory(path)) ? trialFileOf(path) : undefined;
+  const finding = file === undefined ? undefined : (await readTrial(file)).finding;
+  // The history does not show these findings of the built-in register.
+  if (finding !== undefined && ['invariant', 'liveness', 'storm'].includes(finding.kind)) {
+    print(wrappedText(`INVALID: ${finding.kind}: ${safeLine(finding.summary)}`, outputWidth()));
+    print(`For the steps that lead to it: ${shellWords(['faultline', 'why', path])}`);
+    return exitCodes.violation;
+  }
   const checked = await checkArgument(path, args);
   const run = (await isRunDirectory(path)) ? await withLeaders(checked, path) : checked;
   print(wrappedText(explanationText(run), outputWidth()));

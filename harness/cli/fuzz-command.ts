@@ -1,65 +1,58 @@
-// `faultline fuzz`: simulated trials of the built-in register or of a store, seed by seed. Trials with a finding are saved,
-// and run first the next time.
+// `faultline fuzz`: a campaign of randomized tests, seed by seed, on the built-in register or on any store.
 
-import { type FuzzPlan, type FuzzTarget, fuzz } from '../campaigns/fuzz/fuzz-loop.ts';
-import { findingLine, fuzzExitCode } from '../campaigns/fuzz/tally.ts';
-import { UsageError } from '../core/errors.ts';
-import { durationMs } from '../plan/flags/duration.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { resolve } from 'node:path';
+import { campaignKind } from '../campaigns/fuzz/campaign-directory.ts';
+import { type FuzzOptions, mergedOptions, withDrawnSeed } from '../campaigns/fuzz/fuzz-plan.ts';
+import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
+import { fuzzOptionsOf } from '../campaigns/gate/fuzz-config.ts';
+import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
+import { exitCodeOf } from '../run/exit-codes.ts';
+import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
+import { print, runnable } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
-import { isLive } from '../terminal/terminal.ts';
 import type { FuzzArguments } from './arguments/fuzz-arguments.ts';
-import { fuzzPlan } from './arguments/fuzz-plan.ts';
-
-/** Between progress lines in a log. A terminal shows every trial. */
-const LOG_INTERVAL_MS = 10_000;
-const LOG_DELAY_MS = 3_000;
-const storeFlags = ['workload', 'nemesis', 'nodes', 'settings', 'consistency', 'allow', 'trial-cpu'] as const;
+import { type LoadedConfig, loadNearestConfig } from './arguments/plan-gate.ts';
 
 export async function fuzzCommand(args: FuzzArguments): Promise<number> {
-  const plan = fuzzPlan(args);
-  await using target = await targetOf(args, plan);
   using status = new StatusLine();
+  const loaded = await loadNearestConfig(args.config);
+  const given = { ...args, 'until-failure': args['until-failure'] || undefined };
+  const options = withDrawnSeed(mergedOptions(configuredOptions(args, loaded), given), status.print);
+  await using prepared = await prepareCampaign(options, loaded?.config.expectedViolations ?? []);
+  if (args.steer) status.print('--steer has no effect: a campaign steers away from known findings by itself');
+  const directory = await createSeriesDirectory(args.out, campaignKind, new Date());
   using interruption = onInterrupt(
     status.print,
-    () => process.exit(exitCodes.interrupted),
-    'failures found so far are saved',
+    () => {},
+    'ending the running trials, then writing the report',
   );
-  if (args.steer) status.print('--steer has no effect: every trial is drawn from its seed alone');
-  for (const line of target.introduction) status.print(line);
-  const startedAt = performance.now();
-  let loggedAt = startedAt;
-  let pendingLog: NodeJS.Timeout | undefined;
-  const tally = await fuzz(target, plan, interruption.signal, (line, soFar) => {
-    const { seed, note, finding } = line;
-    if (args.json) process.stdout.write(`${JSON.stringify(line)}\n`);
-    if (note !== undefined) status.print(`seed ${seed}: ${note}`);
-    if (finding !== undefined) status.print(findingLine(line, target.describe(finding)));
-    const now = performance.now();
-    const progress = soFar.line(now - startedAt);
-    status.wait(progress);
-    if (isLive(process.stderr) || now - loggedAt < LOG_INTERVAL_MS) return;
-    loggedAt = now;
-    // Delayed, so that the line of the last trial is not logged right before the same summary.
-    pendingLog = setTimeout(status.print, LOG_DELAY_MS, progress);
-  }).finally(() => clearTimeout(pendingLog));
-  status.clear();
-  const { results, advice } = target.conclude(tally, tally.line(performance.now() - startedAt));
-  for (const line of advice) status.print(line);
-  for (const line of results) (args.json ? process.stderr : process.stdout).write(`${line}\n`);
-  return fuzzExitCode(tally, interruption.signal.aborted);
+  const campaign = await runCampaign(prepared, directory, {
+    signal: interruption.signal,
+    status,
+    onTrial: (line) => void (args.json && process.stdout.write(`${JSON.stringify(line)}\n`)),
+  });
+  const text = campaignText(campaign, directory);
+  if (args.json) process.stderr.write(`${runnable(text)}\n`);
+  else print(text);
+  reportToGithub({ ...campaign.verdict, campaign }, directory);
+  return exitCodeOf(campaign.verdict.conclusion, interruption.by());
 }
 
-/** Throws UsageError. */
-async function targetOf(args: FuzzArguments, plan: FuzzPlan): Promise<FuzzTarget<unknown>> {
-  const { system, 'trial-cpu': cpuLimit } = args;
-  if (system !== undefined) {
-    const maxCpuMs = cpuLimit === undefined ? undefined : durationMs('trial-cpu', cpuLimit);
-    const { storeTarget } = await import('../campaigns/simulation/store-target.ts');
-    return storeTarget({ ...args, system }, plan, maxCpuMs);
-  }
-  const misplaced = storeFlags.find((flag) => args[flag] !== undefined);
-  if (misplaced !== undefined) throw new UsageError(`--${misplaced} needs --system`);
-  return (await import('../campaigns/fuzz/register-target.ts')).registerTarget(plan);
+/** The `fuzz` entry of the configuration file, unless the flags name another system or a mutant. */
+function configuredOptions(
+  { system, mutant, seeds }: FuzzArguments,
+  loaded: LoadedConfig | undefined,
+): FuzzOptions {
+  if (loaded?.config.fuzz === undefined) return {};
+  const { 'min-trials': _ofGate, ...options } = fuzzOptionsOf(
+    loaded.config,
+    loaded.path,
+    loaded.config.fuzz.system === undefined ? system : undefined,
+  );
+  const isOtherSystem = system !== undefined && resolve(system) !== resolve(options.system ?? '');
+  if (isOtherSystem || (mutant !== undefined && options.system !== undefined)) return {};
+  // Seeds that the user lists all run, however long that takes.
+  return /\d$/.test(seeds ?? '') ? { ...options, for: undefined } : options;
 }

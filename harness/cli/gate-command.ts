@@ -1,161 +1,106 @@
 // `faultline gate`: many runs, one verdict.
 
-import { randomInt } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { readCampaign } from '../campaigns/fuzz/campaign-directory.ts';
+import type { FuzzOptions } from '../campaigns/fuzz/fuzz-plan.ts';
+import { prepareCampaign, runCampaign } from '../campaigns/fuzz/run-campaign.ts';
 import { type GateVerdict, shardOf } from '../campaigns/gate/conclude-gate.ts';
-import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
-import { findingsDirectory, readFindings } from '../campaigns/gate/findings/findings-directory.ts';
-import { type Gate, gateFormat, type Policy } from '../campaigns/gate/gate.ts';
-import { matrixOf, policyOf, refuseWrongImage } from '../campaigns/gate/gate-config.ts';
+import type { Gate } from '../campaigns/gate/gate.ts';
+import { campaignArgv, campaignDirectoryOf, externalArgv } from '../campaigns/gate/gate-campaign.ts';
 import { gateFile, readGate } from '../campaigns/gate/gate-directory.ts';
 import { gateProgress } from '../campaigns/gate/gate-progress.ts';
-import { findConfig, loadConfig } from '../campaigns/gate/load-config.ts';
-import type { Matrix } from '../campaigns/gate/matrix.ts';
-import { planTests } from '../campaigns/gate/plan-tests.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { commandOf } from '../campaigns/gate/reports/test-groups.ts';
 import { runGate } from '../campaigns/gate/run-gate.ts';
-import { systemFromHere } from '../campaigns/gate/system-from-here.ts';
-import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
-import { UsageError } from '../core/errors.ts';
+import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { rememberStart } from '../core/started-here.ts';
-import { unknownName } from '../core/unknown-name.ts';
 import { refuseForeignPlan } from '../plan/config/refuse-foreign-plan.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesDirectory, latestSeries } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
-import {
-  defaultMatrix,
-  type GateArguments,
-  type GateSettings,
-  gateSettings,
-  givenTestFlags,
-  refuseReplanning,
-  withFlags,
-} from './arguments/gate-arguments.ts';
+import { StatusLine } from '../terminal/status-line.ts';
+import { type GateArguments, gateSettings, refuseReplanning } from './arguments/gate-arguments.ts';
+import { planGate } from './arguments/plan-gate.ts';
 
 export async function gateCommand(args: GateArguments): Promise<number> {
   const settings = gateSettings(args);
-  const { gate, directory } = args.resume ? await earlierGate(args) : await plannedGate(args, settings);
-  if (directory === undefined) {
+  const resumed = args.resume ? await earlierGate(args) : undefined;
+  const gate = resumed?.gate ?? (await planGate(args, settings));
+  const fuzz = pendingCampaign(gate);
+  await using prepared = fuzz && (await prepareCampaign(fuzz, gate.policy.expectedViolations ?? []));
+  if (args['dry-run']) {
     const tests = shardOf(gate).filter(({ name }) => gate.results[name] === undefined);
-    print(tests.map(commandOf).join('\n'));
+    print(
+      [...tests.map(commandOf), ...(fuzz ? [shellWords(['faultline', ...campaignArgv(fuzz)])] : [])].join(
+        '\n',
+      ),
+    );
     return exitCodes.valid;
   }
+  if (resumed === undefined) rememberStart(['plan', identityOf(gate)]);
+  const directory =
+    resumed?.directory ?? (await createSeriesDirectory(args.out, 'gate', new Date(gate.startedAt)));
   const elsewhere = args.out === defaults.out ? [] : ['--out', args.out];
   const next = shellWords(['faultline', 'gate', '--resume', ...elsewhere]);
-  const progress = gateProgress(shardOf(gate).length, directory);
-  const interruption = onInterrupt(
-    (text) => progress.say(text),
+  const progress = gateProgress(shardOf(gate).length, prepared !== undefined, directory);
+  for (const note of gate.notes ?? []) progress.say(note);
+  using interruption = onInterrupt(
+    progress.say,
     () => {},
     `canceling the running tests; resume with: ${next}`,
   );
+  const { signal } = interruption;
   let verdict: GateVerdict;
   try {
     verdict = await runGate(gate, directory, {
       ...settings,
-      signal: interruption.signal,
+      signal,
       onTestEnd: (checked, done, all) => progress.testEnded(checked, done, all),
+      campaign: prepared && {
+        timeLimitMs: prepared.plan.timeLimitMs,
+        async run(maxMs) {
+          progress.end();
+          using status = new StatusLine();
+          await rm(campaignDirectoryOf(directory), { recursive: true, force: true });
+          return await runCampaign(prepared, campaignDirectoryOf(directory), { signal, status, maxMs });
+        },
+      },
     });
   } finally {
     progress.end();
-    interruption.release();
   }
   if (args.json) process.stdout.write(readFileSync(join(directory, gateFile)));
   else print(`${gateText(verdict, directory)}${interruption.by() === undefined ? '' : `\nNext:   ${next}`}`);
-  for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);
+  reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion, interruption.by());
 }
 
-interface PlannedGate {
-  readonly gate: Gate;
-  /** Undefined for --dry-run. */
-  readonly directory: string | undefined;
+/** The options of the campaign that the gate has yet to run. One without a definite verdict starts over. */
+function pendingCampaign({ fuzz, campaign, shard }: Gate): FuzzOptions | undefined {
+  const conclusion = campaign?.verdict.conclusion;
+  if (fuzz === undefined || conclusion === 'valid' || conclusion === 'violation') return undefined;
+  return { ...fuzz, ...(shard && { shard: `${shard.index}/${shard.count}` }) };
 }
 
-async function plannedGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<PlannedGate> {
-  const findings = await readFindings(findingsDirectory(process.cwd()));
-  const { matrices, policy: configured } = await matricesOf(args, findings.length > 0);
-  const { image } = args;
-  if (image !== undefined) refuseWrongImage('--image', image);
-  const policy = image === undefined ? configured : { ...configured, image };
-  const tests = [
-    ...(await Promise.all(findings.map(testsOfFinding))).flat(),
-    ...(await planTests(
-      withDrawnSeeds(
-        matrices.map((matrix) => withFlags(matrix, args)),
-        shard !== undefined,
-      ),
-      rounds,
-    )),
-  ];
-  if (shard !== undefined && shard.count > tests.length)
-    throw new UsageError(
-      `--shard: ${shard.count} shards for ${tests.length} tests; use at most one shard per test`,
-    );
-  const startedAt = new Date();
-  const gate: Gate = {
-    format: gateFormat,
-    startedAt: startedAt.toISOString(),
-    cells: tests,
-    policy,
-    ...(shard === undefined ? {} : { shard }),
-    results: {},
-  };
-  if (args['dry-run']) return { gate, directory: undefined };
-  rememberStart(['plan', tests]);
-  return { gate, directory: await createSeriesDirectory(args.out, 'gate', startedAt) };
+/** What this machine remembers of a gate that it planned. */
+function identityOf({ cells, fuzz }: Gate): unknown {
+  return fuzz === undefined ? cells : [cells, fuzz];
 }
 
-/** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */
-function withDrawnSeeds(matrices: readonly Matrix[], isSharded: boolean): readonly Matrix[] {
-  const count = Math.max(
-    0,
-    ...matrices.map(({ seeds, hasRandomSeeds }) => (hasRandomSeeds ? seeds.length : 0)),
-  );
-  if (count === 0) return matrices;
-  if (isSharded)
-    throw new UsageError(
-      '--shard: each shard would draw different random seeds; give all shards the same fresh seed, such as --seeds "$GITHUB_RUN_ID"',
-    );
-  const first = randomInt(2 ** 32);
-  const range = count === 1 ? `${first}` : `${first}..${first + count - 1}`;
-  process.stderr.write(`Random seeds: ${range} (repeat them with --seeds ${range})\n`);
-  return matrices.map((matrix) =>
-    matrix.hasRandomSeeds ? { ...matrix, seeds: matrix.seeds.map((offset) => first + offset) } : matrix,
-  );
-}
-
-async function matricesOf(
+async function earlierGate(
   args: GateArguments,
-  hasFindings: boolean,
-): Promise<{ matrices: readonly Matrix[]; policy: Policy }> {
-  const path = args.config ?? findConfig(process.cwd());
-  if (path === undefined) {
-    // A project with findings has its own store, so testing the built-in register would prove nothing.
-    const describesTests = args.names.length > 0 || givenTestFlags(args).length > 0;
-    return { matrices: hasFindings && !describesTests ? [] : [defaultMatrix(args)], policy: {} };
-  }
-  process.stderr.write(`Configuration: ${path}\n`);
-  const config = await loadConfig(path);
-  const names = args.names.length === 0 ? Object.keys(config.tests) : args.names;
-  const matrices = names.map((name) => {
-    const test = Object.hasOwn(config.tests, name) ? config.tests[name] : undefined;
-    if (test === undefined) throw unknownName('gate', name, Object.keys(config.tests));
-    return matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
-  });
-  return { matrices, policy: policyOf(config) };
-}
-
-async function earlierGate(args: GateArguments): Promise<PlannedGate> {
+): Promise<{ readonly gate: Gate; readonly directory: string }> {
   refuseReplanning(args);
   const directory = await latestSeries(args.out, 'gate');
   const gate = await readGate(directory);
-  const commands = gate.cells.map(({ words }) => words);
-  await refuseForeignPlan({ directory, plan: gate.cells, commands, system: args.system });
-  return { gate, directory: args['dry-run'] ? undefined : directory };
+  const commands = [...gate.cells.map(({ words }) => words), ...(gate.fuzz ? [externalArgv(gate.fuzz)] : [])];
+  await refuseForeignPlan({ directory, plan: identityOf(gate), commands, system: args.system });
+  // A killed gate has not recorded what its campaign found.
+  const found = gate.campaign ?? (await readCampaign(campaignDirectoryOf(directory)).catch(() => undefined));
+  return { gate: found?.verdict.conclusion === 'violation' ? { ...gate, campaign: found } : gate, directory };
 }

@@ -33,6 +33,8 @@ const aboutLanguages: Record<ClientLanguage, string> = {
   go: 'a separate client process',
 };
 
+const results = ['faultline-runs/', 'faultline-corpus/'];
+
 type InitArguments = ArgumentsOf<typeof initSyntax>;
 
 interface GeneratedFile {
@@ -88,7 +90,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
       `init: nothing was written, because it would overwrite ${existing.join(', ')}; use --force to allow that`,
     );
   await writeFiles(files);
-  await ignore(['node_modules/', 'faultline-runs/', ...(client?.outputs ?? [])]);
+  await ignore(['node_modules/', ...results, ...(client?.outputs ?? [])]);
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
   const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
   if (problem !== undefined) note(problem);
@@ -125,13 +127,16 @@ async function initDirectory({ name, files, hint, ignored, force }: ExampleDirec
   if (existsSync(name) && !force)
     throw new UsageError(`init: ${name}/ already exists; use --force to overwrite its files`);
   await writeFiles(files);
-  await ignore(['faultline-runs/', ignored]);
+  await ignore([...results, ignored]);
   process.stdout.write(`${hint}\nNext: npx faultline test register --system ./${name}/store.mjs --nodes 3\n`);
 }
 
 async function initGate(ci: CiServer, system: string | undefined, force: boolean): Promise<void> {
   const project = inspectProject();
-  const { path, text } = workflowFile(ci, project);
+  // A workflow runs at the root of its repository, so a config file further up would not be checked out.
+  const config = configIn('.');
+  const lacksFuzzEntry = config !== undefined && !/\bfuzz["']?\s*:/.test(await readFile(config, 'utf8'));
+  const { path, text } = workflowFile(ci, { ...project, lacksFuzzEntry });
   if (existsSync(path) && !force) {
     process.stdout.write(text);
     throw new UsageError(
@@ -140,12 +145,11 @@ async function initGate(ci: CiServer, system: string | undefined, force: boolean
   }
   if (system !== undefined && !existsSync(system)) throw new UsageError(`--system ${system}: does not exist`);
   const files: GeneratedFile[] = [{ path, text }];
-  // A workflow runs at the root of its repository, so a config file further up would not be checked out.
-  const config = configIn('.');
-  if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(system) });
+  const adapter = system ?? ['./store.mjs', './store.mts'].find((file) => existsSync(file));
+  if (config === undefined) files.push({ path: 'faultline.config.mjs', text: configFile(adapter) });
   else if (system !== undefined) note(`--system has no effect: the workflow runs the tests in ${config}`);
   await writeFiles(files);
-  await ignore(['node_modules/', 'faultline-runs/']);
+  await ignore(['node_modules/', ...results]);
   if (!project.listsFaultline) adviseInstallation();
   process.stdout.write('Next: npx faultline gate\n');
 }

@@ -5,15 +5,16 @@ import { existsSync, rmSync } from 'node:fs';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
+import { safeLine } from '../../reports/text/safe-text.ts';
+import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { readTrial, type SavedTrial, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { testsOfFinding } from '../campaigns/gate/findings/finding-tests.ts';
-import {
-  findingPath,
-  findingsDirectory,
-  type NamedFinding,
-} from '../campaigns/gate/findings/findings-directory.ts';
+import { findingPath, findingsDirectory } from '../campaigns/gate/findings/findings-directory.ts';
+import { measureFinding } from '../campaigns/gate/findings/measure-finding.ts';
+import { maxTries, passChanceText, type Reproduction, triesFor } from '../campaigns/gate/findings/tries.ts';
 import { configFromHere } from '../campaigns/gate/system-from-here.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
-import { TestRunner } from '../campaigns/runner/test-runner.ts';
+import { today } from '../campaigns/runner/expected-violations.ts';
 import { faultsOfViolation, findingOfRun } from '../campaigns/why/finding-of-run.ts';
 import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
 import { isSameKind } from '../campaigns/why/same-kind.ts';
@@ -32,45 +33,111 @@ import { toCommand } from '../plan/flags/config-command.ts';
 import { integerInRange } from '../plan/flags/flag-values.ts';
 import { defaults } from '../plan/flags/test-options.ts';
 import { isOfRunningNodes } from '../plan/running-cluster.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { onInterrupt } from '../terminal/interrupt.ts';
 import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
+import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
 import type { KeepArguments } from './arguments/run-arguments.ts';
 
+/** The most runs that measure how often a finding reproduces, unless `--tries` is given. */
+const maxMeasuredRuns = 100;
+
 export async function keepCommand(args: KeepArguments): Promise<number> {
-  const tries = integerInRange('tries', args.tries, 1, 1000);
+  const tries = args.tries === undefined ? undefined : integerInRange('tries', args.tries, 1, maxTries);
   const directory = findingsDirectory(process.cwd());
   const path = findingPath(directory, args.name);
   const shownPath = relative(process.cwd(), path);
   if (existsSync(path))
     throw new UsageError(`--name: ${shownPath} already exists; choose another name, or remove the file`);
   const run = await chosenRun(args);
-  const found = await findingIn(run, args.system);
-  const test = toCommand(configFromHere(configOfFinding(found), '.', dirname(directory)));
-  const finding = { ...found, tries, test };
-  await mkdir(directory, { recursive: true });
-  await writeFile(path, findingText(finding));
-  let failedAt: number | undefined;
-  try {
-    failedAt = await firstFailure({ name: args.name, path, finding }, args.out ?? defaults.out);
-  } finally {
-    if (failedAt === undefined) rmSync(path, { force: true });
-  }
-  if (failedAt === undefined) {
-    print(
-      `Not kept: the violation was not reproduced in ${plural(tries, 'try', 'tries')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
+  const trial = trialFileOf(run);
+  if (trial !== undefined && tries !== undefined)
+    throw new UsageError(
+      '--tries: a trial of the built-in register replays exactly, so the gate runs it once',
     );
-    return exitCodes.unknown;
+  const finding =
+    trial === undefined ? await findingToMeasure(run, directory, args.system, tries) : await trialIn(trial);
+  await mkdir(directory, { recursive: true });
+  using status = new StatusLine();
+  const remove = (): void => rmSync(path, { force: true });
+  using interruption = onInterrupt(status.print, remove, 'canceling the current run; nothing is kept');
+  let isKept = false;
+  try {
+    await ('trial' in finding ? writeTrial(path, finding) : writeFile(path, findingText(finding)));
+    const { problem, ...reproduced } = await measureFinding(
+      await testsOfFinding({ name: args.name, path, finding }),
+      {
+        directory: await createSeriesDirectory(args.out ?? defaults.out, 'keep', new Date()),
+        signal: interruption.signal,
+        isFailure: (attempt) =>
+          'trial' in finding ? attempt.conclusion === 'violation' : isSameKind(attempt, finding.kinds),
+        onRun: (soFar) => status.show(`measuring: ${countText(soFar)}`),
+      },
+    );
+    status.clear();
+    if (interruption.signal.aborted) {
+      print(`Not kept: interrupted after it had ${countText(reproduced)}.`);
+      return exitCodeOf('interrupted', interruption.by());
+    }
+    if (problem !== undefined) {
+      print(`Not kept: the test could not run: ${safeLine(problem)}`);
+      return exitCodes.harnessFailure;
+    }
+    if (reproduced.failures === 0) {
+      print(
+        `Not kept: the violation was not reproduced in ${plural(reproduced.runs, 'try', 'tries')}, so a regression test would not catch it. Minimize it first with "faultline why", or raise --tries.`,
+      );
+      return exitCodes.unknown;
+    }
+    print(`Kept as ${shownPath}: ${countText(reproduced)}.`);
+    if ('trial' in finding)
+      print('"faultline gate" replays it first, and is invalid as long as it reproduces.');
+    else await saveMeasured(path, { ...finding, tries: tries ?? triesFor(reproduced), reproduced }, run);
+    isKept = true;
+    return exitCodes.valid;
+  } finally {
+    if (!isKept) remove();
   }
-  print(
-    `Kept as ${shownPath}: reproduced on try ${failedAt} of ${tries}.\n"faultline gate" runs it first, and is invalid as long as it reproduces.`,
-  );
+}
+
+function countText({ failures, runs }: Reproduction): string {
+  return `reproduced in ${failures} of ${plural(runs, 'try', 'tries')}`;
+}
+
+async function saveMeasured(
+  path: string,
+  finding: KeptFinding & { reproduced: Reproduction },
+  run: string,
+): Promise<void> {
+  await writeFile(path, findingText(finding));
+  const text = `"faultline gate" runs it first; ${passChanceText(finding.reproduced, finding.tries)}.`;
+  print(wrappedText(text, outputWidth()));
   if (!existsSync(join(run, causeFile)))
     print('This run was not minimized. For a smaller test, keep the run that "faultline why" prints.');
-  return exitCodes.valid;
+}
+
+/** The minimized trial from "faultline why" if there is one. */
+async function trialIn(file: string): Promise<SavedTrial> {
+  const minimized = file.replace(/\.json$/, '.shrunk.json');
+  return { ...(await readTrial(existsSync(minimized) ? minimized : file)), failedOn: today() };
+}
+
+/** Its paths are relative to the parent of `directory`. */
+async function findingToMeasure(
+  run: string,
+  directory: string,
+  system: string | undefined,
+  tries = maxMeasuredRuns,
+): Promise<KeptFinding> {
+  const found = await findingIn(run, system);
+  return {
+    ...found,
+    tries,
+    test: toCommand(configFromHere(configOfFinding(found), '.', dirname(directory))),
+  };
 }
 
 /** The minimized finding from "faultline why" if there is one, or else the run's own. */
@@ -89,29 +156,4 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
   const { concurrency, rate } = configOfFinding(cause);
   const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate }) };
   return { ...cause, test: toCommand(test) };
-}
-
-/** The 1-based number of the first try that reproduces the violation. */
-async function firstFailure(kept: NamedFinding, out: string): Promise<number | undefined> {
-  const tests = await testsOfFinding(kept);
-  const directory = await createSeriesDirectory(out, 'keep', new Date());
-  const status = new StatusLine();
-  const { signal, release } = onInterrupt(
-    status.print,
-    () => rmSync(kept.path, { force: true }),
-    'canceling the current run; nothing is kept',
-  );
-  await using runner = new TestRunner();
-  try {
-    for (const [i, testCase] of tests.entries()) {
-      const attempt = await runner.run(testCase, directory, signal);
-      if (signal.aborted) return undefined;
-      if (isSameKind(attempt, kept.finding.kinds)) return i + 1;
-      status.show(`try ${i + 1} of ${tests.length}: ${attempt.sentence}`);
-    }
-    return undefined;
-  } finally {
-    status.clear();
-    release();
-  }
 }

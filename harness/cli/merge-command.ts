@@ -1,24 +1,56 @@
 // `faultline merge`: combines the shards of a gate or of a fuzz campaign into one result.
 
-import { stat } from 'node:fs/promises';
-import { copyRunDirectories, gateDirectories, mergedGate, readGates } from '../campaigns/gate/merge-gates.ts';
+import { statSync } from 'node:fs';
+import { campaignKind, isCampaignDirectory } from '../campaigns/fuzz/campaign-directory.ts';
+import { mergeCampaigns } from '../campaigns/fuzz/merge-campaigns.ts';
+import { campaignText } from '../campaigns/fuzz/reports/campaign-text.ts';
+import { readShards } from '../campaigns/fuzz/shard-results.ts';
+import { campaignDirectoryOf } from '../campaigns/gate/gate-campaign.ts';
+import { isGateDirectory } from '../campaigns/gate/gate-results.ts';
+import {
+  copyRunDirectories,
+  mergedGate,
+  readGates,
+  resultDirectories,
+} from '../campaigns/gate/merge-gates.ts';
 import { gateText } from '../campaigns/gate/reports/gate-text.ts';
 import { closeGate } from '../campaigns/gate/run-gate.ts';
-import { githubLines } from '../campaigns/gate/write-gate-reports.ts';
-import { exitCodeOf } from '../run/exit-codes.ts';
+import { reportToGithub } from '../campaigns/gate/write-gate-reports.ts';
+import { exitCodeOf, worstExitCode } from '../run/exit-codes.ts';
 import { createSeriesDirectory } from '../run/run-directory/series-directory.ts';
 import { print } from '../terminal/runnable-commands.ts';
 
 export async function mergeCommand(paths: readonly string[], out: string): Promise<number> {
-  const found = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
-  if (found.every((each) => each?.isFile()))
-    return (await import('../campaigns/fuzz/merge-trials.ts')).mergeTrials(paths);
-  const directories = [...new Set((await Promise.all(paths.map(gateDirectories))).flat())];
+  const isFile = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  const found = (
+    await Promise.all(paths.map(async (path) => (isFile(path) ? [path] : resultDirectories(path))))
+  ).flat();
+  const gates = [...new Set(found.filter(isGateDirectory))];
+  const campaigns = found.filter((path) => !gates.includes(path));
+  return worstExitCode([
+    ...(campaigns.length === 0 ? [] : [await mergeFuzzShards(campaigns, out)]),
+    ...(gates.length === 0 ? [] : [await mergeGateShards(gates, out)]),
+  ]);
+}
+
+async function mergeFuzzShards(paths: readonly string[], out: string): Promise<number> {
+  const shards = await readShards(paths);
+  const directory = await createSeriesDirectory(out, campaignKind, new Date());
+  const campaign = await mergeCampaigns(shards, directory);
+  print(campaignText(campaign, directory));
+  reportToGithub({ ...campaign.verdict, campaign }, directory);
+  return exitCodeOf(campaign.verdict.conclusion);
+}
+
+async function mergeGateShards(directories: readonly string[], out: string): Promise<number> {
   const gate = mergedGate(await readGates(directories));
+  const shards = await readShards(directories.map(campaignDirectoryOf).filter(isCampaignDirectory));
   const directory = await createSeriesDirectory(out, 'gate', new Date());
   await copyRunDirectories(directories, directory);
-  const verdict = closeGate(gate, directory);
+  const campaign =
+    shards.length === 0 ? undefined : await mergeCampaigns(shards, campaignDirectoryOf(directory));
+  const verdict = closeGate({ ...gate, ...(campaign && { campaign }) }, directory);
   print(gateText(verdict, directory));
-  for (const line of githubLines(verdict, process.env)) process.stderr.write(`${line}\n`);
+  reportToGithub(verdict, directory);
   return exitCodeOf(verdict.conclusion);
 }

@@ -1,6 +1,7 @@
 // `faultline replay`: repeats a trial of the fuzzer or a simulated run, with a run directory and reports.
 
-import { isRunPath, readTrial } from '../campaigns/fuzz/corpus.ts';
+import { join } from 'node:path';
+import { isRunPath, readTrial, trialFile, trialFileOf, writeTrial } from '../campaigns/fuzz/corpus.ts';
 import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/trial/checked-rules.ts';
 import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
 import { replayRun } from '../campaigns/replay/replay-run.ts';
@@ -9,7 +10,8 @@ import { exitCodes } from '../run/exit-codes.ts';
 import { runTest } from '../run/run-test.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
 
-export async function replayCommand({ trial: path, out }: ReplayArguments): Promise<number> {
+export async function replayCommand({ trial: given, out }: ReplayArguments): Promise<number> {
+  const path = trialFileOf(given) ?? given;
   if (await isRunPath(path)) return replayRun(path, out);
   const kept = await readTrial(path);
   const watched = planTrial(kept.trial, { out, scenario: kept.scenario });
@@ -23,6 +25,8 @@ export async function replayCommand({ trial: path, out }: ReplayArguments): Prom
   const { findings: all, digest } = resultOf(kept.trial, watched, run);
   // Broken rules are in the report's verdict, and a separate kind of finding here.
   const findings = all.filter(({ summary }) => !summary.startsWith(rulesPrefix));
+  // So that `why` and `keep` take this run too.
+  await writeTrial(join(directory.path, trialFile), kept);
   await writeReports(run, directory, (text) => process.stderr.write(`${text}\n`));
   const say = (text: string) => void process.stdout.write(`${text}\n`);
   for (const { kind, summary } of findings) say(`${kind}: ${summary}`);

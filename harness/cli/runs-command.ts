@@ -1,4 +1,4 @@
-// `faultline runs`: lists the runs and gates in the results directory, newest first.
+// `faultline runs`: lists the runs, gates and campaigns in the results directory, newest first.
 
 import { safeLine, shortened } from '../../reports/text/safe-text.ts';
 import { textTable } from '../../reports/text/text-table.ts';
@@ -53,7 +53,7 @@ function fitting(rows: readonly (readonly string[])[], width: number): readonly 
 }
 
 function row(run: RunListing): string[] {
-  const faults = run.faults.length === 0 ? '-' : run.faults.join(',');
+  const faults = run.faults.length > 6 ? `${run.faults.length} faults` : run.faults.join(',');
   const system = run.mutant === undefined ? run.system : `${run.system} (mutant ${run.mutant})`;
   const started = run.startedAt.slice(0, 19).replace('T', ' ');
   const verdict = run.conclusion === 'violation' ? 'invalid' : run.conclusion;

@@ -1,11 +1,12 @@
-// `faultline shrink`: reduces a trial to the few calls and faults that it needs, and prints its trace.
+// Reduces a trial of the built-in register to the few calls and faults that it needs, and prints its trace. `faultline why`
+// does this for trials; `faultline shrink` is its older name.
 
 import { join } from 'node:path';
 import { plural } from '../../checkers/plural.ts';
 import { mutantNamed } from '../../cluster/mutants/catalogue.ts';
 import { systemNamed } from '../../cluster/systems/registry.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
-import { isRunPath, readTrial, saveScenario } from '../campaigns/fuzz/corpus.ts';
+import { isRunPath, readTrial, saveScenario, trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { NothingSmallerError } from '../campaigns/fuzz/shrink/shrink.ts';
 import { shrinkToRule } from '../campaigns/fuzz/shrink/shrink-to-rule.ts';
 import { findingText, scenarioTrace } from '../campaigns/fuzz/trace/scenario-trace.ts';
@@ -25,10 +26,11 @@ const countedRuns = 3;
 
 /** Resolves to the exit code of the finding. */
 export async function shrinkCommand({
-  trial: path,
+  trial: given,
   'time-budget': budget,
 }: ShrinkArguments): Promise<number> {
   const timeoutMs = durationMs('time-budget', budget ?? '60s');
+  const path = trialFileOf(given) ?? given;
   const isRun = await isRunPath(path);
   if (isRun) {
     const { system } = (await readSimulatedTest(path)).config;

@@ -1,12 +1,13 @@
 // The worker process of the test runner: `faultline test`, once for each task.
 
-import { basename, dirname } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { TestTask } from '../campaigns/runner/test-runner.ts';
 import { flushOutput, serveTasks } from '../core/workers/serve-tasks.ts';
 import { parseArgs } from '../plan/flags/parse-args.ts';
 import { testSyntax } from '../plan/flags/test-options.ts';
 import { hasLoadedUserCode } from '../plan/user-files/user-file.ts';
-import { exitCodes } from '../run/exit-codes.ts';
+import { exitCodeOf, exitCodes } from '../run/exit-codes.ts';
+import { stampOf } from '../run/run-directory/series-directory.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { withCommonSpellings } from './arguments/prepare-arguments.ts';
 import { testCommand } from './test-command.ts';
@@ -14,7 +15,17 @@ import { testCommand } from './test-command.ts';
 /** After any other exit code, parts of the test may still be running. */
 const verdictCodes: readonly number[] = [exitCodes.valid, exitCodes.violation, exitCodes.unknown];
 
+/** A saved finding of the built-in register. */
+async function replayTrial(file: string, directory: string): Promise<number> {
+  const { readTrial } = await import('../campaigns/fuzz/corpus.ts');
+  const { recordTrial } = await import('../campaigns/fuzz/trial/record-trial.ts');
+  const { run } = await recordTrial(await readTrial(file), join(directory, stampOf(new Date())));
+  return exitCodeOf(run.verdict.conclusion);
+}
+
 async function runTask(task: TestTask): Promise<number> {
+  const [command, file = ''] = task.argv;
+  if (command === 'replay') return replayTrial(file, task.directory);
   const argv = withCommonSpellings(task.argv, [testSyntax.name]);
   const args = parseArgs(testSyntax, argv.slice(1), (note) => process.stderr.write(`${note}\n`));
   return testCommand(args, { name: basename(task.directory), out: dirname(task.directory) });

@@ -4,6 +4,7 @@
 import { plural } from '../../checkers/plural.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
+import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
@@ -41,6 +42,9 @@ export async function whyCommand(
   const timeoutMs = durationMs('time-budget', args['time-budget']);
   const counted = integerInRange('repeat', args.repeat, 1, 1000);
   const path = await chosenRun(args);
+  const trial = trialFileOf(path);
+  if (trial !== undefined)
+    return (await import('./shrink-command.ts')).shrinkCommand({ trial, 'time-budget': args['time-budget'] });
   const run = await readCheckedRun(path);
   if (run.verdict.conclusion !== 'violation')
     throw new UsageError(`${path}: has no violation to minimize: ${singleLine(run.verdict.sentence)}`);

@@ -66,8 +66,11 @@ export async function recordHistory(plan: TestPlan, state: RunState): Promise<Ha
         const node = up?.nodes.find(({ name }) => name === exit.node);
         const error = startError(exit, plan.system.ports, node);
         if (error === undefined) state.unexpectedExit(exit);
+        // Fuzz trials use --stop-on-crash. Their drawn settings and timing can crash a store whose command is right.
+        const isCrash = error === undefined && plan.stopOnCrash === true && exit.code !== 0;
         // A process that exits during cluster startup is not restarted.
-        if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
+        if (starting.has(exit.node) && isCrash) state.endForStartupCrash();
+        else if (starting.has(exit.node)) state.abort(error ?? neverServed(exit, node?.logFiles[0]));
         else if (error !== undefined) state.endFor(error);
       },
       onLost: (reason) => state.abort(new EnvironmentError(`lost contact with the cluster: ${reason}`)),

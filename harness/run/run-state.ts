@@ -177,6 +177,11 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
     }
   }
 
+  /** Ends the run for a crash that keeps the cluster from starting, and that counts as a violation. */
+  endForStartupCrash(): void {
+    this.#crash.abort();
+  }
+
   /** Exits that count as violations: none if the environment was lost. */
   get findings(): readonly UnexpectedExit[] {
     return this.#exitsAreFindings ? this.#exits : [];
@@ -184,6 +189,11 @@ export class RunState<Keeper extends RunKeeper = RunKeeper> {
 
   get isAborted(): boolean {
     return this.#loss.signal.aborted;
+  }
+
+  /** Stopped by a crash, with --stop-on-crash. */
+  get isStoppedByCrash(): boolean {
+    return this.#crash.signal.aborted;
   }
 
   /** Stopped by the user or by the loss of its environment: the cluster is not kept. */

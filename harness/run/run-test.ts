@@ -55,7 +55,7 @@ export async function runAndKeep<Keeper extends RunKeeper>(
       error instanceof ImpossibleFaultError ? 'faults' : (state.failedStage ?? state.currentStage);
     // Being interrupted during startup does not count as a failure to start.
     const isStarting = state.failedStage === 'environment up' || state.failedStage === 'system up';
-    if (!state.isCutOff || !isStarting) state.problem(stage, error);
+    if (!(state.isCutOff || state.isStoppedByCrash) || !isStarting) state.problem(stage, error);
   } finally {
     state.directory.closeHistory();
   }

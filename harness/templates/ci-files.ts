@@ -10,6 +10,21 @@ export interface Project {
   readonly toolchains: readonly Toolchain[];
   /** Whether `npm ci` installs Faultline. */
   readonly locksFaultline: boolean;
+  /** The command that builds the store, if the project has a known build system. */
+  readonly build: string | undefined;
+  /** The project's own config file has no `fuzz` entry. */
+  readonly lacksFuzzEntry?: boolean;
+}
+
+const noBuild = "echo 'Replace this with the command that builds your store.'";
+
+/** Not through npx, which would keep the signal of a canceled job from Faultline. */
+function gateCommands({ lacksFuzzEntry }: Project): { readonly push: string; readonly nightly: string } {
+  const gate = 'node_modules/.bin/faultline gate';
+  return {
+    push: `${gate} --budget 20m${lacksFuzzEntry === true ? ' --fuzz 3m' : ''}`,
+    nightly: `${gate} --budget 45m --fuzz 30m --seeds random:20`,
+  };
 }
 
 /** A CI variable with the git or tarball URL of Faultline, for projects that do not list it in a package.json. */
@@ -48,7 +63,10 @@ export function workflowFile(
     : { path: '.gitlab-ci.yml', text: gitlabPipeline(project) };
 }
 
-function githubWorkflow({ toolchains, locksFaultline }: Project): string {
+function githubWorkflow(project: Project): string {
+  const { toolchains, locksFaultline, build = noBuild } = project;
+  const { push, nightly } = gateCommands(project);
+  const corpusKey = `faultline-corpus-\${{ github.run_id }}-\${{ github.run_attempt }}`;
   const install = locksFaultline
     ? '      - run: npm ci\n'
     : `      - name: Install Faultline
@@ -65,18 +83,31 @@ on:
 jobs:
   gate:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
           node-version: 24
-${toolchains.map((name) => githubSetup[name]).join('')}${install}      # exec forwards the signal of a canceled job, so that faults are healed.
+${toolchains.map((name) => githubSetup[name]).join('')}${install}      - name: Build the store
+        run: ${build}
+      # Pushes use fixed seeds. With exec, a canceled job still heals its faults and writes a report.
       - if: github.event_name != 'schedule'
-        run: exec npx --no faultline gate --budget 20m
-      # The nightly job explores fresh seeds, and prints them.
+        run: exec ${push}
+      # The nightly job explores fresh seeds, and first reruns the trials that failed on earlier nights.
       - if: github.event_name == 'schedule'
-        run: exec npx --no faultline gate --budget 20m --seeds random:100
+        uses: actions/cache/restore@v5
+        with:
+          path: faultline-corpus
+          key: ${corpusKey}
+          restore-keys: faultline-corpus-
+      - if: github.event_name == 'schedule'
+        run: exec ${nightly}
+      - if: always() && github.event_name == 'schedule' && hashFiles('faultline-corpus/**') != ''
+        uses: actions/cache/save@v5
+        with:
+          path: faultline-corpus
+          key: ${corpusKey}
       - if: always()
         uses: actions/upload-artifact@v7
         with:
@@ -87,16 +118,20 @@ ${toolchains.map((name) => githubSetup[name]).join('')}${install}      # exec fo
 `;
 }
 
-function gitlabPipeline({ toolchains, locksFaultline }: Project): string {
+function gitlabPipeline(project: Project): string {
+  const { toolchains, locksFaultline, build = noBuild } = project;
+  const { push, nightly } = gateCommands(project);
   const packages = toolchains.map((name) => debianPackages[name]).join(' ');
   const setup = packages === '' ? '' : `    - apt-get update && apt-get install -y ${packages}\n`;
   const install = locksFaultline ? '    - npm ci\n' : `    - |\n${indented(installScript, 6)}`;
   return `faultline:
   image: node:24
-  timeout: 30m
+  timeout: 60m
   before_script:
-${setup}${install}  script:
-    - npx --no faultline gate --budget 20m
+${setup}${install}    # Builds the store.
+    - ${build}
+  script:
+    - ${push}
   artifacts:
     when: always
     paths:
@@ -104,12 +139,18 @@ ${setup}${install}  script:
     reports:
       junit: faultline-runs/gate/20*/junit.xml
 
-# Explores fresh seeds, and prints them. Create its schedule under Build > Pipeline schedules.
+# Explores fresh seeds, and first reruns the trials that failed on earlier nights.
+# Create its schedule under Build > Pipeline schedules.
 faultline-nightly:
   extends: faultline
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
+  cache:
+    key: faultline-corpus
+    when: always
+    paths:
+      - faultline-corpus
   script:
-    - npx --no faultline gate --budget 20m --seeds random:100
+    - ${nightly}
 `;
 }

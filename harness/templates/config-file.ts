@@ -22,6 +22,8 @@ ${tested}
       timeLimitMs: 20_000,
     },
   },
+  // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
+  fuzz: { for: '3m', minTrials: 10 },
   requiredFaults: ['partition', 'kill', 'pause'],
 };
 `;

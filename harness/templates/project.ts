@@ -1,4 +1,4 @@
-// What a CI workflow must install for the project in the current directory.
+// What a CI workflow must install and build for the project in the current directory.
 
 import { existsSync } from 'node:fs';
 import { readOrUndefined } from '../core/process/os-process.ts';
@@ -9,6 +9,16 @@ const markers: Readonly<Record<Toolchain, readonly string[]>> = {
   go: ['client.go', 'go.mod'],
 };
 
+/** By the file that marks a build system. The first match wins. */
+const buildCommands = [
+  ['Makefile', 'make'],
+  ['Cargo.toml', 'cargo build --release'],
+  ['go.mod', 'go build -o . ./...'],
+  ['gradlew', './gradlew assemble'],
+  ['pom.xml', 'mvn --batch-mode -DskipTests package'],
+  ['package.json', 'npm run build --if-present'],
+] as const;
+
 /** `planned`: the toolchains of files that are about to be written. */
 export function inspectProject(
   planned: readonly Toolchain[] = [],
@@ -18,6 +28,7 @@ export function inspectProject(
     toolchains: (Object.keys(markers) as Toolchain[]).filter(
       (name) => planned.includes(name) || markers[name].some((file) => existsSync(file)),
     ),
+    build: buildCommands.find(([file]) => existsSync(file))?.[1],
     listsFaultline,
     locksFaultline: listsFaultline && existsSync('package-lock.json'),
   };

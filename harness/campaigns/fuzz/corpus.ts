@@ -1,5 +1,6 @@
 // Trials with a finding, saved as small files. A campaign replays them before it tries new seeds.
 
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as v from 'valibot';
@@ -18,6 +19,8 @@ export interface SavedTrial {
   /** Digest of the run with the finding, as executed by `version`. */
   readonly digest: string;
   readonly version: string;
+  /** For a saved finding: the last day on which it failed. */
+  readonly failedOn?: string;
 }
 
 /** Format 2 adds a scenario. */
@@ -31,6 +34,7 @@ const contents = {
   finding: findingShape,
   digest: v.string(),
   version: v.string(),
+  failedOn: v.exactOptional(v.pipe(v.string(), v.isoDate())),
 };
 
 const fileShape = v.variant('format', [
@@ -98,14 +102,24 @@ export async function saveTrial(
 /** Saves the scenario beside its trial: `x.json` becomes `x.shrunk.json`. Returns the path. */
 export async function saveScenario(
   beside: string,
-  { trial, scenario, finding, digest }: Required<Omit<SavedTrial, 'version'>>,
+  { trial, scenario, finding, digest }: Required<Omit<SavedTrial, 'version' | 'failedOn'>>,
 ): Promise<string> {
   const path = beside.replace(/(\.shrunk)?(\.json)?$/, '.shrunk.json');
   await writeTrial(path, { format: formats[1], trial, scenario, finding, digest, version: version() });
   return path;
 }
 
-async function writeTrial(path: string, kept: object): Promise<void> {
+/** In the run directory of a trial of the built-in register. */
+export const trialFile = 'trial.json';
+
+/** The trial file that `path` is or holds; undefined for other runs. */
+export function trialFileOf(path: string): string | undefined {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() === true)
+    return path.endsWith('.json') ? path : undefined;
+  return existsSync(join(path, trialFile)) ? join(path, trialFile) : undefined;
+}
+
+export async function writeTrial(path: string, kept: object): Promise<void> {
   try {
     await mkdir(dirname(path), { recursive: true });
     // By renaming, because shards on other machines may read the same directory.

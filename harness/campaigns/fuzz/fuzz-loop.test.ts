@@ -1,56 +1,113 @@
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { Stream } from '../../core/random.ts';
+import { invalidTrial, validTrial } from './campaign.fixture.ts';
 import { fuzz } from './fuzz-loop.ts';
-import type { TrialLine } from './tally.ts';
+import type { PlannedTrial } from './fuzz-target.ts';
+import type { TrialLine } from './trial-line.ts';
 
-const violation = { finding: { kind: 'violation', summary: 'stale read' } } as const;
-const broken = { finding: { kind: 'harness', summary: 'no server' } } as const;
+const violation = (seed: number) => invalidTrial(seed, 'stale-read');
+const broken = (seed: number) => validTrial(seed, { finding: { kind: 'harness', summary: 'no server' } });
+const only = (seeds: readonly number[], line: (seed: number) => TrialLine) => (seed: number) =>
+  seeds.includes(seed) ? line(seed) : validTrial(seed);
+const faultOf = (seed: number) =>
+  ['kill', 'pause', 'clock'][Math.floor(Stream.of(seed).fork('fault').draw(0) * 3)];
 
-interface Options {
-  readonly jobs: number;
-  readonly untilFailure?: boolean;
+type Options = Partial<Parameters<typeof fuzz>[1]> & {
+  readonly corpus?: readonly number[];
   /** Interrupts the campaign when this seed starts. */
   readonly interruptAt?: number;
-}
+};
 
-/** The reported seeds out of 1 to 8. Even seeds finish before the odd seed ahead of them. */
-async function reported(lines: Record<number, Partial<TrialLine>>, options: Options): Promise<number[]> {
-  const { jobs, untilFailure = false, interruptAt } = options;
+/** By default, the seeds 1 to 8. Even seeds finish before the odd seed ahead of them. */
+async function campaign(
+  lineOf: (seed: number) => TrialLine,
+  { corpus = [], interruptAt, ...changes }: Options = {},
+) {
   const interruption = new AbortController();
-  const seeds: number[] = [];
-  const target = {
-    trials: [1, 2, 3, 4, 5, 6, 7, 8],
-    async run(seed: number): Promise<TrialLine> {
+  const lines: TrialLine[] = [];
+  const draw = (seed: number): PlannedTrial => ({
+    seed,
+    features: ['workload=register', `nemesis=${faultOf(seed)}`],
+    async run() {
       if (seed === interruptAt) interruption.abort();
       for (let turn = 0; turn < (seed % 2 === 0 ? 1 : 5); turn++) await setImmediate();
-      return { seed, digest: '', simulatedMs: 0, events: 0, isUnknown: false, ...lines[seed] };
+      return { line: lineOf(seed), [Symbol.asyncDispose]: () => Promise.resolve() };
     },
-    record: (_: number, line: TrialLine) => Promise.resolve(line),
+  });
+  const plan = {
+    firstSeed: 1,
+    lastSeed: 8,
+    shard: { index: 1, count: 1 },
+    jobs: 2,
+    timeLimitMs: Infinity,
+    untilFailure: false,
   };
-  const plan = { jobs, untilFailure, timeLimitMs: Number.POSITIVE_INFINITY };
-  await fuzz(target, plan, interruption.signal, ({ seed }) => seeds.push(seed));
-  return seeds;
+  const ended = await fuzz(
+    { corpus: corpus.map(draw), draw },
+    { ...plan, ...changes },
+    {
+      signal: interruption.signal,
+      onStart: () => ({ [Symbol.dispose]() {} }),
+      withAcceptance: (line) => line,
+      record: async (_, line) => void lines.push(line),
+    },
+  );
+  return { ended, lines, seeds: lines.map(({ seed }) => seed) };
 }
 
 describe('the fuzz loop', () => {
-  it.each([1, 2, 5])('reports the same trials with %i jobs', async (jobs) => {
-    const lines = { 3: violation, 4: violation };
-    expect(await reported(lines, { jobs })).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
-    expect(await reported(lines, { jobs, untilFailure: true })).toEqual([1, 2, 3]);
+  it.each([1, 2, 5])('reports the same trials with %i jobs, and marks the last', async (jobs) => {
+    const { seeds, lines, ended } = await campaign(only([3, 4], violation), { jobs });
+    expect([ended, seeds]).toEqual(['finished', [1, 2, 3, 4, 5, 6, 7, 8]]);
+    expect(lines.flatMap(({ seed, totalTrials }) => (totalTrials ? [[seed, totalTrials]] : []))).toEqual([
+      [8, 8],
+    ]);
+    expect(await campaign(only([3, 4], violation), { jobs, untilFailure: true })).toMatchObject({
+      ended: 'failure',
+      seeds: [1, 2, 3],
+    });
   });
 
-  it('reports a later finding that was saved before the first one ended the campaign', async () => {
-    const lines = { 1: violation, 2: { ...violation, kept: 'corpus/2' } };
-    expect(await reported(lines, { jobs: 2, untilFailure: true })).toEqual([1, 2]);
+  it('starts with the corpus, and divides it and the seeds among shards', async () => {
+    const seedsOf = async (index: number, count: number) =>
+      (await campaign(validTrial, { corpus: [9, 2], lastSeed: 4, shard: { index, count } })).seeds;
+    expect(await seedsOf(1, 1)).toEqual([9, 2, 1, 3, 4]);
+    expect([await seedsOf(1, 2), await seedsOf(2, 2)]).toEqual([
+      [9, 1, 3],
+      [2, 4],
+    ]);
   });
 
-  it('counts trials that finished before an interruption, but not those that it cut short', async () => {
-    expect(await reported({ 1: broken, 3: broken }, { jobs: 2, interruptAt: 3 })).toEqual([2]);
+  it('counts an interrupted trial only if it found a violation', async () => {
+    expect(await campaign(only([1, 3], broken), { interruptAt: 3 })).toMatchObject({
+      ended: 'interrupted',
+      seeds: [2],
+    });
+    const { seeds, lines } = await campaign(only([3], violation), { interruptAt: 3 });
+    expect(seeds).toEqual([2, 3]);
+    expect(lines.at(-1)?.totalTrials).toBeUndefined();
   });
 
-  it('gives up if the first three trials fail in the harness', async () => {
-    const failing = reported({ 1: broken, 2: broken, 3: broken }, { jobs: 2 });
-    await expect(failing).rejects.toThrow('all of the first tests failed to run: no server');
-    expect(await reported({ 1: broken, 2: broken, 4: broken }, { jobs: 2 })).toHaveLength(8);
+  it('gives up if the store never starts, but not if it starts sometimes', async () => {
+    expect(await campaign(broken)).toMatchObject({ ended: 'cannot-start', seeds: [1, 2, 3] });
+    expect((await campaign(only([1, 2, 4], broken))).ended).toBe('finished');
+    const crashed = (seed: number) => invalidTrial(seed, 'crash: x', { crashedAtStartup: true });
+    expect((await campaign(crashed)).ended).toBe('cannot-start');
+    expect((await campaign(only([1, 2, 3, 4, 6, 7, 8], crashed))).ended).toBe('finished');
+  });
+
+  it('steers away from the fault that hits a known finding, without dropping it', async () => {
+    const kills = async (accepted: { accepted?: string }) => {
+      const violations = [{ signature: 'crash: x', sentence: 'x', ...accepted }];
+      const lineOf = (seed: number) =>
+        faultOf(seed) === 'kill' ? invalidTrial(seed, 'x', { violations }) : validTrial(seed);
+      const { seeds } = await campaign(lineOf, { lastSeed: 300, untilFailure: 'accepted' in accepted });
+      expect(new Set(seeds).size).toBe(300);
+      return seeds.slice(50).filter((seed) => faultOf(seed) === 'kill').length;
+    };
+    expect(await kills({})).toBeGreaterThan(60);
+    expect(await kills({ accepted: 'ticket 1' })).toBeGreaterThan(0);
+    expect(await kills({ accepted: 'ticket 1' })).toBeLessThan(25);
   });
 });

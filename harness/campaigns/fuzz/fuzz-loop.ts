@@ -1,76 +1,109 @@
-// The loop of `faultline fuzz`: runs trials until the seeds or the time are used up, and reports them in the order in which they
-// were drawn, so that the output does not depend on the number of jobs. A target says how trials are drawn and run.
+// Runs the corpus and then one trial for each seed, until the seeds or the time are used up. Trials are reported in the order
+// in which they were drawn.
 
-import { EnvironmentError } from '../../core/errors.ts';
 import { mapConcurrently } from '../../core/workers/concurrently.ts';
-import { Tally, type TrialLine } from './tally.ts';
+import type { Campaign } from './campaign.ts';
+import type { FuzzPlan } from './fuzz-plan.ts';
+import type { FinishedTrial, FuzzTarget, PlannedTrial } from './fuzz-target.ts';
+import { Steering } from './steering.ts';
+import { type TrialLine, violationsOf } from './trial-line.ts';
 
-export interface FuzzPlan {
-  readonly firstSeed: number;
-  /** May be infinite. */
-  readonly lastSeed: number;
-  /** No trial starts after this time. May be infinite. */
-  readonly timeLimitMs: number;
-  readonly jobs: number;
-  /** From 0. */
-  readonly shard: number;
-  readonly shards: number;
-  readonly untilFailure: boolean;
-  readonly mutant: string | undefined;
-  readonly corpus: string;
+export interface LoopHooks {
+  readonly signal: AbortSignal;
+  /** Called when a trial starts. The result is disposed of when it ends. */
+  readonly onStart: (seed: number) => Disposable;
+  /** Marks the violations that the configuration accepts. */
+  readonly withAcceptance: (line: TrialLine) => TrialLine;
+  /** Called in order, for each trial that counts. */
+  readonly record: (trial: FinishedTrial, line: TrialLine, isFromCorpus: boolean) => Promise<void>;
 }
 
-/** The system that is fuzzed: the built-in register or a store. */
-export interface FuzzTarget<Trial> extends AsyncDisposable {
-  /** Printed before the first trial. */
-  readonly introduction: readonly string[];
-  /** The saved trials of the corpus, then one for each seed. */
-  readonly trials: Iterable<Trial>;
-  /** Several run at once. `signal` ends the trial early. */
-  run(trial: Trial, signal: AbortSignal): Promise<TrialLine>;
-  /** Called in order for each trial that counts. Resolves to its final line. */
-  record(trial: Trial, line: TrialLine): Promise<TrialLine>;
-  describe(finding: NonNullable<TrialLine['finding']>): string;
-  /** The closing output: `results` include the tally's `summary`, and `advice` goes to stderr. */
-  conclude(tally: Tally, summary: string): { results: readonly string[]; advice: readonly string[] };
+type LoopPlan = Pick<FuzzPlan, 'firstSeed' | 'lastSeed' | 'shard' | 'jobs' | 'timeLimitMs' | 'untilFailure'>;
+
+interface Scheduled {
+  readonly trial: PlannedTrial;
+  readonly isFromCorpus: boolean;
+  readonly replaces?: number;
 }
 
 /** If this many first trials all fail in the harness, the rest would too. */
-const MAX_INITIAL_FAILURES = 3;
+const maxInitialFailures = 3;
+/** A store that crashes during startup in this many drawn trials, and never starts, has a wrong command rather than a bug. */
+const maxInitialCrashes = 8;
 
-/** Throws EnvironmentError if none of the first trials works. */
-export async function fuzz<Trial>(
-  target: Pick<FuzzTarget<Trial>, 'trials' | 'run' | 'record'>,
-  { jobs, timeLimitMs, untilFailure }: Pick<FuzzPlan, 'jobs' | 'timeLimitMs' | 'untilFailure'>,
-  signal: AbortSignal,
-  onTrial: (line: TrialLine, tally: Tally) => void,
-): Promise<Tally> {
-  const tally = new Tally();
-  const deadline = performance.now() + timeLimitMs;
+export async function fuzz(
+  target: Pick<FuzzTarget, 'corpus' | 'draw'>,
+  plan: LoopPlan,
+  { signal, onStart, withAcceptance, record }: LoopHooks,
+): Promise<NonNullable<Campaign['ended']>> {
+  const deadline = performance.now() + plan.timeLimitMs;
   const enough = new AbortController();
   const stop = AbortSignal.any([signal, enough.signal]);
-  let failure: EnvironmentError | undefined;
-  function* remaining(): Generator<Trial> {
-    for (const trial of target.trials) {
-      if (stop.aborted || performance.now() > deadline) return;
-      yield trial;
+  const steering = new Steering();
+  const counts = { started: 0, recorded: 0, failures: 0, startupCrashes: 0, working: 0 };
+  let isExhausted = false;
+  let ended: Campaign['ended'];
+  function* remaining(): Generator<Scheduled> {
+    for (const scheduled of schedule(target, plan, steering)) {
+      if (stop.aborted) return;
+      if (performance.now() > deadline) break;
+      counts.started++;
+      yield scheduled;
     }
+    isExhausted = true;
   }
-  const run = async (trial: Trial) => ({ trial, line: await target.run(trial, stop), wasCut: stop.aborted });
+  const run = async (scheduled: Scheduled) => {
+    using _ = onStart(scheduled.trial.seed);
+    return { ...scheduled, finished: await scheduled.trial.run(stop), wasCut: stop.aborted };
+  };
   try {
-    for await (const ran of mapConcurrently(remaining(), jobs, run)) {
-      // A finding that is in the corpus already is never left unreported.
-      if ((ran.wasCut || enough.signal.aborted) && ran.line.kept === undefined) continue;
-      const line = await target.record(ran.trial, ran.line);
-      tally.add(line);
-      onTrial(line, tally);
-      if (tally.found.get('harness') === tally.trials && tally.trials >= MAX_INITIAL_FAILURES)
-        failure ??= new EnvironmentError(`all of the first tests failed to run: ${line.finding?.summary}`);
-      if (failure !== undefined || (untilFailure && line.finding !== undefined)) enough.abort();
+    for await (const ran of mapConcurrently(remaining(), plan.jobs, run)) {
+      const { trial, isFromCorpus, replaces, wasCut } = ran;
+      await using finished = ran.finished;
+      const line = withAcceptance({ ...finished.line, ...(replaces !== undefined && { replaces }) });
+      const violations = violationsOf(line);
+      // A violation counts even if its trial was interrupted.
+      if (ended !== undefined || (wasCut && violations.length === 0)) continue;
+      counts.recorded++;
+      const isLast = isExhausted && !wasCut && counts.recorded === counts.started;
+      await record(finished, isLast ? { ...line, totalTrials: counts.recorded } : line, isFromCorpus);
+      // A fixed range of seeds is run as it is, unless the user has declared a finding as known.
+      const avoided = violations.filter(
+        ({ accepted }) => accepted !== undefined || plan.lastSeed === Infinity,
+      );
+      steering.observe(
+        trial.features,
+        avoided.map(({ signature }) => signature),
+      );
+      const isFailure = line.finding?.kind === 'harness';
+      if (isFailure) counts.failures++;
+      else if (line.crashedAtStartup !== true) counts.working++;
+      else if (!isFromCorpus) counts.startupCrashes++;
+      const isHopeless = counts.failures >= maxInitialFailures || counts.startupCrashes >= maxInitialCrashes;
+      if (counts.working === 0 && isHopeless) ended = 'cannot-start';
+      else if (plan.untilFailure && (isFailure || violations.some(({ accepted }) => accepted === undefined)))
+        ended = 'failure';
+      if (ended !== undefined) enough.abort();
     }
   } finally {
     enough.abort();
   }
-  if (failure !== undefined) throw failure;
-  return tally;
+  return ended ?? (isExhausted && counts.recorded === counts.started ? 'finished' : 'interrupted');
+}
+
+/** This shard's share of the corpus, and then of the seeds. */
+function* schedule(
+  target: Pick<FuzzTarget, 'corpus' | 'draw'>,
+  { firstSeed, lastSeed, shard: { index, count } }: LoopPlan,
+  steering: Steering,
+): Generator<Scheduled> {
+  const keyOf = ({ seed, features }: PlannedTrial): string => JSON.stringify([seed, features.toSorted()]);
+  const saved = target.corpus.filter((_, i) => i % count === index - 1);
+  const tried = new Set(saved.map(keyOf));
+  for (const trial of saved) yield { trial, isFromCorpus: true };
+  for (let seed = firstSeed + index - 1; seed <= lastSeed; seed += count) {
+    const trial = steering.choose(seed, (each) => target.draw(each));
+    if (!tried.has(keyOf(trial)))
+      yield { trial, isFromCorpus: false, ...(trial.seed !== seed && { replaces: seed }) };
+  }
 }

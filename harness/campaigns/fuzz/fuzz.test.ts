@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { mutantNamed } from '../../../cluster/mutants/catalogue.ts';
 import type { Mutant } from '../../../cluster/mutants/mutant.ts';
-import { fuzzPlan } from '../../cli/arguments/fuzz-plan.ts';
 import { corpusFiles, readTrial } from './corpus.ts';
+import { fuzzPlan } from './fuzz-plan.ts';
 import { drawTrial } from './trial/trial.ts';
 
 async function directory(): Promise<string> {

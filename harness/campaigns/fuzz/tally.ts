@@ -1,110 +1,143 @@
-// Counts the findings of a campaign, and measures how fast its trials run.
+// Sums trials up to the totals of a campaign: findings by signature, trials without a verdict by reason, and what was
+// exercised. Pure.
 
-import { shellWords } from '../../core/process/shell-words.ts';
-import { exitCodes } from '../../run/exit-codes.ts';
-import { trialFaults } from './trial/draw-faults.ts';
-import type { FindingKind } from './trial/run-trial.ts';
+import { defined } from '../../core/defined.ts';
+import type { Campaign, CampaignFinding, ExampleTrial, MissingVerdict } from './campaign.ts';
+import {
+  type CampaignPlan,
+  missingVerdictReason,
+  type TrialLine,
+  type TrialViolation,
+  violationsOf,
+  withoutVerdict,
+} from './trial-line.ts';
 
-/** Report of one trial: a line of `faultline fuzz --json`. */
-export interface TrialLine {
-  readonly seed: number;
-  readonly digest: string;
-  readonly simulatedMs: number;
-  readonly events: number;
-  /** The trial found nothing, and did not meet its coverage checks. */
-  readonly isUnknown: boolean;
-  readonly finding?: { readonly kind: FindingKind; readonly summary: string };
-  /** Where the trial was kept. */
-  readonly kept?: string;
-  /** Names of the faults that the trial had. */
-  readonly faults?: readonly string[];
-  /** Only for trials of a store. */
-  readonly workload?: string;
-  /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */
-  readonly coverage?: Readonly<Record<string, boolean>>;
-  /** Why the trial was stopped early. */
-  readonly note?: string;
+type Totals = Pick<
+  Campaign,
+  | 'simulatedMs'
+  | 'trials'
+  | 'validTrials'
+  | 'startupCrashes'
+  | 'steeredTrials'
+  | 'findings'
+  | 'withoutVerdict'
+  | 'exercised'
+>;
+
+/** By dimension and name, whether the trial exercised it. The reports show every dimension that is listed here. */
+function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string, boolean])[]> {
+  const { workload, faults = [], unusedFaults = [], settings = [], coverage = {} } = line;
+  return {
+    faults: faults.map((name) => [name, !unusedFaults.includes(name)]),
+    workloads: workload === undefined ? [] : [[workload, true]],
+    settings: settings.map((name) => [name, true]),
+    assertions: Object.entries(coverage),
+  };
 }
-
-/** Longest list of missing faults by name. */
-const maxNamed = 10;
 
 export class Tally {
-  trials = 0;
-  unknown = 0;
-  events = 0;
-  simulatedMs = 0;
-  readonly found = new Map<FindingKind, number>();
-  /** Names of the faults that some trial had. */
-  readonly faults = new Set<string>();
-  /** The file of the first trial that was kept. */
-  firstKept: string | undefined;
+  readonly #counts = { simulatedMs: 0, trials: 0, validTrials: 0, startupCrashes: 0, steeredTrials: 0 };
+  readonly #findings = new Map<string, CampaignFinding>();
+  readonly #withoutVerdict = new Map<string, MissingVerdict>();
+  readonly #exercised = new Map<string, Map<string, number>>();
 
-  add({ simulatedMs, events, isUnknown, finding, kept, faults = [] }: TrialLine): void {
-    this.trials += 1;
-    this.events += events;
-    this.simulatedMs += simulatedMs;
-    if (isUnknown) this.unknown += 1;
-    for (const fault of faults) this.faults.add(fault);
-    this.firstKept ??= kept;
-    if (finding !== undefined) this.found.set(finding.kind, (this.found.get(finding.kind) ?? 0) + 1);
+  /** Whether the trial would be the first or the shortest of a finding, or the first without a verdict for its reason. */
+  isExample(line: TrialLine): boolean {
+    const reason = missingVerdictReason(line);
+    if (reason !== undefined) return !this.#withoutVerdict.has(reason);
+    return violationsOf(line).some((violation) => {
+      const finding = this.#findings.get(keyOf(violation));
+      return finding === undefined || isShorter(line, finding.shortest);
+    });
   }
 
-  get findings(): number {
-    return [...this.found.values()].reduce((sum, n) => sum + n, 0);
+  /** Returns the violations that no earlier trial had. */
+  add(line: TrialLine): readonly TrialViolation[] {
+    const reason = missingVerdictReason(line);
+    const violations = violationsOf(line);
+    this.#counts.trials++;
+    this.#counts.simulatedMs += line.simulatedMs;
+    if (line.crashedAtStartup === true) this.#counts.startupCrashes++;
+    if (line.replaces !== undefined) this.#counts.steeredTrials++;
+    if (reason !== undefined) this.#addWithoutVerdict(reason, line);
+    else if (violations.length === 0) this.#counts.validTrials++;
+    for (const [dimension, entries] of Object.entries(exercisedBy(line))) {
+      const counts = this.#exercised.get(dimension) ?? new Map<string, number>();
+      this.#exercised.set(dimension, counts);
+      for (const [name, isExercised] of entries)
+        counts.set(
+          name,
+          (counts.get(name) ?? 0) +
+            Number(isExercised && reason === undefined && line.crashedAtStartup !== true),
+        );
+    }
+    const fresh = violations.filter((violation) => !this.#findings.has(keyOf(violation)));
+    for (const violation of violations) this.#addViolation(violation, line);
+    return fresh;
   }
 
-  /** Progress in one line; `wallMs` counts from the start of the first trial. */
-  line(wallMs: number): string {
-    const seconds = Math.max(wallMs, 1) / 1000;
-    return [
-      `${this.trials} ${this.trials === 1 ? 'trial' : 'trials'} in ${seconds.toFixed(1)} s`,
-      this.trials < seconds
-        ? `${((60 * this.trials) / seconds).toFixed(1)} seeds/min`
-        : `${(this.trials / seconds).toFixed(1)} seeds/s`,
-      `${(this.simulatedMs / Math.max(wallMs, 1)).toFixed(1)} simulated hours per hour`,
-      ...this.results,
-    ].join('; ');
+  totals(space: CampaignPlan['space']): Totals {
+    const dimensions = [...new Set([...Object.keys(space), ...this.#exercised.keys()])].map((dimension) => {
+      const never = (space[dimension] ?? []).map((name) => [name, 0] as const);
+      return [dimension, Object.fromEntries([...never, ...(this.#exercised.get(dimension) ?? [])])] as const;
+    });
+    return {
+      ...this.#counts,
+      findings: [...this.#findings.values()].sort(
+        (a, b) =>
+          Number(a.accepted !== undefined) - Number(b.accepted !== undefined) ||
+          (a.firstMs ?? 0) - (b.firstMs ?? 0),
+      ),
+      withoutVerdict: [...this.#withoutVerdict.values()].sort((a, b) => b.trials - a.trials),
+      exercised: Object.fromEntries(dimensions.filter(([, counts]) => Object.keys(counts).length > 0)),
+    };
   }
 
-  get results(): readonly string[] {
-    const found = [...this.found].map(([kind, n]) => `${n} ${kind}`).join(', ');
-    return [
-      found === ''
-        ? this.trials > 0 && this.unknown === this.trials
-          ? 'inconclusive'
-          : 'nothing found'
-        : `found: ${found}`,
-      ...(this.unknown === 0 ? [] : [`${this.unknown} reached no verdict`]),
-    ];
+  #addWithoutVerdict(reason: string, line: TrialLine): void {
+    const { finding, note = reason } = line;
+    const before = this.#withoutVerdict.get(reason) ?? {
+      reason,
+      isHarnessFailure: false,
+      trials: 0,
+      example: exampleOf(line, withoutVerdict(finding?.summary ?? note)),
+    };
+    const isHarnessFailure = before.isHarnessFailure || finding !== undefined;
+    this.#withoutVerdict.set(reason, { ...before, isHarnessFailure, trials: before.trials + 1 });
   }
 
-  /** Printed at the end of a campaign: faults that no trial had, and the command that shrinks the first finding. */
-  get advice(): readonly string[] {
-    const missing = this.trials === 0 ? [] : trialFaults.filter((fault) => !this.faults.has(fault));
-    const which =
-      missing.length > maxNamed ? `${missing.length} of ${trialFaults.length}` : missing.join(', ');
-    return [
-      ...(missing.length === 0
-        ? []
-        : [`faults not exercised by any trial: ${which}; run more trials to cover them`]),
-      ...(this.firstKept === undefined
-        ? []
-        : [`to reduce the finding to a few steps: ${shellWords(['faultline', 'shrink', this.firstKept])}`]),
-    ];
+  #addViolation(violation: TrialViolation, line: TrialLine): void {
+    const { signature, sentence, accepted, expired } = violation;
+    const example = exampleOf(line, sentence);
+    const before = this.#findings.get(keyOf(violation));
+    // The shards of a merged campaign arrive one after the other.
+    const isFirst = before === undefined || (line.atMs ?? Infinity) < (before.firstMs ?? 0);
+    this.#findings.set(keyOf(violation), {
+      signature,
+      trials: (before?.trials ?? 0) + 1,
+      ...defined({
+        accepted,
+        expired: before?.expired ?? expired,
+        repeats: before?.repeats === true ? true : (line.repeats ?? before?.repeats),
+        firstMs: isFirst ? line.atMs : before.firstMs,
+      }),
+      first: isFirst ? example : before.first,
+      shortest: before === undefined || isShorter(line, before.shortest) ? example : before.shortest,
+    });
   }
 }
 
-/** `description` says what the trial found. */
-export function findingLine({ seed, kept }: TrialLine, description: string): string {
-  return `seed ${seed}: ${description}${kept === undefined ? '' : `; saved as ${kept}`}`;
+/** An entry may accept a signature only for some workloads or faults. Its other trials form a new finding. */
+function keyOf({ signature, accepted }: TrialViolation): string {
+  return `${accepted === undefined ? 'new' : 'known'} ${signature}`;
 }
 
-/** A violation outranks a harness failure. If no trial reached a verdict, the result is unknown. */
-export function fuzzExitCode({ found, trials, unknown, findings }: Tally, isInterrupted: boolean): number {
-  const harnessFailures = found.get('harness') ?? 0;
-  if (findings > harnessFailures) return exitCodes.violation;
-  if (harnessFailures > 0) return exitCodes.harnessFailure;
-  if (isInterrupted) return exitCodes.interrupted;
-  return unknown === trials ? exitCodes.unknown : exitCodes.valid;
+function isShorter({ operations = Infinity }: TrialLine, than: ExampleTrial): boolean {
+  return operations < (than.operations ?? Infinity);
+}
+
+function exampleOf(
+  { seed, run, operations, workload, faults = [] }: TrialLine,
+  sentence: string,
+): ExampleTrial {
+  return { seed, sentence, ...defined({ run, operations, workload }), faults: [...faults] };
 }

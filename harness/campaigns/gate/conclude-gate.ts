@@ -3,10 +3,16 @@
 
 import { plural } from '../../../checkers/plural.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { type Campaign, campaignClaim, verdictWords } from '../fuzz/campaign.ts';
 import { type Attempt } from '../runner/attempt.ts';
-import { acceptanceOf } from './expected-violations.ts';
+import {
+  acceptanceNote,
+  acceptanceOf,
+  type ExpectedViolation,
+  isAbout,
+} from '../runner/expected-violations.ts';
 import { findingLines } from './findings/finding-lines.ts';
-import type { ExpectedViolation, Gate, Policy, TestCase } from './gate.ts';
+import type { Gate, Policy, TestCase } from './gate.ts';
 
 /** `missed-limit`: valid, but it missed a threshold of the policy. `expected`: a violation that the policy accepts. */
 export type TestState = Conclusion | 'missed-limit' | 'expected' | 'not-run';
@@ -30,6 +36,8 @@ export interface GateVerdict {
   readonly part?: string;
   readonly sentence: string;
   readonly tests: readonly TestOutcome[];
+  /** Absent if the gate has no fuzz campaign, or if it did not run. */
+  readonly campaign?: Campaign;
   readonly policy: Policy;
   /** Policy requirements that the gate did not cover. */
   readonly missing: readonly string[];
@@ -51,30 +59,55 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const tests = checked.filter(
     ({ testCase, state }) => state !== 'not-run' || !failed.has(testCase.finding?.name ?? ''),
   );
+  const { shard, campaign, policy } = gate;
   const missing = [
-    ...missingNames('workload', gate.policy.requiredWorkloads, tests, ({ workload }) => [workload]),
-    ...missingNames('fault', gate.policy.requiredFaults, tests, ({ faults }) => faults),
-    ...missingImage(gate.policy.image, tests),
+    ...missingNames('workload', policy.requiredWorkloads, tests, ({ workload }) => [workload], campaign),
+    ...missingNames('fault', policy.requiredFaults, tests, ({ faults }) => faults, campaign),
+    ...missingImage(policy.image, tests),
   ];
-  const { shard } = gate;
   const part = shard && `part ${shard.index} of ${shard.count}`;
   const states = new Set(tests.map(({ state }) => state));
+  if (campaign !== undefined) states.add(campaign.verdict.conclusion);
   const isLacking = missing.length > 0 || isIncomplete(tests, gate);
-  const conclusion = conclusionOf(states, gate.ended === 'interrupted', isLacking);
-  const absent = tests.filter(({ state }) => state === 'not-run').length;
-  const counts = `${plural(tests.length, gate.isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`;
-  const left = absent > 0 && (gate.ended === 'budget' || gate.ended === 'failure');
-  const lacking = missing.length === 0 ? '' : `; missing: ${missing.join(', ')}`;
+  const conclusion = conclusionOf(
+    states,
+    gate.ended === 'interrupted' || states.has('interrupted'),
+    isLacking,
+  );
+  const clauses = [
+    ...(tests.length === 0 && gate.fuzz !== undefined ? [] : [testsClause(tests, checked.length, gate)]),
+    ...(gate.fuzz === undefined
+      ? []
+      : [`fuzzing: ${campaign === undefined ? 'not run' : campaignClaim(campaign)}`]),
+    ...(missing.length === 0 ? [] : [`missing: ${missing.join(', ')}`]),
+  ];
   return {
     conclusion,
     ...(part !== undefined && { part }),
-    sentence: `${words[conclusion]}: ${part === undefined ? '' : `${part}: `}${counts}${left ? ` (skipped by ${gate.ended === 'budget' ? '--budget' : '--until-failure'})` : ''}${lacking}`,
+    sentence: `${verdictWords[conclusion]}: ${part === undefined ? '' : `${part}: `}${clauses.join('; ')}`,
     tests,
-    policy: gate.policy,
+    ...(campaign && { campaign }),
+    policy,
     missing,
     findings: findingLines(tests, today),
-    notes: unexpectedPasses(tests, gate.policy, today),
+    notes: [...(gate.notes ?? []), ...unexpectedPasses(tests, gate, today)],
   };
+}
+
+/** `planned` includes the tries that a finding's failure made unnecessary. */
+function testsClause(tests: readonly TestOutcome[], planned: number, { isRepetition, ended }: Gate): string {
+  const isLeft =
+    tests.some(({ state }) => state === 'not-run') && (ended === 'budget' || ended === 'failure');
+  const needless = planned - tests.length;
+  return [
+    `${plural(tests.length, isRepetition === true ? 'run' : 'test')}: ${countsText(tests)}`,
+    ...(isLeft ? [`(skipped by ${ended === 'budget' ? '--budget' : '--until-failure'})`] : []),
+    ...(needless > 0
+      ? [
+          `(${plural(needless, 'more try', 'more tries')} skipped, because one failure decides a saved finding)`,
+        ]
+      : []),
+  ].join(' ');
 }
 
 export function shardOf({ cells: tests, shard }: Gate): readonly TestCase[] {
@@ -122,30 +155,32 @@ export function percentText(share: number): string {
   return `${Math.floor(share * 1e4 + 1e-6) / 100} %`;
 }
 
-export function isAbout(known: ExpectedViolation, testCase: TestCase): boolean {
-  return (
-    (['test', 'workload', 'system', 'environment'] as const).every(
-      (name) => known[name] === undefined || known[name] === testCase[name],
-    ) &&
-    (known.fault === undefined || testCase.faults.includes(known.fault))
-  );
-}
-
 /** Tests skipped by `--budget` or `--until-failure` do not make the gate unknown, unless nothing ran. */
-function isIncomplete(tests: readonly TestOutcome[], { ended }: Gate): boolean {
+function isIncomplete(tests: readonly TestOutcome[], { ended, fuzz, campaign }: Gate): boolean {
+  if (fuzz !== undefined && campaign === undefined) return true;
   const absent = tests.filter(({ state }) => state === 'not-run').length;
-  return absent === tests.length || (absent > 0 && ended === undefined);
+  return (
+    (absent === tests.length && (absent > 0 || campaign === undefined)) || (absent > 0 && ended === undefined)
+  );
 }
 
 /** A name is covered only by a test that reached a verdict: a valid verdict proves that its faults took effect. */
 function missingNames(
-  what: string,
+  what: 'workload' | 'fault',
   required: readonly string[] = [],
   tests: readonly TestOutcome[],
   namesOf: (testCase: TestCase) => readonly string[],
+  campaign: Campaign | undefined,
 ): readonly string[] {
   const covered = new Set(tests.filter(hasVerdict).flatMap(({ testCase }) => namesOf(testCase)));
-  return required.filter((name) => !covered.has(name)).map((name) => `the required ${what} ${name}`);
+  return required
+    .filter((name) => !covered.has(name) && trialsWith(campaign, what, name) === 0)
+    .map((name) => `the required ${what} ${name}`);
+}
+
+/** The number of fuzz trials with a verdict that exercised a workload or a fault. */
+export function trialsWith(campaign: Campaign | undefined, what: 'workload' | 'fault', name: string): number {
+  return campaign?.exercised[`${what}s`]?.[name] ?? 0;
 }
 
 export function hasVerdict({ state }: TestOutcome): boolean {
@@ -175,14 +210,6 @@ function conclusionOf(
   if (isInterrupted) return 'interrupted';
   return states.has('unknown') || isLacking ? 'unknown' : 'valid';
 }
-
-const words: Readonly<Record<Conclusion, string>> = {
-  valid: 'VALID',
-  violation: 'INVALID',
-  unknown: 'UNKNOWN',
-  'harness-failure': 'HARNESS FAILURE',
-  interrupted: 'INTERRUPTED',
-};
 
 /** Ordered from worst to best. */
 export const stateNames: Readonly<Record<TestState, string>> = {
@@ -216,13 +243,23 @@ export function countsText(tests: readonly TestOutcome[]): string {
 
 function unexpectedPasses(
   tests: readonly TestOutcome[],
-  { expectedViolations = [] }: Policy,
+  { policy: { expectedViolations = [] }, campaign }: Gate,
   today: string,
 ): readonly string[] {
   return expectedViolations
     .filter((known) => {
       const about = tests.filter(({ testCase, state }) => isAbout(known, testCase) && state !== 'not-run');
-      return today <= known.until && about.length > 0 && about.every(({ state }) => state === 'valid');
+      const isTried = about.length > 0 || (campaign !== undefined && known.signature !== undefined);
+      if (trialsAcceptedBy(known, campaign) > 0) return false;
+      return today <= known.until && isTried && about.every(({ state }) => state === 'valid');
     })
     .map(({ reason }) => `an expected violation did not occur: ${reason}`);
+}
+
+/** The number of fuzz trials with a violation that this entry accepted. */
+export function trialsAcceptedBy(entry: ExpectedViolation, campaign: Campaign | undefined): number {
+  return (campaign?.findings ?? [])
+    .filter(({ accepted }) => accepted?.includes(acceptanceNote(entry)))
+    .filter(({ signature }) => signature === (entry.signature ?? signature))
+    .reduce((sum, { trials }) => sum + trials, 0);
 }

@@ -2,6 +2,7 @@
 // and those given as lists form a matrix.
 
 import { allWorkloads } from '../../../workloads/registry.ts';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
 import { refuseMisshapen, refuseUnknownRunning, testConfigShape } from '../../plan/config/config-shape.ts';
@@ -10,7 +11,9 @@ import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import type { Kind } from '../../plan/settings/value-types.ts';
 import { faultNames } from '../../run/nemesis/registry.ts';
-import type { ExpectedViolation, Policy } from './gate.ts';
+import type { ExpectedViolation } from '../runner/expected-violations.ts';
+import { type FuzzConfig, fuzzShape } from './fuzz-config.ts';
+import type { Policy } from './gate.ts';
 import { type Matrix, parseSeeds } from './matrix.ts';
 
 type OneOrMore<T> = T | readonly T[];
@@ -32,7 +35,18 @@ export interface GateTest
 export interface GateConfig extends Policy {
   /** By name. */
   readonly tests: Readonly<Record<string, GateTest>>;
+  /** The fuzz campaign that runs after the tests. */
+  readonly fuzz?: FuzzConfig;
+  /** The minimum share of operations that get a response, in every test, from 0 to 1. */
+  readonly minAvailability?: number;
+  /** The maximum time from any heal until throughput is back to 90%. */
+  readonly maxRecoveryMs?: number;
 }
+
+/** A configuration may have only a fuzz campaign. */
+export type ConfigFile =
+  | GateConfig
+  | (Omit<GateConfig, 'tests'> & { readonly fuzz: FuzzConfig; readonly tests?: never });
 
 const { name: _name, seed: _seed, out: _out, ...plain } = testConfigShape;
 
@@ -47,6 +61,9 @@ const testShape = {
 
 const configShape = {
   tests: ['an object'],
+  fuzz: ['an object'],
+  minAvailability: ['a number'],
+  maxRecoveryMs: ['a number'],
   requiredWorkloads: ['an array'],
   requiredFaults: ['an array'],
   leastAvailability: ['a number'],
@@ -62,16 +79,23 @@ const expectedShape = {
   environment: ['text'],
   fault: ['text'],
   kind: ['text'],
+  signature: ['text'],
   reason: ['text'],
   until: ['text'],
 } as const satisfies Record<keyof ExpectedViolation, readonly Kind[]>;
 
+const renamedFields = [
+  ['minAvailability', 'leastAvailability'],
+  ['maxRecoveryMs', 'longestRecoveryMs'],
+] as const;
+
 /** Throws UsageError that names the member. */
-export function refuseMisshapenGate(config: GateConfig): void {
+export function refuseMisshapenGate(config: ConfigFile): void {
   refuseMisshapen('the configuration', config, configShape);
-  const { tests, leastAvailability, expectedViolations = [], image } = config;
+  const { tests = {}, fuzz, expectedViolations = [], image } = config;
   if (image !== undefined) refuseWrongImage('image', image);
-  if (tests === undefined || Object.keys(tests).length === 0)
+  if (fuzz !== undefined) refuseMisshapen('fuzz', fuzz, fuzzShape);
+  else if (Object.keys(tests).length === 0)
     throw new UsageError(
       "the configuration: tests is missing; write tests: { NAME: { workload: 'register' } }",
     );
@@ -82,10 +106,14 @@ export function refuseMisshapenGate(config: GateConfig): void {
   const workloadNames = allWorkloads.map(({ name }) => name);
   refuseUnknownNames('requiredWorkloads', config.requiredWorkloads, workloadNames);
   refuseUnknownNames('requiredFaults', config.requiredFaults, faultNames);
-  if (leastAvailability !== undefined && !(leastAvailability >= 0 && leastAvailability <= 1))
-    throw new UsageError(
-      `leastAvailability: ${leastAvailability}; it must be a fraction from 0 to 1, such as 0.9`,
-    );
+  for (const [name, oldName] of renamedFields)
+    if (config[name] !== undefined && config[oldName] !== undefined)
+      throw new UsageError(`${oldName} is an older name of ${name}; remove it`);
+  for (const name of ['minAvailability', 'leastAvailability'] as const) {
+    const share = config[name];
+    if (share !== undefined && !(share >= 0 && share <= 1))
+      throw new UsageError(`${name}: ${share}; it must be a fraction from 0 to 1, such as 0.9`);
+  }
   for (const [i, expected] of expectedViolations.entries()) {
     const where = `expectedViolations[${i}]`;
     refuseMisshapen(where, expected, expectedShape);
@@ -99,7 +127,7 @@ export function refuseMisshapenGate(config: GateConfig): void {
     if (reason === undefined || reason.trim() === '') throw new UsageError(`${where}: reason is missing`);
     if (Object.keys(about).length === 0)
       throw new UsageError(
-        `${where}: selects no tests; add at least one of test, workload, system, environment, fault`,
+        `${where}: selects no tests; add at least one of signature, test, workload, system, environment, fault`,
       );
   }
 }
@@ -127,8 +155,9 @@ function isDay(text: string | undefined): boolean {
 }
 
 export function policyOf(config: GateConfig): Policy {
-  const { tests: _tests, ...policy } = config;
-  return policy;
+  const { tests: _tests, fuzz: _fuzz, minAvailability, maxRecoveryMs, ...policy } = config;
+  // gate.json keeps the older names.
+  return { ...policy, ...defined({ leastAvailability: minAvailability, longestRecoveryMs: maxRecoveryMs }) };
 }
 
 /** `systemPath` makes an adapter path relative to the working directory. */

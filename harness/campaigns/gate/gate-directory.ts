@@ -7,6 +7,7 @@ import { UsageError } from '../../core/errors.ts';
 import { jsonOf, shaped } from '../../plan/config/json-text.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
+import { campaignShape } from '../fuzz/campaign.ts';
 import { type Gate, gateFormat } from './gate.ts';
 
 export const gateFile = 'gate.json';
@@ -18,6 +19,9 @@ const gateSchema = v.looseObject({
   format: v.literal(gateFormat),
   startedAt: v.string(),
   policy: v.looseObject({}),
+  fuzz: v.exactOptional(v.record(v.string(), v.union([v.string(), v.number(), v.boolean()]))),
+  campaign: v.exactOptional(campaignShape),
+  notes: v.exactOptional(texts),
   cells: v.array(
     v.looseObject({
       name: v.pipe(v.string(), v.regex(/^(?!\.+$)[\w.-]+$/)),

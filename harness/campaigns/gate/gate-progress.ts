@@ -6,11 +6,13 @@ import { StatusLine } from '../../terminal/status-line.ts';
 import { stateNames, type TestOutcome } from './conclude-gate.ts';
 import { testName } from './reports/test-groups.ts';
 
-export function gateProgress(tests: number, directory: string) {
+export function gateProgress(tests: number, hasCampaign: boolean, directory: string) {
   const begun = performance.now();
   const line = new StatusLine();
   let finished = 0;
-  line.print(`${plural(tests, 'test')}; results in ${directory}`);
+  line.print(
+    `${[...(tests > 0 ? [plural(tests, 'test')] : []), ...(hasCampaign ? ['a fuzz campaign'] : [])].join(' and ') || 'No tests'}; results in ${directory}`,
+  );
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
     line.wait(`${plural(finished, 'test')} finished, ${formatDurationMs(seconds * 1000)}`);

@@ -1,8 +1,9 @@
-// Lists gates alongside runs, and picks the run that represents each gate.
+// Lists gates and fuzz campaigns alongside runs, and picks the run that represents each.
 
 import { existsSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { readMany } from '../../core/read-many.ts';
+import type { Conclusion } from '../../run/finished-run.ts';
 import {
   directories,
   gateKinds,
@@ -12,65 +13,123 @@ import {
   type RunListing,
   unreadable,
 } from '../../run/run-directory/list-runs.ts';
-import { concludeGate, type GateVerdict, troubledTests } from './conclude-gate.ts';
+import { representativeRun } from '../fuzz/campaign.ts';
+import { campaignKind, isCampaignDirectory, readCampaign } from '../fuzz/campaign-directory.ts';
+import { today } from '../runner/expected-violations.ts';
+import { concludeGate, troubledTests } from './conclude-gate.ts';
+import { campaignDirectoryOf } from './gate-campaign.ts';
 import { gateFile, readGate } from './gate-directory.ts';
-import { today } from './run-gate.ts';
 
 export function isGateDirectory(path: string): boolean {
   return existsSync(join(path, gateFile));
 }
 
-/** Runs and gates, newest first. */
+/** Whether the directory holds many runs. */
+export function isSeriesDirectory(path: string): boolean {
+  return isGateDirectory(path) || isCampaignDirectory(path);
+}
+
+/** Runs, gates and campaigns, newest first. */
 export async function listResults(root: string): Promise<RunListing[]> {
-  const gates = await readMany(await gateDirectories(root), (directory) => gateListing(root, directory));
-  return [...(await listRuns(root)), ...gates].sort(newestFirst);
+  const series = await readMany(await seriesDirectories(root), (directory) =>
+    isGateDirectory(directory) ? gateListing(root, directory) : campaignListing(root, directory),
+  );
+  return [...(await listRuns(root)), ...series].sort(newestFirst);
 }
 
-/** The directory of the newest run or gate. Throws UsageError if there is none. */
+/** The directory of the newest run, gate or campaign. Throws UsageError if there is none. */
 export async function latestResult(root: string): Promise<string> {
-  const [gate] = (await gateDirectories(root)).sort((a, b) => (basename(a) < basename(b) ? 1 : -1));
-  if (gate === undefined) return latestRun(root);
+  const [series] = (await seriesDirectories(root)).sort((a, b) => (basename(a) < basename(b) ? 1 : -1));
+  if (series === undefined) return latestRun(root);
   const run = await latestRun(root).catch(() => undefined);
-  if (run === undefined) return gate;
+  if (run === undefined) return series;
   // A resumed gate is as new as its last run. Directories are named by their start time.
-  const tests = await readMany(await directories(gate), (name) => directories(join(gate, name)));
-  return [basename(gate), ...tests.flat()].some((stamp) => stamp > basename(run)) ? gate : run;
+  const tests = await readMany(await directories(series), (name) => directories(join(series, name)));
+  const stamps = [basename(series), ...tests.flat()].filter((name) => /^\d/.test(name));
+  return stamps.some((stamp) => stamp > basename(run)) ? series : run;
 }
 
-export interface GateResult {
-  readonly verdict: GateVerdict;
+export interface SeriesResult {
+  readonly kind: 'gate' | 'campaign';
+  readonly verdict: { readonly conclusion: Conclusion; readonly sentence: string };
   /**
-   * Its first failing run, violations before other failures; in a gate that passed, its first expected violation or its last run.
-   * Absent if no run shows why the gate failed, as when a required fault was never tested.
+   * The first failing run, violations before other failures; in a gate that passed, its first expected violation or its last
+   * run. Absent if no run shows why it failed, as when a required fault was never tested.
    */
-  readonly run?: string;
+  readonly run?: string | undefined;
 }
 
-/** Throws UsageError if the gate cannot be read. */
-export async function gateResult(directory: string): Promise<GateResult> {
+/** Throws UsageError if the gate or campaign cannot be read. */
+export async function seriesResult(directory: string): Promise<SeriesResult> {
+  if (!isGateDirectory(directory)) {
+    const campaign = await readCampaign(directory);
+    const run = representativeRun(campaign);
+    return { kind: 'campaign', verdict: campaign.verdict, run: run && join(directory, run) };
+  }
   const verdict = concludeGate(await readGate(directory), today());
-  const troubled = troubledTests(verdict.tests);
+  const { conclusion, campaign, tests } = verdict;
+  const troubled = troubledTests(tests);
   const chosen =
-    verdict.conclusion === 'valid'
-      ? (troubled[0] ?? verdict.tests.findLast(({ attempt }) => attempt !== undefined))
+    conclusion === 'valid'
+      ? (troubled[0] ?? tests.findLast(({ attempt }) => attempt !== undefined))
       : troubled.find(({ state }) => state !== 'expected');
-  const run = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
+  const folder = chosen?.state === 'missed-limit' ? undefined : chosen?.attempt?.folder;
   // gate.json is untrusted, so reject paths that escape its directory.
-  if (run === undefined || relative(directory, join(directory, run)).startsWith('..')) return { verdict };
-  return { verdict, run: join(directory, run) };
+  const isInside = folder !== undefined && !relative(directory, join(directory, folder)).startsWith('..');
+  const run = isInside ? join(directory, folder) : undefined;
+  const trial = campaign?.verdict.conclusion === conclusion ? representativeRun(campaign) : undefined;
+  const isTestWorst =
+    run !== undefined &&
+    (chosen?.state === conclusion || chosen?.state === 'expected') &&
+    chosen.state !== 'valid';
+  return {
+    kind: 'gate',
+    verdict,
+    run: trial === undefined || isTestWorst ? run : join(campaignDirectoryOf(directory), trial),
+  };
 }
 
-async function gateDirectories(root: string): Promise<string[]> {
-  const found = await readMany(gateKinds, async (kind) =>
+async function seriesDirectories(root: string): Promise<string[]> {
+  const found = await readMany([...gateKinds, campaignKind], async (kind) =>
     (await directories(join(root, kind))).map((stamp) => join(root, kind, stamp)),
   );
-  return found.flat().filter(isGateDirectory);
+  return found.flat().filter(isSeriesDirectory);
+}
+
+async function campaignListing(root: string, path: string): Promise<RunListing> {
+  const id = relative(root, path);
+  try {
+    const { startedAt, plan, ended, verdict } = await readCampaign(path);
+    const { system, environment, mutant, space } = plan;
+    return {
+      kind: 'campaign',
+      path,
+      id,
+      startedAt,
+      conclusion:
+        ended === undefined && verdict.conclusion !== 'violation' ? 'unfinished' : verdict.conclusion,
+      sentence: verdict.sentence,
+      workload: (space['workloads'] ?? []).join(','),
+      system,
+      environment,
+      faults: space['faults'] ?? [],
+      ...(mutant !== undefined && { mutant }),
+    };
+  } catch (error) {
+    return { kind: 'campaign', ...unreadable(path, id, (error as Error).message) };
+  }
 }
 
 async function gateListing(root: string, path: string): Promise<RunListing> {
   const id = relative(root, path);
   try {
-    const { startedAt, cells: tests, verdict } = await readGate(path);
+    const { startedAt, cells, verdict, campaign } = await readGate(path);
+    const fuzzed = (campaign?.plan.space['workloads'] ?? []).flatMap((workload) =>
+      campaign === undefined
+        ? []
+        : [{ ...campaign.plan, workload, faults: campaign.plan.space['faults'] ?? [] }],
+    );
+    const tests = [...cells, ...fuzzed];
     const all = (field: 'workload' | 'system' | 'environment'): string =>
       [...new Set(tests.map((testCase) => testCase[field]))].join(',');
     return {

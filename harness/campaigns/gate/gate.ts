@@ -1,8 +1,13 @@
-// A gate runs many tests and gives one verdict. These types describe gate.json.
+// A gate runs many tests and a fuzz campaign, and gives one verdict. These types describe gate.json.
 
 import type { Conclusion } from '../../run/finished-run.ts';
 import type { VersionPair } from '../../run/nemesis/process/version-pair.ts';
+import type { Campaign } from '../fuzz/campaign.ts';
+import type { FuzzOptions } from '../fuzz/fuzz-plan.ts';
 import { type Attempt } from '../runner/attempt.ts';
+import type { ExpectedViolation } from '../runner/expected-violations.ts';
+import type { Shard } from '../runner/shard.ts';
+import type { Reproduction } from './findings/tries.ts';
 
 export const gateFormat = 1;
 
@@ -15,8 +20,14 @@ export interface Gate {
   readonly policy: Policy;
   /** The tests are repetitions of a single test, as with --repeat. */
   readonly isRepetition?: true;
-  /** `index` is 1-based. Absent if one machine runs all tests. */
-  readonly shard?: { readonly index: number; readonly count: number };
+  /** Absent if one machine runs all tests. */
+  readonly shard?: Shard;
+  /** The fuzz campaign that runs after the tests. */
+  readonly fuzz?: FuzzOptions;
+  /** Its result, once it has ended. */
+  readonly campaign?: Campaign;
+  /** How the plan was adapted to this machine. */
+  readonly notes?: readonly string[];
   /** Why some tests have no result. Absent while the gate is running, or if every test has one. */
   readonly ended?: 'budget' | 'failure' | 'interrupted';
   /** Absent while the gate runs. */
@@ -40,7 +51,7 @@ export interface TestCase {
   readonly seed: number;
   readonly timeLimitMs: number;
   /** The saved finding that this test tries to reproduce. */
-  readonly finding?: { readonly name: string; readonly failedOn: string };
+  readonly finding?: { readonly name: string; readonly failedOn: string; readonly reproduced?: Reproduction };
   /** The command-line arguments, without `faultline`. */
   readonly words: readonly string[];
 }
@@ -62,18 +73,4 @@ export interface Policy {
   readonly expectedViolations?: readonly ExpectedViolation[];
   /** The ID of the Docker image to be released, such as `sha256:81551dadaee9…`. No test may use a different image. */
   readonly image?: string;
-}
-
-/** A known violation. It applies to tests that match all of the given properties. */
-export interface ExpectedViolation {
-  readonly test?: string;
-  readonly workload?: string;
-  readonly system?: string;
-  readonly environment?: string;
-  readonly fault?: string;
-  /** The kind of violation, such as `stale-read`. If absent, only reads of old values are accepted. */
-  readonly kind?: string;
-  readonly reason: string;
-  /** The last day on which it is accepted, such as 2027-03-31. */
-  readonly until: string;
 }

@@ -6,12 +6,12 @@ import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { jsonOf } from '../../plan/config/json-text.ts';
 import { defaultExportOf } from '../../plan/user-files/user-file.ts';
-import { type GateConfig, refuseMisshapenGate } from './gate-config.ts';
+import { type ConfigFile, type GateConfig, refuseMisshapenGate } from './gate-config.ts';
 
 const names = ['ts', 'mts', 'js', 'mjs', 'json'].map((extension) => `faultline.config.${extension}`);
 
 /** Files that mark a results directory. */
-const results = ['run.json', 'gate.json', 'scorecard.json'];
+const results = ['run.json', 'gate.json', 'campaign.json', 'scorecard.json'];
 
 /**
  * Searches `start` and its ancestors, up to the repository root. Throws UsageError if the file is inside a results
@@ -67,5 +67,6 @@ export async function loadConfig(path: string): Promise<GateConfig> {
     if (!(error instanceof UsageError)) throw error;
     throw new UsageError(`${path}: ${error.message}`, { cause: error });
   }
-  return config as GateConfig;
+  const { tests = {}, ...others } = config as ConfigFile;
+  return { ...others, tests };
 }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { concludeGate } from './conclude-gate.ts';
 import { attempt, gateOf, testCase } from './gate.fixture.ts';
 import type { Gate } from './gate.ts';
-import { gateDirectories, mergedGate } from './merge-gates.ts';
+import { mergedGate, resultDirectories } from './merge-gates.ts';
 
 const tests = [testCase('a'), testCase('b'), testCase('c')];
 
@@ -32,7 +32,10 @@ describe('mergedGate', () => {
   it('is not valid if a shard is missing, even if the others had a budget', () => {
     const budget = { ended: 'budget' } as const;
     expect(verdictOf(shard(1, ['a'], budget))).toBe('UNKNOWN: 3 tests: 1 valid, 2 not run');
-    expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(
+    // This shard was killed.
+    expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b']))).toMatch(/^UNKNOWN/);
+    const closed = { verdict: { conclusion: 'valid', sentence: '' } } as const;
+    expect(verdictOf(shard(1, ['a'], budget), shard(2, ['b'], closed))).toMatch(
       /^VALID: .* \(skipped by --budget\)$/,
     );
   });
@@ -45,12 +48,12 @@ describe('mergedGate', () => {
   });
 });
 
-it('gateFolders ignores symlinks that a CI server has turned into copies', async () => {
+it('resultDirectories ignores symlinks that a CI server has turned into copies', async () => {
   const place = await mkdtemp(join(tmpdir(), 'faultline-merge-'));
   for (const name of ['2026-05-01', 'latest']) {
     await mkdir(join(place, 'shard-1', name), { recursive: true });
     await writeFile(join(place, 'shard-1', name, 'gate.json'), '{}');
   }
-  expect(await gateDirectories(place)).toEqual([join(place, 'shard-1/2026-05-01')]);
+  expect(await resultDirectories(place)).toEqual([join(place, 'shard-1/2026-05-01')]);
   await rm(place, { recursive: true });
 });

@@ -5,24 +5,28 @@ import { cp, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors.ts';
 import { readMany } from '../../core/read-many.ts';
+import { campaignFile, campaignKind } from '../fuzz/campaign-directory.ts';
 import { type Gate, gateFormat } from './gate.ts';
 import { gateFile, readGate } from './gate-directory.ts';
 
 /** CI servers nest each job's artifacts in extra directories. */
-const deepest = 5;
+const maxDepth = 5;
 
-/** The directories with a gate in or below `path`. Throws UsageError if there is none. */
-export async function gateDirectories(path: string): Promise<readonly string[]> {
+/** The directories with a gate or a campaign in or below `path`. Throws UsageError if there is none. */
+export async function resultDirectories(path: string): Promise<readonly string[]> {
   if ((await stat(path).catch(() => undefined))?.isDirectory() !== true)
     throw new UsageError(`merge ${path}: is not a directory`);
-  const found = await search(path, deepest);
-  if (found.length === 0) throw new UsageError(`merge ${path}: contains no gate results (no ${gateFile})`);
+  const found = await search(path, maxDepth);
+  if (found.length === 0)
+    throw new UsageError(
+      `merge ${path}: contains no gate results or fuzz campaigns (no ${gateFile} or ${campaignFile})`,
+    );
   return found;
 }
 
 async function search(directory: string, depth: number): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true });
-  if (entries.some(({ name }) => name === gateFile)) return [directory];
+  if (entries.some(({ name }) => name === gateFile || name === campaignFile)) return [directory];
   if (depth === 0) return [];
   const below = entries.filter(isOriginal);
   return (await Promise.all(below.map(({ name }) => search(join(directory, name), depth - 1)))).flat();
@@ -43,10 +47,10 @@ export async function readGates(
 export function mergedGate(gates: readonly (readonly [directory: string, gate: Gate])[]): Gate {
   const [first, ...others] = gates;
   if (first === undefined) throw new UsageError('merge: no gate directory was given');
-  const [firstDirectory, { cells: tests, policy }] = first;
-  const plan = JSON.stringify([tests, policy]);
+  const [firstDirectory, { cells: tests, policy, fuzz }] = first;
+  const plan = JSON.stringify([tests, policy, fuzz === undefined]);
   for (const [directory, gate] of others) {
-    if (JSON.stringify([gate.cells, gate.policy]) !== plan)
+    if (JSON.stringify([gate.cells, gate.policy, gate.fuzz === undefined]) !== plan)
       throw new UsageError(
         `merge: ${directory} has different tests or requirements than ${firstDirectory}; merge the shards of one gate`,
       );
@@ -59,12 +63,16 @@ export function mergedGate(gates: readonly (readonly [directory: string, gate: G
   }
   const endings = new Set(gates.map(([, { ended }]) => ended));
   const ended = (['interrupted', 'failure', 'budget'] as const).find((each) => endings.has(each));
+  const isKilled = gates.some(([, gate]) => gate.verdict === undefined && gate.ended === undefined);
+  const notes = [...new Set(gates.flatMap(([, gate]) => gate.notes ?? []))];
   return {
     format: gateFormat,
     startedAt: gates.map(([, { startedAt }]) => startedAt).sort()[0] ?? '',
     cells: tests,
     policy,
-    ...(ended === undefined || isShardMissing(gates) ? {} : { ended }),
+    ...(fuzz && { fuzz }),
+    ...(notes.length > 0 && { notes }),
+    ...(ended === undefined || isShardMissing(gates) || isKilled ? {} : { ended }),
     results,
   };
 }
@@ -80,7 +88,7 @@ function isShardMissing(gates: readonly (readonly [string, Gate])[]): boolean {
 export async function copyRunDirectories(from: readonly string[], to: string): Promise<void> {
   for (const directory of from) {
     for (const entry of await readdir(directory, { withFileTypes: true })) {
-      if (!isOriginal(entry)) continue;
+      if (!isOriginal(entry) || entry.name === campaignKind) continue;
       await cp(join(directory, entry.name), join(to, entry.name), {
         recursive: true,
         verbatimSymlinks: true,

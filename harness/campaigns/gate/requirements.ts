@@ -1,15 +1,18 @@
 // Evaluates each requirement in a gate's configuration against the test results.
 
 import { plural } from '../../../checkers/plural.ts';
+import { type Campaign, newFindings } from '../fuzz/campaign.ts';
+import { type ExpectedViolation, isAbout } from '../runner/expected-violations.ts';
 import {
   hasVerdict,
   imagesOf,
-  isAbout,
   missingImage,
   percentText,
   type TestOutcome,
+  trialsAcceptedBy,
+  trialsWith,
 } from './conclude-gate.ts';
-import type { ExpectedViolation, Policy } from './gate.ts';
+import type { Policy } from './gate.ts';
 
 export interface Requirement {
   readonly text: string;
@@ -19,30 +22,42 @@ export interface Requirement {
 }
 
 /** Unmet requirements come first. */
-export function requirementsOf(policy: Policy, tests: readonly TestOutcome[]): readonly Requirement[] {
+export function requirementsOf(
+  policy: Policy,
+  tests: readonly TestOutcome[],
+  campaign?: Campaign,
+): readonly Requirement[] {
   const { requiredWorkloads = [], requiredFaults = [], expectedViolations = [], image } = policy;
   const decided = tests.filter(hasVerdict);
-  const tested = (text: string, { length }: readonly TestOutcome[]): Requirement => ({
-    text,
-    status: length > 0 ? 'met' : 'not met',
-    evidence: length > 0 ? `${plural(length, 'test')} with a verdict` : 'no test with a verdict',
-  });
+  const tested = (text: string, { length }: readonly TestOutcome[], trials: number): Requirement => {
+    const runs = [
+      ...(length > 0 ? [plural(length, 'test')] : []),
+      ...(trials > 0 ? [plural(trials, 'fuzz trial')] : []),
+    ];
+    return {
+      text,
+      status: runs.length > 0 ? 'met' : 'not met',
+      evidence: `${runs.join(' and ') || 'no test'} with a verdict`,
+    };
+  };
   const requirements = [
     ...requiredWorkloads.map((name) =>
       tested(
         `Workload ${name} is tested`,
         decided.filter(({ testCase }) => testCase.workload === name),
+        trialsWith(campaign, 'workload', name),
       ),
     ),
     ...requiredFaults.map((name) =>
       tested(
         `Fault ${name} is tested`,
         decided.filter(({ testCase }) => testCase.faults.includes(name)),
+        trialsWith(campaign, 'fault', name),
       ),
     ),
     ...thresholds(policy, tests),
     ...(image === undefined ? [] : [imageRequirement(image, tests)]),
-    ...expectedViolations.map((entry) => exception(entry, tests)),
+    ...expectedViolations.map((entry) => exception(entry, tests, campaign)),
   ];
   const order = ['not met', 'not checked', 'met'];
   return requirements.sort((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
@@ -102,10 +117,20 @@ function imageRequirement(image: string, tests: readonly TestOutcome[]): Require
   };
 }
 
-function exception(entry: ExpectedViolation, tests: readonly TestOutcome[]): Requirement {
+function exception(
+  entry: ExpectedViolation,
+  tests: readonly TestOutcome[],
+  campaign: Campaign | undefined,
+): Requirement {
   const text = `No violation other than the one expected until ${entry.until} (${entry.reason})`;
   const covered = tests.filter((each) => hasVerdict(each) && isAbout(entry, each.testCase));
-  if (covered.length === 0) return { text, status: 'not checked', evidence: 'no test with a verdict' };
+  const trials = trialsAcceptedBy(entry, campaign);
+  const isFuzzed = campaign !== undefined && (trials > 0 || entry.signature !== undefined);
+  const others = isFuzzed ? newFindings(campaign).length : 0;
+  if (others > 0)
+    return { text, status: 'not met', evidence: `fuzzing had ${plural(others, 'other finding')}` };
+  if (covered.length === 0 && !isFuzzed)
+    return { text, status: 'not checked', evidence: 'no test with a verdict' };
   const rejected = covered.filter(({ state }) => state === 'violation');
   const accepted = covered.filter(({ state }) => state === 'expected').length;
   const [first] = rejected;
@@ -115,5 +140,9 @@ function exception(entry: ExpectedViolation, tests: readonly TestOutcome[]): Req
       status: 'not met',
       evidence: `${plural(rejected.length, 'invalid test')}${first.note === undefined ? '' : `: ${first.note}`}`,
     };
-  return { text, status: 'met', evidence: `occurred in ${accepted} of ${plural(covered.length, 'test')}` };
+  const counts = [
+    ...(covered.length > 0 ? [`${accepted} of ${plural(covered.length, 'test')}`] : []),
+    ...(isFuzzed ? [`${trials} of ${plural(campaign.trials, 'fuzz trial')}`] : []),
+  ];
+  return { text, status: 'met', evidence: `occurred in ${counts.join(' and ')}` };
 }

@@ -1,6 +1,9 @@
 // Runs a planned gate, or the rest of it, and keeps its directory up to date.
 
+import { defined } from '../../core/defined.ts';
+import type { Campaign } from '../fuzz/campaign.ts';
 import { type Attempt } from '../runner/attempt.ts';
+import { today } from '../runner/expected-violations.ts';
 import { defaultJobs, TestRunner } from '../runner/test-runner.ts';
 import { concludeGate, type GateVerdict, shardOf, type TestOutcome, testOutcome } from './conclude-gate.ts';
 import type { Gate, TestResult } from './gate.ts';
@@ -15,10 +18,10 @@ export interface GateRun extends Omit<Schedule, 'now' | 'jobsIn'> {
   readonly untilFailure: boolean;
   /** Called after each test, with the number of finished tests and the total. */
   readonly onTestEnd: (checked: TestOutcome, done: number, all: number) => void;
-}
-
-export function today(): string {
-  return new Date().toISOString().slice(0, 10);
+  /** The gate's fuzz campaign, unless it has none or has run it. */
+  readonly campaign?:
+    | { readonly timeLimitMs: number; readonly run: (maxMs: number) => Promise<Campaign> }
+    | undefined;
 }
 
 /** Tests that already have a result are skipped, unless it was a harness failure. */
@@ -28,6 +31,11 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
   const earlier = (name: string): readonly Attempt[] => results[name]?.attempts ?? [];
   const gate = (): Gate => ({ ...started, results });
   writeGate(directory, gate());
+  // A second signal exits at once. GitHub sends one 7.5 seconds after it cancels a job.
+  const closeAtExit = (): void =>
+    void (run.signal.aborted && closeGate({ ...gate(), ended: 'interrupted' }, directory));
+  process.on('exit', closeAtExit);
+  using _ = { [Symbol.dispose]: () => void process.off('exit', closeAtExit) };
   const tests = shardOf(planned);
   await using runner = new TestRunner();
   const begun = performance.now();
@@ -38,6 +46,10 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
     }),
     {
       ...run,
+      // The campaign may take up to half of the budget from the tests.
+      budgetMs:
+        run.budgetMs -
+        Math.min(run.campaign?.timeLimitMs ?? 0, Number.isFinite(run.budgetMs) ? run.budgetMs / 2 : 0),
       jobsIn: (environment) => run.jobs ?? defaultJobs(environment),
       now: () => performance.now() - begun,
     },
@@ -59,8 +71,11 @@ export async function runGate(planned: Gate, directory: string, run: GateRun): P
       },
     },
   );
-  const finished: Gate = { ...gate(), ...(ended === undefined ? {} : { ended }) };
-  return closeGate(finished, directory);
+  const isStopped = ended === 'failure' || ended === 'interrupted';
+  const campaign = isStopped
+    ? undefined
+    : await run.campaign?.run(run.budgetMs - (performance.now() - begun));
+  return closeGate({ ...gate(), ...defined({ ended, campaign }) }, directory);
 }
 
 /** Writes the verdict and the reports. */

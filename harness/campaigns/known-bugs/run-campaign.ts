@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
-import type { TrialLine } from '../fuzz/tally.ts';
+import type { TrialLine } from '../fuzz/trial-line.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
 
 export interface Sighting {
@@ -66,7 +66,7 @@ export async function runCampaign(
       const shown = bugs.filter(({ matches }) => matches(violation));
       for (const { number } of shown) found.set(number, found.get(number) ?? { seed, cpuMs, run });
       if (shown.length === 0) others.push(line);
-    } else if (finding !== undefined) others.push(line);
+    } else if (finding?.kind === 'harness') others.push(line);
     isDone = cpuMs >= budgetMs || found.size === bugs.length;
     if (isDone) child.kill('SIGINT');
   }

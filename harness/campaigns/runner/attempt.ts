@@ -1,7 +1,8 @@
 // What a campaign keeps of a run: its verdict and figures, from results.json.
 
-import type { Validity } from '../../../checkers/checker.ts';
+import type { NamedViolation, Validity } from '../../../checkers/checker.ts';
 import { defined } from '../../core/defined.ts';
+import { groupBy } from '../../core/group-by.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
 
 /** One run of a test. A gate makes another attempt after a harness failure. */
@@ -26,13 +27,18 @@ export interface Violation {
   readonly key?: string;
   /** Its kind, as in `results.json`, such as `stale-read`; for transactions, the anomaly's name; otherwise the check's name. */
   readonly shape?: string;
+  /** Present if it says more than `shape`; see {@link signatureOf}. */
+  readonly signature?: string;
   readonly sentence: string;
 }
 
 interface CheckedPart {
   readonly validity?: Validity;
   readonly summary?: string;
-  readonly counterexamples?: readonly (Violation & { readonly evidence?: { readonly anomaly?: string } })[];
+  readonly violations?: readonly NamedViolation[];
+  readonly counterexamples?: readonly (Violation & {
+    readonly evidence?: { readonly kind?: string; readonly anomaly?: string };
+  })[];
   readonly parts?: Readonly<Record<string, CheckedPart>>;
 }
 
@@ -70,9 +76,14 @@ export function failedAttempt(why: string, ms: number): Attempt {
   return { conclusion: 'harness-failure', sentence: `HARNESS FAILURE: ${why}`, ms, violations: [] };
 }
 
-/** A check with no operations to show, such as the crash check, counts as one violation named after the check. */
-function violationsOf(
-  { validity, summary = '', counterexamples = [], parts = {} }: CheckedPart,
+/** The name that a bug has in every run: its kind (`stale-read`), or what failed (`crash: panic: no snapshot`). */
+export function signatureOf({ signature, shape = 'other' }: Violation): string {
+  return signature ?? shape;
+}
+
+/** The violations of a check with no operations to show, such as the crash check, have the check's name as their kind. */
+export function violationsOf(
+  { validity, summary = '', violations = [], counterexamples = [], parts = {} }: CheckedPart,
   name = 'other',
 ): readonly Violation[] {
   const found = [
@@ -83,5 +94,24 @@ function violationsOf(
     }),
     ...Object.entries(parts).flatMap(([part, result]) => violationsOf(result, part)),
   ];
-  return found.length === 0 && validity === 'invalid' ? [{ shape: name, sentence: summary }] : found;
+  if (found.length > 0 || validity !== 'invalid') return found;
+  if (violations.length === 0) return [{ shape: name, sentence: summary }];
+  const prefix = signaturePrefixes[name] ?? '';
+  return violations.map((each) => ({ shape: name, signature: prefix + each.name, sentence: each.sentence }));
+}
+
+/** By check. The names of assertions have their own prefix. */
+const signaturePrefixes: Readonly<Record<string, string>> = {
+  crashes: 'crash: ',
+  logs: 'log: ',
+  invariants: 'invariant: ',
+};
+
+/** The first violation of each signature. */
+export function onePerSignature(
+  violations: readonly Violation[],
+): readonly (Pick<Violation, 'shape' | 'sentence'> & { readonly signature: string })[] {
+  return [...groupBy(violations, signatureOf)].flatMap(([signature, [first]]) =>
+    first === undefined ? [] : [{ signature, ...defined({ shape: first.shape }), sentence: first.sentence }],
+  );
 }

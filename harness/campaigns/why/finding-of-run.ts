@@ -12,8 +12,8 @@ import { findingFormat, type KeptFinding } from '../../plan/faults/saved-finding
 import { recordedUntil } from '../../plan/faults/shorter-recording.ts';
 import { toCommand } from '../../plan/flags/config-command.ts';
 import type { TestRun } from '../../run/finished-run.ts';
-import { today } from '../gate/run-gate.ts';
 import { attemptOf } from '../runner/attempt.ts';
+import { today } from '../runner/expected-violations.ts';
 import type { Span } from './shrink-faults.ts';
 
 /** Enough tries to reproduce the violation for as long as the bug exists. */

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { safeLine } from '../../../reports/text/safe-text.ts';
-import { gateResult, isGateDirectory, latestResult } from '../../campaigns/gate/gate-results.ts';
+import { isSeriesDirectory, latestResult, seriesResult } from '../../campaigns/gate/gate-results.ts';
 import { UsageError } from '../../core/errors.ts';
 import { defaults } from '../../plan/flags/test-options.ts';
 
@@ -12,29 +12,31 @@ interface Choice {
   readonly out?: string | undefined;
 }
 
-/** The run directory. A gate stands for its first failing run. Throws UsageError. */
+/** The run directory. A gate or a campaign stands for its first failing run. Throws UsageError. */
 export async function chosenRun(choice: Choice): Promise<string> {
   const directory = await chosenResult(choice);
-  if (!isGateDirectory(directory)) return directory;
-  const { verdict, run } = await gateResult(directory);
+  if (!isSeriesDirectory(directory)) return directory;
+  const { kind, verdict, run } = await seriesResult(directory);
   const sentence = safeLine(verdict.sentence);
   if (run === undefined)
     throw new UsageError(
-      `${directory}: no single run explains this gate (${sentence}); see "faultline open ${directory}"`,
+      `${directory}: no single run explains this ${kind} (${sentence}); see "faultline open ${directory}"`,
     );
-  process.stderr.write(`Gate: ${sentence}\nRun:  ${safeLine(run)}\n`);
+  const label = kind === 'gate' ? 'Gate:' : 'Campaign:';
+  process.stderr.write(`${label} ${sentence}\n${'Run:'.padEnd(label.length)} ${safeLine(run)}\n`);
   return run;
 }
 
 /** The directory whose report should be shown. If the newest result is a failed gate, that is its first failing run. Throws UsageError. */
 export async function chosenReport(choice: Choice): Promise<string> {
   const directory = await chosenResult(choice);
-  if (choice.run !== undefined || !isGateDirectory(directory)) return directory;
-  const { verdict, run = directory } = await gateResult(directory);
-  return verdict.conclusion === 'valid' ? directory : run;
+  if (choice.run !== undefined || !isSeriesDirectory(directory)) return directory;
+  const { kind, verdict, run = directory } = await seriesResult(directory);
+  return kind === 'campaign' || verdict.conclusion === 'valid' ? directory : run;
 }
 
-async function chosenResult({ run, out }: Choice): Promise<string> {
+/** The directory of a run, a gate or a campaign, or the path of a file. Throws UsageError. */
+export async function chosenResult({ run, out }: Choice): Promise<string> {
   const root = out ?? defaults.out;
   if (run === undefined) return latestResult(root);
   if (run === '')

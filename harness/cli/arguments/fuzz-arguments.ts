@@ -6,15 +6,20 @@ import { testOptions } from '../../plan/flags/test-options.ts';
 
 export const fuzzSyntax = {
   name: 'fuzz',
-  about: 'search for bugs with many randomized simulations',
+  about: 'search for bugs with many randomized tests',
   positionals: {},
   flags: {
-    seeds: text('seeds to run, such as 7, 1..1000, or 500.. for an open range [default: 1..]'),
+    seeds: text('seeds to run, such as 7, 1..1000, 500.. for an open range, or random [default: 1..]'),
     for: text('how long to run, such as 10m [default: 60s, or until all --seeds have run]'),
     system: {
-      ...text('system to fuzz, such as ./store.mjs or redis [default: the built-in register]'),
+      ...text(
+        'system to fuzz, such as ./store.mjs or redis [default: as in the config file, or the built-in register]',
+      ),
       conflicts: ['mutant'],
     },
+    env: text('where trials run: sim, or in real time with local or docker [default: sim]'),
+    'base-image': testOptions['base-image'],
+    'min-trials': number('with fewer trials that reach a verdict, the campaign is unknown [default: 1]'),
     workload: text('with --system: the workload [default: all that the system supports]'),
     nemesis: text(
       'with --system: faults to draw from, such as partition,pause [default: all that the system supports]',
@@ -31,12 +36,19 @@ export const fuzzSyntax = {
       describe: 'with --system: isolation level or consistency model to require, as for "test"',
     },
     allow: text('with --system: anomalies to tolerate, such as stale,duplicated'),
-    jobs: { ...number('number of parallel trials [default: one per CPU]'), alias: 'j' },
+    jobs: {
+      ...number('number of parallel trials [default: one per CPU, or 1 with --env docker]'),
+      alias: 'j',
+    },
     shard: text('run only this share of the seeds, such as 1/4'),
     'until-failure': toggle('stop at the first failure'),
     steer: toggle('has no effect; accepted for older scripts'),
     mutant: testOptions.mutant,
-    corpus: text('directory of saved trials: they run first, and new failures are added', 'faultline-corpus'),
+    corpus: text(
+      'directory of failing trials: they run first, and new ones are added [default: faultline-corpus]',
+    ),
+    config: text('config file with the defaults and the known findings [default: as for "gate"]'),
+    out: testOptions.out,
     json: toggle('print one JSON line per trial'),
   },
 };
@@ -59,7 +71,8 @@ export type ReplayArguments = ArgumentsOf<typeof replaySyntax>;
 
 export const shrinkSyntax = {
   name: 'shrink',
-  about: 'reduce a failing trial to a few operations and faults',
+  about: 'the older name of "faultline why", for simulated runs only',
+  isHidden: true,
   positionals: { trial },
   flags: {
     'time-budget': text(

@@ -1,6 +1,7 @@
 // The arguments of `faultline gate`: the `faultline test` flags, some with several values, and the flags that control the gate.
 
 import { type Flags, type Matrix, parseSeeds } from '../../campaigns/gate/matrix.ts';
+import { parseShard, type Shard } from '../../campaigns/runner/shard.ts';
 import { UsageError } from '../../core/errors.ts';
 import { MAX_JOBS } from '../../core/workers/concurrently.ts';
 import { durationMs } from '../../plan/flags/duration.ts';
@@ -10,7 +11,6 @@ import type { ArgumentsOf } from '../../plan/flags/parse-args.ts';
 import { defaults, optionGroups, testOptions } from '../../plan/flags/test-options.ts';
 import { settings } from '../../plan/settings/settings.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
-import { shardOf } from './shard-argument.ts';
 
 const matrixFlags = {
   seeds: {
@@ -26,6 +26,8 @@ const matrixFlags = {
 };
 
 const gate = {
+  fuzz: text('after the tests, fuzz for this long, such as 5m, or none [default: as in the config file]'),
+  'min-trials': number('with fewer fuzz trials that reach a verdict, the gate is unknown [default: 10]'),
   config: {
     ...text('config file [default: faultline.config.ts, .js, .mjs or .json in this or a parent directory]'),
     alias: 'c',
@@ -61,7 +63,7 @@ const forwardedOptions = withoutDefaults(testOptions);
 
 export const gateSyntax = {
   name: 'gate',
-  about: 'run a suite of tests with one verdict, for CI',
+  about: 'run saved findings, tests and fuzzing with one verdict, for CI',
   positionals: {
     names: list('tests from the config file, or workloads if there is no config file [default: all]'),
   },
@@ -90,7 +92,9 @@ export function givenTestFlags(args: GateArguments): readonly string[] {
 /** Throws UsageError for flags that would change the plan of a gate that is continued. Its systems may be named again. */
 export function refuseReplanning(args: GateArguments): void {
   const { names, shard } = args;
-  const given = givenTestFlags(args).find((name) => name !== 'system');
+  const given =
+    givenTestFlags(args).find((name) => name !== 'system') ??
+    (['fuzz', 'min-trials'] as const).find((name) => args[name] !== undefined);
   const wrong =
     names[0] ??
     (given === undefined ? (shard === undefined ? undefined : '--shard') : `--${given}`) ??
@@ -103,7 +107,7 @@ export interface GateSettings {
   /** Undefined: the default of each test's environment. */
   readonly jobs: number | undefined;
   readonly budgetMs: number;
-  readonly shard: { readonly index: number; readonly count: number } | undefined;
+  readonly shard: Shard | undefined;
   readonly rounds: number;
   readonly untilFailure: boolean;
   readonly retries: number;
@@ -114,7 +118,7 @@ export function gateSettings(args: GateArguments): GateSettings {
   return {
     jobs: args.jobs === undefined ? undefined : integerInRange('jobs', args.jobs, 1, MAX_JOBS),
     budgetMs: args.budget === undefined ? Number.POSITIVE_INFINITY : durationMs('budget', args.budget),
-    shard: args.shard === undefined ? undefined : partOf(args.shard),
+    shard: args.shard === undefined ? undefined : parseShard(args.shard),
     rounds: integerInRange('repeat', args.repeat, 1, 10_000),
     untilFailure: args['until-failure'],
     retries: integerInRange('retry-harness', args['retry-harness'], 0, 100),
@@ -154,9 +158,4 @@ export function givenFlags(args: Readonly<Record<string, unknown>>): Flags {
       return value === undefined ? [] : [[name, value as string | number | boolean]];
     }),
   );
-}
-
-function partOf(text: string): GateSettings['shard'] {
-  const { shard, shards } = shardOf(text);
-  return { index: shard + 1, count: shards };
 }

@@ -6,7 +6,7 @@ import { defaults, testOptions } from '../../plan/flags/test-options.ts';
 import { checkerFlags } from './checker-flags.ts';
 
 const positionals = {
-  run: text('a run or gate directory, or a name from "faultline runs" [default: the latest]'),
+  run: text('a run, gate or campaign directory, or a name from "faultline runs" [default: the latest]'),
 };
 
 /** Has no default value, because an explicit --out means that the run must be in that directory. */
@@ -55,7 +55,9 @@ export const keepSyntax = {
   flags: {
     out,
     name: needed('name of the finding, such as lost-write', 'name the finding: --name lost-write'),
-    tries: number('how many seeds a gate tries to reproduce it with', 20),
+    tries: number(
+      'how many seeds a gate tries [default: enough that the unfixed bug passes less than 1% of the time]',
+    ),
     system,
   },
 };
@@ -75,7 +77,7 @@ const verdicts = [
 
 export const runsSyntax = {
   name: 'runs',
-  about: 'list runs and gates, newest first',
+  about: 'list runs, gates and fuzz campaigns, newest first',
   positionals: {},
   flags: {
     out: testOptions.out,

@@ -105,11 +105,11 @@ describe('a gate', { timeout: 300_000 }, () => {
     expect(copied.stdout).toMatch(/^Written: zookeeper\.mjs\nNext: /);
     expect(await import(join(project, 'zookeeper.mjs'))).toMatchObject({ default: { name: 'zookeeper' } });
     const workflow = await readFile(join(project, '.github/workflows/faultline.yml'), 'utf8');
-    const [command, nightly] = workflow.match(/(?<=run: )exec npx --no faultline .*/g) ?? [];
+    const [command, nightly] = workflow.match(/(?<=run: )exec node_modules\/\.bin\/faultline .*/g) ?? [];
     const drawn = await execa('bash', ['-e', '-c', `${nightly} --env sim --dry-run`], inProject);
     expect(drawn.stderr).toMatch(/^Random seeds: \d+\.\.\d+/m);
     // The default tests would take a minute.
-    const quick = `${command} --env sim --seeds 1 --time-limit 3s`;
+    const quick = `${command} --env sim --seeds 1 --time-limit 3s --fuzz none`;
     const { stdout, exitCode } = await execa('bash', ['-e', '-c', quick], inProject);
     expect(stdout).toMatch(/^[A-Z]+: 1 test: 1 (valid|unknown)/m);
     expect([exitCodes.valid, exitCodes.unknown]).toContain(exitCode);

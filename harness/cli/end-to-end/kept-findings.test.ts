@@ -31,16 +31,19 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   );
 
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
-  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced on try \d of 4/);
+  expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 tries/);
   const failing = await place.start(...gate, '--jobs', '1');
   expect(failing.stdout).toMatch(/^old-leader: still invalid in 1 of \d runs?$/m);
+  expect(failing.stdout.replaceAll('\n', ' ')).toMatch(/more tr\w+ skipped, because one failure decides/);
   expect(failing.exitCode).toBe(exitCodes.violation);
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');
   const text = await readFile(file, 'utf8');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
-  expect(passing.stdout).toMatch(/^old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs$/m);
+  expect(passing.stdout.replaceAll('\n', ' ')).toMatch(
+    /old-leader: last invalid on \d+ \w+, now valid in 4 of 4 runs; it failed \d of 4 runs when it was saved, so the unfixed bug would pass 4 tries [\d.]+% of the time/,
+  );
   expect(passing.exitCode).toBe(exitCodes.valid);
 });
 

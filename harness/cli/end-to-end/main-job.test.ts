@@ -68,7 +68,7 @@ describe('a run from the command line', { timeout: 400_000 }, () => {
     expect(exitCode).toBe(exitCodes.violation);
     expect(results.verdict).toBe('violation');
     expect(results.sentence).toMatch(/^INVALID \[mutant local-read\]: .* on key \S+: /);
-    expect(results.sentence).toContain('the run was stopped by --fail-fast');
+    expect(results.sentence).toContain('the run stopped at its first violation');
     expect(await files(await latest())).toEqual(
       expect.arrayContaining(['counterexample.jsonl', 'report.html', 'results.json']),
     );

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { keptTests } from '../../campaigns/simulation/kept-seeds.ts';
+import { keptTests } from '../../campaigns/fuzz/store/kept-seeds.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { type Workplace, workplace } from './compiled-tool.fixture.ts';

@@ -9,7 +9,17 @@ interface HelpPage {
 }
 
 /** The commands that most people need. */
-export const mainCommands = ['init', 'test', 'open', 'check', 'gate', 'list', 'doctor'] as const;
+export const mainCommands = [
+  'init',
+  'test',
+  'fuzz',
+  'open',
+  'why',
+  'gate',
+  'check',
+  'list',
+  'doctor',
+] as const;
 
 const findBug: Example = [
   'Find an injected bug in a deterministic simulation',
@@ -53,13 +63,14 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   },
   gate: {
     examples: [
-      ['Run every test in faultline.config.mjs', 'faultline gate'],
-      ['Run as many fresh seeds as fit into 10 minutes', 'faultline gate --seeds random:100 --budget 10m'],
+      ['Run the saved findings, and the tests and fuzzing of the config file', 'faultline gate'],
+      ['Fuzz your own system, without a config file', 'faultline gate --system ./store.mjs --fuzz 5m'],
       ['List the tests of one of two CI machines', 'faultline gate --shard 1/2 --dry-run'],
     ],
     commonFlags: [
       'nemesis',
       'time-limit',
+      'fuzz',
       'seeds',
       'system',
       'env',
@@ -69,7 +80,6 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
       'shard',
       'resume',
       'dry-run',
-      'json',
     ],
   },
   merge: {
@@ -148,15 +158,13 @@ export const helpPages: Readonly<Record<string, HelpPage>> = {
   fuzz: {
     examples: [
       ['Fuzz your own system for 10 minutes', 'faultline fuzz --system ./store.mjs --for 10m'],
+      ['Fuzz it in real time, on any platform', 'faultline fuzz --system ./store.mjs --env local --for 10m'],
       ['Find an injected bug in the built-in register', 'faultline fuzz --mutant dirty-read --until-failure'],
     ],
-    commonFlags: ['nemesis', 'for', 'system', 'workload', 'seeds', 'until-failure', 'mutant', 'jobs'],
+    commonFlags: ['nemesis', 'for', 'system', 'env', 'workload', 'seeds', 'until-failure', 'mutant', 'jobs'],
   },
   replay: {
     examples: [['Replay the latest run, if it was simulated', 'faultline replay faultline-runs/latest']],
-  },
-  shrink: {
-    examples: [['Shrink the latest run, if it was simulated', 'faultline shrink faultline-runs/latest']],
   },
   demo: {
     examples: [

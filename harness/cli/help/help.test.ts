@@ -1,6 +1,7 @@
 // Every example in the help is accepted, and the examples that describe tests can be planned.
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { fuzzPlan } from '../../campaigns/fuzz/fuzz-plan.ts';
 import { parseArgs } from '../../plan/flags/parse-args.ts';
 import { testSyntax } from '../../plan/flags/test-options.ts';
 import { planConfig } from '../../plan/plan-config.ts';
@@ -9,7 +10,6 @@ import { checkOptionsOf } from '../arguments/check-argument.ts';
 import { checkSyntax } from '../arguments/check-arguments.ts';
 import { clusterAction, clusterSyntax } from '../arguments/cluster-arguments.ts';
 import { fuzzSyntax } from '../arguments/fuzz-arguments.ts';
-import { fuzzPlan } from '../arguments/fuzz-plan.ts';
 import { type Command, commands } from '../commands.ts';
 import { type CommandDirectory, commandDirectory } from '../end-to-end/tool-in-process.fixture.ts';
 import { firstExamples, helpPages } from './help-pages.ts';
@@ -24,7 +24,9 @@ afterAll(() => project[Symbol.asyncDispose]());
 const flagsIn = (page: string) =>
   [...page.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name = '']) => name);
 
-describe.each(commands)('faultline $name', ({ name, flags }) => {
+const listed = commands.filter(({ isHidden }) => isHidden !== true);
+
+describe.each(listed)('faultline $name', ({ name, flags }) => {
   it('--help starts with examples of this command', async () => {
     const { stdout } = await project.start(name, '--help');
     expect(stdout.split('\n\n')[2]).toMatch(new RegExp(`^Examples\n  # .*\n  faultline ${name}\\b`));
@@ -33,7 +35,12 @@ describe.each(commands)('faultline $name', ({ name, flags }) => {
 
   it('--help-all shows every flag once', async () => {
     const { stdout } = await project.start(name, '--help-all');
-    expect(flagsIn(stdout).sort()).toEqual(Object.keys(flags).sort());
+    expect(flagsIn(stdout).sort()).toEqual(
+      Object.keys(flags)
+        .filter((flag) => flags[flag]?.isHidden !== true)
+        .sort(),
+    );
+    expect(stdout).not.toContain('shrink');
   });
 });
 
@@ -45,7 +52,8 @@ it.each(['test', 'gate'])('%s --help leads with --nemesis and --time-limit', asy
 
 it.each(['--help', '--help-all'])('faultline %s names every command', async (flag) => {
   const { stdout } = await project.start(flag);
-  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(commands.map(({ name }) => name)));
+  expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(listed.map(({ name }) => name)));
+  expect(stdout).not.toContain('shrink');
 });
 
 const succeeds = async (...argv: readonly string[]) =>

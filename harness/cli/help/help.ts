@@ -25,12 +25,15 @@ export function introduction(): string {
 export function overview(showsAll: boolean): string {
   const columns = helpWidth();
   const main = mainCommands.flatMap((name) => commands.filter((command) => command.name === name));
-  const others = Object.entries(commandGroups).map(([title, group]) => ({
+  const groups = Object.entries(commandGroups).map(
+    ([title, group]) => [title, group.filter(({ isHidden }) => isHidden !== true)] as const,
+  );
+  const others = groups.map(([title, group]) => ({
     name: title,
     about: group.flatMap((command) => (main.includes(command) ? [] : [command.name])).join(', '),
   }));
   const lists = showsAll
-    ? Object.entries(commandGroups).map(([title, group]) => nameSection(title, group, columns))
+    ? groups.map(([title, group]) => nameSection(title, group, columns))
     : [nameSection('Main commands', main, columns), nameSection('Other commands', others, columns)];
   const codes = exitCodeMeanings.map(([code, about]) => ({ name: String(code).padStart(3), about }));
   return page([
@@ -44,7 +47,10 @@ export function overview(showsAll: boolean): string {
 }
 
 export function commandHelp(command: Command, showsAll: boolean): string {
-  const { name, about, positionals, flags, groups = {} } = command;
+  const { name, about, positionals, groups = {} } = command;
+  const flags = Object.fromEntries(
+    Object.entries<Flag>(command.flags).filter(([, { isHidden }]) => isHidden !== true),
+  );
   const { examples = [], commonFlags } = helpPages[name] ?? {};
   const columns = helpWidth();
   const usage = Object.entries(positionals).map(([positional, { missing, isList }]) => {
@@ -65,7 +71,7 @@ export function commandHelp(command: Command, showsAll: boolean): string {
         ].slice(0, showsAll ? undefined : 1) as [string, string[]][]);
   const shown = new Set<string>();
   const flagSections = sections.flatMap(([title, names]) => {
-    const fresh = names.filter((flag) => !shown.has(flag));
+    const fresh = names.filter((flag) => Object.hasOwn(flags, flag) && !shown.has(flag));
     for (const flag of fresh) shown.add(flag);
     return fresh.length === 0 ? [] : [nameSection(title, flagEntries(flags, fresh), columns)];
   });
@@ -116,7 +122,7 @@ function flagEntries(flags: Flags, names: readonly string[]) {
 const placeholders: Readonly<Record<string, readonly string[]>> = {
   DIR: ['out', 'dir', 'corpus'],
   FILE: ['config', 'checker', 'orders', 'report'],
-  DURATION: ['for', 'budget', 'time-budget', 'trial-cpu'],
+  DURATION: ['for', 'fuzz', 'budget', 'time-budget', 'trial-cpu'],
   'A,B': ['nemesis', 'allow', 'nodes'],
   N: ['seed', 'threads'],
   RANGE: ['seeds'],

@@ -40,6 +40,13 @@ const shape = v.strictObject({
   seed: nonNegativeInteger,
   /** Enough tries to reproduce the violation reliably for as long as the bug exists. */
   tries: v.pipe(nonNegativeInteger, v.minValue(1), v.maxValue(1000)),
+  /** How often it reproduced when it was saved. Absent in files of earlier versions. */
+  reproduced: v.exactOptional(
+    v.pipe(
+      v.strictObject({ failures: nonNegativeInteger, runs: nonNegativeInteger }),
+      v.check(({ failures, runs }) => failures <= runs, 'failures must not exceed runs'),
+    ),
+  ),
   nodes: v.array(text),
   faults: v.array(text),
   /** How long operations run with these faults. */

@@ -49,10 +49,12 @@ const runningControls = {
 };
 
 const rerunControls = {
-  repeat: number(
-    'run the test N times and count the violations; with --shrink, the attempts per schedule (3 by default)',
-  ),
-  shrink: { ...toggle('with --faults: remove the faults that the violation does not need'), alias: 'thin' },
+  repeat: number('run the test N times and count the violations'),
+  shrink: {
+    ...toggle('with --faults: remove the faults that the violation does not need'),
+    alias: 'thin',
+    isHidden: true as const,
+  },
 };
 
 const outputControls = { json: toggle('print the results as JSON on stdout') };

@@ -8,8 +8,8 @@ import { conclusions } from '../exit-codes.ts';
 import type { Conclusion } from '../finished-run.ts';
 
 export interface RunListing {
-  /** Absent for a single run. A gate has the workloads, systems and environments of all its tests, separated by commas. */
-  readonly kind?: 'gate';
+  /** Absent for a single run. A gate or a fuzz campaign has the workloads, systems and environments of all its tests, separated by commas. */
+  readonly kind?: 'gate' | 'campaign';
   readonly path: string;
   /** Relative to the directory of runs: `<name>/<timestamp>`. */
   readonly id: string;

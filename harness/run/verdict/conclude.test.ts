@@ -25,7 +25,7 @@ describe('the verdict', () => {
     const early = { partial: true, endedEarly: 'key a has no legal order' };
     const confirmed = conclude(ending('invalid', early));
     expect(confirmed.conclusion).toBe('violation');
-    expect(confirmed.sentence).toContain('says invalid; the run was stopped by --fail-fast');
+    expect(confirmed.sentence).toContain('says invalid; the run stopped at its first violation');
     const denied = conclude(ending('valid', early));
     expect(denied.conclusion).toBe('unknown');
     expect(denied.sentence).toContain('(key a has no legal order), but the final check does not confirm it');

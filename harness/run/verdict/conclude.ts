@@ -54,7 +54,7 @@ function reasonOf(conclusion: Conclusion, ending: Ending): string {
       return [
         result.summary,
         ...assumptionAdvice(result.counterexamples ?? []),
-        ...(endedEarly === undefined ? [] : ['the run was stopped by --fail-fast']),
+        ...(endedEarly === undefined ? [] : ['the run stopped at its first violation']),
       ].join('; ');
     case 'unknown':
       if (violation !== undefined)

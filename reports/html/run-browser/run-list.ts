@@ -13,8 +13,8 @@ type Values = (run: RunListing) => readonly string[];
 /** Fields that can be filtered by exact value. */
 const fields: Readonly<Record<string, Values>> = {
   verdict: (run) => [lookOf(run).word],
-  workload: ({ kind, workload }) => (kind === 'gate' ? workload.split(',') : [workload]),
-  system: ({ kind, system }) => (kind === 'gate' ? system.split(',') : [system]),
+  workload: ({ kind, workload }) => (kind !== undefined ? workload.split(',') : [workload]),
+  system: ({ kind, system }) => (kind !== undefined ? system.split(',') : [system]),
   fault: ({ faults }) => faults,
 };
 const sortOrders = ['newest', 'oldest', 'verdict', 'workload', 'system'];
@@ -66,7 +66,7 @@ function row(run: RunListing, i: number): Html[] {
   const started = run.startedAt.slice(0, 19).replace('T', ' ');
   const directory = runPath(run.id);
   const isChecked = run.conclusion !== 'unfinished' && run.conclusion !== 'unreadable';
-  const isLive = run.conclusion === 'unfinished' && run.kind !== 'gate';
+  const isLive = run.conclusion === 'unfinished' && run.kind === undefined;
   const { claim, story } = sentenceParts(run.sentence);
   const system = run.mutant === undefined ? run.system : `${run.system}, mutant ${run.mutant}`;
   const circumstances = [
@@ -75,8 +75,8 @@ function row(run: RunListing, i: number): Html[] {
     ...(run.seed === undefined ? [] : [`seed ${run.seed}`]),
   ];
   return [
-    run.kind === 'gate'
-      ? html`<small class="quiet">gate</small>`
+    run.kind !== undefined
+      ? html`<small class="quiet">${run.kind}</small>`
       : html`<input type="checkbox" name="run" value="${run.id}" aria-label="compare run ${i + 1}">`,
     html`<a class="whole" href="${directory}${isChecked ? 'report.html' : ''}">${prose(shortened(run.id, 80))}</a><br><small class="quiet">${prose(started === '' ? 'start time unknown' : started)} · <a href="${directory}${isLive ? 'live' : ''}">${isLive ? 'live' : 'files'}</a></small>`,
     badge(lookOf(run)),

@@ -64,6 +64,15 @@ const faultsFor: Partial<Record<Condition, readonly string[]>> = {
 /** Commands that a cluster of several groups does not support. */
 const ofOneGroup: readonly string[] = ['transfer', 'snapshot', 'membership', 'change-voters'];
 
+/** The faults that trials with this mutant, or with none, can have. */
+export function faultsToDraw(mutant: Mutant | undefined): readonly string[] {
+  if (mutant === undefined) return trialFaults;
+  const isSharded = mutant.unmasking.groups !== undefined;
+  return trialFaults.filter(
+    (name) => !withoutMutant.includes(name) && !(isSharded && ofOneGroup.includes(name)),
+  );
+}
+
 export interface DrawnFaults {
   readonly nemesis: readonly string[];
   readonly events: readonly EventFaultName[];

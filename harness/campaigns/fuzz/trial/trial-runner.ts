@@ -3,6 +3,7 @@
 
 import { scriptPath } from '../../../core/process/script-path.ts';
 import { WorkerPool } from '../../../core/workers/worker-pool.ts';
+import type { Attempt } from '../../runner/attempt.ts';
 import type { FindingKind, TrialResult } from './run-trial.ts';
 import type { Scenario } from './scenario.ts';
 import type { Trial } from './trial.ts';
@@ -12,10 +13,14 @@ export interface TrialTask {
   readonly scenario?: Scenario | undefined;
   /** The run may end at its first finding of this kind. */
   readonly endsAt?: FindingKind;
+  /** Also writes the run, with its reports, to this new directory. */
+  readonly saveAs?: string;
 }
 
 export interface TrialSummary extends Pick<TrialResult, 'digest' | 'simulatedMs' | 'events' | 'findings'> {
   readonly isValid: boolean;
+  readonly attempt?: Pick<Attempt, 'sentence' | 'violations'>;
+  readonly operations?: number;
 }
 
 export class TrialRunner implements AsyncDisposable {

@@ -3,6 +3,7 @@
 import { plural } from '../../../../checkers/plural.ts';
 import { groupBy } from '../../../core/group-by.ts';
 import type { TestCase } from '../gate.ts';
+import { passChanceText } from './tries.ts';
 
 interface TriedTest {
   readonly testCase: TestCase;
@@ -17,7 +18,14 @@ export function findingLines(tests: readonly TriedTest[], today: string): readon
     if (name === undefined || ran.length === 0) return [];
     if (failed > 0) return [`${name}: still invalid in ${failed} of ${plural(ran.length, 'run')}`];
     const since = dayText(tried[0]?.testCase.finding?.failedOn ?? today, today);
-    return [`${name}: last invalid on ${since}, now valid in ${passed} of ${plural(tried.length, 'run')}`];
+    const { reproduced } = tried[0]?.testCase.finding ?? {};
+    const worth =
+      reproduced === undefined || passed === 0
+        ? ''
+        : `; it failed ${reproduced.failures} of ${plural(reproduced.runs, 'run')} when it was saved, so ${passChanceText(reproduced, passed)}`;
+    return [
+      `${name}: last invalid on ${since}, now valid in ${passed} of ${plural(tried.length, 'run')}${worth}`,
+    ];
   });
 }
 

@@ -2,19 +2,30 @@
 // run that a seed produces.
 
 import { dirname, relative } from 'node:path';
+import { defined } from '../../../core/defined.ts';
 import { without } from '../../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../../plan/faults/saved-finding.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
+import type { SavedTrial } from '../../fuzz/corpus.ts';
+import { today } from '../../runner/expected-violations.ts';
 import type { TestCase } from '../gate.ts';
 import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';
 import type { NamedFinding } from './findings-directory.ts';
 
-/** Throws UsageError if the finding's test can no longer run. */
-export async function testsOfFinding({ name, path, finding }: NamedFinding): Promise<readonly TestCase[]> {
+/** `environment` replaces the finding's own. Throws UsageError if the finding's test can no longer run. */
+export async function testsOfFinding(
+  { name, path, finding }: NamedFinding,
+  environment?: string,
+): Promise<readonly TestCase[]> {
+  if ('trial' in finding) return [testOfTrial(name, path, finding)];
   const test = configFromHere(configOfFinding(finding), dirname(dirname(path)));
-  const config = { ...without(test, 'seed'), faults: relative(process.cwd(), path) };
+  const config = {
+    ...without(test, 'seed'),
+    ...defined({ environment }),
+    faults: relative(process.cwd(), path),
+  };
   const { plan } = await planConfig(config);
   const argv = toArgv(config);
   const digits = String(finding.tries).length;
@@ -26,6 +37,22 @@ export async function testsOfFinding({ name, path, finding }: NamedFinding): Pro
       finding.seed + i,
     ),
     test: name,
-    finding: { name, failedOn: finding.failedOn },
+    finding: { name, failedOn: finding.failedOn, ...defined({ reproduced: finding.reproduced }) },
   }));
+}
+
+function testOfTrial(name: string, path: string, { trial, failedOn = today() }: SavedTrial): TestCase {
+  const { seed, timeLimitMs, workload = 'register', nemesis, events = [] } = trial;
+  return {
+    name: `${name}-1`,
+    test: name,
+    workload,
+    system: 'register',
+    environment: 'sim',
+    faults: [...nemesis, ...events],
+    seed,
+    timeLimitMs,
+    finding: { name, failedOn },
+    words: ['replay', relative(process.cwd(), path)],
+  };
 }

@@ -3,8 +3,10 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import { parseJson } from '../../../../checkers/json.ts';
 import { UsageError } from '../../../core/errors.ts';
 import { type KeptFinding, parseFinding } from '../../../plan/faults/saved-finding.ts';
+import { readTrial, type SavedTrial } from '../../fuzz/corpus.ts';
 import { directoriesFrom, findConfig, refuseAmongResults } from '../load-config.ts';
 
 const directoryName = 'faultline-findings';
@@ -12,7 +14,8 @@ const directoryName = 'faultline-findings';
 export interface NamedFinding {
   readonly name: string;
   readonly path: string;
-  readonly finding: KeptFinding;
+  /** A finding in the built-in register's own simulator is a trial, which replays exactly. */
+  readonly finding: KeptFinding | SavedTrial;
 }
 
 /**
@@ -45,10 +48,12 @@ export async function readFindings(directory: string): Promise<readonly NamedFin
   return Promise.all(
     files.map(async (file) => {
       const path = join(directory, file);
+      const text = await readFile(path, 'utf8');
+      const isTrial = Object(parseJson(text)).trial !== undefined;
       return {
         name: basename(file, '.json'),
         path,
-        finding: parseFinding(await readFile(path, 'utf8'), path),
+        finding: isTrial ? await readTrial(path) : parseFinding(text, path),
       };
     }),
   );

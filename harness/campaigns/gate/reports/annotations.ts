@@ -2,6 +2,7 @@
 // level reports the overflow.
 
 import { safeText, shortened } from '../../../../reports/text/safe-text.ts';
+import { newFindings } from '../../fuzz/campaign.ts';
 import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
 import { explanationOf, testName } from './test-groups.ts';
 
@@ -9,14 +10,22 @@ const maxAnnotations = 10;
 
 type Level = 'error' | 'warning' | 'notice';
 
-/** Lines for the standard output of the step. */
-export function annotations({ tests, notes, conclusion, part, sentence }: GateVerdict): readonly string[] {
+/** The verdict of a gate, or of a campaign alone. */
+export type AnnotatedVerdict = Pick<GateVerdict, 'conclusion' | 'sentence'> & Partial<GateVerdict>;
+
+/** Lines for the output of the step. */
+export function annotations(verdict: AnnotatedVerdict): readonly string[] {
+  const { tests = [], notes = [], campaign, conclusion, sentence } = verdict;
+  const part = verdict.part ?? campaign?.plan.shard;
+  const found = (campaign === undefined ? [] : newFindings(campaign)).map(({ signature, shortest }) =>
+    annotation('error', `${shortened(signature, 200)}, seed ${shortest.seed}`, shortest.sentence),
+  );
   const about = (level: Level, ...states: readonly TestOutcome['state'][]): readonly string[] =>
     tests
       .filter(({ state }) => states.includes(state))
       .map((each) => annotation(level, testName(each.testCase), explanationOf(each).join('\n')));
   const lines = [
-    ...limited('error', about('error', 'violation', 'missed-limit')),
+    ...limited('error', [...about('error', 'violation', 'missed-limit'), ...found]),
     ...limited('warning', [
       ...about('warning', 'unknown', 'harness-failure'),
       ...notes.map((note) => annotation('warning', 'Faultline', note)),

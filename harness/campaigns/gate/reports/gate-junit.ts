@@ -2,16 +2,37 @@
 
 import { junitXml, type RunCase } from '../../../../reports/files/junit-xml.ts';
 import { defined } from '../../../core/defined.ts';
+import { campaignCases } from '../../fuzz/reports/campaign-junit.ts';
+import { entryLines } from '../../runner/expected-violations.ts';
 import type { GateVerdict, TestOutcome } from '../conclude-gate.ts';
-import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
+import { campaignDirectoryOf } from '../gate-campaign.ts';
 import { commandOf, explanationOf } from './test-groups.ts';
 
-export function gateJunit(gate: Gate, { tests, part }: GateVerdict): string {
-  return junitXml(
-    tests.map((each) => caseOf(each, gate)),
-    part,
-  );
+export function gateJunit(gate: Gate, { tests, part, campaign }: GateVerdict, directory = '.'): string {
+  const fuzzed =
+    campaign === undefined ? missingCampaign(gate) : campaignCases(campaign, campaignDirectoryOf(directory));
+  return junitXml([...tests.map((each) => caseOf(each, gate)), ...fuzzed], part);
+}
+
+function missingCampaign({ fuzz, startedAt }: Gate): readonly RunCase[] {
+  if (fuzz === undefined) return [];
+  const { workload = 'all', system = 'register', env: environment = 'sim' } = fuzz;
+  const trouble = { kind: 'error', message: 'not run', text: 'not run' } as const;
+  return [
+    {
+      test: 'fuzz',
+      workload,
+      system,
+      environment,
+      faults: [],
+      seed: 0,
+      startedAt,
+      ms: 0,
+      trouble,
+      properties: {},
+    },
+  ];
 }
 
 function caseOf(checked: TestOutcome, { startedAt, results, ended }: Gate): RunCase {

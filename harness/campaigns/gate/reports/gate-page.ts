@@ -11,6 +11,11 @@ import { sentenceParts } from '../../../../reports/model/sentence-parts.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
 import { momentOfDay } from '../../../../reports/text/time-text.ts';
 import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
+import { campaignKind } from '../../fuzz/campaign-directory.ts';
+import { dimensionsOf, dimensionText, subjectText } from '../../fuzz/reports/campaign-facts.ts';
+import { campaignFacts, campaignStyle, findingList } from '../../fuzz/reports/campaign-page.ts';
+import { entryLines } from '../../runner/expected-violations.ts';
 import {
   type GateVerdict,
   imagesOf,
@@ -18,8 +23,8 @@ import {
   type TestState,
   troubledTests,
 } from '../conclude-gate.ts';
-import { entryLines } from '../expected-violations.ts';
 import type { Gate } from '../gate.ts';
+import { campaignDirectoryOf } from '../gate-campaign.ts';
 import { type Requirement, requirementsOf } from '../requirements.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
@@ -41,8 +46,9 @@ const looks: Readonly<Record<TestState, Look>> = {
   'not-run': { mark: 'dash', word: 'not run', tone: 'plain' },
 };
 
-export function gatePage(gate: Gate, verdict: GateVerdict): string {
-  const { tests, conclusion, sentence } = verdict;
+export function gatePage(gate: Gate, verdict: GateVerdict, directory = '.'): string {
+  const { tests, conclusion, sentence, campaign } = verdict;
+  const place = { directory: campaignDirectoryOf(directory), href: `${campaignKind}/` };
   const failures = troubledTests(tests).filter(({ state }) => state !== 'expected');
   const expected = tests.filter(({ state }) => state === 'expected');
   const sections = [
@@ -51,18 +57,28 @@ export function gatePage(gate: Gate, verdict: GateVerdict): string {
       title: 'Failures',
       body: () => (failures.length === 0 ? undefined : html`${failures.map(testDetails)}`),
     },
+    {
+      id: 'findings',
+      title: 'Found by fuzzing',
+      body: () => campaign && findingList(newFindings(campaign), campaign, place),
+    },
     { id: 'requirements', title: 'Requirements', body: () => requirementTable(gate, tests) },
     {
       id: 'expected',
       title: 'Expected violations',
       body: () => (expected.length === 0 ? undefined : html`${expected.map(testDetails)}`),
     },
-    { id: 'tests', title: `All ${unitsOf(gate).toLowerCase()}`, body: () => testTable(tests) },
+    { id: 'fuzzing', title: 'Fuzz campaign', body: () => campaign && campaignOverview(campaign) },
+    {
+      id: 'tests',
+      title: `All ${unitsOf(gate).toLowerCase()}`,
+      body: () => (tests.length === 0 ? undefined : testTable(tests)),
+    },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
     title: sentence,
     look: conclusionLooks[conclusion],
-    addedStyle: seedListStyle,
+    addedStyle: seedListStyle + campaignStyle,
     banner: banner(gate, verdict),
     sections,
     footer: 'The linked reports are in directories next to this file.',
@@ -81,11 +97,27 @@ ${notes.length === 0 ? undefined : html`<ul class="warnings">${notes.map((note) 
 ${findings.map((line) => html`<p>${prose(line)}</p>`)}
 ${factList([
   [unitsOf(gate), tests.length],
-  ['Total run time', formatDurationMs(attempts.reduce((sum, { ms }) => sum + ms, 0))],
+  ...(gate.campaign === undefined ? [] : [['Fuzz trials', gate.campaign.trials] as const]),
+  [
+    'Total run time',
+    formatDurationMs(attempts.reduce((sum, { ms }) => sum + ms, gate.campaign?.elapsedMs ?? 0)),
+  ],
   ['Retries after harness failures', retries],
 ])}
 ${images.length === 0 ? undefined : html`<p>Tested images: ${images.map((image) => html`${code(image)} `)}</p>`}
 </header>`;
+}
+
+function campaignOverview(campaign: Campaign): Html {
+  const known = campaign.findings.filter(({ accepted }) => accepted !== undefined);
+  const lines = [
+    subjectText(campaign),
+    ...known.map(({ signature, accepted }) => `known finding ${signature}, ${accepted}`),
+    ...dimensionsOf(campaign).map(dimensionText),
+  ];
+  return html`${campaignFacts(campaign)}
+<ul>${lines.map((line) => html`<li>${prose(shortened(line, 600))}</li>`)}</ul>
+<p><a href="${campaignKind}/report.html">Open the campaign's report</a></p>`;
 }
 
 function unitsOf({ isRepetition }: Gate): string {
@@ -138,8 +170,8 @@ const requirementLooks: Readonly<Record<Requirement['status'], Look>> = {
   'not checked': { mark: 'dash', word: 'not checked', tone: 'plain' },
 };
 
-function requirementTable({ policy }: Gate, tests: readonly TestOutcome[]): Html | undefined {
-  const rows = requirementsOf(policy, tests).map(({ text, status, evidence }) => [
+function requirementTable({ policy, campaign }: Gate, tests: readonly TestOutcome[]): Html | undefined {
+  const rows = requirementsOf(policy, tests, campaign).map(({ text, status, evidence }) => [
     prose(shortened(text, 400)),
     badge(requirementLooks[status]),
     prose(shortened(evidence, 400)),

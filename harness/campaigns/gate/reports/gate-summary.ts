@@ -7,20 +7,23 @@ import {
   verdictIcons,
 } from '../../../../reports/files/markdown-text.ts';
 import { shortened } from '../../../../reports/text/safe-text.ts';
+import { campaignParagraphs } from '../../fuzz/reports/campaign-summary.ts';
+import { entryLines } from '../../runner/expected-violations.ts';
 import { type GateVerdict, imagesOf, type TestOutcome, troubledTests } from '../conclude-gate.ts';
-import { entryLines } from '../expected-violations.ts';
+import { campaignDirectoryOf } from '../gate-campaign.ts';
 import { requirementsOf } from '../requirements.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const maxShownTests = 20;
 
-export function gateSummary({ conclusion, sentence, tests, findings, notes, policy }: GateVerdict): string {
+export function gateSummary(verdict: GateVerdict, directory = '.'): string {
+  const { conclusion, sentence, tests, findings, notes, policy, campaign } = verdict;
   const troubled = troubledTests(tests);
   const images = imagesOf(tests);
   const rows = testGroups(tests).map(
     ({ texts: [title, ...others] }) => `| ${[escapedMarkdown(title), ...others].join(' | ')} |`,
   );
-  const requirements = requirementsOf(policy, tests).map(
+  const requirements = requirementsOf(policy, tests, campaign).map(
     ({ text, status, evidence }) => `| ${[text, status, evidence].map(escapedMarkdown).join(' | ')} |`,
   );
   return fittingMarkdown([
@@ -29,14 +32,19 @@ export function gateSummary({ conclusion, sentence, tests, findings, notes, poli
     ...notes.map((note) => `Note: ${escapedMarkdown(note)}`),
     ...troubled.slice(0, maxShownTests).flatMap(testParts),
     ...(troubled.length > maxShownTests ? [`${troubled.length - maxShownTests} more in report.html.`] : []),
+    ...(campaign === undefined ? [] : campaignParagraphs(campaign, campaignDirectoryOf(directory))),
     ...(requirements.length === 0
       ? []
       : [
           '### Requirements',
           ['| Requirement | Status | Result |', '|---|---|---|', ...requirements].join('\n'),
         ]),
-    '### All tests',
-    ['| Test | Environment | Faults | Result |', '|---|---|---|---|', ...rows].join('\n'),
+    ...(rows.length === 0
+      ? []
+      : [
+          '### All tests',
+          ['| Test | Environment | Faults | Result |', '|---|---|---|---|', ...rows].join('\n'),
+        ]),
     ...(images.length === 0 ? [] : [`Tested images: ${images.map(inCode).join(', ')}`]),
   ]);
 }

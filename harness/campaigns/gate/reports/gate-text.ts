@@ -3,27 +3,32 @@
 
 import { safeLine, shortened } from '../../../../reports/text/safe-text.ts';
 import { wrappedText } from '../../../../reports/text/wrap-text.ts';
+import { campaignDetails } from '../../fuzz/reports/campaign-text.ts';
+import { entryLines } from '../../runner/expected-violations.ts';
 import { type GateVerdict, type TestOutcome, troubledTests } from '../conclude-gate.ts';
-import { entryLines } from '../expected-violations.ts';
+import { campaignDirectoryOf } from '../gate-campaign.ts';
 import { commandOf, explanationOf, testGroups, testName } from './test-groups.ts';
 
 const width = 80;
 const maxShownTests = 5;
 
-/** Has no trailing newline. `folder` is the gate's directory. */
+/** Has no trailing newline. `directory` is the gate's directory. */
 export function gateText(verdict: GateVerdict, directory: string): string {
-  const { tests, sentence, findings, notes } = verdict;
+  const { tests, sentence, findings, notes, campaign } = verdict;
   const troubled = troubledTests(tests);
   return [
     ...tableLines(tests),
-    ...(findings.length === 0 ? [] : ['', ...findings]),
+    ...(findings.length === 0 ? [] : ['', ...findings.map((line) => wrappedText(line, width))]),
     ...troubled.slice(0, maxShownTests).flatMap((outcome) => ['', ...testLines(outcome, directory)]),
     ...(troubled.length > maxShownTests
       ? ['', `${troubled.length - maxShownTests} more in the report.`]
       : []),
-    ...(notes.length === 0 ? [] : ['', ...notes.map((note) => `Note: ${note}`)]),
+    ...(campaign === undefined ? [] : campaignDetails(campaign, campaignDirectoryOf(directory))),
+    ...(notes.length === 0
+      ? []
+      : ['', ...notes.map((note) => wrappedText(`Note: ${safeLine(note)}`, width))]),
     '',
-    wrappedText(sentence, width),
+    wrappedText(safeLine(sentence), width),
     `Report: ${directory}/report.html`,
   ].join('\n');
 }

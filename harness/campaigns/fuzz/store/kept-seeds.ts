@@ -1,12 +1,11 @@
-// A store's saved findings in the corpus. `fuzz` runs them first, as regression tests.
+// A store's trials in the corpus, which a campaign runs before it draws new ones.
 
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readMany } from '../../core/read-many.ts';
-import { testOfRun } from '../../plan/config/test-of-run.ts';
-import { configFromArgv, toCommand } from '../../plan/flags/config-command.ts';
-import { readSavedPlan } from '../../run/run-directory/read-run.ts';
-import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testWords } from './draw-test.ts';
+import { readMany } from '../../../core/read-many.ts';
+import { testOfRun } from '../../../plan/config/test-of-run.ts';
+import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
+import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testArgv } from './draw-test.ts';
 
 export interface SeededTest {
   readonly seed: number;
@@ -25,7 +24,7 @@ export async function keptTests(corpus: string, search: StoreSearch): Promise<re
       const saved = { workload, seed, flags };
       // The saved flags come first, because a seed draws another test once the adapter has more faults or settings.
       const words = isWithin(search, saved)
-        ? testWords(search, saved)
+        ? testArgv(search, saved)
         : drawTest({ ...search, workloads: [workload] }, seed);
       const key = `${workload.name} ${seed}`;
       if (!tests.has(key)) tests.set(key, { seed, words });
@@ -52,23 +51,4 @@ function isWithin({ faults, nodes, settings = {}, ...search }: StoreSearch, { fl
     (flags['follow-leader'] === undefined || search.canFollowLeader === true) &&
     entries('settings').every((entry) => hasValue(entry.split(/=(.*)/s)))
   );
-}
-
-/** The saved tests, then the tests for seeds `firstSeed` to `lastSeed`; of both, only this shard's share. */
-export function* testsToTry(
-  kept: readonly SeededTest[],
-  search: StoreSearch,
-  {
-    firstSeed,
-    lastSeed,
-    shard,
-    shards,
-  }: Readonly<Record<'firstSeed' | 'lastSeed' | 'shard' | 'shards', number>>,
-): Generator<SeededTest, undefined> {
-  yield* kept.filter((_, i) => i % shards === shard);
-  const known = new Set(kept.map(({ words }) => toCommand(configFromArgv(words))));
-  for (let seed = firstSeed + shard; seed <= lastSeed; seed += shards) {
-    const words = drawTest(search, seed);
-    if (!known.has(toCommand(configFromArgv(words)))) yield { seed, words };
-  }
 }

@@ -2,8 +2,14 @@
 
 import { UsageError } from '../../core/errors.ts';
 
-/** `shard` counts from 0. Throws UsageError. */
-export function shardOf(text: string): { readonly shard: number; readonly shards: number } {
+export interface Shard {
+  /** From 1. */
+  readonly index: number;
+  readonly count: number;
+}
+
+/** Throws UsageError. */
+export function parseShard(text: string): Shard {
   const [, index = '', count = ''] = /^(\d+)\/(\d+)$/.exec(text) ?? [];
   const shard = Number(index);
   const shards = Number(count);
@@ -11,5 +17,5 @@ export function shardOf(text: string): { readonly shard: number; readonly shards
     throw new UsageError(
       `--shard: "${text}"; expected INDEX/COUNT with an index from 1 to COUNT, such as 1/4`,
     );
-  return { shard: shard - 1, shards };
+  return { index: shard, count: shards };
 }

@@ -1,26 +1,27 @@
 // A store's search space for `faultline fuzz`: its workloads, faults and settings.
 
-import { makeLiveChecker } from '../../../checkers/online/make-live-checker.ts';
-import { systems } from '../../../cluster/systems/registry.ts';
-import { workloads } from '../../../workloads/registry.ts';
-import { UsageError } from '../../core/errors.ts';
-import type { System } from '../../core/system.ts';
-import { entryNamed } from '../../core/unknown-name.ts';
-import { linuxSimulator } from '../../environments/simulator/provider.ts';
-import { configFromArgv } from '../../plan/flags/config-command.ts';
-import { valuesToArgv } from '../../plan/flags/flag-values.ts';
-import { planConfig } from '../../plan/plan-config.ts';
-import { servedObjects } from '../../plan/refuse-impossible.ts';
-import { resolveSettings } from '../../plan/system-settings.ts';
-import { isStoreFile, isSystemFile, systemFromFile } from '../../plan/user-files/system-file.ts';
+import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
+import { systems } from '../../../../cluster/systems/registry.ts';
+import { workloads } from '../../../../workloads/registry.ts';
+import { UsageError } from '../../../core/errors.ts';
+import type { System } from '../../../core/system.ts';
+import { entryNamed } from '../../../core/unknown-name.ts';
+import { environments } from '../../../plan/environments.ts';
+import { configFromArgv } from '../../../plan/flags/config-command.ts';
+import { valuesToArgv } from '../../../plan/flags/flag-values.ts';
+import { planConfig } from '../../../plan/plan-config.ts';
+import { servedObjects } from '../../../plan/refuse-impossible.ts';
+import { resolveSettings } from '../../../plan/system-settings.ts';
+import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import {
   faultNames,
   faultNeeds,
   faultTraits,
   minNodesOf,
   parseFaultNames,
-} from '../../run/nemesis/registry.ts';
-import type { TestPlan } from '../../run/test-plan.ts';
+} from '../../../run/nemesis/registry.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+import type { FuzzOptions } from '../fuzz-plan.ts';
 import { drawTest, type SearchedWorkload, type StoreSearch } from './draw-test.ts';
 
 /** A correct store need not survive these, so they are drawn only if `--nemesis` names them. */
@@ -30,32 +31,29 @@ const notSurvivable = ['corrupt', 'monotonic'];
 const productive = ['partition', 'power', 'pause', 'kill', 'reset', 'clock', 'crash-voter'];
 const byAdapter = ['membership', 'snapshot', 'transfer', 'upgrade'];
 
-/** The flags of `faultline fuzz` that limit the search. */
-export interface SearchArguments {
-  readonly system: string;
-  readonly workload?: string | undefined;
-  readonly nemesis?: string | undefined;
-  readonly nodes?: number | undefined;
-  readonly settings?: string | undefined;
-  readonly consistency?: string | undefined;
-  readonly allow?: string | undefined;
-}
+export type SearchOptions = FuzzOptions & { readonly system: string; readonly env: string };
 
 /** Throws UsageError if no test of the store can be planned. */
-export async function storeSearch(args: SearchArguments): Promise<StoreSearch> {
+export async function storeSearch(args: SearchOptions): Promise<StoreSearch> {
   const entry = isSystemFile(args.system) ? undefined : entryNamed('--system', args.system, systems);
-  const system = entry?.make({}) ?? (await systemFromFile(args.system, 'sim'));
+  const system = entry?.make({}) ?? (await systemFromFile(args.system, args.env));
   const nodes = args.nodes ?? (entry?.nodes.max === 1 ? 1 : undefined);
   const own = Object.keys(system.faults ?? {});
   const faults =
     args.nemesis === undefined
-      ? [...supportedFaults(system, nodes), ...own]
+      ? [...supportedFaults(system, args, nodes), ...own]
       : parseFaultNames(args.nemesis, { own });
   const search: StoreSearch = {
     system: args.system,
+    environment: args.env,
     workloads: [],
     ...(nodes !== undefined && { nodes: String(nodes) }),
-    promise: valuesToArgv({ consistency: args.consistency, allow: args.allow }),
+    fixedArgs: valuesToArgv({
+      consistency: args.consistency,
+      allow: args.allow,
+      mutant: args.mutant,
+      'base-image': args['base-image'],
+    }),
     ...(system.syncsLater === true && { syncsLater: true }),
     canFollowLeader: args.consistency === undefined && (await isStoreFile(args.system)),
     faults,
@@ -70,14 +68,15 @@ export async function storeSearch(args: SearchArguments): Promise<StoreSearch> {
   return { ...search, ...(await plannableWorkloads(search, names.length === 0 ? ['register'] : names)) };
 }
 
-function supportedFaults(system: System, nodes = 3): readonly string[] {
+function supportedFaults(system: System, { system: name, env }: SearchOptions, nodes = 3): readonly string[] {
+  const environment = entryNamed('--env', env, environments).make({ workload: 'register', system: name }, 1);
   return faultNames.filter(
     (fault) =>
       !notSurvivable.includes(fault) &&
       minNodesOf(fault) <= nodes &&
       faultTraits(fault).whyUnsupported(system) === undefined &&
       (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
-      faultNeeds(fault).every((need) => linuxSimulator.never?.(need) === undefined),
+      faultNeeds(fault).every((need) => environment.never?.(need, system.software) === undefined),
   );
 }
 

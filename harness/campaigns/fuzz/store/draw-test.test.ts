@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { configFromArgv } from '../../plan/flags/config-command.ts';
+import { configFromArgv } from '../../../plan/flags/config-command.ts';
 import { drawTest } from './draw-test.ts';
 
 const search = {
@@ -37,7 +37,7 @@ describe('the test of a seed', () => {
   });
 
   it('is checked by what the store promises', () => {
-    const words = drawTest({ ...search, promise: ['--allow', 'duplicated'] }, 1);
+    const words = drawTest({ ...search, fixedArgs: ['--allow', 'duplicated'] }, 1);
     expect(configFromArgv(words).allow).toEqual(['duplicated']);
   });
 

@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { planTest } from '../../plan/plan-test.ts';
+import { planTest } from '../../../plan/plan-test.ts';
 import { drawTest, type StoreSearch } from './draw-test.ts';
-import { keptTests, testsToTry } from './kept-seeds.ts';
+import { keptTests } from './kept-seeds.ts';
 
 const search: StoreSearch = {
   system: './store.mjs',
@@ -12,7 +12,6 @@ const search: StoreSearch = {
   faults: ['kill', 'pause', 'membership'],
   frequent: [],
 };
-const testOf = (seed: number) => ({ seed, words: drawTest(search, seed) });
 
 async function corpusWith(command: string): Promise<string> {
   const corpus = await mkdtemp(join(tmpdir(), 'faultline-corpus-'));
@@ -25,22 +24,6 @@ async function corpusWith(command: string): Promise<string> {
 }
 
 describe('the tests of a campaign', () => {
-  it('start with the seeds of earlier findings, without duplicates', () => {
-    const plan = { firstSeed: 1, lastSeed: 4, shard: 0, shards: 1 };
-    expect([...testsToTry([9, 2].map(testOf), search, plan)]).toEqual([9, 2, 1, 3, 4].map(testOf));
-  });
-
-  it('are divided among the shards', () => {
-    const ofShard = (shard: number) =>
-      [...testsToTry([9, 3].map(testOf), search, { firstSeed: 1, lastSeed: 4, shard, shards: 2 })].map(
-        ({ seed }) => seed,
-      );
-    expect([ofShard(0), ofShard(1)]).toEqual([
-      [9, 1],
-      [3, 2, 4],
-    ]);
-  });
-
   it('have no earlier findings without a corpus', async () => {
     expect(await keptTests('no-such-corpus', search)).toEqual([]);
   });

@@ -1,10 +1,10 @@
 // Derives a store's test from a `faultline fuzz` seed. Pure.
 
-import { Stream } from '../../core/random.ts';
-import type { SavedConfig } from '../../plan/config/saved-config.ts';
-import { valuesToArgv } from '../../plan/flags/flag-values.ts';
-import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
-import { pickWeighted } from '../../run/generator/parallel.ts';
+import { Stream } from '../../../core/random.ts';
+import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import { valuesToArgv } from '../../../plan/flags/flag-values.ts';
+import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
+import { pickWeighted } from '../../../run/generator/parallel.ts';
 
 export interface SearchedWorkload {
   readonly name: string;
@@ -18,6 +18,8 @@ export interface SearchedWorkload {
 
 export interface StoreSearch {
   readonly system: string;
+  /** `sim` by default. */
+  readonly environment?: string;
   readonly workloads: readonly SearchedWorkload[];
   /** Workloads that the store serves but that cannot run, each with its reason. */
   readonly leftOut?: readonly string[];
@@ -27,8 +29,8 @@ export interface StoreSearch {
   readonly frequent: readonly string[];
   /** If absent, the cluster size is random. */
   readonly nodes?: string;
-  /** Flags that state the store's guarantees, with their values. */
-  readonly promise?: readonly string[];
+  /** Arguments that every test gets, such as those that state the store's guarantees. */
+  readonly fixedArgs?: readonly string[];
   /** Its nodes must not all lose power at once. */
   readonly syncsLater?: boolean;
   /** The values to draw from, by setting. */
@@ -113,15 +115,20 @@ export function drawTest(search: StoreSearch, seed: number): readonly string[] {
     ...(checksOldData && { 'reread-keys': true }),
     ...(checksOldData && search.canFollowLeader === true && { 'follow-leader': true }),
   };
-  return testWords(search, { workload, seed, flags });
+  return testArgv(search, { workload, seed, flags });
 }
 
-export function testWords(search: StoreSearch, { workload, seed, flags }: DrawnTest): readonly string[] {
+export function testArgv(search: StoreSearch, { workload, seed, flags }: DrawnTest): readonly string[] {
   return [
     'test',
     workload.name,
-    ...valuesToArgv({ env: 'sim', system: search.system, ...flags, seed: String(seed) }),
-    ...(search.promise ?? []),
+    ...valuesToArgv({
+      env: search.environment ?? 'sim',
+      system: search.system,
+      ...flags,
+      seed: String(seed),
+    }),
+    ...(search.fixedArgs ?? []),
     '--stop-on-crash',
     ...(workload.endsEarly === true ? ['--fail-fast'] : []),
   ];

@@ -1,0 +1,71 @@
+// A campaign's directory: campaign.json, trials.jsonl, the reports, and in runs/ the run directories of its examples.
+
+import { existsSync } from 'node:fs';
+import { cp, lstat, readFile, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { UsageError } from '../../core/errors.ts';
+import { jsonOf, shaped } from '../../plan/config/json-text.ts';
+import { replaceFile, replaceJson } from '../../run/run-directory/series-directory.ts';
+import { type Campaign, campaignFormat, campaignShape } from './campaign.ts';
+import { campaignJunit } from './reports/campaign-junit.ts';
+import { campaignPage } from './reports/campaign-page.ts';
+import { campaignSummary } from './reports/campaign-summary.ts';
+
+/** The directory that holds campaigns below the results, and the campaign's directory in a gate's. */
+export const campaignKind = 'fuzz';
+export const campaignFile = 'campaign.json';
+export const trialsFile = 'trials.jsonl';
+
+export function isCampaignDirectory(path: string): boolean {
+  return existsSync(join(path, campaignFile));
+}
+
+/** Writes campaign.json and the reports. Synchronous, so that it also works after a second Ctrl-C. */
+export function writeCampaign(directory: string, campaign: Campaign): void {
+  replaceJson(join(directory, campaignFile), campaign);
+  replaceFile(join(directory, 'report.html'), campaignPage(campaign, directory));
+  replaceFile(join(directory, 'junit.xml'), campaignJunit(campaign, directory));
+  replaceFile(join(directory, 'summary.md'), campaignSummary(campaign, directory));
+}
+
+/** Throws UsageError. */
+export async function readCampaign(directory: string): Promise<Campaign> {
+  const path = join(directory, campaignFile);
+  const text = await readFile(path, 'utf8').catch(({ message }: Error) => {
+    throw new UsageError(`${path}: ${message}`);
+  });
+  const json = jsonOf(text, path);
+  const format = Object(json).format as unknown;
+  if (typeof format === 'number' && format > campaignFormat)
+    throw new UsageError(`${path}: has format ${format}, which needs a newer version of Faultline`);
+  return shaped(json, campaignShape, path);
+}
+
+/** Names the run directories of a campaign. One seed can run twice: from the corpus, and as it is drawn now. */
+export function runNamer(): (seed: number) => string {
+  const uses = new Map<number, number>();
+  return (seed) => {
+    const use = (uses.get(seed) ?? 0) + 1;
+    uses.set(seed, use);
+    return `runs/seed-${seed}${use === 1 ? '' : `-${use}`}`;
+  };
+}
+
+/** Copies a run directory, and updates the paths in the messages of its run.json. */
+export async function copyRun(from: string, to: string): Promise<void> {
+  // Nodes may leave sockets and pipes in their data directories, which cannot be copied.
+  const filter = async (path: string): Promise<boolean> => {
+    const entry = await lstat(path);
+    return entry.isFile() || entry.isDirectory() || entry.isSymbolicLink();
+  };
+  await cp(from, to, { recursive: true, verbatimSymlinks: true, filter });
+  const file = join(to, 'run.json');
+  // Never write through a link in a directory from another machine.
+  if (!(await lstat(file)).isFile()) return;
+  const inJson = (path: string): string => JSON.stringify(resolve(path)).slice(1, -1);
+  const text = await readFile(file, 'utf8');
+  await writeFile(
+    file,
+    text.replaceAll(inJson(from), () => inJson(to)),
+  );
+}

@@ -1,0 +1,115 @@
+// Keeps a running campaign's directory and the corpus up to date, so that nothing is lost if the campaign is killed.
+
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { defined } from '../../core/defined.ts';
+import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
+import { runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
+import type { FinishedTrial } from './fuzz-target.ts';
+import { Tally } from './tally.ts';
+import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
+
+const writeIntervalMs = 5_000;
+/** Beyond this many trials of one signature, the corpus gets only those with a new fault or workload. */
+const maxSavedTrials = 5;
+
+export class CampaignRecorder {
+  readonly #directory: string;
+  readonly #plan: CampaignPlan;
+  readonly #notes: () => readonly string[];
+  readonly #startedAt = new Date().toISOString();
+  readonly #begunMs = performance.now();
+  readonly #tally = new Tally();
+  readonly #nameRun = runNamer();
+  readonly #runs = new Set<string>();
+  /** By signature: what the corpus has of it. */
+  readonly #saved = new Map<string, { trials: number; readonly causes: Set<string> }>();
+  #writtenMs = 0;
+  #isFirst = true;
+
+  constructor(directory: string, plan: CampaignPlan, notes: () => readonly string[]) {
+    this.#directory = directory;
+    this.#plan = plan;
+    this.#notes = notes;
+    mkdirSync(directory, { recursive: true });
+    writeFileSync(join(directory, trialsFile), '');
+    this.write();
+  }
+
+  /** Resolves to the trial's final line, and the violations that no earlier trial had. */
+  async record(
+    trial: FinishedTrial,
+    ran: TrialLine,
+    isFromCorpus: boolean,
+  ): Promise<{ readonly line: TrialLine; readonly fresh: readonly TrialViolation[] }> {
+    const atMs = this.#elapsedMs;
+    const kept = this.#belongsInCorpus(ran) && !isFromCorpus ? await trial.addToCorpus?.() : undefined;
+    const run = trial.saveRun && this.#tally.isExample(ran) ? this.#nameRun(ran.seed) : undefined;
+    if (run !== undefined) {
+      await trial.saveRun?.(join(this.#directory, run));
+      this.#runs.add(run);
+    }
+    const line = {
+      ...ran,
+      atMs,
+      ...defined({ kept, run, campaign: this.#isFirst ? this.#plan : undefined }),
+    };
+    this.#isFirst = false;
+    const fresh = this.#tally.add(line);
+    appendFileSync(join(this.#directory, trialsFile), `${JSON.stringify(line)}\n`);
+    if (run !== undefined || atMs - this.#writtenMs > writeIntervalMs)
+      await this.#removeReplacedRuns(this.write());
+    return { line, fresh };
+  }
+
+  /** The result so far. */
+  result(ended?: Campaign['ended']): Campaign {
+    return concludeCampaign({
+      format: campaignFormat,
+      startedAt: this.#startedAt,
+      plan: this.#plan,
+      ...defined({ ended }),
+      missing: [],
+      notes: [...this.#notes()],
+      elapsedMs: this.#elapsedMs,
+      ...this.#tally.totals(this.#plan.space),
+    });
+  }
+
+  write(ended?: Campaign['ended']): Campaign {
+    const campaign = this.result(ended);
+    writeCampaign(this.#directory, campaign);
+    this.#writtenMs = campaign.elapsedMs;
+    return campaign;
+  }
+
+  get #elapsedMs(): number {
+    return Math.round(performance.now() - this.#begunMs);
+  }
+
+  /** Trials from the corpus count too, so that an unfixed bug does not make it grow with every campaign. */
+  #belongsInCorpus(line: TrialLine): boolean {
+    const causes = [line.workload ?? '', ...(line.faults ?? [])];
+    const wanted = violationsOf(line).filter(({ signature, accepted }) => {
+      const saved = this.#saved.get(signature) ?? { trials: 0, causes: new Set<string>() };
+      this.#saved.set(signature, saved);
+      const isWanted =
+        accepted === undefined
+          ? saved.trials < maxSavedTrials || causes.some((cause) => !saved.causes.has(cause))
+          : saved.trials === 0;
+      saved.trials++;
+      for (const cause of causes) saved.causes.add(cause);
+      return isWanted;
+    });
+    return wanted.length > 0;
+  }
+
+  async #removeReplacedRuns(campaign: Campaign): Promise<void> {
+    const used = new Set(examplesOf(campaign).map(({ run }) => run));
+    for (const run of [...this.#runs].filter((each) => !used.has(each))) {
+      this.#runs.delete(run);
+      await rm(join(this.#directory, run), { recursive: true, force: true });
+    }
+  }
+}

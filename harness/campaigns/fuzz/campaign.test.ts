@@ -1,0 +1,97 @@
+import { describe, expect, it } from 'vitest';
+import { campaignOf, invalidTrial, plan, validTrial } from './campaign.fixture.ts';
+import { concludeCampaign, representativeRun } from './campaign.ts';
+import { campaignJunit } from './reports/campaign-junit.ts';
+import { campaignPage } from './reports/campaign-page.ts';
+import { campaignSummary } from './reports/campaign-summary.ts';
+import { campaignText } from './reports/campaign-text.ts';
+
+const known = (seed: number) =>
+  invalidTrial(seed, 'crash: x', {
+    violations: [{ signature: 'crash: x', sentence: 'x', accepted: 'ticket 1' }],
+  });
+const unknown = (seed: number, note: string) =>
+  validTrial(seed, { isUnknown: true, note, faults: ['clock'] });
+
+describe('a campaign', () => {
+  it('groups findings by signature, each with its first and its shortest trial', () => {
+    const campaign = campaignOf([
+      known(1),
+      invalidTrial(2, 'stale-read'),
+      invalidTrial(3, 'stale-read', { operations: 7 }),
+      invalidTrial(4, 'lost-write'),
+      invalidTrial(5, 'stale-read', { operations: 50 }),
+    ]);
+    expect(
+      campaign.findings.map(({ signature, trials, first, shortest }) => [
+        signature,
+        trials,
+        first.seed,
+        shortest.seed,
+      ]),
+    ).toEqual([
+      ['stale-read', 3, 2, 3],
+      ['lost-write', 1, 4, 4],
+      ['crash: x', 1, 1, 1],
+    ]);
+    expect(campaign.verdict.sentence).toBe('INVALID: 2 new findings in 5 trials; 1 known finding');
+    expect(representativeRun(campaign)).toBe('runs/seed-3');
+  });
+
+  it('counts trials without a verdict by reason, and not as having exercised anything', () => {
+    const { withoutVerdict, exercised } = campaignOf([
+      invalidTrial(1, 'stale-read', { faults: ['kill', 'pause'], unusedFaults: ['pause'] }),
+      unknown(2, 'UNKNOWN: no read succeeded on n1 (5 operations recorded, seed 2)'),
+      unknown(3, 'UNKNOWN: no read succeeded on n3 (81 operations recorded, seed 3)'),
+      unknown(4, 'stopped at the CPU limit of 30s'),
+    ]);
+    expect(withoutVerdict.map(({ trials, example }) => [trials, example.sentence])).toEqual([
+      [2, 'no read succeeded on n1'],
+      [1, 'stopped at the CPU limit of 30s'],
+    ]);
+    expect(exercised['faults']).toEqual({ kill: 1, pause: 0, clock: 0 });
+  });
+
+  const broken = validTrial(2, { finding: { kind: 'harness', summary: 'no port' } });
+  it.each([
+    ['valid', [validTrial(1), known(2)], {}],
+    ['unknown', [], {}],
+    ['unknown', [unknown(1, 'slow')], {}],
+    ['unknown', [validTrial(1), unknown(2, 'slow')], { plan: { ...plan, minTrials: 2 } }],
+    ['valid', [validTrial(1)], { plan: { ...plan, minTrials: 2, shard: { index: 1, count: 2 } } }],
+    ['unknown', [validTrial(1)], { missing: ['missing shard 2 of 2'] as string[] }],
+    ['interrupted', [validTrial(1)], { ended: 'interrupted' }],
+    ['harness-failure', [validTrial(1), broken], {}],
+    ['violation', [invalidTrial(1, 'x'), broken], { ended: 'interrupted' }],
+  ] as const)('is %s (case %#)', (conclusion, lines, changes) => {
+    expect(campaignOf(lines, changes).verdict.conclusion).toBe(conclusion);
+  });
+
+  it('that was killed is unknown', () => {
+    const { ended: _, ...killed } = campaignOf([validTrial(1)]);
+    expect(concludeCampaign(killed).verdict.sentence).toMatch(/^UNKNOWN: .*did not finish/);
+  });
+});
+
+describe('its reports', () => {
+  const reports = [campaignPage, campaignSummary, campaignJunit, campaignText];
+
+  it.each(reports)(
+    '%o says how to minimize a finding, and that one in real time is not deterministic',
+    (report) => {
+      const lines = [invalidTrial(1, 'stale-read')];
+      const text = (environment: string) =>
+        report(campaignOf(lines, { plan: { ...plan, environment } }), 'out').replaceAll(/<\/?span>/g, '');
+      expect(text('sim')).toMatch(/faultline replay out\/runs\/seed-1.*faultline why out\/runs\/seed-1/s);
+      expect(text('local')).toMatch(/not\s+deterministic/i);
+      expect(text('local')).not.toContain('faultline replay');
+    },
+  );
+
+  it.each(reports)("%o keeps a store's text as text", (report) => {
+    const text = report(campaignOf([invalidTrial(1, 'crash: <img src=x>\n::error::\u001b[2J')]), 'out');
+    expect(text).not.toContain('\u001b');
+    if (report === campaignText) expect(text).not.toMatch(/^::error/m);
+    else expect(text.replaceAll(/`.*`/g, '')).not.toContain('<img');
+  });
+});

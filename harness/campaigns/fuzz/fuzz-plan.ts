@@ -1,0 +1,109 @@
+// The options of a fuzz campaign, and their validation.
+
+import { randomInt } from 'node:crypto';
+import { mutantNamed, mutants } from '../../../cluster/mutants/catalogue.ts';
+import { defined } from '../../core/defined.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { UsageError } from '../../core/errors.ts';
+import { entryNamed, unknownName } from '../../core/unknown-name.ts';
+import { jobsForAllCores, MAX_JOBS } from '../../core/workers/concurrently.ts';
+import { durationMs } from '../../plan/flags/duration.ts';
+import { integerInRange } from '../../plan/flags/flag-values.ts';
+import { parseShard, type Shard } from '../runner/shard.ts';
+
+/** The flags of `faultline fuzz` as given. A gate stores them, so that it can be resumed. */
+export interface FuzzOptions {
+  readonly for?: string | undefined;
+  readonly seeds?: string | undefined;
+  readonly system?: string | undefined;
+  readonly env?: string | undefined;
+  readonly workload?: string | undefined;
+  readonly nemesis?: string | undefined;
+  readonly nodes?: number | undefined;
+  readonly settings?: string | undefined;
+  readonly consistency?: string | undefined;
+  readonly allow?: string | undefined;
+  readonly mutant?: string | undefined;
+  readonly 'base-image'?: string | undefined;
+  readonly 'trial-cpu'?: string | undefined;
+  readonly 'min-trials'?: number | undefined;
+  readonly 'until-failure'?: boolean | undefined;
+  readonly jobs?: number | undefined;
+  readonly shard?: string | undefined;
+  readonly corpus?: string | undefined;
+}
+
+export interface FuzzPlan {
+  readonly environment: string;
+  readonly firstSeed: number;
+  /** May be infinite. */
+  readonly lastSeed: number;
+  /** No trial starts after this time. May be infinite. */
+  readonly timeLimitMs: number;
+  /** With fewer trials that reach a verdict, in all shards together, the campaign is unknown. */
+  readonly minTrials: number;
+  readonly jobs: number;
+  readonly shard: Shard;
+  readonly untilFailure: boolean;
+  readonly mutant: string | undefined;
+  readonly corpus: string;
+  /** Undefined: it follows the cost of the trials so far. */
+  readonly maxCpuMs: number | undefined;
+}
+
+export const defaultCorpus = 'faultline-corpus';
+const defaultTimeLimit = '60s';
+/** Running clusters are excluded, because a campaign draws the cluster size and injects faults unattended. */
+export const fuzzEnvironments: readonly string[] = ['sim', 'local', 'docker'];
+
+/** Throws UsageError. */
+export function fuzzPlan(options: FuzzOptions): FuzzPlan {
+  const { env = 'sim', jobs, mutant, corpus = defaultCorpus, 'trial-cpu': maxCpu } = options;
+  if (!fuzzEnvironments.includes(env)) throw unknownName('--env of a fuzz campaign', env, fuzzEnvironments);
+  const { hasVirtualTime, runsLocally } = traitsOf(env);
+  if (maxCpu !== undefined && !hasVirtualTime)
+    throw new UsageError(`--trial-cpu limits simulated trials; remove it for --env ${env}`);
+  const [firstSeed, lastSeed] = seedsOf(options.seeds ?? '1..');
+  const limit = options.for ?? (Number.isFinite(lastSeed) ? undefined : defaultTimeLimit);
+  const defaultJobs = runsLocally ? jobsForAllCores() : 1;
+  return {
+    environment: env,
+    firstSeed,
+    lastSeed,
+    timeLimitMs: limit === undefined ? Number.POSITIVE_INFINITY : durationMs('for', limit),
+    minTrials: integerInRange('min-trials', options['min-trials'] ?? 1, 1, 1e9),
+    jobs: jobs === undefined ? defaultJobs : integerInRange('jobs', jobs, 1, MAX_JOBS),
+    shard: parseShard(options.shard ?? '1/1'),
+    untilFailure: options['until-failure'] === true,
+    mutant: mutant && (mutantNamed(mutant) ?? entryNamed('--mutant', mutant, mutants)).name,
+    corpus,
+    maxCpuMs: maxCpu === undefined ? undefined : durationMs('trial-cpu', maxCpu),
+  };
+}
+
+/** Replaces `--seeds random` with a fresh first seed. Throws UsageError. */
+export function withDrawnSeed(options: FuzzOptions, say: (text: string) => void): FuzzOptions {
+  if (options.seeds !== 'random') return options;
+  if (options.shard !== undefined)
+    throw new UsageError(
+      '--shard: each shard would draw different random seeds; give all shards the same fresh seed, such as "$GITHUB_RUN_ID"',
+    );
+  const seeds = `${randomInt(2 ** 32)}..`;
+  say(`Random fuzz seeds: ${seeds} (repeat them with faultline fuzz --seeds ${seeds})`);
+  return { ...options, seeds };
+}
+
+/** `overrides` win where they have a value. */
+export function mergedOptions(base: FuzzOptions, overrides: FuzzOptions): FuzzOptions {
+  return { ...defined(base), ...defined(overrides) };
+}
+
+function seedsOf(text: string): readonly [number, number] {
+  const [, first = '', last = first] = /^(\d+)(?:\.\.(\d*))?$/.exec(text) ?? [];
+  const range = [Number(first), last === '' ? Number.POSITIVE_INFINITY : Number(last)] as const;
+  if (first === '' || ![first, last].map(Number).every(Number.isSafeInteger) || range[0] > range[1])
+    throw new UsageError(
+      `--seeds: "${text}"; allowed: a seed, or FIRST..LAST such as 1..1000 (LAST is optional), or random`,
+    );
+  return range;
+}

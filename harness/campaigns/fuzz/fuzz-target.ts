@@ -1,0 +1,31 @@
+// What a campaign needs from the system that it fuzzes: the built-in register, or any store.
+
+import type { CampaignPlan, TrialLine } from './trial-line.ts';
+
+export interface FuzzTarget extends AsyncDisposable {
+  /** The system's name. */
+  readonly system: string;
+  readonly space: CampaignPlan['space'];
+  /** What was left out of the search, and why. May grow while trials run. */
+  readonly notes: readonly string[];
+  /** The trials in the corpus. */
+  readonly corpus: readonly PlannedTrial[];
+  draw(seed: number): PlannedTrial;
+}
+
+export interface PlannedTrial {
+  readonly seed: number;
+  /** All that was drawn, such as `nemesis=kill`. Trials with the same seed and features are the same test. */
+  readonly features: readonly string[];
+  /** Several trials run at once. `signal` ends this one early. */
+  run(signal: AbortSignal): Promise<FinishedTrial>;
+}
+
+/** Holds the trial's temporary files until it is disposed of. */
+export interface FinishedTrial extends AsyncDisposable {
+  readonly line: TrialLine;
+  /** Resolves to the path in the corpus. Absent if there is nothing to save. */
+  readonly addToCorpus?: () => Promise<string>;
+  /** Writes the run and its reports to a new directory. Absent if the trial left no run. */
+  readonly saveRun?: (directory: string) => Promise<void>;
+}

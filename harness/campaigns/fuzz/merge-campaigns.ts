@@ -1,0 +1,98 @@
+// Merges the shards of a fuzz campaign into one campaign, with copies of the runs that its report shows.
+
+import { existsSync } from 'node:fs';
+import { mkdir, open } from 'node:fs/promises';
+import { join } from 'node:path';
+import { realPathIn } from '../../run/run-directory/file-in-directory.ts';
+import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
+import { copyRun, runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
+import { readTrial } from './corpus.ts';
+import { originalOf, type ShardResult, trialLines, whatIsMissing } from './shard-results.ts';
+import { Tally } from './tally.ts';
+import { TrialRunner } from './trial/trial-runner.ts';
+import type { CampaignPlan, TrialLine } from './trial-line.ts';
+
+/** For files of earlier versions, which record no plan. */
+const unknownPlan: CampaignPlan = {
+  system: 'an unrecorded system',
+  environment: 'sim',
+  seeds: 'unrecorded',
+  minTrials: 1,
+  id: '',
+  space: {},
+};
+
+/** Writes the merged campaign to `directory`. */
+export async function mergeCampaigns(shards: readonly ShardResult[], directory: string): Promise<Campaign> {
+  const { shard: _, ...plan } = shards.find((each) => each.plan !== undefined)?.plan ?? unknownPlan;
+  const tally = new Tally();
+  const nameRun = runNamer();
+  const sources = new Map<string, string>();
+  let elapsedMs = Math.max(0, ...shards.map(({ campaign }) => campaign?.elapsedMs ?? 0));
+  await mkdir(directory, { recursive: true });
+  await using merged = await open(join(directory, trialsFile), 'w');
+  for (const shard of shards) {
+    const isCopy = originalOf(shard, shards) !== shard;
+    for await (const found of trialLines(shard.trialsPath)) {
+      // A second copy of a shard adds no trials, but it cannot hide a violation either.
+      if (found === undefined || (isCopy && (found.finding === undefined || !tally.isExample(found))))
+        continue;
+      const { run: _run, campaign: _plan, totalTrials: _total, ...trial } = found;
+      const source = await sourceOf(found, shard);
+      const line: TrialLine = source === undefined ? trial : { ...trial, run: nameRun(found.seed) };
+      if (source !== undefined) sources.set(line.run ?? '', source);
+      tally.add(line);
+      elapsedMs = Math.max(elapsedMs, found.atMs ?? 0);
+      await merged.write(`${JSON.stringify(line)}\n`);
+    }
+  }
+  const totals = tally.totals(plan.space);
+  await collectRuns(new Set(examplesOf(totals).flatMap(({ run }) => run ?? [])), sources, directory);
+  const unverified = shards.filter((each) => each.plan === undefined && each.flaw === undefined);
+  const campaign = concludeCampaign({
+    format: campaignFormat,
+    startedAt: new Date().toISOString(),
+    plan,
+    ended: 'finished',
+    missing: [...whatIsMissing(shards)],
+    notes: [
+      ...new Set(shards.flatMap((each) => each.campaign?.notes ?? [])),
+      ...unverified.map(
+        ({ path }) => `${path} is from an earlier version, so its completeness cannot be verified`,
+      ),
+    ],
+    elapsedMs,
+    ...totals,
+  });
+  writeCampaign(directory, campaign);
+  return campaign;
+}
+
+/** The trial's run directory or trial file, if it is on this machine. Lines are untrusted, so nothing else is ever copied. */
+async function sourceOf(
+  { run, kept }: TrialLine,
+  { path, campaign }: ShardResult,
+): Promise<string | undefined> {
+  const source = campaign === undefined ? kept : run && (await realPathIn(path, run));
+  if (source === undefined || source === '') return undefined;
+  if (existsSync(join(source, 'run.json'))) return source;
+  return readTrial(source).then(
+    () => source,
+    () => undefined,
+  );
+}
+
+async function collectRuns(
+  runs: ReadonlySet<string>,
+  sources: ReadonlyMap<string, string>,
+  directory: string,
+): Promise<void> {
+  await using runner = new TrialRunner();
+  for (const [run, source] of [...sources].filter(([each]) => runs.has(each))) {
+    if (existsSync(join(source, 'run.json'))) await copyRun(source, join(directory, run));
+    else {
+      const { trial, scenario } = await readTrial(source);
+      await runner.run({ trial, scenario, saveAs: join(directory, run) });
+    }
+  }
+}

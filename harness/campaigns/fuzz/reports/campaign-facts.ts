@@ -1,0 +1,116 @@
+// What all reports of a campaign say about a finding, and about what was exercised.
+
+import { join } from 'node:path';
+import { plural } from '../../../../checkers/plural.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
+import { shellWords } from '../../../core/process/shell-words.ts';
+import type { Campaign, CampaignFinding, ExampleTrial } from '../campaign.ts';
+
+/** How long the suggested `expectedViolations` entry lasts. */
+const acceptedDays = 30;
+
+/** The shortest trial, or the first if only its run was saved. */
+export function shownTrial({ first, shortest }: CampaignFinding): ExampleTrial {
+  return shortest.run === undefined && first.run !== undefined ? first : shortest;
+}
+
+/** `register, partition + kill`. */
+export function testText({ workload, faults }: ExampleTrial): string {
+  return [...(workload === undefined ? [] : [workload]), faults.join(' + ') || 'no faults'].join(', ');
+}
+
+/** `3 of 47 trials; first with seed 2; shortest with seed 9 (212 operations)`. */
+export function occurrenceText({ trials, first, shortest }: CampaignFinding, campaign: Campaign): string {
+  const length = shortest.operations === undefined ? '' : ` (${plural(shortest.operations, 'operation')})`;
+  const seeds =
+    first.seed === shortest.seed
+      ? `first with seed ${first.seed}${length}`
+      : `first with seed ${first.seed}; shortest with seed ${shortest.seed}${length}`;
+  return `${trials} of ${plural(campaign.trials, 'trial')}; ${seeds}`;
+}
+
+/** Whether the finding can be replayed, and whether it is accepted. */
+export function findingRemarks(
+  { repeats, accepted, expired }: CampaignFinding,
+  { plan }: Campaign,
+): readonly string[] {
+  const rerun = repeats === true ? 'a rerun of its seed was identical' : 'a rerun of its seed differed';
+  return [
+    traitsOf(plan.environment).isDeterministic
+      ? undefined
+      : 'not deterministic: it ran in real time, so its seed may not reproduce it',
+    repeats === undefined ? undefined : rerun,
+    accepted ?? expired,
+  ].filter((remark) => remark !== undefined);
+}
+
+/** Each command with its label. `directory` is the campaign's. */
+export function findingCommands(
+  finding: CampaignFinding,
+  { plan }: Campaign,
+  directory: string,
+): readonly (readonly [label: string, command: string])[] {
+  const { run } = shownTrial(finding);
+  if (run === undefined) return [];
+  const command = (name: string, ...flags: readonly string[]): string =>
+    shellWords(['faultline', name, join(directory, run), ...flags]);
+  const name =
+    finding.signature
+      .toLowerCase()
+      .match(/[a-z\d]+/g)
+      ?.slice(0, 4)
+      .join('-')
+      .slice(0, 60) ?? 'finding';
+  return [
+    ...(traitsOf(plan.environment).isDeterministic ? [['Replay', command('replay')] as const] : []),
+    ['Minimize', command('why')],
+    ['Keep', command('keep', '--name', name)],
+  ];
+}
+
+/** The `expectedViolations` entry that accepts the finding for a month. */
+export function acceptingEntry({ signature }: CampaignFinding, { startedAt }: Campaign): string {
+  const until = new Date(Date.parse(startedAt) + acceptedDays * 86_400_000).toJSON()?.slice(0, 10);
+  return JSON.stringify({ signature, reason: 'known bug', until });
+}
+
+export interface Dimension {
+  readonly name: string;
+  /** With the number of trials, the most frequent first. */
+  readonly exercised: readonly (readonly [string, number])[];
+  readonly never: readonly string[];
+}
+
+export function dimensionsOf({ exercised }: Campaign): readonly Dimension[] {
+  return Object.entries(exercised).map(([name, counts]) => {
+    const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
+    return {
+      name,
+      exercised: entries.filter(([, trials]) => trials > 0),
+      never: entries.filter(([, trials]) => trials === 0).map(([each]) => each),
+    };
+  });
+}
+
+/** `faults: 5 of 7 exercised; never: clock, reset`. */
+export function dimensionText({ name, exercised, never }: Dimension): string {
+  const maxNamed = 10;
+  const more = never.length > maxNamed ? ` and ${never.length - maxNamed} more` : '';
+  const missing = never.length === 0 ? '' : `; never: ${never.slice(0, maxNamed).join(', ')}${more}`;
+  return `${name}: ${exercised.length} of ${exercised.length + never.length} exercised${missing}`;
+}
+
+export function notesOf({ notes, trials, startupCrashes, steeredTrials }: Campaign): readonly string[] {
+  const neverStarted = "the store crashed during startup in every trial; check the adapter's start command";
+  const steered = `${plural(steeredTrials, 'trial')} got another seed, to avoid tests that keep hitting a finding`;
+  return [
+    ...notes,
+    ...(trials > 0 && startupCrashes === trials ? [neverStarted] : []),
+    ...(steeredTrials > 0 ? [steered] : []),
+  ];
+}
+
+/** `my-store, sim, seeds 1..`. */
+export function subjectText({ plan: { system, environment, mutant, seeds } }: Campaign): string {
+  return `${system}${mutant === undefined ? '' : ` with the mutant ${mutant}`}, ${environment}, seeds ${seeds}`;
+}

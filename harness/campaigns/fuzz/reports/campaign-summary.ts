@@ -1,0 +1,70 @@
+// A campaign's summary.md, for the CI job page.
+
+import { plural } from '../../../../checkers/plural.ts';
+import {
+  escapedMarkdown,
+  fittingMarkdown,
+  inCode,
+  verdictIcons,
+} from '../../../../reports/files/markdown-text.ts';
+import { shortened } from '../../../../reports/text/safe-text.ts';
+import type { Campaign } from '../campaign.ts';
+import {
+  acceptingEntry,
+  dimensionsOf,
+  dimensionText,
+  findingCommands,
+  findingRemarks,
+  notesOf,
+  occurrenceText,
+  shownTrial,
+  subjectText,
+} from './campaign-facts.ts';
+
+const maxShownFindings = 20;
+
+export function campaignSummary(campaign: Campaign, directory: string): string {
+  const { conclusion, sentence } = campaign.verdict;
+  return fittingMarkdown([
+    `## ${verdictIcons[conclusion]} ${escapedMarkdown(sentence)}`,
+    ...campaignParagraphs(campaign, directory),
+  ]);
+}
+
+/** Everything below the verdict. */
+export function campaignParagraphs(campaign: Campaign, directory: string): readonly string[] {
+  const { findings, withoutVerdict } = campaign;
+  const text = (line: string): string => escapedMarkdown(shortened(line, 2_000));
+  const list = (title: string, items: readonly string[]): readonly string[] =>
+    items.length === 0 ? [] : [`### ${title}`, items.map((item) => `- ${text(item)}`).join('\n')];
+  return [
+    ...findings.slice(0, maxShownFindings).flatMap((finding) => {
+      const isNew = finding.accepted === undefined;
+      const commands = [
+        ...findingCommands(finding, campaign, directory),
+        ['To accept it, add to `expectedViolations`', acceptingEntry(finding, campaign)] as const,
+      ];
+      return [
+        `### ${isNew ? '❌' : '✅ known:'} ${inCode(finding.signature)}`,
+        text(shownTrial(finding).sentence),
+        text([occurrenceText(finding, campaign), ...findingRemarks(finding, campaign)].join('; ')),
+        ...(isNew ? [commands.map(([label, command]) => `- ${label}: ${inCode(command)}`).join('\n')] : []),
+      ];
+    }),
+    ...(findings.length > maxShownFindings
+      ? [`${findings.length - maxShownFindings} more in report.html.`]
+      : []),
+    ...list(
+      'Trials without a verdict',
+      withoutVerdict.map(
+        ({ trials, example }) =>
+          `${plural(trials, 'trial')}, such as seed ${example.seed}: ${example.sentence}`,
+      ),
+    ),
+    ...list('What was fuzzed', [
+      subjectText(campaign),
+      ...dimensionsOf(campaign).map(dimensionText),
+      ...notesOf(campaign),
+    ]),
+  ];
+}

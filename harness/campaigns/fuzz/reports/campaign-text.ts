@@ -1,0 +1,66 @@
+// A campaign's terminal summary, in 80 columns: its findings, the trials without a verdict, and what was exercised.
+
+import { join } from 'node:path';
+import { plural } from '../../../../checkers/plural.ts';
+import { safeLine, shortened, singleLine } from '../../../../reports/text/safe-text.ts';
+import { wrappedText } from '../../../../reports/text/wrap-text.ts';
+import { type Campaign, type CampaignFinding } from '../campaign.ts';
+import {
+  dimensionsOf,
+  dimensionText,
+  findingCommands,
+  findingRemarks,
+  notesOf,
+  occurrenceText,
+  shownTrial,
+} from './campaign-facts.ts';
+
+const width = 80;
+const maxShown = 5;
+
+/** Has no trailing newline. */
+export function campaignText(campaign: Campaign, directory: string): string {
+  return [
+    ...campaignDetails(campaign, directory),
+    '',
+    wrappedText(safeLine(campaign.verdict.sentence), width),
+    `Report: ${directory}/report.html`,
+  ].join('\n');
+}
+
+/** The lines above the verdict. Each paragraph starts with an empty line. */
+export function campaignDetails(campaign: Campaign, directory: string): readonly string[] {
+  const { findings, withoutVerdict } = campaign;
+  const reasons = withoutVerdict
+    .slice(0, maxShown)
+    .flatMap(({ trials, example: { seed, sentence, run } }) => [
+      indented(`${plural(trials, 'trial')}, such as seed ${seed}: ${sentence}`),
+      ...(run === undefined ? [] : [`  Report: ${join(directory, run)}/report.html`]),
+    ]);
+  const paragraphs = [
+    ...findings.slice(0, maxShown).map((finding) => findingLines(finding, campaign, directory)),
+    findings.length > maxShown
+      ? [`${plural(findings.length - maxShown, 'more finding')} in the report.`]
+      : [],
+    reasons.length === 0 ? [] : ['Without a verdict:', ...reasons],
+    dimensionsOf(campaign).map((dimension) => wrappedText(safeLine(dimensionText(dimension)), width)),
+    notesOf(campaign).map((note) => wrappedText(`Note: ${safeLine(note)}`, width)),
+  ];
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+}
+
+function findingLines(finding: CampaignFinding, campaign: Campaign, directory: string): readonly string[] {
+  const isNew = finding.accepted === undefined;
+  return [
+    `${isNew ? 'Finding' : 'Known finding'} ${safeLine(finding.signature)}`,
+    indented(shownTrial(finding).sentence),
+    indented([occurrenceText(finding, campaign), ...findingRemarks(finding, campaign)].join('; ')),
+    ...(isNew ? findingCommands(finding, campaign, directory) : []).map(
+      ([label, command]) => `  ${`${label}:`.padEnd(10)}${singleLine(command)}`,
+    ),
+  ];
+}
+
+function indented(text: string): string {
+  return wrappedText(`  ${safeLine(shortened(text, 400))}`, width);
+}

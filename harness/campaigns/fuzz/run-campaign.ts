@@ -1,0 +1,134 @@
+// Runs a fuzz campaign into its directory, for `faultline fuzz` and for a gate.
+
+import { createHash } from 'node:crypto';
+import { safeLine, shortened } from '../../../reports/text/safe-text.ts';
+import { defined } from '../../core/defined.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
+import { UsageError } from '../../core/errors.ts';
+import type { StatusLine } from '../../terminal/status-line.ts';
+import { acceptanceOf, type ExpectedViolation, isAbout, today } from '../runner/expected-violations.ts';
+import type { Campaign } from './campaign.ts';
+import { CampaignProgress } from './campaign-progress.ts';
+import { CampaignRecorder } from './campaign-recorder.ts';
+import { fuzz } from './fuzz-loop.ts';
+import { type FuzzOptions, type FuzzPlan, fuzzPlan } from './fuzz-plan.ts';
+import type { FuzzTarget } from './fuzz-target.ts';
+import { type CampaignPlan, type TrialLine, withoutVerdict } from './trial-line.ts';
+
+/** A campaign whose options are valid, and that has not started. */
+export interface PreparedCampaign extends AsyncDisposable {
+  readonly plan: FuzzPlan;
+  readonly target: FuzzTarget;
+  readonly described: CampaignPlan;
+  readonly expected: readonly ExpectedViolation[];
+}
+
+export interface CampaignRun {
+  readonly signal: AbortSignal;
+  readonly status: StatusLine;
+  /** Replaces the plan's time limit if it is shorter. */
+  readonly maxMs?: number;
+  readonly onTrial?: (line: TrialLine) => void;
+}
+
+const storeFlags = ['workload', 'nemesis', 'nodes', 'settings', 'consistency', 'allow', 'trial-cpu'] as const;
+
+/** Throws UsageError. */
+export async function prepareCampaign(
+  options: FuzzOptions,
+  expected: readonly ExpectedViolation[],
+): Promise<PreparedCampaign> {
+  const plan = fuzzPlan(options);
+  const target = await targetOf(options, plan, expected.length > 0);
+  const { environment, mutant, minTrials, shard, firstSeed, lastSeed } = plan;
+  const seeds = `${firstSeed}..${Number.isFinite(lastSeed) ? lastSeed : ''}`;
+  const shared = { system: target.system, environment, ...defined({ mutant }), seeds, minTrials };
+  const identity = JSON.stringify([shared, target.space, shard.count, options.consistency, options.allow]);
+  const id = createHash('sha256').update(identity).digest('hex').slice(0, 12);
+  const described = { ...shared, id, ...(shard.count > 1 && { shard }), space: target.space };
+  return { plan, target, described, expected, [Symbol.asyncDispose]: () => target[Symbol.asyncDispose]() };
+}
+
+async function targetOf(
+  options: FuzzOptions,
+  plan: FuzzPlan,
+  hasKnownFindings: boolean,
+): Promise<FuzzTarget> {
+  const { system = 'register' } = options;
+  if (options['base-image'] !== undefined && traitsOf(plan.environment).runsLocally)
+    throw new UsageError('--base-image needs --env docker');
+  if (options.system !== undefined || !traitsOf(plan.environment).isDeterministic) {
+    const { storeTarget } = await import('./store/store-target.ts');
+    return storeTarget({ ...options, system, env: plan.environment }, plan, hasKnownFindings);
+  }
+  const misplaced = storeFlags.find((flag) => options[flag] !== undefined);
+  if (misplaced !== undefined)
+    throw new UsageError(`--${misplaced} needs --system to apply to a fuzz campaign`);
+  return (await import('./register-target.ts')).registerTarget(plan);
+}
+
+export async function runCampaign(
+  prepared: PreparedCampaign,
+  directory: string,
+  { signal, status, maxMs = Infinity, onTrial }: CampaignRun,
+): Promise<Campaign> {
+  const { plan, target, described } = prepared;
+  const recorder = new CampaignRecorder(directory, described, () => target.notes);
+  for (const line of introduction(prepared, directory)) status.print(line);
+  using progress = new CampaignProgress(status, () => recorder.result());
+  // A second Ctrl-C exits at once.
+  const writeAtExit = (): void => void recorder.write(signal.aborted ? 'interrupted' : undefined);
+  process.on('exit', writeAtExit);
+  try {
+    const limited = { ...plan, timeLimitMs: Math.min(plan.timeLimitMs, maxMs) };
+    const ended = await fuzz(target, limited, {
+      signal,
+      onStart: progress.onStart,
+      withAcceptance: (line) => withAcceptance(line, prepared),
+      async record(trial, ran, isFromCorpus) {
+        const { line, fresh } = await recorder.record(trial, ran, isFromCorpus);
+        onTrial?.(line);
+        const news = fresh.map(
+          ({ sentence, accepted }) =>
+            `${accepted === undefined ? 'violation' : 'known violation'}: ${sentence}`,
+        );
+        const problem = line.finding?.kind === 'harness' ? line.finding.summary : line.note;
+        if (problem !== undefined && (line.run !== undefined || line.finding !== undefined))
+          news.push(withoutVerdict(problem));
+        const repeats =
+          line.repeats === undefined ? '' : line.repeats ? ' [repeats]' : ' [the rerun differed]';
+        for (const text of news)
+          status.print(`seed ${line.seed}: ${safeLine(shortened(text, 400))}${repeats}`);
+      },
+    });
+    return recorder.write(ended);
+  } finally {
+    process.off('exit', writeAtExit);
+    status.clear();
+  }
+}
+
+function introduction({ plan, target }: PreparedCampaign, directory: string): readonly string[] {
+  const { workloads = [], faults = [] } = target.space;
+  const saved = target.corpus.length;
+  return [
+    `Fuzzing ${safeLine(target.system)} (${plan.environment}); results in ${directory}`,
+    `workloads: ${workloads.join(', ')}; faults: ${faults.join(', ') || 'none'}`,
+    ...target.notes,
+    ...(saved === 0 ? [] : [`starting with the corpus: ${saved} in ${plan.corpus}`]),
+  ];
+}
+
+function withAcceptance(line: TrialLine, { expected, described }: PreparedCampaign): TrialLine {
+  const { violations, workload = '', faults = [] } = line;
+  if (violations === undefined) return line;
+  const known = expected.filter((entry) => isAbout(entry, { ...described, workload, faults }));
+  return {
+    ...line,
+    violations: violations.map((violation) => {
+      const { isAccepted, note, entries } = acceptanceOf({ violations: [violation] }, known, today());
+      if (note === undefined || entries !== undefined) return violation;
+      return { ...violation, ...(isAccepted ? { accepted: note } : { expired: note }) };
+    }),
+  };
+}

@@ -1,0 +1,68 @@
+// Steers a campaign away from tests that keep hitting a known finding. It knows a test only by its features, such as
+// `nemesis=kill` or `workload=set`, so it does not depend on how tests are drawn. Pure.
+
+import { Stream } from '../../core/random.ts';
+
+interface Drawn {
+  readonly seed: number;
+  readonly features: readonly string[];
+}
+
+/** A replaced seed gets this added. It is prime, so that anything that rotates with the seed changes. */
+const seedOffset = 1_000_000_007;
+const maxReplacements = 8;
+/** Even a feature that always hits a finding keeps this share of its trials, because it may expose other bugs too. */
+const minKeptShare = 0.1;
+const minHits = 2;
+const minHitRate = 0.3;
+
+export class Steering {
+  #trials = 0;
+  readonly #trialsByFeature = new Map<string, number>();
+  readonly #hits = new Map<string, { total: number; readonly byFeature: Map<string, number> }>();
+
+  /** `signatures`: the findings of this trial that later trials should avoid. */
+  observe(features: readonly string[], signatures: readonly string[]): void {
+    this.#trials++;
+    count(this.#trialsByFeature, features);
+    for (const signature of signatures) {
+      const hits = this.#hits.get(signature) ?? { total: 0, byFeature: new Map<string, number>() };
+      this.#hits.set(signature, hits);
+      hits.total++;
+      count(hits.byFeature, features);
+    }
+  }
+
+  /** The test of this seed, or that of another seed if this one would probably hit a known finding. */
+  choose<Test extends Drawn>(seed: number, draw: (seed: number) => Test): Test {
+    const original = draw(seed);
+    let test = original;
+    for (let round = 1; round <= maxReplacements; round++) {
+      const luck = Stream.of(test.seed).fork('steering').draw(0);
+      if (luck >= this.#risk(test.features) * (1 - minKeptShare)) return test;
+      const next = seed + round * seedOffset;
+      if (!Number.isSafeInteger(next)) break;
+      test = draw(next);
+    }
+    return original;
+  }
+
+  /** The highest hit rate among the features with which a finding is at least twice as likely as without. */
+  #risk(features: readonly string[]): number {
+    const rates = [...this.#hits.values()].flatMap(({ total, byFeature }) =>
+      features.map((feature) => {
+        const hits = byFeature.get(feature) ?? 0;
+        const trials = this.#trialsByFeature.get(feature) ?? 0;
+        const others = this.#trials - trials;
+        if (hits < minHits || others === 0) return 0;
+        const rate = hits / trials;
+        return rate >= minHitRate && rate >= (2 * (total - hits)) / others ? rate : 0;
+      }),
+    );
+    return Math.max(0, ...rates);
+  }
+}
+
+function count(counts: Map<string, number>, names: readonly string[]): void {
+  for (const name of new Set(names)) counts.set(name, (counts.get(name) ?? 0) + 1);
+}

@@ -1,0 +1,83 @@
+// Runs trials in the simulator for Linux binaries, each within a CPU limit.
+
+import { join } from 'node:path';
+import { EnvironmentError } from '../../../core/errors.ts';
+import { formatDurationMs } from '../../../plan/flags/duration.ts';
+import { exitCodes } from '../../../run/exit-codes.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+import { CpuLimit, defaultCpuTimeoutMs } from '../../simulation/cpu-limit.ts';
+import { saveCalls } from '../../simulation/saved-calls.ts';
+import { simulateStore } from '../../simulation/simulate-store.ts';
+import type { Execution, TrialExecutor } from './store-trial.ts';
+
+export class SimulatedTrials implements TrialExecutor {
+  readonly #maxCpuMs: number | undefined;
+  readonly #finishedCpuMs: number[] = [];
+  /** The signatures that have been reproduced. A rerun costs a trial, so each gets only one. */
+  readonly #repeated = new Set<string>();
+
+  /** Without `maxCpuMs`, the limit follows the cost of the trials so far. */
+  constructor(maxCpuMs: number | undefined) {
+    this.#maxCpuMs = maxCpuMs;
+  }
+
+  async run(
+    _argv: readonly string[],
+    plan: TestPlan,
+    scratch: string,
+    signal: AbortSignal,
+  ): Promise<Execution> {
+    const maxCpuMs = this.#maxCpuMs ?? defaultCpuTimeoutMs(this.#finishedCpuMs);
+    let lastLine = '';
+    const simulation = {
+      plan: plan.summary,
+      directory: process.cwd(),
+      onLine: (line: string) => void (lastLine = line),
+    };
+    using limit = new CpuLimit(maxCpuMs);
+    const {
+      folder: directory,
+      exitCode,
+      facts,
+    } = await simulateStore({
+      ...simulation,
+      out: scratch,
+      signal: AbortSignal.any([signal, limit.signal]),
+      onSpawn: limit.watch,
+    });
+    const isOverLimit = limit.signal.aborted;
+    if (!isOverLimit) this.#finishedCpuMs.push(limit.usedMs);
+    const stopped = `stopped at the CPU limit of ${formatDurationMs(maxCpuMs)}; raise it with --trial-cpu`;
+    if (directory === undefined)
+      throw new EnvironmentError(
+        isOverLimit ? stopped : lastLine || `the simulation exited with code ${exitCode}`,
+      );
+    const repeat = async (signatures: readonly string[]): Promise<boolean | undefined> => {
+      if (isOverLimit || signal.aborted || facts === undefined) return undefined;
+      if (signatures.every((signature) => this.#repeated.has(signature))) return undefined;
+      const trace = join(scratch, 'calls.txt');
+      // An error in the rerun must not hide the violation.
+      const again = await simulateStore({ ...simulation, signal, out: join(scratch, 'again'), trace }).catch(
+        () => undefined,
+      );
+      if (again?.facts?.hash !== facts.hash) return signal.aborted || again === undefined ? undefined : false;
+      await saveCalls(trace, directory);
+      for (const signature of signatures) this.#repeated.add(signature);
+      return true;
+    };
+    return {
+      directory,
+      isValid: exitCode === exitCodes.valid,
+      digest: facts?.hash ?? '',
+      simulatedMs: facts?.simulatedMs ?? 0,
+      events: facts?.calls ?? 0,
+      ...(isOverLimit && { stopped }),
+      repeat,
+    };
+  }
+
+  /** Each trial ends its own processes. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return Promise.resolve();
+  }
+}

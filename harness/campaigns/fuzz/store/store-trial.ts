@@ -1,0 +1,137 @@
+// One trial of a store: runs its test in a temporary directory, and turns the run into the trial's line.
+
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
+import { writeReports } from '../../../check/write-reports.ts';
+import { defined } from '../../../core/defined.ts';
+import { traitsOf } from '../../../core/environment-traits.ts';
+import { EnvironmentError } from '../../../core/errors.ts';
+import { isCoverage } from '../../../run/assertions/assertions.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import { readSavedAssertions } from '../../../run/run-directory/read-run.ts';
+import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
+import { countInvocations } from '../../../run/run-state.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+import { onePerSignature, violationsOf } from '../../runner/attempt.ts';
+import { checkSimulation } from '../../simulation/simulate-store.ts';
+import { copyRun } from '../campaign-directory.ts';
+import type { FinishedTrial } from '../fuzz-target.ts';
+import type { TrialLine } from '../trial-line.ts';
+import type { SeededTest } from './kept-seeds.ts';
+import { planOf } from './store-search.ts';
+
+/** Runs the tests of trials, in the simulator or in worker processes. */
+export interface TrialExecutor extends AsyncDisposable {
+  /** Writes below `scratch`. Throws EnvironmentError if the test left no run. */
+  run(argv: readonly string[], plan: TestPlan, scratch: string, signal: AbortSignal): Promise<Execution>;
+}
+
+export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'events'> {
+  /** The run directory. */
+  readonly directory: string;
+  readonly isValid: boolean;
+  /** Why the executor stopped the test. */
+  readonly stopped?: string;
+  /** Reruns a test with these violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
+  readonly repeat?: (signatures: readonly string[]) => Promise<boolean | undefined>;
+}
+
+export async function runStoreTrial(
+  { seed, words }: SeededTest,
+  executor: TrialExecutor,
+  corpus: string,
+  signal: AbortSignal,
+): Promise<FinishedTrial> {
+  const plan = await planOf(words);
+  const scratch = await mkdtemp(join(tmpdir(), 'faultline-fuzz-'));
+  const removal = { [Symbol.asyncDispose]: () => rm(scratch, { recursive: true, force: true }) };
+  const settings = Object.entries(plan.settings ?? {}).map(([name, value]) => `${name}=${value}`);
+  const drawn = {
+    seed,
+    workload: plan.summary.workload,
+    faults: plan.faults,
+    ...(settings.length > 0 && { settings }),
+  };
+  try {
+    const execution = await executor.run(words, plan, scratch, signal);
+    const { directory, digest, simulatedMs, events } = execution;
+    const line = {
+      ...drawn,
+      digest,
+      simulatedMs,
+      events,
+      isUnknown: false,
+      ...(await coverageOf(directory)),
+    };
+    if (execution.isValid) return { line, ...removal };
+    const run = await checkSimulation(directory, plan);
+    const saveRun = async (to: string): Promise<void> => {
+      await copyRun(directory, to);
+      // Checked again, so that the reports name files in the new directory.
+      await writeReports(await checkSimulation(to, plan), openRunDirectory(to), () => {});
+    };
+    const addToCorpus = async (): Promise<string> => {
+      const to = makeRunDirectory(corpus, plan.summary.name, new Date());
+      await saveRun(to);
+      return to;
+    };
+    return { line: { ...line, ...(await outcomeOf(run, execution)) }, saveRun, addToCorpus, ...removal };
+  } catch (error) {
+    await removal[Symbol.asyncDispose]();
+    if (!(error instanceof EnvironmentError)) throw error;
+    const finding = { kind: 'harness', summary: error.message } as const;
+    return {
+      line: { ...drawn, digest: '', simulatedMs: 0, events: 0, isUnknown: false, finding },
+      ...removal,
+    };
+  }
+}
+
+async function outcomeOf(run: TestRun, { stopped, repeat }: Execution): Promise<Partial<TrialLine>> {
+  const { conclusion, sentence } = run.verdict;
+  if (conclusion === 'valid' || missedMutant(run)) return {};
+  if (conclusion === 'harness-failure' && stopped === undefined)
+    return { finding: { kind: 'harness', summary: sentence } };
+  if (conclusion !== 'violation') return { isUnknown: true, note: stopped ?? sentence };
+  const violations = onePerSignature(violationsOf(run.result));
+  const repeats = await repeat?.(violations.map(({ signature }) => signature));
+  const remark = repeats === undefined ? 'not repeated' : repeats ? 'repeats' : 'the rerun differed';
+  const operations = countInvocations(run.history);
+  const applied = faultCalls(run.history).filter(({ outcome }) => outcome.status === 'applied');
+  const unusedFaults = run.plan.faults
+    .filter(({ from }) => !applied.some(({ f }) => from.includes(f)))
+    .map(({ name }) => name);
+  return {
+    finding: {
+      kind: 'violation',
+      summary: `${sentence} [${traitsOf(run.plan.environment).isDeterministic ? remark : 'not deterministic'}]`,
+    },
+    violations,
+    operations,
+    ...defined({ repeats }),
+    ...(unusedFaults.length > 0 && { unusedFaults }),
+    ...(operations === 0 &&
+      run.result.parts?.['crashes']?.validity === 'invalid' && { crashedAtStartup: true }),
+  };
+}
+
+/** A run with a mutant is never valid, but a trial that misses the bug has still checked everything. */
+function missedMutant({ plan, result, verdict }: TestRun): boolean {
+  return (
+    plan.mutant !== undefined &&
+    verdict.conclusion === 'unknown' &&
+    result.validity === 'valid' &&
+    !verdict.partial
+  );
+}
+
+async function coverageOf(directory: string): Promise<Pick<TrialLine, 'coverage'>> {
+  const goals = (await readSavedAssertions(directory)).filter(isCoverage);
+  // Covered ones come last, and win over others with the same message.
+  const entries = goals
+    .toSorted((a, b) => a.passes - b.passes)
+    .map(({ message, passes }) => [message, passes > 0]);
+  return goals.length === 0 ? {} : { coverage: Object.fromEntries(entries) };
+}

@@ -1,0 +1,36 @@
+// Runs trials as a gate runs its tests, each in a worker process. This is how trials run in real time.
+
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { EnvironmentError } from '../../../core/errors.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+import { TestRunner } from '../../runner/test-runner.ts';
+import type { Execution, TrialExecutor } from './store-trial.ts';
+
+export class WorkerTrials implements TrialExecutor {
+  readonly #runner = new TestRunner();
+
+  async run(
+    words: readonly string[],
+    { summary }: TestPlan,
+    scratch: string,
+    signal: AbortSignal,
+  ): Promise<Execution> {
+    // The name is short, because node data lives below it, and the path of a Unix socket is limited to 107 bytes.
+    const test = { name: 'trial', system: summary.system.name, environment: summary.environment, words };
+    let attempt = await this.#runner.run(test, scratch, signal);
+    // In real time a harness failure can be bad luck, such as a port that was taken.
+    if (attempt.conclusion === 'harness-failure' && !signal.aborted)
+      attempt = await this.#runner.run(test, scratch, signal);
+    if (attempt.folder === undefined) {
+      const output = await readFile(join(scratch, test.name, 'output.txt'), 'utf8').catch(() => '');
+      throw new EnvironmentError(output.trim().split('\n').at(-1) || attempt.sentence);
+    }
+    const directory = join(scratch, attempt.folder);
+    return { directory, isValid: attempt.conclusion === 'valid', digest: '', simulatedMs: 0, events: 0 };
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#runner[Symbol.asyncDispose]();
+  }
+}

@@ -1,0 +1,102 @@
+// The result of one trial: a line of `faultline fuzz --json` and of a campaign's trials.jsonl.
+
+import * as v from 'valibot';
+import { sentenceParts } from '../../../reports/model/sentence-parts.ts';
+import { stableLine } from '../../core/process/crash-site.ts';
+import { findingShape } from './corpus.ts';
+
+const optional = v.exactOptional;
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(1));
+
+/** What a campaign was asked to do. */
+export const campaignPlanShape = v.object({
+  system: v.string(),
+  environment: v.string(),
+  mutant: optional(v.string()),
+  /** Such as `1..` or `1..100`. */
+  seeds: v.string(),
+  minTrials: count,
+  /** Equal for the shards of one campaign. */
+  id: v.string(),
+  shard: optional(v.object({ index: count, count })),
+  /** By dimension, such as `faults`: everything that trials can draw. */
+  space: v.record(v.string(), v.pipe(v.array(v.string()), v.readonly())),
+});
+
+export type CampaignPlan = Readonly<v.InferOutput<typeof campaignPlanShape>>;
+
+const violationShape = v.object({
+  signature: v.string(),
+  /** The kind, for `expectedViolations`. */
+  shape: optional(v.string()),
+  sentence: v.string(),
+  /** Set if the configuration accepts it: until when, and why. */
+  accepted: optional(v.string()),
+  /** Set if the configuration accepted it until an earlier day. */
+  expired: optional(v.string()),
+});
+
+export const trialLineShape = v.object({
+  seed: v.number(),
+  /** Equal for identical runs; empty in real time. */
+  digest: v.string(),
+  simulatedMs: v.optional(v.number(), 0),
+  events: v.optional(v.number(), 0),
+  /** The trial found nothing, and is not valid either. */
+  isUnknown: v.optional(v.boolean(), false),
+  /** The worst violation, or a harness failure. */
+  finding: optional(findingShape),
+  /** One for each signature. */
+  violations: optional(v.pipe(v.array(violationShape), v.readonly())),
+  /** Why the trial has no verdict. */
+  note: optional(v.string()),
+  /** The path of its copy in the corpus. */
+  kept: optional(v.string()),
+  /** Its run directory, relative to the campaign's. Only the examples of a campaign remain there. */
+  run: optional(v.string()),
+  /** Whether a rerun was identical; absent if there was no complete rerun. */
+  repeats: optional(v.boolean()),
+  /** A node crashed before the cluster was ready. */
+  crashedAtStartup: optional(v.boolean()),
+  operations: optional(v.number()),
+  /** When it ended, counted from the start of the campaign. */
+  atMs: optional(v.number()),
+  workload: optional(v.string()),
+  faults: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** Those of `faults` that never took effect, for example because the trial ended early. */
+  unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** Such as `sync=false`. */
+  settings: optional(v.pipe(v.array(v.string()), v.readonly())),
+  /** By message, whether the trial covered a `sometimes` or `reachable` assertion of the store. */
+  coverage: optional(v.record(v.string(), v.boolean())),
+  /** The seed that this one replaced, because that drew a test likely to hit a known finding. */
+  replaces: optional(v.number()),
+  /** On a shard's first line. Earlier versions did not write it. */
+  campaign: optional(campaignPlanShape),
+  /** On the last line of a shard that ran to its end: how many lines it has. */
+  totalTrials: optional(v.number()),
+});
+
+export type TrialLine = Readonly<v.InferOutput<typeof trialLineShape>>;
+export type TrialViolation = Readonly<v.InferOutput<typeof violationShape>>;
+
+/** Lines of earlier versions have only a summary, so their signature is its beginning. */
+export function violationsOf({ violations, finding }: TrialLine): readonly TrialViolation[] {
+  if (violations !== undefined) return violations;
+  if (finding === undefined || finding.kind === 'harness') return [];
+  const sentence = withoutVerdict(finding.summary);
+  return [{ signature: stableLine(sentence.split(/: | on key /)[0] ?? ''), sentence }];
+}
+
+/** Why the trial has no verdict, in words that similar trials share; undefined if it has one. */
+export function missingVerdictReason({ isUnknown, finding, note }: TrialLine): string | undefined {
+  if (finding === undefined ? !isUnknown : finding.kind !== 'harness') return undefined;
+  const text = withoutVerdict(finding?.summary ?? note ?? 'no reason was recorded');
+  return stableLine(text.split('; ')[0] ?? '');
+}
+
+/** A verdict's sentence without `INVALID: ` and the run's circumstances. */
+export function withoutVerdict(sentence: string): string {
+  const { claim, joint, story } = sentenceParts(sentence);
+  return claim + joint + story;
+}

@@ -1,0 +1,94 @@
+// The `fuzz` entry of a configuration file: the campaign that the gate runs, and the defaults of `faultline fuzz`.
+
+import { dirname, relative, resolve } from 'node:path';
+import { defined } from '../../core/defined.ts';
+import { UsageError } from '../../core/errors.ts';
+import { testConfigShape } from '../../plan/config/config-shape.ts';
+import { flagsFromConfig } from '../../plan/settings/config-flags.ts';
+import type { Kind } from '../../plan/settings/value-types.ts';
+import { defaultCorpus, type FuzzOptions } from '../fuzz/fuzz-plan.ts';
+import type { GateConfig, GateTest } from './gate-config.ts';
+import { systemFromHere } from './system-from-here.ts';
+
+/** The options of `faultline fuzz`. */
+export interface FuzzConfig
+  extends Pick<GateTest, 'settings' | 'consistency' | 'allow' | 'mutant' | 'baseImage'> {
+  /** How long to run, such as `5m`. */
+  readonly for?: string;
+  /** With fewer trials that reach a verdict, the gate is unknown. */
+  readonly minTrials?: number;
+  /** Such as `1..`, `1..100` or `random`. */
+  readonly seeds?: string;
+  /** A system name, or an adapter path relative to the configuration file. Default: the system of the tests. */
+  readonly system?: string;
+  /** `sim` (the default), `local` or `docker`. */
+  readonly environment?: string;
+  readonly workload?: string;
+  /** The faults to draw from. */
+  readonly nemesis?: readonly string[];
+  readonly nodes?: number;
+  /** CPU time limit per trial, such as `1m`. */
+  readonly trialCpu?: string;
+  readonly jobs?: number;
+  readonly untilFailure?: boolean;
+  /** Relative to the configuration file. */
+  readonly corpus?: string;
+}
+
+export const fuzzShape = {
+  for: ['text'],
+  minTrials: ['a number'],
+  seeds: ['text'],
+  system: ['text'],
+  environment: ['text'],
+  workload: ['text'],
+  nemesis: ['an array'],
+  nodes: ['a number'],
+  trialCpu: ['text'],
+  jobs: ['a number'],
+  untilFailure: ['true or false'],
+  corpus: ['text'],
+  settings: testConfigShape.settings,
+  consistency: testConfigShape.consistency,
+  allow: testConfigShape.allow,
+  mutant: testConfigShape.mutant,
+  baseImage: testConfigShape.baseImage,
+} as const satisfies Record<keyof FuzzConfig, readonly Kind[]>;
+
+/**
+ * The options with paths relative to the working directory. `system` overrides the configured one. Throws UsageError if the
+ * system to fuzz is ambiguous.
+ */
+export function fuzzOptionsOf(config: GateConfig, path: string, system?: string): FuzzOptions {
+  const entry = config.fuzz ?? {};
+  const fuzz = (system ?? entry.system) === undefined ? { ...storeOfTests(config, path), ...entry } : entry;
+  const { settings, consistency, allow, mutant, baseImage } = fuzz;
+  const flags = flagsFromConfig(defined({ settings, consistency, allow, mutant, baseImage }));
+  return {
+    ...(flags as FuzzOptions),
+    for: fuzz.for,
+    'min-trials': fuzz.minTrials,
+    seeds: fuzz.seeds,
+    system: system ?? (fuzz.system && systemFromHere(fuzz.system, dirname(path))),
+    env: fuzz.environment,
+    workload: fuzz.workload,
+    nemesis: fuzz.nemesis && (fuzz.nemesis.join(',') || 'none'),
+    nodes: fuzz.nodes,
+    'trial-cpu': fuzz.trialCpu,
+    jobs: fuzz.jobs,
+    'until-failure': fuzz.untilFailure,
+    corpus: relative('.', resolve(dirname(path), fuzz.corpus ?? defaultCorpus)) || '.',
+  };
+}
+
+/** The tests' store and its guarantees. Fuzzing the built-in register in its place would prove nothing. */
+function storeOfTests({ tests = {} }: GateConfig, path: string): FuzzConfig {
+  const named = Object.values(tests).filter(({ system, bin }) => (system ?? bin) !== undefined);
+  const systems = new Set(named.flatMap(({ system }) => system ?? []));
+  const [system] = systems;
+  if (named.length === 0) return {};
+  if (system === undefined || systems.size > 1)
+    throw new UsageError(`${path}: cannot tell which system to fuzz; set fuzz.system, or pass --system`);
+  const { consistency, allow, nodes } = named[0] as GateTest;
+  return { system, ...defined({ consistency, allow }), ...(nodes === 1 && { nodes }) };
+}

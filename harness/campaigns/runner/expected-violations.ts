@@ -1,0 +1,106 @@
+// Decides whether the configuration accepts a run's violations. Each kind or signature needs its own entry.
+
+import { type Attempt, signatureOf, type Violation } from './attempt.ts';
+
+/** A known violation. It applies to tests and fuzz trials that match all of the given properties. */
+export interface ExpectedViolation {
+  readonly test?: string;
+  readonly workload?: string;
+  readonly system?: string;
+  readonly environment?: string;
+  readonly fault?: string;
+  /** The kind of violation, such as `stale-read` or `crashes`. Without it and `signature`, only reads of old values are accepted. */
+  readonly kind?: string;
+  /** One finding as a campaign names it, such as `crash: panic: no snapshot`. */
+  readonly signature?: string;
+  readonly reason: string;
+  /** The last day on which it is accepted, such as 2027-03-31. */
+  readonly until: string;
+}
+
+export interface Acceptance {
+  readonly isAccepted: boolean;
+  readonly note?: string;
+  /** Entries for the configuration file that would accept the rest. */
+  readonly entries?: readonly ExpectedViolation[];
+}
+
+/** What an entry can select. */
+export interface Selectable {
+  readonly test?: string;
+  readonly workload: string;
+  readonly system: string;
+  readonly environment: string;
+  readonly faults: readonly string[];
+}
+
+/**
+ * The kinds that an entry without `kind` accepts, for compatibility with older configurations. Anything worse, such as data
+ * loss, must be named.
+ */
+const oldValues: readonly string[] = ['stale-read', 'reads-backwards'];
+
+export function today(): string {
+  return new Date().toISOString().slice(0, 10);
+}
+
+export function isAbout(known: ExpectedViolation, test: Selectable): boolean {
+  return (
+    (['test', 'workload', 'system', 'environment'] as const).every(
+      (name) => known[name] === undefined || known[name] === test[name],
+    ) &&
+    (known.fault === undefined || test.faults.includes(known.fault))
+  );
+}
+
+/** `known`: the entries that match the test. `day` is today's ISO date. */
+export function acceptanceOf(
+  { violations }: Pick<Attempt, 'violations'>,
+  known: readonly ExpectedViolation[],
+  day: string,
+): Acceptance {
+  // Earlier versions did not record some violations.
+  const found = violations.length === 0 ? [undefined] : violations;
+  const current = known.filter(({ until }) => day <= until);
+  const missing = found.filter((each) => !current.some((entry) => accepts(entry, each)));
+  if (missing.length === 0) {
+    const used = current.filter((entry) => found.some((each) => accepts(entry, each)));
+    return { isAccepted: true, note: used.map(acceptanceNote).join('; ') };
+  }
+  const past = known.find((entry) => day > entry.until && missing.some((each) => accepts(entry, each)));
+  if (past !== undefined)
+    return { isAccepted: false, note: `was accepted until ${past.until}: ${past.reason}` };
+  const [entry] = current;
+  if (entry === undefined) return { isAccepted: false };
+  const { reason, until, kind: _kind, signature, ...about } = entry;
+  const nameOf = (each: Violation) => (signature === undefined ? (each.shape ?? 'other') : signatureOf(each));
+  const others = [...new Set(missing.filter((each) => each !== undefined).map(nameOf))];
+  return {
+    isAccepted: false,
+    note: `the expected violation "${reason}" does not cover ${others.join(', ') || 'this kind of violation'}`,
+    entries: others.map((name) => ({
+      ...about,
+      ...(signature === undefined ? { kind: name } : { signature: name }),
+      reason,
+      until,
+    })),
+  };
+}
+
+export function acceptanceNote({ until, reason }: ExpectedViolation): string {
+  return `accepted until ${until}: ${reason}`;
+}
+
+function accepts({ kind, signature }: ExpectedViolation, violation: Violation | undefined): boolean {
+  if (violation === undefined) return kind === undefined && signature === undefined;
+  const { shape = 'other' } = violation;
+  if (signature !== undefined && signature !== signatureOf(violation)) return false;
+  if (kind === undefined) return signature !== undefined || oldValues.includes(shape);
+  // Also accept the spelling used in verdicts: `stale read`.
+  return kind.replaceAll(' ', '-') === shape;
+}
+
+/** Entries to paste into the configuration file, one per line. */
+export function entryLines(entries: readonly ExpectedViolation[] = []): readonly string[] {
+  return entries.map((entry) => JSON.stringify(entry));
+}

@@ -1,0 +1,134 @@
+// Plans a gate from its flags, the configuration file and the saved findings.
+
+import { randomInt } from 'node:crypto';
+import { dirname } from 'node:path';
+import { testsOfFinding } from '../../campaigns/gate/findings/finding-tests.ts';
+import {
+  findingsDirectory,
+  type NamedFinding,
+  readFindings,
+} from '../../campaigns/gate/findings/findings-directory.ts';
+import { type Gate, gateFormat, type TestCase } from '../../campaigns/gate/gate.ts';
+import { simulatorFallback } from '../../campaigns/gate/gate-campaign.ts';
+import { type GateConfig, matrixOf, policyOf, refuseWrongImage } from '../../campaigns/gate/gate-config.ts';
+import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
+import type { Matrix } from '../../campaigns/gate/matrix.ts';
+import { planTests } from '../../campaigns/gate/plan-tests.ts';
+import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
+import { defined } from '../../core/defined.ts';
+import { UsageError } from '../../core/errors.ts';
+import { unknownName } from '../../core/unknown-name.ts';
+import { configOfFinding } from '../../plan/faults/saved-finding.ts';
+import {
+  defaultMatrix,
+  type GateArguments,
+  type GateSettings,
+  givenTestFlags,
+  withFlags,
+} from './gate-arguments.ts';
+import { campaignFlags, gateFuzzOptions } from './gate-fuzz-options.ts';
+
+export interface LoadedConfig {
+  readonly path: string;
+  readonly config: GateConfig;
+}
+
+/** The file that `--config` names, or else the nearest one. Throws UsageError. */
+export async function loadNearestConfig(given: string | undefined): Promise<LoadedConfig | undefined> {
+  const path = given ?? findConfig(process.cwd());
+  if (path === undefined) return undefined;
+  process.stderr.write(`Configuration: ${path}\n`);
+  return { path, config: await loadConfig(path) };
+}
+
+/** Throws UsageError. */
+export async function planGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<Gate> {
+  const findings = await readFindings(findingsDirectory(process.cwd()));
+  const loaded = await loadNearestConfig(args.config);
+  const { image } = args;
+  if (image !== undefined) refuseWrongImage('--image', image);
+  const notes: string[] = [];
+  let fuzz = gateFuzzOptions(args, loaded);
+  const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.env));
+  if (fallback !== undefined) {
+    fuzz = defined({ ...fuzz, env: fallback.environment, 'trial-cpu': undefined });
+    notes.push(`fuzzing runs in real time (--env ${fallback.environment}), because ${fallback.reason}`);
+  }
+  const matrices = matricesOf(args, loaded, {
+    hasFindings: findings.length > 0,
+    isFuzzing: fuzz !== undefined,
+  });
+  const seeded = withDrawnSeeds(
+    matrices.map((matrix) => withFlags(matrix, args)),
+    shard !== undefined,
+  );
+  const tests: TestCase[] = [];
+  for (const finding of findings) tests.push(...(await testsOfSaved(finding, notes)));
+  tests.push(...(await planTests(seeded, rounds)));
+  if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
+    throw new UsageError(
+      `--shard: ${shard.count} shards for ${tests.length} tests; use at most one shard per test`,
+    );
+  if (tests.length === 0 && fuzz === undefined)
+    throw new UsageError('gate: there is nothing to run without fuzzing');
+  return {
+    format: gateFormat,
+    startedAt: new Date().toISOString(),
+    cells: tests,
+    policy: { ...(loaded && policyOf(loaded.config)), ...defined({ image }) },
+    ...defined({ shard, fuzz }),
+    ...(notes.length > 0 && { notes }),
+    results: {},
+  };
+}
+
+/** Adds a note if a simulated finding has to run in real time. */
+async function testsOfSaved(saved: NamedFinding, notes: string[]): Promise<readonly TestCase[]> {
+  const { system, environment = 'local' } = 'trial' in saved.finding ? {} : configOfFinding(saved.finding);
+  const fallback = await simulatorFallback(system, environment);
+  if (fallback === undefined) return testsOfFinding(saved);
+  notes.push(
+    `the finding ${saved.name} runs in real time (--env ${fallback.environment}), because ${fallback.reason}`,
+  );
+  // Its rate was measured in the simulator.
+  const { reproduced: _, ...finding } = { reproduced: undefined, ...saved.finding };
+  return testsOfFinding({ ...saved, finding }, fallback.environment);
+}
+
+/** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */
+function withDrawnSeeds(matrices: readonly Matrix[], isSharded: boolean): readonly Matrix[] {
+  const count = Math.max(
+    0,
+    ...matrices.map(({ seeds, hasRandomSeeds }) => (hasRandomSeeds ? seeds.length : 0)),
+  );
+  if (count === 0) return matrices;
+  if (isSharded)
+    throw new UsageError(
+      '--shard: each shard would draw different random seeds; give all shards the same fresh seed, such as --seeds "$GITHUB_RUN_ID"',
+    );
+  const first = randomInt(2 ** 32);
+  const range = count === 1 ? `${first}` : `${first}..${first + count - 1}`;
+  process.stderr.write(`Random seeds: ${range} (repeat them with --seeds ${range})\n`);
+  return matrices.map((matrix) =>
+    matrix.hasRandomSeeds ? { ...matrix, seeds: matrix.seeds.map((offset) => first + offset) } : matrix,
+  );
+}
+
+function matricesOf(
+  args: GateArguments,
+  loaded: LoadedConfig | undefined,
+  { hasFindings, isFuzzing }: { readonly hasFindings: boolean; readonly isFuzzing: boolean },
+): readonly Matrix[] {
+  if (loaded === undefined) {
+    const flags = givenTestFlags(args).filter((flag) => !isFuzzing || !campaignFlags.includes(flag));
+    const describesTests = args.names.length > 0 || flags.length > 0;
+    // A project with findings has its own store, so testing the built-in register would prove nothing.
+    return describesTests || !(hasFindings || isFuzzing) ? [defaultMatrix(args)] : [];
+  }
+  const { tests } = loaded.config;
+  return (args.names.length === 0 ? Object.keys(tests) : args.names).map((name) => {
+    const test = Object.hasOwn(tests, name) ? tests[name] : undefined;
+    if (test === undefined) throw unknownName('gate', name, Object.keys(tests));
+    return matrixOf(name, test, (system) => systemFromHere(system, dirname(loaded.path)));
+  });
+}

@@ -1,0 +1,65 @@
+import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { readPages, root } from '../documents.fixture.ts';
+import { canLintWorkflows, lintWorkflows } from './actionlint.fixture.ts';
+import { type Project, workflowFile } from './ci-files.ts';
+
+let directory: string;
+beforeAll(async () => {
+  directory = await realpath(await mkdtemp(join(tmpdir(), 'faultline-workflow-')));
+});
+afterAll(() => rm(directory, { recursive: true }));
+
+const projects: readonly Project[] = [
+  { toolchains: [], locksFaultline: true, build: undefined },
+  { toolchains: ['go', 'python'], locksFaultline: false, build: 'go build -o . ./...', lacksFuzzEntry: true },
+];
+
+describe.skipIf(!canLintWorkflows)('actionlint', () => {
+  async function problemsOf(workflow: string): Promise<readonly string[]> {
+    await writeFile(join(directory, 'workflow.yml'), workflow);
+    return lintWorkflows(directory, ['workflow.yml']);
+  }
+
+  it.each(projects)('accepts the workflow for %j, but not with a typo', async (project) => {
+    const { text } = workflowFile('github', project);
+    expect(await problemsOf(text)).toEqual([]);
+    expect(await problemsOf(text.replace('github.event_name', 'github.event_nam'))).toHaveLength(1);
+  });
+
+  it('accepts the workflows in the manual', async () => {
+    const jobs = readPages().flatMap(({ blocks }) => blocks.filter(({ text }) => text.startsWith('jobs:')));
+    expect(jobs).not.toEqual([]);
+    for (const { text } of jobs) expect(await problemsOf(`on: push\n${text}`)).toEqual([]);
+  });
+});
+
+it.each(['github', 'gitlab'] as const)(
+  'the %s workflow builds the store, and fuzzes without npx',
+  (server) => {
+    const { text } = workflowFile(server, projects[1] as Project);
+    expect(text).toMatch(
+      /go build -o \. \.\/\.\.\.\n.*faultline gate .*--fuzz 3m\n.*faultline-corpus.*--seeds random/s,
+    );
+    expect(text).not.toContain('npx');
+  },
+);
+
+it.each([
+  ['fuzz --for 1m', 'faultline-runs'],
+  ['gate --out ./results --json', 'results'],
+  ['test register --out=a/b', 'a/b'],
+])('the action uploads the results of "%s"', async (run, out) => {
+  const [, script = 'exit 1'] =
+    /run: \|\n((?: {8}.*\n)+)/.exec(await readFile(join(root, 'action.yml'), 'utf8')) ?? [];
+  const output = join(directory, 'output');
+  await writeFile(output, '');
+  await execa('bash', ['-e', '-c', script], {
+    cwd: directory,
+    env: { FAULTLINE_RUN: run, GITHUB_OUTPUT: output },
+  });
+  expect(await readFile(output, 'utf8')).toBe(`path=${join(directory, out)}\n`);
+});
