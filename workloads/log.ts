@@ -17,6 +17,7 @@ export function logWorkload({ stream, calls = [] }: WorkloadSize): WorkloadParts
   const commits = calls.includes('commit') && calls.includes('committed');
   return {
     calls: ['send', 'poll', ...(commits ? ['commit', 'committed'] : [])],
+    reads: ['poll', 'committed'],
     answers: ['send', 'poll'],
     generator: mix(
       stream,

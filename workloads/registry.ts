@@ -59,6 +59,7 @@ const replacesKeys = { opsPerKey: defaultOpsPerKey };
 const replacesFullKeys = { opsPerKey: defaultWritesPerKey };
 
 interface EntryOptions extends Partial<Pick<WorkloadEntry, 'object' | 'optionalCalls'>> {
+  readonly reads?: readonly string[];
   readonly opsPerKey?: number | undefined;
 }
 
@@ -66,7 +67,7 @@ function entry(
   name: string,
   about: string,
   make: (size: WorkloadSize) => WorkloadParts,
-  { object = name, opsPerKey, optionalCalls = [] }: EntryOptions = {},
+  { object = name, opsPerKey, optionalCalls = [], reads = ['read'] }: EntryOptions = {},
 ): WorkloadEntry {
   return {
     name,
@@ -74,7 +75,7 @@ function entry(
     object,
     defaultOpsPerKey: opsPerKey,
     optionalCalls,
-    make: (size) => ({ ...make(size), name, object }),
+    make: (size) => ({ reads, ...make(size), name, object }),
   };
 }
 
@@ -124,6 +125,7 @@ export const workloads: readonly WorkloadEntry[] = [
     kvWorkload,
     {
       opsPerKey: defaultKvOpsPerKey,
+      reads: ['get', 'list', 'watch', 'poll'],
       optionalCalls: [
         ['create'],
         ['update'],

@@ -11,7 +11,7 @@ import { checkTransactions } from './transactional.ts';
 
 const directory = new URL('../../../shared/histories/transactions/', import.meta.url);
 const present = existsSync(new URL('expected.csv', directory));
-const title = 'has the known verdicts';
+const title = `has the known verdicts${present ? '' : ' (SKIPPED: ../shared/histories is not here)'}`;
 
 /** The fields of a line, without the quotes around those that contain commas. */
 function fieldsOf(line: string): string[] {
@@ -67,5 +67,3 @@ it.runIf(present).each(['append', 'register'])(`${title}: %s`, async (kind) => {
     expect(found, file).toEqual(levels);
   }
 });
-
-it.skipIf(present)(`${title} (SKIPPED: ../shared/histories is not here)`, () => {});

@@ -112,6 +112,7 @@ export function storeSystem<Connection = StoreNode>(
 
     ...(store.dataFiles && { dataFiles: store.dataFiles }),
     ...(store.syncsLater && { syncsLater: true }),
+    ...(store.leaderless && { leaderless: true }),
     async stop(node) {
       await node.signal('SIGTERM');
     },

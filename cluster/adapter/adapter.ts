@@ -100,6 +100,8 @@ export interface Store<Connection = StoreNode> {
   readonly dataFiles?: readonly string[];
   /** Set if nodes acknowledge writes before syncing them, and rely on replication for durability. */
   readonly syncsLater?: boolean;
+  /** Set if the store has no leader. Without this or `leads`, Faultline infers a leader from the traffic. */
+  readonly leaderless?: boolean;
   /** The default faults, in `--nemesis` syntax: `['partition', 'kill:all', 'kill:leader']`. */
   readonly usualFaults?: readonly string[];
   /** Patterns that must never appear in a node's log, such as `/panic|assertion failed|DATA RACE/`. A match is a violation. */

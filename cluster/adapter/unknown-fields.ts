@@ -8,7 +8,7 @@ const fields: readonly string[] =
   usualFaults neverLogged logFiles files setUp join start prepare prepareLeader isComplete faults leads
   status leave rejoin finishRejoin members transferLeadership takeSnapshot logEnd connect disconnect
   answeredBy client clientsFollowLeader definite read write cas objects image context finishJoin
-  alwaysReconnect`.split(/\s+/);
+  alwaysReconnect leaderless`.split(/\s+/);
 
 /** Names that other tools use for an adapter's fields. */
 const synonyms: Readonly<Record<string, keyof Store>> = {

@@ -68,6 +68,8 @@ export interface System {
   readonly commandWords?: () => readonly string[];
   /** The nodes may be part of a larger cluster, so the leader may not be among them. */
   readonly mayLeadElsewhere?: true;
+  /** The system has no leader, so none is inferred from its traffic. */
+  readonly leaderless?: true;
   /** The wall-clock time that the node's process sees, in milliseconds since 1970. */
   wallClockMs?(node: Node, signal: AbortSignal): Promise<number>;
   /** Stops the process gracefully. */
@@ -212,6 +214,8 @@ export interface NodeStatus {
   readonly role?: string;
   readonly commitIndex?: number;
   readonly appliedIndex?: number;
+  /** On a leader, by follower. */
+  readonly matchIndex?: Readonly<Record<string, number>>;
   /** A hash of the state machine. Two hashes must be equal if their `hashAt` is. */
   readonly hash?: string;
   readonly hashAt?: string;

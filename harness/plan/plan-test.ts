@@ -99,6 +99,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
       ...(spec && { checker: spec }),
       ...(config.allow?.some(isRunKind) && { allow: config.allow.filter(isRunKind) }),
       required: workload.required,
+      ...(workload.reads && { reads: workload.reads }),
       environment: environment.name,
       system: { ...system.description, ...settings, name: system.name },
       nodes,

@@ -22,6 +22,8 @@ export interface PlanSummary {
   readonly allow?: readonly string[];
   /** The functions that must succeed before, during and after faults. */
   readonly required: readonly string[];
+  /** The functions that do not change the store; absent if the workload does not say. */
+  readonly reads?: readonly string[];
   /** Set if each required function only has to succeed once, at any time. */
   readonly isOnceEnough?: true;
   /** `none` for a history from another tool, in which case only this plan's name, model, nodes and command are known. */

@@ -12,6 +12,8 @@ export interface Workload {
   readonly object?: string;
   /** Every function that the generators call. Default: the required ones. */
   readonly calls?: readonly string[];
+  /** The functions that do not change the store. Default: `read`, `get` and `poll`. */
+  readonly reads?: readonly string[];
   /** Functions whose results are checked although their calls have a value, such as `acquire`, which returns a token. */
   readonly answers?: readonly string[];
   /** Why a successful reply does not match its call; undefined if it does. A mismatch is an adapter bug, and ends the run. */

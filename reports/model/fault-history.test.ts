@@ -122,6 +122,28 @@ describe('the fault schedule', () => {
     ]);
   });
 
+  it('splits a span into stages where its targets changed', () => {
+    const on = (node: string, more = {}): Json => ({
+      status: 'applied',
+      evidence: { targets: [node], ...more },
+    });
+    const stagesOf = (f: string, more = {}) =>
+      shadedSpans(
+        History.of([
+          ...call(f, 10, 20, null, on('n2')),
+          ...call(f, 30, 40, null, on('n3', more)),
+          ...call('phase', 50, 60, null, applied),
+        ]),
+        bands,
+      ).flatMap(({ stages }) => stages);
+    const first = { from: 10, to: 30, targets: ['n2'] };
+    expect(stagesOf('start-partition', { replaces: true })).toEqual([
+      first,
+      { from: 30, to: 60, targets: ['n3'] },
+    ]);
+    expect(stagesOf('kill')).toEqual([first, { from: 30, to: 60, targets: ['n2', 'n3'] }]);
+  });
+
   it('has the targets of the fault or the shape of the partition in each span', () => {
     const seen = (evidence: Json): Json => ({ status: 'applied', evidence });
     const history = History.of([

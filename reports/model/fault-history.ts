@@ -156,6 +156,28 @@ export interface ShadedSpan {
   readonly met: readonly string[];
   /** Short names of the targets, for labels: `n5`, or `bridge` for a partition that isolates no minority. */
   readonly targets: readonly string[];
+  /** If it has several injections: consecutive periods that cover it, split wherever its targets changed. */
+  readonly stages?: readonly FaultStage[];
+}
+
+export interface FaultStage {
+  readonly from: number;
+  readonly to: number;
+  readonly targets: readonly string[];
+}
+
+/** A new injection adds its targets to the active ones, unless it replaces them. */
+function withStage(
+  stages: readonly FaultStage[],
+  next: FaultStage,
+  replaces: boolean,
+): readonly FaultStage[] {
+  const last = stages.at(-1) ?? next;
+  const to = Math.max(last.to, next.to);
+  const isSwitch = replaces || next.from >= last.to;
+  const targets = isSwitch ? next.targets : [...new Set([...last.targets, ...next.targets])];
+  if (!isSwitch && targets.length === last.targets.length) return [...stages.slice(0, -1), { ...last, to }];
+  return [...stages.slice(0, -1), { ...last, to: next.from }, { from: next.from, to, targets }];
 }
 
 /** The spans of all faults by start. Overlapping spans of a fault are merged, because darker shading would have no meaning. */
@@ -176,6 +198,11 @@ export function shadedSpans(history: History, bands: readonly FaultBand[]): read
         harms: before.harms + 1,
         met: [...new Set([...before.met, ...descriptions])],
         targets: [...new Set([...before.targets, ...targets])],
+        stages: withStage(
+          before.stages ?? [{ from: before.from, to: before.to, targets: before.targets }],
+          { from, to, targets },
+          outcome.evidence['replaces'] === true,
+        ),
       };
       continue;
     }

@@ -1,6 +1,7 @@
 // Guesses the possible causes of a counterexample from its shape and from the state of its nodes. Every report marks them as guesses.
 
 import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
+import { isRead } from '../../checkers/history/reads.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { faultActions } from './fault-history.ts';
 import type { FaultAtOperation, NodeStates } from './node-states.ts';
@@ -14,7 +15,10 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
     run.plan.model === 'kv' && ['watch', 'poll'].includes(run.history.f(counterexample.culprit));
   if (isWatch || /^(?:skipped|undelivered) record/.test(counterexample.sentence))
     return noFault(run, counterexample);
-  const specific = [...missingWriteBack(run, counterexample), ...causesOnNodes(counterexample, states)];
+  const specific = [
+    ...missingWriteBack(run, counterexample),
+    ...causesOnNodes(counterexample, states, run.plan.reads),
+  ];
   return [
     ...(specific.length > 0 ? specific : commonCauses(counterexample)),
     ...noFault(run, counterexample),
@@ -37,9 +41,12 @@ const lostShapes: readonly ViolationShape[] = ['lost-write', 'lost-element', 'lo
 function causesOnNodes(
   { shape, culprit, operations }: Counterexample,
   { faults, newLeadership }: NodeStates,
+  reads: readonly string[] | undefined,
 ): string[] {
   if (lostShapes.includes(shape)) {
-    const writes = faults.filter(({ operation }) => operation.id !== culprit && operation.call.f !== 'read');
+    const writes = faults.filter(
+      ({ operation }) => operation.id !== culprit && !isRead(operation.call, reads),
+    );
     return [...new Set(writes.flatMap((each) => causeOfLoss(each) ?? []))];
   }
   if (!staleShapes.includes(shape)) return [];

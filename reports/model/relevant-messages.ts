@@ -1,6 +1,7 @@
 // Selects the messages between nodes that a violation is about: those that carry a value of its operations. Lines are passed one by one.
 
 import type { Counterexample } from '../../checkers/counterexample.ts';
+import { isRead } from '../../checkers/history/reads.ts';
 import type { Json } from '../../checkers/json.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import type { SeenMessage } from '../../harness/run/observers/watched-nodes.ts';
@@ -49,6 +50,6 @@ export class RelevantMessages {
 /** The wrong element, or what the operations wrote. */
 function valuesOf({ evidence, operations }: Counterexample): ReadonlySet<unknown> {
   if (evidence?.kind === 'elements') return new Set(evidence.elements.map(({ element }) => element));
-  const written = operations.flatMap(({ call: { f, value } }) => (f === 'read' ? [] : [value].flat(3)));
+  const written = operations.flatMap(({ call }) => (isRead(call) ? [] : [call.value].flat(3)));
   return new Set(written.filter((value) => typeof value === 'number'));
 }

@@ -31,13 +31,15 @@ export function pageData(
     others: nemesisOps(history),
     threads: plan.concurrency,
     end: microseconds(facts.end),
-    spans: spans.map(({ name, colour, targets, from, to }) => ({
-      name,
-      targets,
-      colour: faultColor(colour),
-      from: microseconds(from),
-      to: microseconds(Math.min(to, facts.end)),
-    })),
+    spans: spans.flatMap(({ name, colour, ...span }) =>
+      (span.stages ?? [span]).map(({ targets, from, to }) => ({
+        name,
+        targets,
+        colour: faultColor(colour),
+        from: microseconds(from),
+        to: microseconds(Math.min(to, facts.end)),
+      })),
+    ),
     marks: (run.watched?.marks ?? [])
       .filter(({ from }) => from <= facts.end)
       .map((mark) => ({ ...mark, from: microseconds(mark.from), to: microseconds(mark.to) }))

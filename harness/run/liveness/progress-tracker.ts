@@ -3,7 +3,7 @@
 
 import { awaitLeaderCall } from '../../../checkers/faults/unrecovered-nodes.ts';
 import type { Op, Process } from '../../../checkers/history/operation.ts';
-import type { Json } from '../../../checkers/json.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
 import { type OpGenerator, type Wrapper, wrapper } from '../generator/generator.ts';
 
 export interface Progress {
@@ -38,7 +38,7 @@ export function trackProgress(progress: Progress, op: Op, writes: readonly strin
   if (process === 'nemesis')
     return op.f === awaitLeaderCall && type === 'invoke' ? { ...progress, healedAt: op.time } : progress;
   const { healedAt, writers, failures } = progress;
-  const isWrite = writes.includes(op.f) && !isReadOnlyTransaction(op);
+  const isWrite = writes.includes(op.f) && !isRead(op, []);
   if (type === 'invoke') {
     const opened = { ...progress, openCalls: progress.openCalls + 1 };
     if (healedAt === undefined || !isWrite) return opened;
@@ -55,11 +55,6 @@ export function trackProgress(progress: Progress, op: Op, writes: readonly strin
     writers: writers.filter((writer) => writer !== process),
     failures: { ...failures, [node]: failure },
   };
-}
-
-function isReadOnlyTransaction({ f, value }: Op): boolean {
-  const isRead = (microOp: Json): boolean => Array.isArray(microOp) && microOp[0] === 'r';
-  return f === 'txn' && Array.isArray(value) && value.every(isRead);
 }
 
 /** Whether clients are trying, and no write has succeeded since the heal. */

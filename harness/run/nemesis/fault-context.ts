@@ -101,6 +101,7 @@ export function runningMembers(context: FaultContext): readonly Node[] {
  * system cannot report its leader, it is inferred from traffic.
  */
 export async function runningLeaders(context: FaultContext, signal: AbortSignal): Promise<NodeName[]> {
+  if (context.system.leaderless) return [];
   if (context.system.leaders === undefined) return [...((await context.environment.likelyLeaders?.()) ?? [])];
   const claims = await findLeaders(context.system, runningNodes(context), context.timer, signal);
   return claims.map((claim) => claim.node);

@@ -16,7 +16,7 @@ interface Stamp {
   readonly node: string;
 }
 
-export type StatusSample = Stamp & NodeStatus & { readonly matchIndex?: Readonly<Record<string, number>> };
+export type StatusSample = Stamp & NodeStatus;
 export type StatusLine = StatusSample | (Stamp & { readonly error: string });
 
 const stamp = { time: v.number(), node: v.string() };

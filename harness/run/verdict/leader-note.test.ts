@@ -34,6 +34,12 @@ test('notes leader faults that caused no failover, with the flag that makes them
   );
 });
 
+test('a leader that was only inferred is not stated as a fact', () => {
+  expect(leaderNote(plan, killed('n2'), [claim(0, 'n2', 0)], true)).toMatch(
+    /^the traffic suggests .*leaderless: true/,
+  );
+});
+
 test('there is no note if a leader changed, none was seen, none was hit, or no other node could lead', () => {
   const one = [claim(0, 'n2', 1)];
   expect(leaderNote(plan, killed('n2'), [...one, claim(6, 'n3', 2)])).toBeUndefined();

@@ -7,11 +7,12 @@ import { faultTraits } from '../nemesis/registry.ts';
 import type { LeaderLine } from '../observers/watch-leaders.ts';
 import { liveClaims } from '../run-directory/live-leaders.ts';
 
-/** Undefined if leadership changed, no leader was observed, or no fault hit a leader. */
+/** Undefined if leadership changed, no leader was observed, or no fault hit a leader. `isInferred`: the system did not report it. */
 export function leaderNote(
   { nodes, faults }: Pick<PlanSummary, 'nodes' | 'faults'>,
   history: History,
   lines: readonly LeaderLine[],
+  isInferred = false,
 ): string | undefined {
   if (nodes.length < 2 || liveClaims(lines).changes !== 1) return undefined;
   const leader = lines.find(({ term }) => term !== undefined)?.node ?? '';
@@ -22,5 +23,8 @@ export function leaderNote(
   });
   if (hits.length === 0) return undefined;
   const longest = hits.reduce((max, { from, to }) => Math.max(max, to - from), 0) / 1e9;
-  return `the leader never changed, although faults hit ${leader} for up to ${longest.toFixed(1)} s; if failover takes longer than that, raise --nemesis-interval (which lengthens faults) and --time-limit`;
+  const advice = 'raise --nemesis-interval (which lengthens faults) and --time-limit';
+  if (isInferred)
+    return `the traffic suggests that ${leader} was the only leader, although faults hit it for up to ${longest.toFixed(1)} s; if failover takes longer than that, ${advice}; if the store has no leader, set leaderless: true in its adapter`;
+  return `the leader never changed, although faults hit ${leader} for up to ${longest.toFixed(1)} s; if failover takes longer than that, ${advice}`;
 }

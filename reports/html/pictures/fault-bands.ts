@@ -14,6 +14,8 @@ export interface Band {
   readonly targets: readonly string[];
   readonly from: number;
   readonly to: number;
+  /** If the targets changed meanwhile, each stage gets its own bar. */
+  readonly stages?: readonly Pick<Band, 'from' | 'to' | 'targets'>[];
 }
 
 export interface BandPlacement {
@@ -34,7 +36,12 @@ function laneNames(spans: readonly Band[]): string[] {
 }
 
 /** `isShaded`: whether the bands continue through the chart below the lanes. */
-export function faultBands(spans: readonly Band[], placement: BandPlacement, isShaded = true): Html {
+export function faultBands(bands: readonly Band[], placement: BandPlacement, isShaded = true): Html {
+  const spans = bands.flatMap((band) => {
+    // A picture may show only a part of the time.
+    const shown = band.stages?.filter(({ from, to }) => placement.x(to) > placement.x(from)) ?? [];
+    return shown.length === 0 ? [band] : shown.map((stage) => ({ ...band, ...stage }));
+  });
   const names = laneNames(spans);
   // If one bar is too short for its name, all names are next to the lanes, for a consistent look.
   const namesBeside = spans.some((span) => !laneLabel(span, placement).startsWith(span.name));
