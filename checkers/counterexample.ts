@@ -107,6 +107,38 @@ export interface ElementsEvidence {
   readonly elements: readonly ElementFault[];
   /** The total number, including those that are not listed. */
   readonly total: number;
+  /** Whether the elements are descriptions, such as "the delete of a at revision 5", and not values. */
+  readonly isDescribed?: boolean;
+  readonly watch?: WatchEvidence;
+}
+
+/** The changes around the violation of a watch, as the store wrote them and as the watch delivered them. */
+export interface WatchEvidence {
+  readonly prefix: string;
+  /** The start revision; absent if it is unknown. */
+  readonly from?: string;
+  /** The kind of violation, as `--allow` names it. */
+  readonly problem:
+    | 'unexpected'
+    | 'unordered'
+    | 'duplicated'
+    | 'missed'
+    | 'split'
+    | 'early'
+    | 'overtaken'
+    | 'unseen';
+  /** By revision. A wrong one was never delivered. */
+  readonly written: readonly WatchRow[];
+  /** In the order of arrival. */
+  readonly delivered: readonly WatchRow[];
+}
+
+export interface WatchRow {
+  /** As text, because it may have 64 bits. Absent if the write returned none. */
+  readonly revision?: string;
+  readonly type: 'put' | 'delete' | 'progress';
+  readonly key?: string;
+  readonly isWrong?: boolean;
 }
 
 export interface ElementFault {

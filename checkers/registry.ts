@@ -10,9 +10,9 @@ import { counterBounds } from './objects/counter/counter-bounds.ts';
 import { echoedValues } from './objects/echo/echoed-values.ts';
 import { fencedWrites } from './objects/fencing/fenced-writes.ts';
 import { uniqueIds } from './objects/ids/unique-ids.ts';
-import { kvAnalysis } from './objects/kv/kv-analysis.ts';
+import { refusesKvCall } from './objects/kv/kv-calls.ts';
 import { kvChecker } from './objects/kv/kv-checker.ts';
-import { kv } from './objects/kv/kv-model.ts';
+import { kvKinds } from './objects/kv/rules/findings.ts';
 import { logOffsets } from './objects/log/log-offsets.ts';
 import { type ObjectAnalysis, objectChecker } from './objects/object-checker.ts';
 import { queueElements } from './objects/queue/queue-elements.ts';
@@ -61,7 +61,7 @@ export interface CustomChecker {
   readonly sha256?: string;
 }
 
-const analyses: Readonly<Record<ObjectCheckerName, ObjectAnalysis>> = {
+const analyses: Readonly<Record<Exclude<ObjectCheckerName, 'kv'>, ObjectAnalysis>> = {
   set: setElements,
   queue: queueElements,
   counter: counterBounds,
@@ -70,7 +70,6 @@ const analyses: Readonly<Record<ObjectCheckerName, ObjectAnalysis>> = {
   log: logOffsets,
   fencing: fencedWrites,
   echo: echoedValues,
-  kv: kvAnalysis,
 };
 
 export type ObjectCheckerName =
@@ -83,16 +82,17 @@ export type ObjectCheckerName =
   | 'fencing'
   | 'echo'
   | 'kv';
-export const objectCheckers = Object.keys(analyses) as readonly ObjectCheckerName[];
+export const objectCheckers = [...Object.keys(analyses), 'kv'] as readonly ObjectCheckerName[];
 
 /** The kinds of findings that can be allowed, worst first. */
 export function findingKinds(name: ObjectCheckerName): readonly string[] {
-  return analyses[name].kinds;
+  return name === 'kv' ? kvKinds : analyses[name].kinds;
 }
 
 /** Why the checker does not support a call or its result; undefined for transactions. */
 export function refusalsOf(spec: BuiltInChecker): Refuses | undefined {
-  if (Object.hasOwn(analyses, spec.checker)) return analyses[spec.checker as ObjectCheckerName].refuses;
+  if (spec.checker === 'kv') return (call, answer) => refusesKvCall(call, answer);
+  if (Object.hasOwn(analyses, spec.checker)) return analyses[spec.checker as keyof typeof analyses].refuses;
   const model = 'model' in spec ? modelNamed(spec.model ?? '')?.make() : undefined;
   return model && ((call, answer) => model.refuses?.(call, answer));
 }
@@ -116,7 +116,7 @@ export function builtInChecker(spec: BuiltInChecker, options: CheckOptions = {})
       return keepsConsistency(spec.model, spec.level);
     });
   }
-  if (spec.checker === 'kv') return kvChecker(linearizable({ ...options, model: kv() }), spec.allow);
+  if (spec.checker === 'kv') return kvChecker(spec.allow);
   const model = modelNamed(spec.model ?? '')?.make();
   const orderChecker = model && linearizable({ ...options, model });
   if (spec.checker === 'linearizable') return orderChecker;

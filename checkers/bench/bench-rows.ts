@@ -4,7 +4,7 @@ import type { History } from '../history/history.ts';
 import type { ObjectCheckerName } from '../registry.ts';
 import { simulatedBacklog } from './simulated-backlog.ts';
 import { type SimulationShape, simulatedHistory } from './simulated-history.ts';
-import { simulatedKv } from './simulated-kv.ts';
+import { type KvShape, simulatedKv } from './simulated-kv.ts';
 import { type QueueShape, simulatedQueue } from './simulated-queue.ts';
 
 export interface BenchRow {
@@ -133,6 +133,48 @@ function backlogRows(): BenchRow[] {
   });
 }
 
+/** Key-value stores whose six keys are replaced every 1,200 operations, next to a register with the same clients and timeouts. */
+function kvRows(): BenchRow[] {
+  const mix = [
+    'get',
+    'get',
+    'get',
+    'get',
+    'put',
+    'put',
+    'put',
+    'create',
+    'update',
+    'update',
+    'delete',
+    'list',
+  ];
+  const shapes: Readonly<Record<string, Pick<KvShape, 'calls' | 'versions'> & Partial<KvShape>>> = {
+    watched: { calls: [...mix, 'batch', 'watch'], versions: 'revisions', watchers: 1 },
+    revisions: { calls: mix, versions: 'revisions' },
+    etags: { calls: mix, versions: 'etags' },
+    counters: { calls: mix, versions: 'counters', lists: 'key-by-key' },
+    'long-lived-keys': { calls: mix, versions: 'revisions', operationsPerPrefix: Infinity },
+  };
+  return [0, 0.05].flatMap((crashed) => {
+    const words = `10-clients ${crashed * 100}%-crashed good`;
+    return [
+      registerRow(`kv register ${words}`, { ...calls['read-write-cas'], clients: 10, crashed }),
+      ...Object.entries(shapes).map(
+        ([name, shape]): BenchRow => ({
+          name: `kv ${name} ${words}`,
+          model: 'kv',
+          checker: 'kv',
+          lengths: POWERS,
+          seeds: 1,
+          history: (seed, operations) =>
+            simulatedKv(seed, { clients: 10, crashed, operationsPerPrefix: 1200, operations, ...shape }),
+        }),
+      ),
+    ];
+  });
+}
+
 export const rows: readonly BenchRow[] = [
   ...uniqueRows(),
   ...fiveValueRows(),
@@ -143,14 +185,7 @@ export const rows: readonly BenchRow[] = [
   queueRow('queue 100-clients 0%-crashed good', { clients: 100 }),
   queueRow('queue 10-clients 0%-crashed swapped', { clients: 10, swapped: true }),
   ...backlogRows(),
-  {
-    name: 'kv watched 10-clients 0%-crashed good',
-    model: 'kv',
-    checker: 'kv',
-    lengths: POWERS,
-    seeds: 1,
-    history: (_, operations) => simulatedKv(operations),
-  },
+  ...kvRows(),
 ];
 
 export function rowNamed(name: string): BenchRow {

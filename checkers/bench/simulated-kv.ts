@@ -1,58 +1,212 @@
-// Generates histories of a correct key-value store with revisions, of which one client watches all keys.
+// Generates histories of a correct key-value store, for any subset of calls and any form of results.
 
 import { History, type NewOp } from '../history/history.ts';
 import type { Json } from '../json.ts';
-import type { WatchEvent } from '../objects/kv/kv-calls.ts';
+import { randomNumbers } from '../random-numbers.ts';
 
-const clients = 10;
-const keysAtATime = 6;
-const operationsPerKey = 200;
+export interface KvShape {
+  readonly operations: number;
+  readonly clients: number;
+  /** Each entry is equally likely. */
+  readonly calls: readonly string[];
+  /** `both`: counters, and revisions as well. */
+  readonly versions: 'revisions' | 'counters' | 'etags' | 'both' | 'none';
+  /** The share of writes that time out. Half of them take effect. */
+  readonly crashed?: number;
+  /** The number of keys in use at a time, and of operations after which they are replaced. */
+  readonly keys?: number;
+  readonly operationsPerPrefix?: number;
+  /** The number of different values; by default, every value is unique. */
+  readonly values?: number;
+  /** What a delete returns. `silent`: a boolean, and it takes no revision. `tombstone`: a new revision, even if the key is absent. */
+  readonly deletes?: 'full' | 'boolean' | 'nothing' | 'silent' | 'tombstone';
+  /** The number of clients that may watch; by default, all. */
+  readonly watchers?: number;
+  readonly hasGaps?: boolean;
+  /** Whether gets and lists leave out the store's revision. */
+  readonly hidesReadRevisions?: boolean;
+  readonly lists?: 'atomic' | 'key-by-key' | 'without-values' | 'paged';
+}
 
-/** The calls of each round overlap. The kinds of calls follow a fixed pattern. */
-export function simulatedKv(operations: number): History {
-  const ops: NewOp[] = [];
-  const state = new Map<string, { value: number; version: number }>();
-  let events: WatchEvent[] = [];
-  let revision = 1;
-  const execute = (
-    n: number,
-    key: string,
-    prefix: string,
-  ): { f: string; key: string; value?: Json; result: Json } => {
-    if (n % clients === 0) {
-      const result = { responses: [{ events }] } as unknown as Json;
-      events = [];
-      return n === 0 ? { f: 'watch', key: '', value: { from: 1 }, result } : { f: 'poll', key: '', result };
+type Stored = { readonly value: number; readonly revision: number; readonly counter: number };
+type Members = Record<string, Json | undefined>;
+
+interface Running {
+  readonly call: { readonly f: string; readonly key: string; readonly value?: Json };
+  readonly isLost: boolean;
+  /** Set once the call has taken effect. `false`: it was rejected. */
+  result?: Json;
+  /** For a list that reads key by key: the keys that remain, and the entries so far. */
+  rest?: string[];
+  entries?: Json[];
+}
+
+export function simulatedKv(seed: number, shape: KvShape): History {
+  return History.of(simulatedKvOps(seed, shape));
+}
+
+/** At each tick a random client invokes its next call, has it executed, or receives the result. */
+export function* simulatedKvOps(seed: number, shape: KvShape): Generator<NewOp> {
+  const store = new SimulatedStore(seed, shape);
+  const running = new Map<number, Running>();
+  const processes = Array.from({ length: shape.clients }, (_, client) => client);
+  for (let [time, invoked] = [0, 0]; invoked < shape.operations || running.size > 0; time += 1000) {
+    const client = store.below(shape.clients);
+    const process = processes[client] as number;
+    const open = running.get(client);
+    if (open === undefined) {
+      if (invoked === shape.operations) continue;
+      const next = store.choose(invoked++, process);
+      running.set(client, next);
+      yield { ...next.call, type: 'invoke', process, time };
+    } else if (open.result === undefined) store.execute(open, process);
+    else {
+      const { call, result, isLost } = open;
+      running.delete(client);
+      if (isLost) processes[client] = process + shape.clients;
+      if (isLost) yield { ...call, type: 'info', process, time };
+      else if (result === false && call.f !== 'delete')
+        yield { ...call, type: 'fail', error: { code: 'cas-mismatch' }, process, time };
+      else yield { ...call, type: 'ok', value: result, process, time };
     }
-    if (n % 53 === 0) {
-      const keys = Array.from({ length: keysAtATime }, (_, i) => `${prefix}${i}`).filter((each) =>
-        state.has(each),
-      );
-      return {
-        f: 'list',
-        key: prefix,
-        result: { revision, entries: keys.map((each) => ({ key: each, ...state.get(each) })) },
-      };
-    }
-    if (n % 7 < 3) return { f: 'get', key, result: { ...state.get(key), revision } };
-    if (n % 7 === 3) {
-      const deleted = state.delete(key);
-      if (deleted) events.push({ key, revision: ++revision });
-      return { f: 'delete', key, result: { deleted, revision } };
-    }
-    state.set(key, { value: n, version: ++revision });
-    events.push({ key, value: n, revision });
-    return { f: 'put', key, value: n, result: { revision } };
-  };
-  for (let first = 0; first < operations; first += clients) {
-    const prefix = `${Math.floor(first / (keysAtATime * operationsPerKey))}/`;
-    const round = Array.from({ length: clients }, (_, i) =>
-      execute(first + i, `${prefix}${(first + i * i) % keysAtATime}`, prefix),
-    );
-    for (const [process, { result: _, ...call }] of round.entries())
-      ops.push({ ...call, type: 'invoke', process, time: first });
-    for (const [process, { f, key, result }] of round.entries())
-      ops.push({ f, key, value: result, type: 'ok', process, time: first + 1 });
   }
-  return History.of(ops);
+}
+
+class SimulatedStore {
+  readonly #shape: KvShape;
+  readonly #random: () => number;
+  readonly #state = new Map<string, Stored>();
+  readonly #log: { key: string; revision: number; value?: number }[] = [];
+  /** By process: the index of the next event of its watch. */
+  readonly #watches = new Map<number, number>();
+  #revision = 1;
+
+  constructor(seed: number, shape: KvShape) {
+    this.#shape = shape;
+    this.#random = randomNumbers(seed);
+  }
+
+  below(count: number): number {
+    return Math.floor(this.#random() * count);
+  }
+
+  choose(n: number, process: number): Running {
+    const { calls, keys = 6, operationsPerPrefix = Infinity, values, crashed = 0, lists } = this.#shape;
+    const prefix = `${Math.floor(n / operationsPerPrefix)}/`;
+    const key = `${prefix}${this.below(keys)}`;
+    const value = values === undefined ? n + 1 : 1 + this.below(values);
+    const f = calls[this.below(calls.length)] as string;
+    const read = (call: Running['call']): Running => ({ call, isLost: false });
+    const write = (call: Running['call']): Running => ({ call, isLost: this.#random() < crashed });
+    const { clients, watchers = clients } = this.#shape;
+    if (f === 'get' || (f === 'watch' && process % clients >= watchers)) return read({ f: 'get', key });
+    if (f === 'list') return read({ f, key: prefix, ...(lists === 'paged' && { value: { limit: 1 } }) });
+    if (f === 'watch') {
+      if (this.#watches.has(process) && this.below(8) > 0) return read({ f: 'poll', key: '' });
+      return read({ f, key: '', value: { from: Math.max(1, this.#revision - this.below(4)) } });
+    }
+    if (f === 'batch') return write({ f, key: prefix, value: { 0: value, 1: value } });
+    const stored = this.#state.get(key);
+    const ifVersion = stored && this.#version(stored);
+    if (f === 'delete') return write({ f, key });
+    if (f === 'delete-if')
+      return write({ f: 'delete', key, ...(ifVersion !== undefined && { value: { ifVersion } }) });
+    if (f !== 'update') return write({ f, key, value });
+    return write(
+      ifVersion === undefined ? { f: 'create', key, value } : { f, key, value: { value, ifVersion } },
+    );
+  }
+
+  execute(open: Running, process: number): void {
+    const { call, isLost } = open;
+    if (this.#shape.hasGaps === true) this.#revision += this.below(2);
+    if (isLost && this.below(2) === 0) open.result = null;
+    else if (call.f === 'get') open.result = { ...this.#entry(call.key), ...this.#header(true) };
+    else if (call.f === 'list') this.#list(open);
+    else if (call.f === 'watch' || call.f === 'poll') open.result = this.#poll(call, process);
+    else open.result = this.#write(call);
+  }
+
+  #list(open: Running): void {
+    const { keys = 6, lists = 'atomic' } = this.#shape;
+    const rest = (open.rest ??= Array.from({ length: Math.max(2, keys) }, (_, i) => `${open.call.key}${i}`));
+    const entries = (open.entries ??= []);
+    for (const key of rest.splice(0, lists === 'key-by-key' ? 2 : Infinity)) {
+      const entry = this.#entry(key);
+      if (entry !== undefined)
+        entries.push({ key, ...entry, ...(lists === 'without-values' && { value: undefined }) });
+    }
+    if (rest.length > 0) return;
+    const page = lists === 'paged' && { entries: entries.slice(0, 1), more: entries.length > 1 };
+    open.result = {
+      entries,
+      ...page,
+      ...(lists !== 'key-by-key' && { atomic: true, ...this.#header(true) }),
+    };
+  }
+
+  #poll({ f, value }: Running['call'], process: number): Json {
+    const from = Number((value as Members | undefined)?.['from']);
+    const first =
+      f === 'poll'
+        ? (this.#watches.get(process) as number)
+        : this.#log.findLastIndex(({ revision }) => revision < from) + 1;
+    this.#watches.set(process, this.#log.length);
+    const events = this.#log.slice(first);
+    return {
+      responses: [
+        ...(events.length > 0 ? [{ events }] : []),
+        ...(this.below(3) === 0 ? [{ progress: this.#revision }] : []),
+      ],
+    };
+  }
+
+  #write({ f, key, value }: Running['call']): Json {
+    const stored = this.#state.get(key);
+    const { ifVersion, value: updated } = (f === 'update' || f === 'delete' ? (value ?? {}) : {}) as Members;
+    if (
+      f === 'create'
+        ? stored !== undefined
+        : ifVersion !== undefined && ifVersion !== (stored && this.#version(stored))
+    )
+      return false;
+    if (f === 'delete') return this.#delete(key, stored !== undefined);
+    this.#revision++;
+    for (const [suffix, each] of Object.entries(
+      f === 'batch' ? (value as Members) : { '': updated ?? value },
+    )) {
+      const counter = (this.#state.get(key + suffix)?.counter ?? 0) + 1;
+      this.#state.set(key + suffix, { value: each as number, revision: this.#revision, counter });
+      this.#log.push({ key: key + suffix, revision: this.#revision, value: each as number });
+    }
+    const hasVersion = f !== 'batch' && this.#shape.versions !== 'revisions';
+    return { ...this.#header(false), ...(hasVersion && { version: this.#entry(key)?.['version'] }) };
+  }
+
+  #delete(key: string, isFound: boolean): Json {
+    const { deletes = 'full' } = this.#shape;
+    this.#state.delete(key);
+    if ((isFound && deletes !== 'silent') || deletes === 'tombstone')
+      this.#log.push({ key, revision: ++this.#revision });
+    if (deletes === 'full') return { deleted: isFound, ...this.#header(false) };
+    return deletes === 'tombstone' ? { ...this.#header(false) } : deletes === 'nothing' ? null : isFound;
+  }
+
+  #entry(key: string): Members | undefined {
+    const stored = this.#state.get(key);
+    return stored && { value: stored.value, version: this.#version(stored) };
+  }
+
+  #version({ revision, counter }: Stored): Json | undefined {
+    const { versions } = this.#shape;
+    if (versions === 'none') return undefined;
+    return versions === 'revisions' ? revision : versions === 'etags' ? `e${revision}` : counter;
+  }
+
+  #header(isRead: boolean): Members | undefined {
+    const { versions, hidesReadRevisions } = this.#shape;
+    const isShown =
+      (versions === 'revisions' || versions === 'both') && !(isRead && hidesReadRevisions === true);
+    return isShown ? { revision: this.#revision } : undefined;
+  }
 }

@@ -25,6 +25,7 @@ import {
   type ObjectChecker,
 } from '../../checkers/registry.ts';
 import { UsageError } from '../core/errors.ts';
+import { allowing } from '../plan/checks/allow-findings.ts';
 import { requireLevel } from '../plan/checks/require-level.ts';
 import { inputName, standardStream } from '../plan/flags/input-name.ts';
 import type { TestRun } from '../run/finished-run.ts';
@@ -50,9 +51,15 @@ export async function checkHistoryFile(
   listener: CheckListener,
 ): Promise<TestRun> {
   const { model, checker, spec } = requested;
+  if ((model ?? checker ?? spec) !== undefined) refuseAllow(requested);
   if (model !== undefined) await requestedModel(model);
   else if (checker === undefined && spec === undefined) return inferModelAndCheck(path, requested, listener);
   return checkRecorded(path, await readRecorded(path, requested), requested, listener);
+}
+
+/** Of the checkers that are inferred from a file, only the one for key-value stores has kinds of findings. */
+function refuseAllow({ allow }: CheckFileOptions): void {
+  if (allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
 }
 
 async function readRecorded(path: string, options: CheckFileOptions): Promise<LoadedHistory> {
@@ -77,6 +84,7 @@ async function inferModelAndCheck(
   const { format, keyed } = options.read;
   if (
     format === undefined &&
+    options.allow === undefined &&
     keyed !== true &&
     path !== standardStream &&
     statSync(path).size > largeFileBytes
@@ -87,6 +95,13 @@ async function inferModelAndCheck(
   }
   const recorded = await readRecorded(path, options);
   const loaded = { ...recorded, history: nameTransactions(recorded.history) };
+  const { consistency, allow } = options;
+  if (consistency === undefined && options.transactions !== true && isKeyValueHistory(loaded)) {
+    const spec = allowing({ checker: 'kv' }, allow) as ObjectChecker;
+    listener.note('checked as a key-value store; use --model to override');
+    return checkRecorded(path, recorded, { ...options, spec }, listener);
+  }
+  refuseAllow(options);
   if (hasTransactions(loaded.history)) {
     const { checkLoadedTransactions } = await import('./check-transaction-file.ts');
     return checkLoadedTransactions(path, loaded, options, listener);
@@ -95,11 +110,6 @@ async function inferModelAndCheck(
     throw new UsageError(
       `--workload: ${inputName(path)} has no transactions; allowed: ${checkersOf(loaded)}`,
     );
-  const { consistency } = options;
-  if (consistency === undefined && isKeyValueHistory(loaded)) {
-    listener.note('checked as a key-value store; use --model to override');
-    return checkRecorded(path, recorded, { ...options, spec: { checker: 'kv' } }, listener);
-  }
   const model = consistency === undefined || consistency === 'eventual' ? defaultModel(loaded) : undefined;
   if (model === undefined) throw modelRequiredError(path, loaded, options);
   listener.note(`checked as a ${model}; use --model to override`);

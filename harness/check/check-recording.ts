@@ -24,7 +24,6 @@ export async function checkRecording(
 
 async function checkPath(path: string, options: CheckFileOptions, listener: CheckListener): Promise<TestRun> {
   if (!(await isRunDirectory(path))) {
-    if (options.allow !== undefined) throw new UsageError('--allow needs --workload or a run directory');
     const file = historyOfJepsen(path);
     if (file?.endsWith('.jepsen') === false) listener.note(`is a Jepsen store directory; checking ${file}`);
     return checkHistoryFile(file ?? path, options, listener);

@@ -4,8 +4,7 @@ import { withKnownCalls } from '../../checkers/formats/calls/known-calls.ts';
 import type { History } from '../../checkers/history/history.ts';
 import { HistoryFileError } from '../../checkers/history/history-file-error.ts';
 import type { LoadedHistory } from '../../checkers/history/history-reader.ts';
-import type { Op } from '../../checkers/history/operation.ts';
-import { replyOf } from '../../checkers/objects/kv/kv-calls.ts';
+import { hasCondition, kvFunctions, replyOf } from '../../checkers/objects/kv/kv-calls.ts';
 import { hasMicroOps } from '../../checkers/objects/log/log-calls.ts';
 import { refusedOperation } from '../../checkers/objects/refused-operation.ts';
 import { modelNamed, models } from '../../checkers/objects/registry.ts';
@@ -41,16 +40,23 @@ export function defaultModel(loaded: LoadedHistory): string | undefined {
 
 /** Whether the history has calls or versions that only the kv checker understands. Plain gets, puts and deletes are a register's. */
 export function isKeyValueHistory(loaded: LoadedHistory): boolean {
-  if (!supportsCalls(loaded, { checker: 'kv' })) return false;
-  const { history } = withKnownCalls(loaded, '', 'kv');
-  const isBeyondRegisters = ({ f, type, value }: Op): boolean => {
-    if (f === 'put' && type === 'ok') {
-      const { version, revision } = replyOf(f, value);
-      return (version ?? revision) !== undefined;
-    }
-    return ['create', 'update', 'batch', 'list', 'watch'].includes(f);
-  };
-  return history.opsWhere(isBeyondRegisters).length > 0;
+  const { history } = withKnownCalls(loaded, '', 'kv', { skipResults: true });
+  let isKeyValue = false;
+  for (let id = 0; id < history.length; id++) {
+    if (history.type(id) !== 'invoke' || history.isNemesis(id)) continue;
+    if (kvFunctions.includes(history.f(id))) isKeyValue ||= isBeyondRegisters(history, id);
+    else if (history.operation(id) !== undefined) return false;
+  }
+  return isKeyValue;
+}
+
+function isBeyondRegisters(history: History, id: number): boolean {
+  const [f, argument, end] = [history.f(id), history.value(id), history.partner(id)];
+  if (f === 'delete') return hasCondition(argument);
+  if (f !== 'put') return ['create', 'update', 'batch', 'list', 'watch'].includes(f);
+  const { version, revision } =
+    end !== -1 && history.type(end) === 'ok' ? replyOf(f, history.value(end), argument) : {};
+  return (version ?? revision) !== undefined;
 }
 
 function supportsCalls(loaded: LoadedHistory, spec: BuiltInChecker): boolean {

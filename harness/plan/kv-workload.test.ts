@@ -21,12 +21,14 @@ async function runOn(system: System, config: Partial<TestConfig> = {}) {
 }
 
 it.each<[MemoryKvOptions, RegExp]>([
-  [{}, /; revisions never decreased, \d+ lists matched the writes and watches delivered [\d,]+ events/],
+  [{}, /; revisions never decreased, \d+ lists matched the writes and \d\d+ watches delivered [\d,]+ events/],
   [{ lostShare: 0.05 }, /watches delivered/],
+  [{ deletes: 'boolean', lostShare: 0.05 }, /watches delivered/],
+  [{ firstRevision: '449348000000000000', lostShare: 0.05 }, /watches delivered/],
   [{ versions: 'counters', lostShare: 0.05 }, /; \d+ lists matched the writes: /],
   [{ versions: 'etags', lostShare: 0.05 }, /; \d+ lists matched the writes: /],
   [{ versions: 'etags', calls: ['get', 'create'] }, /; no read was stale: /],
-  [{ calls: ['put', 'watch'] }, /; revisions never decreased and watches delivered/],
+  [{ calls: ['put', 'watch'] }, /; revisions never decreased and \d+ watches delivered/],
 ])('a correct store is valid, and the verdict claims what was checked: %j', async (options, claim) => {
   const { sentence } = (await runOn(memoryKv(options))).verdict;
   expect(sentence).toMatch(/^VALID: each key is linearizable/);
@@ -36,11 +38,14 @@ it.each<[MemoryKvOptions, RegExp]>([
 it.each<[MemoryKvOptions, string]>([
   [{ bug: 'drops-compacted-delete' }, 'skipped the delete of'],
   [{ bug: 'repeats-event' }, 'duplicate event'],
-  [{ bug: 'swaps-events' }, 'missed event'],
+  [{ bug: 'swaps-events' }, 'watch out of order'],
   [{ bug: 'splits-batch' }, 'split revision'],
   [{ bug: 'ignores-future-start' }, 'event before the start'],
   [{ bug: 'early-progress' }, 'premature progress notification'],
   [{ bug: 'stops-delivering', calls: ['get', 'put', 'watch'] }, 'undelivered event'],
+  [{ bug: 'dead-live-watch' }, 'undelivered event'],
+  [{ bug: 'drops-deletes', deletes: 'boolean' }, 'skipped the delete of'],
+  [{ bug: 'torn-batch' }, 'inconsistent list'],
   [{ bug: 'ignores-prefix' }, 'unexpected event'],
   [{ bug: 'reuses-revision' }, 'revision reused'],
   [{ bug: 'stale-get' }, 'inconsistent get'],
@@ -67,6 +72,13 @@ it('finds a list that claims to be atomic and reads its keys one by one', async 
 it('one client both writes and watches', async () => {
   const { sentence } = (await runOn(memoryKv(), { nodes: 1, concurrency: 1 })).verdict;
   expect(sentence).toMatch(/^VALID: .*watches delivered/);
+});
+
+it('a single watcher keeps opening watches until the end', async () => {
+  const { history } = await runOn(memoryKv(), { nodes: 1, concurrency: 4, rate: 50, timeLimitMs: 30_000 });
+  const opened = history.opsWhere(({ f, type }) => f === 'watch' && type === 'ok');
+  const intervals = new Set(opened.map(({ time }) => Math.floor(time / 6e9)));
+  expect([...intervals].slice(0, 5)).toEqual([0, 1, 2, 3, 4]);
 });
 
 it('never compacts a running cluster, and works on keys of its own there', async () => {

@@ -8,6 +8,9 @@ import { type RunTime, realTime } from '../core/time/run-time.ts';
 
 export type KvBug =
   | 'drops-compacted-delete'
+  | 'drops-deletes'
+  | 'dead-live-watch'
+  | 'torn-batch'
   | 'repeats-event'
   | 'swaps-events'
   | 'splits-batch'
@@ -24,6 +27,10 @@ export type KvBug =
 export interface MemoryKvOptions {
   readonly bug?: KvBug;
   readonly versions?: 'revisions' | 'counters' | 'etags';
+  /** What a delete returns; by default, `{ deleted, revision }`. */
+  readonly deletes?: 'boolean';
+  /** Added to every revision, which is then returned as a string. */
+  readonly firstRevision?: string;
   readonly calls?: readonly string[];
   /** The share of writes whose reply is lost. */
   readonly lostShare?: number;
@@ -65,6 +72,7 @@ class MemoryKv {
     let next: number = from ?? this.#revision + 1;
     if (bug === 'ignores-future-start') next = Math.min(next, this.#revision + 1);
     yield { started: this.#revision };
+    if (bug === 'dead-live-watch' && from === undefined) await this.time.sleep(1e6, signal);
     if (progress && bug === 'early-progress') yield { progress: this.#revision };
     while (!signal.aborted) {
       if (next < this.#compacted) return yield { compacted: this.#compacted };
@@ -76,6 +84,7 @@ class MemoryKv {
           ({ value, revision }) =>
             bug !== 'drops-compacted-delete' || value !== undefined || revision > this.#compacted,
         )
+        .filter(({ value }) => bug !== 'drops-deletes' || value !== undefined)
         .map(({ key, value, revision }) => ({ key, value, revision }));
       if (bug === 'splits-batch') for (const event of events) yield { events: [event] };
       else if (events.length > 0) yield { events: bug === 'swaps-events' ? events.toReversed() : events };
@@ -91,6 +100,7 @@ class MemoryKv {
     const found = this.#entry(key, f === 'get' && bug === 'stale-get' ? 5 : 0);
     if (f === 'get') return { value: found?.value, version: found?.version, ...this.#header() };
     if (f === 'compact') return void (this.#compacted = Math.max(this.#compacted, value));
+    if (f === 'delete' && found === undefined && this.#options.deletes === 'boolean') return false;
     if (f === 'delete' && found === undefined) return { deleted: false, ...this.#header() };
     if (f === 'create' && found !== undefined) return false;
     if (
@@ -103,8 +113,10 @@ class MemoryKv {
     for (const [name, each] of Object.entries<number | undefined>(values)) {
       const counter = (this.#entry(key + name)?.counter ?? -1) + 1;
       this.#log.push({ key: key + name, value: each, revision: this.#revision, counter });
+      if (f === 'batch' && bug === 'torn-batch' && this.#revision % 2 === 0)
+        throw new Error('the disk is full');
     }
-    if (f === 'delete') return { deleted: true, ...this.#header() };
+    if (f === 'delete') return this.#options.deletes === 'boolean' || { deleted: true, ...this.#header() };
     return this.#header() ?? { version: this.#entry(key)?.version };
   }
 
@@ -143,6 +155,25 @@ class MemoryKv {
   }
 }
 
+/** A copy in which every revision is replaced. `isValue`: the member `value` is one too. */
+function shifted<T>(data: T, shift: (revision: bigint) => number | string, isValue = false): T {
+  const names = [
+    'revision',
+    'version',
+    'ifVersion',
+    'from',
+    'started',
+    'progress',
+    'compacted',
+    ...(isValue ? ['value'] : []),
+  ];
+  const replace = (name: string, member: unknown): unknown =>
+    names.includes(name) && (typeof member === 'number' || typeof member === 'string')
+      ? shift(BigInt(member))
+      : member;
+  return data === undefined ? data : (JSON.parse(JSON.stringify(data), replace) as T);
+}
+
 export function memoryKv(options: MemoryKvOptions = {}): System {
   const store = new MemoryKv(options);
   const basic = ['get', 'put', 'create', 'update', 'delete', 'list'];
@@ -150,11 +181,19 @@ export function memoryKv(options: MemoryKvOptions = {}): System {
     versions = 'revisions',
     calls = versions === 'revisions' ? [...basic, 'batch', 'watch', 'compact'] : basic,
   } = options;
-  const functions = calls.map((f) => [
-    f,
-    (_: unknown, call: StoreCall, signal: AbortSignal) =>
-      f === 'watch' ? store.watch(call, signal) : store.call(call),
-  ]);
+  const offset = options.firstRevision === undefined ? undefined : BigInt(options.firstRevision);
+  const inward = (call: StoreCall): StoreCall =>
+    offset === undefined
+      ? call
+      : shifted(call, (revision) => Math.max(1, Number(revision - offset)), call.f === 'compact');
+  const outward = <T>(result: T): T =>
+    offset === undefined ? result : shifted(result, (revision) => String(revision + offset));
+  async function* watch(_: unknown, call: StoreCall, signal: AbortSignal): AsyncGenerator<object> {
+    for await (const response of store.watch(inward(call), signal)) yield outward(response);
+  }
+  const execute = async (_: unknown, call: StoreCall): Promise<unknown> =>
+    outward(await store.call(inward(call)));
+  const functions = calls.map((f) => [f, f === 'watch' ? watch : execute]);
   const objects = { kv: Object.fromEntries(functions) };
   const adapter = storeSystem({ name: 'memory', start: () => ['true'], connect: async () => ({}), objects });
   return {

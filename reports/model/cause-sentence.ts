@@ -198,5 +198,6 @@ function violationNoun({ shape, sentence, evidence }: Counterexample): string {
   const noun = genericTitles.includes(title)
     ? 'answers that fit no order of the operations'
     : safeLine(title ?? '');
-  return nouns[shape] ?? noun;
+  // The nouns are about registers and collections, and would be wrong for an event or a rejection.
+  return evidence?.kind === 'elements' && evidence.isDescribed === true ? noun : (nouns[shape] ?? noun);
 }

@@ -5,6 +5,7 @@ import type { Counterexample } from '../../checkers/counterexample.ts';
 import { shellWords } from '../../harness/core/process/shell-words.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
 import { safeLine, shortened, singleLine } from '../text/safe-text.ts';
+import { watchDiagram } from '../violations/watch.ts';
 import { counterexampleTitle, furtherViolations, withoutShape } from './describe-violation.ts';
 import { drawnOperations, proofIds } from './mentioned-operations.ts';
 import { operationNumber } from './operation-numbers.ts';
@@ -86,6 +87,8 @@ export function plainLines(parts: readonly Part[]): string[] {
 
 /** `isMinimal` omits the operations that the proof only cites. */
 export function diagramOf(counterexample: Counterexample, { history }: TestRun, isMinimal = false): string[] {
+  const { evidence } = counterexample;
+  if (evidence?.kind === 'elements' && evidence.watch !== undefined) return watchDiagram(evidence.watch);
   const proof = isMinimal && counterexample.operations.length > 1 ? [] : proofIds(counterexample, history);
   const operations = drawnOperations(
     counterexample,

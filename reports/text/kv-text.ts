@@ -38,7 +38,7 @@ function responseText(response: WatchResponse | null): string {
   const { events, ...others } = response ?? {};
   if (Array.isArray(events)) return `rev ${events.map((event) => event?.revision).join(' ')}`;
   return Object.entries(others)
-    .map(([name, revision]) => `${name} ${readableJson(revision)}`)
+    .map(([name, revision]) => `${name} ${readableJson(revision ?? null)}`)
     .join(' ');
 }
 

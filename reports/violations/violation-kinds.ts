@@ -8,6 +8,7 @@ import type { Html } from '../html/escape.ts';
 import type { Band } from '../html/pictures/fault-bands.ts';
 import { cycle } from './cycle.ts';
 import { noOrder } from './no-order.ts';
+import { watch } from './watch.ts';
 import { elements, range, staleRead } from './wrong-results.ts';
 
 export interface ShownViolation {
@@ -34,7 +35,7 @@ export function shownViolation(found: Counterexample): ShownViolation {
     case 'cycle':
       return cycle(evidence);
     case 'elements':
-      return elements(found, evidence);
+      return evidence.watch === undefined ? elements(found, evidence) : watch(evidence.watch);
     case 'stale-read':
       return staleRead(found, evidence);
     case 'range':

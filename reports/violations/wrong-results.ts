@@ -18,11 +18,13 @@ export const wrongResultHint =
 
 export function elements(
   found: Counterexample,
-  { elements: listed, total }: ElementsEvidence,
+  { elements: listed, total, isDescribed }: ElementsEvidence,
 ): ShownViolation {
   return {
     reasonsTitle: 'Explanation',
     details: (isWhole) => {
+      // The sentence of the violation already has the description.
+      if (isDescribed === true) return { title: '', lines: [] };
       const shown = listed.slice(0, isWhole ? 100 : 6);
       const more = total - shown.length;
       return {

@@ -3,7 +3,17 @@
 import type { Call, Op, Process } from '../../checkers/history/operation.ts';
 import { replyOf } from '../../checkers/objects/kv/kv-calls.ts';
 import { exhausted, type OpGenerator, pending, type Thread } from '../../harness/run/generator/generator.ts';
-import { isWatcher, type KvPlan, lanes, nothingObserved, type Observed, observe } from './observed.ts';
+import { type LiveWatch, liveMarkerName, liveWatchStep } from './live-watch.ts';
+import {
+  highest,
+  isWatcher,
+  type KvPlan,
+  lanes,
+  nothingObserved,
+  type Observed,
+  observe,
+  recorded,
+} from './observed.ts';
 import { groupOf, keysOf } from './traffic.ts';
 
 const retryNanos = 0.1e9;
@@ -22,13 +32,22 @@ interface State {
   readonly nextRead: number;
   readonly retries: readonly Call[];
   /** By lane: the revision of its last write, or 0 if the store returned none. */
-  readonly markers: { readonly [lane: string]: number };
+  readonly markers: { readonly [lane: string]: bigint };
+  readonly liveWatches: ReadonlyMap<Thread, LiveWatch>;
   readonly failures: ReadonlyMap<Thread, { readonly count: number; readonly retryAt: number }>;
 }
 
 /** Needs the events of the earlier phases. */
 export function finalKvCalls(plan: KvPlan): OpGenerator {
-  const start = { keyCalls: 0, count: 0, nextRead: 0, retries: [], markers: {}, failures: new Map() };
+  const start = {
+    keyCalls: 0,
+    count: 0,
+    nextRead: 0,
+    retries: [],
+    markers: {},
+    liveWatches: new Map(),
+    failures: new Map(),
+  };
   return callsFrom({ observed: nothingObserved, ...start }, plan);
 }
 
@@ -61,8 +80,17 @@ function stepOf(
   const read = readAt(state.nextRead, state.keyCalls, plan);
   if (read !== undefined) return { call: read, after: { ...state, nextRead: state.nextRead + 1 } };
   if (!plan.calls.includes('watch')) return undefined;
-  const call = catchUpCall(state, plan, thread, process);
-  return call && { call, after: state };
+  const live = state.liveWatches.get(thread);
+  const call = live === undefined ? catchUpCall(state, plan, thread, process) : undefined;
+  if (call !== undefined) return { call, after: state };
+  if (!isWatcher(plan, Number(thread))) return undefined;
+  const step = liveWatchStep(live, state.observed.watches.get(process), plan, firstNumber + state.count);
+  return (
+    step && {
+      call: step.call,
+      after: { ...state, liveWatches: new Map(state.liveWatches).set(thread, step.live) },
+    }
+  );
 }
 
 function readAt(index: number, keyCalls: number, plan: KvPlan): Call | undefined {
@@ -88,11 +116,13 @@ function catchUpCall(
   if (!isWatcher(plan, Number(thread))) return undefined;
   const open = observed.watches.get(process);
   const key = open?.lane ?? lanes[0];
-  const marker = markers[key] ?? 0;
-  if (marker === 0 || (open?.reached ?? 0) >= marker) return undefined;
+  const marker = markers[key] ?? 0n;
+  if (marker === 0n || (open?.reached ?? 0n) >= marker) return undefined;
   // A watch that began at an unknown or a later revision may never see the marker.
-  const willSeeIt = open !== undefined && (open.reached > 0 || (open.from ?? Infinity) <= marker);
-  return willSeeIt ? { f: 'poll', key, value: open.id } : { f: 'watch', key, value: { id, from: marker } };
+  const willSeeIt = open !== undefined && (open.reached > 0n || (open.from ?? Infinity) <= marker);
+  return willSeeIt
+    ? { f: 'poll', key, value: open.id }
+    : { f: 'watch', key, value: { id, from: recorded(marker) } };
 }
 
 function afterEvent(state: State, event: Op, thread: Thread): State {
@@ -111,7 +141,15 @@ function afterEvent(state: State, event: Op, thread: Thread): State {
   if (f === 'get' || f === 'list')
     return { ...next, failures, retries: isOk ? state.retries : [...state.retries, { f, key }] };
   if (!isOk || isWatching) return { ...next, failures };
+  const written = replyOf(f, value).revision;
+  const live = key.includes(liveMarkerName) ? state.liveWatches.get(thread) : undefined;
+  if (live !== undefined)
+    return {
+      ...next,
+      failures,
+      liveWatches: new Map(state.liveWatches).set(thread, { ...live, marker: highest(0n, written) }),
+    };
   const lane = key.slice(0, key.indexOf(markerName));
-  const revision = Math.max(state.markers[lane] ?? 0, replyOf(f, value).revision ?? 0);
+  const revision = highest(state.markers[lane] ?? 0n, written);
   return { ...next, failures, markers: { ...state.markers, [lane]: revision } };
 }

@@ -4,7 +4,7 @@ import type { WorkloadParts, WorkloadSize } from '../registry.ts';
 import { finalKvCalls } from './final-calls.ts';
 import { kvTraffic } from './traffic.ts';
 
-/** Few, because each write with an unknown outcome doubles the orders that a key may have. */
+/** Few, so that writes with an unknown outcome, which can explain many wrong results, do not pile up on a key. */
 export const defaultKvOpsPerKey = 50;
 
 const allCalls = ['get', 'put', 'create', 'update', 'delete', 'batch', 'list', 'watch', 'poll', 'compact'];

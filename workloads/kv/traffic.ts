@@ -4,7 +4,18 @@
 import type { Call } from '../../checkers/history/operation.ts';
 import type { Random } from '../../harness/core/random.ts';
 import { type OpGenerator, pending, type Thread } from '../../harness/run/generator/generator.ts';
-import { isWatcher, type KvPlan, lanes, nothingObserved, type Observed, observe } from './observed.ts';
+import {
+  highest,
+  isWatcher,
+  type KvPlan,
+  lanes,
+  nothingObserved,
+  type Observed,
+  type OpenWatch,
+  observe,
+  recorded,
+  watcherCount,
+} from './observed.ts';
 
 const keysPerLane = 3;
 
@@ -21,8 +32,11 @@ const weights: Readonly<Record<string, number>> = {
 
 const pollNanos = 0.1e9;
 const maxStallNanos = 5e9;
-/** The share of a watcher's turns in which it opens a new watch. One watch in eight stays open for as long as it works. */
+/** The share of a watcher's turns in which it opens a new watch. */
 const reopenShare = 0.3;
+/** Some watches stay open long enough to outlive a fault, the longer the more watchers there are to open others meanwhile. */
+const longWatchShare = 0.06;
+const maxLongWatchNanosPerWatcher = 3e9;
 const stallShare = 0.02;
 
 interface State {
@@ -54,7 +68,7 @@ function trafficFrom(state: State, plan: KvPlan): OpGenerator {
         return { kind: 'op', op: { time, thread, call: keyCall(state, plan, random) }, rest };
       }
       const open = state.observed.watches.get(processOf(thread));
-      const isKept = open !== undefined && (open.id % 8 === 0 || random.next() >= reopenShare);
+      const isKept = open !== undefined && (time < keptUntil(open, plan) || random.next() >= reopenShare);
       const call = isKept ? { f: 'poll', key: open.lane, value: open.id } : watchCall(state, random);
       const pause = random.next() < stallShare ? random.next() * maxStallNanos : pollNanos;
       const rest = trafficFrom({ ...counted, dueAt: new Map(state.dueAt).set(thread, time + pause) }, plan);
@@ -66,6 +80,12 @@ function trafficFrom(state: State, plan: KvPlan): OpGenerator {
     },
   };
   return self;
+}
+
+function keptUntil({ id, openedAt }: OpenWatch, plan: KvPlan): number {
+  const random = plan.stream.fork('watch').fork(id).source();
+  const isLong = random.next() < longWatchShare;
+  return isLong ? openedAt + random.next() * maxLongWatchNanosPerWatcher * watcherCount(plan) : 0;
 }
 
 /** The keys that are in use after this many calls. They are replaced together. */
@@ -95,8 +115,12 @@ function keyCall({ observed, count, keyCalls }: State, plan: KvPlan, random: Ran
   if (f === 'list') return { f, key: prefix };
   if (f === 'batch') return { f, key: prefix, value: { x: value, y: value } };
   if (f === 'compact') {
-    const revision = observed.revision - (random.next() < 0.5 ? 0 : random.integer(20));
-    return revision > observed.compacted ? { f, value: revision } : write;
+    // A compaction at a delete is the edge case: its event must survive, though its key is gone.
+    const revision = oneOf(
+      [observed.revision, observed.deletedAt, observed.revision - BigInt(random.integer(20))],
+      random,
+    );
+    return revision > observed.compacted ? { f, value: recorded(revision) } : write;
   }
   if (f === 'update') {
     const known = observed.versions.filter(([each]) => each === key).map(([, version]) => version);
@@ -113,15 +137,15 @@ function watchCall({ observed, count }: State, random: Random): Call {
   const starts = [
     undefined,
     // Where a watch on any node left off.
-    (delivered[key] ?? 0) + 1,
-    compacted + random.integer(Math.max(1, revision - compacted)),
+    (delivered[key] ?? 0n) + 1n,
+    compacted + BigInt(Math.floor(random.next() * Math.max(0, Number(revision - compacted)))),
     compacted,
-    compacted - 1 - random.integer(5),
-    revision + 1 + random.integer(20),
+    compacted - BigInt(1 + random.integer(5)),
+    revision + BigInt(1 + random.integer(20)),
   ];
   const from = oneOf(starts, random);
   const options = {
-    ...(from !== undefined && { from: Math.max(1, from) }),
+    ...(from !== undefined && { from: recorded(highest(1n, from)) }),
     ...(random.next() < 0.25 && { progress: true }),
   };
   return { f: 'watch', key, value: { id: count, ...options } };

@@ -7,7 +7,7 @@ export function withFailedCalls(history: History, completions: readonly number[]
     if (!failed.has(op.index)) return op;
     const { value: _, ...rest } = op;
     const value = history.value(history.partner(op.index));
-    const error = { code: op.f === 'cas' ? 'cas-mismatch' : 'refused' };
+    const error = { code: ['cas', 'create', 'update'].includes(op.f) ? 'cas-mismatch' : 'refused' };
     return { ...rest, type: 'fail', error, ...(value !== undefined && { value }) };
   });
 }

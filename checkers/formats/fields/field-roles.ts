@@ -81,6 +81,8 @@ export const conditionalCalls: ReadonlySet<string> = new Set([
   'enqueue',
   'push',
   'transfer',
+  'create',
+  'update',
 ]);
 
 /** Recorders with one struct for all operations write these flags as false for the other functions. */

@@ -1,185 +1,390 @@
-// The calls of a key-value store, and the forms of their results.
+// The calls of a key-value store, and the forms of their arguments and results.
 //
 // A `version` identifies the current value of one key: a string is opaque, like an ETag, and a number must increase while the key exists.
-// A `revision` is a position in the order of all writes to the store. A write that returns only a revision has it as its version.
+// A `revision` is a position in the order of all writes to the store.
 
-import type { Call } from '../../history/operation.ts';
-import type { Json } from '../../json.ts';
-import { isJsonObject } from '../../json.ts';
-import { isInteger } from '../counter/amount.ts';
-import { allowedCalls } from '../unsupported-input.ts';
+import type { Call, OpError } from '../../history/operation.ts';
+import { isJsonObject, type Json, sameValue } from '../../json.ts';
+import { wrongAnswer } from '../unsupported-input.ts';
+import { FormError, type Members, type OnUnchecked, roleOf, Shape } from './reading/members.ts';
+import type { Version } from './specification/kv-history.ts';
 
-export type Version = string | number;
+/** An integer, or its digits if a double cannot hold it. */
+export type Revision = number | string;
 
-export interface Entry {
+export interface ListedKey {
   readonly key: string;
-  readonly value: Json;
-  readonly version?: Version;
+  readonly value: Json | undefined;
+  readonly version: Version | undefined;
+  readonly modRevision: Revision | undefined;
 }
 
-/** A put, or without `value` a delete. */
-export interface WatchEvent {
+export interface ReceivedEvent {
   readonly key: string;
-  readonly revision: number;
-  readonly value?: Json;
+  readonly revision: Revision;
+  readonly isDelete: boolean;
+  readonly value: Json | undefined;
+  readonly version: Version | undefined;
 }
 
-/** One message of a watch. It has exactly one of these members. */
+/** One message of a watch. */
 export interface WatchResponse {
-  readonly events?: readonly WatchEvent[];
   /** A watch that names no revision begins after this one. */
-  readonly started?: number;
+  readonly started?: Revision | undefined;
+  readonly events?: readonly ReceivedEvent[] | undefined;
   /** All events up to this revision have been delivered. */
-  readonly progress?: number;
+  readonly progress?: Revision | undefined;
   /** The watch has ended, because the revisions before this one are gone. */
-  readonly compacted?: number;
+  readonly compacted?: Revision | undefined;
 }
 
 /** The result of any call. Each call uses some of the members. */
 export interface Reply {
-  readonly value?: Json;
-  readonly version?: Version;
-  readonly revision?: number;
+  readonly value?: Json | undefined;
+  readonly version?: Version | undefined;
+  readonly modRevision?: Revision | undefined;
+  readonly revision?: Revision | undefined;
   /** Whether a delete found the key. */
-  readonly deleted?: boolean;
-  readonly entries?: readonly Entry[];
+  readonly deleted?: boolean | undefined;
+  /** The condition of a write did not hold. */
+  readonly isRejected?: boolean | undefined;
+  readonly entries?: readonly ListedKey[] | undefined;
   /** The list is the state at one moment. A list with a revision always is. */
-  readonly atomic?: boolean;
-  readonly responses?: readonly WatchResponse[];
+  readonly atomic?: boolean | undefined;
+  /** Whether the list has another page. */
+  readonly more?: boolean | undefined;
+  readonly responses?: readonly WatchResponse[] | undefined;
 }
 
-/** The error code of a `create` or an `update` whose condition did not hold. */
+/** The argument of any call. */
+export interface Request {
+  readonly value?: Json | undefined;
+  readonly ifVersion?: Version | undefined;
+  readonly ifRevision?: Revision | undefined;
+  readonly limit?: number | undefined;
+  readonly after?: string | undefined;
+  /** The list continues an earlier page. */
+  readonly continues?: boolean | undefined;
+  /** The revision at which a list reads, or at which a watch starts. */
+  readonly revision?: Revision | undefined;
+  /** Names a watch. */
+  readonly id?: Json | undefined;
+}
+
+export const kvFunctions: readonly string[] = [
+  'get',
+  'put',
+  'create',
+  'update',
+  'delete',
+  'batch',
+  'list',
+  'watch',
+  'poll',
+  'compact',
+];
+
+/** The error code of a write whose condition did not hold. */
 export const conditionFailed = 'cas-mismatch';
+
+const rejectionCodes =
+  /^(?:cas-?mismatch|(?:http-?)?412(?:-?precondition-?failed)?|precondition-?failed|condition-?not-?met|conditional-?check-?failed|bad-?version|version-?mismatch|(?:node|key|already)-?exists)(?:-?(?:exception|error))?$/i;
+
+/** Whether the error of a failed conditional write says that its condition was false. */
+export function isRejectionError(error: OpError | undefined): boolean {
+  return error !== undefined && rejectionCodes.test(error.code.replaceAll(/[_ ]/g, '-'));
+}
 
 /** Whether the call changes one key. */
 export function isKeyWrite(f: string): boolean {
   return f === 'put' || f === 'create' || f === 'update' || f === 'delete';
 }
 
-type Members = { readonly [name: string]: Json | undefined };
+const tokens = ['version', 'etag', 'modRevision', 'revision'] as const;
+const shapes = {
+  update: new Shape('value', 'ifVersion', 'ifRevision'),
+  delete: new Shape('ifVersion', 'ifRevision'),
+  list: new Shape('limit', 'after', 'token', 'revision'),
+  watch: new Shape('id', 'from', 'progress'),
+  none: new Shape(),
+  got: new Shape('key', 'value', ...tokens),
+  written: new Shape('succeeded', ...tokens),
+  removed: new Shape('succeeded', 'deleted', 'modRevision', 'revision'),
+  listed: new Shape('entries', 'revision', 'modRevision', 'atomic', 'more', 'token'),
+  polled: new Shape('responses'),
+  response: new Shape('events', 'started', 'progress', 'compacted'),
+  event: new Shape('key', 'value', 'type', ...tokens),
+};
 
-function membersOf(value: Json | undefined): Members {
-  return isJsonObject(value) ? value : {};
-}
+const nothing = {};
+const ignore: OnUnchecked = () => {};
 
-const noReply: Reply = {};
-
-/** Accepts the short forms too: the bare value of a get, the boolean of a delete, and the entries of a list. */
-export function replyOf(f: string, answer: Json | undefined): Reply {
-  if (answer === undefined || answer === null) return noReply;
-  if (f === 'get') {
-    if (!isJsonObject(answer)) return { value: answer };
-    const { value } = answer;
-    if (value === null) {
-      const { value: _, ...tokens } = answer;
-      return tokens;
+/** Throws a FormError. */
+export function readRequest({ f, value }: Call, onUnchecked: OnUnchecked = ignore): Request {
+  const argument = value ?? undefined;
+  const membersOf = (shape: Shape): Members => {
+    if (isJsonObject(argument)) return shape.read(argument, onUnchecked);
+    if (argument !== undefined) onUnchecked('value', false);
+    return nothing;
+  };
+  const need = (isGiven: boolean, what: string): void => {
+    if (!isGiven) throw new FormError(`${f === 'update' ? 'an' : 'a'} ${f} needs ${what}`);
+  };
+  switch (f) {
+    case 'put':
+    case 'create':
+      need(argument !== undefined, 'a value');
+      return { value: argument };
+    case 'update':
+    case 'delete': {
+      const { value: written, ifVersion, ifRevision } = membersOf(shapes[f]);
+      need(
+        f === 'delete' || (written !== undefined && (ifVersion ?? ifRevision) !== undefined),
+        '{value, ifVersion}',
+      );
+      return {
+        value: written,
+        ifVersion: version(ifVersion, 'ifVersion'),
+        ifRevision: revision(ifRevision, 'ifRevision'),
+      };
     }
-    return value !== undefined || hasOnlyTokens(answer) ? answer : { value: answer };
+    case 'batch': {
+      const values = isJsonObject(argument) ? Object.values(argument) : [];
+      need(values.length > 0 && !values.includes(null), 'values by key');
+      return { value: argument };
+    }
+    case 'get':
+      membersOf(shapes.none);
+      return nothing;
+    case 'list': {
+      const { limit, after, token, revision: at } = membersOf(shapes.list);
+      need(after === undefined || typeof after === 'string', 'a key in after');
+      return {
+        limit: Number(revision(limit, 'limit') ?? 0) || undefined,
+        after: after as string | undefined,
+        continues: Boolean(token),
+        revision: revision(at, 'revision') || undefined,
+      };
+    }
+    case 'watch': {
+      const { id, from } = membersOf(shapes.watch);
+      // In etcd, revision 0 asks for the current one.
+      return { id, revision: revision(from, 'from') || undefined };
+    }
+    case 'poll':
+      return { id: isJsonObject(argument) ? membersOf(shapes.watch).id : argument };
+    case 'compact':
+      need(isRevision(argument), 'a revision');
+      return nothing;
+    default:
+      throw new FormError(`a key-value store supports only ${kvFunctions.join(', ')}`);
   }
-  if (f === 'delete' && typeof answer === 'boolean') return { deleted: answer };
-  if (f === 'list' && Array.isArray(answer)) return { entries: answer };
-  return isJsonObject(answer) ? answer : noReply;
 }
 
-function hasOnlyTokens(answer: Members): boolean {
-  for (const name in answer) if (name !== 'revision' && name !== 'version') return false;
+/** Accepts the short forms too: the bare value of a get, the boolean of a write, and the entries of a list. Throws a FormError. */
+export function readReply(call: Call, answer: Json | undefined, onUnchecked: OnUnchecked = ignore): Reply {
+  const { f } = call;
+  if (answer === undefined || answer === null || f === 'compact') return nothing;
+  if (f === 'get') return readGet(call, answer, onUnchecked);
+  if (f === 'list') return readList(answer, onUnchecked);
+  if (f === 'watch' || f === 'poll') return readPoll(f, answer, onUnchecked);
+  // Many recorders repeat the argument in the completion.
+  if (typeof answer === typeof call.value && sameValue(answer, call.value)) return nothing;
+  return readWrite(call, answer, onUnchecked);
+}
+
+function readGet({ key }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
+  if (!isJsonObject(answer) || !isEnvelope(answer)) return { value: answer };
+  const members = shapes.got.read(answer, onUnchecked);
+  if (members.key !== undefined && members.key !== key) onUnchecked('key', false);
+  return {
+    value: members.value,
+    version: versionOf(members, onUnchecked),
+    modRevision: revision(members.modRevision, 'mod_revision'),
+    revision: revision(members.revision, 'revision'),
+  };
+}
+
+/** Whether the result of a get wraps the value, as opposed to being it. */
+export function isEnvelope(answer: { readonly [name: string]: Json }): boolean {
+  if (answer['value'] !== undefined) return true;
+  for (const name in answer) {
+    const role = roleOf(name);
+    if (role !== 'nested' && !tokens.some((token) => token === role)) return false;
+  }
   return true;
 }
 
-/** The value that a `put`, `create` or `update` stores. */
-export function writtenValue({ f, value }: Call): Json | undefined {
-  return f === 'update' ? membersOf(value)['value'] : f === 'delete' ? undefined : value;
+function readWrite({ f, value }: Call, answer: Json, onUnchecked: OnUnchecked): Reply {
+  const isDelete = f === 'delete';
+  const isConditional = f === 'create' || f === 'update' || (isDelete && hasCondition(value));
+  let members: Members = nothing;
+  if (isJsonObject(answer)) members = shapes[isDelete ? 'removed' : 'written'].read(answer, onUnchecked);
+  else if (isDelete && answer !== 'OK') members = { deleted: answer };
+  else if (typeof answer === 'boolean') members = { succeeded: answer };
+  else if (answer !== 'OK') onUnchecked('value', false);
+  const deleted = flag(members.deleted, 'deleted');
+  const isRejected = flag(members.succeeded, 'succeeded') === false || (isConditional && deleted === false);
+  if (isRejected && !isConditional)
+    throw new FormError(wrongAnswer(f, '{version} or {revision} if it succeeded', answer));
+  // A rejection may return the key's current version, but not as a rule.
+  if (isRejected && (members.version ?? members.etag ?? members.modRevision) !== undefined)
+    onUnchecked('version of a rejected write', true);
+  const modRevision = isRejected ? undefined : revision(members.modRevision, 'mod_revision');
+  return {
+    version: isRejected ? undefined : versionOf(members, onUnchecked),
+    modRevision,
+    revision: modRevision ?? revision(members.revision, 'revision'),
+    deleted,
+    isRejected,
+  };
 }
 
-export function expectedVersion({ value }: Call): Version {
-  return membersOf(value)['ifVersion'] as Version;
+/** Whether the argument of a delete names a version. */
+export function hasCondition(value: Json | undefined): boolean {
+  const isCondition = ([name, member]: [string, Json]): boolean =>
+    member !== null && roleOf(name)?.startsWith('if') === true;
+  return isJsonObject(value) && Object.entries(value).some(isCondition);
 }
 
-/** The values that a `batch` stores, by key. The key of the call is the prefix of all of them. */
-export function batchValues({ key = '', value }: Call): readonly (readonly [key: string, value: Json])[] {
-  return Object.entries(isJsonObject(value) ? value : {}).map(([name, each]) => [key + name, each]);
+function readList(answer: Json, onUnchecked: OnUnchecked): Reply {
+  const members = isJsonObject(answer) ? shapes.listed.read(answer, onUnchecked) : { entries: answer };
+  const at = revision(members.revision ?? members.modRevision, 'revision');
+  // Protocol buffers omit an empty list.
+  const { entries = at === undefined ? undefined : [], token } = members;
+  const refuse = (): never => {
+    throw new FormError(wrongAnswer('list', '{entries: [{key, value, version}], revision}', answer));
+  };
+  if (!Array.isArray(entries)) return refuse();
+  return {
+    entries: (entries as readonly Json[]).map((entry) => {
+      const each = isJsonObject(entry) ? shapes.got.read(entry, onUnchecked) : { key: entry };
+      if (typeof each.key !== 'string') return refuse();
+      const modRevision = revision(each.modRevision ?? each.revision, 'mod_revision');
+      return { key: each.key, value: each.value, version: versionOf(each, onUnchecked), modRevision };
+    }),
+    revision: at,
+    atomic: flag(members.atomic, 'atomic'),
+    more: flag(members.more, 'more') ?? (token === undefined ? undefined : Boolean(token)),
+  };
 }
 
-/** The first revision that a `watch` asks for; undefined if it asks for the current one. */
-export function watchStart({ value }: Call): number | undefined {
-  const { from } = membersOf(value);
-  return isInteger(from) ? from : undefined;
+const eventTypes: ReadonlyMap<string, 'put' | 'delete' | 'bookmark'> = new Map([
+  ...['put', 'added', 'modified', 'create', 'update', 'set'].map((name) => [name, 'put'] as const),
+  ...['delete', 'deleted', 'del', 'purge'].map((name) => [name, 'delete'] as const),
+  ['bookmark', 'bookmark'],
+]);
+
+function readPoll(f: string, answer: Json, onUnchecked: OnUnchecked): Reply {
+  const refuse = (): never => {
+    const allowed =
+      '{responses}, each {events: [{key, revision, value}]}, {started}, {progress} or {compacted}';
+    throw new FormError(wrongAnswer(f, allowed, answer));
+  };
+  const objects = (list: Json | undefined) =>
+    Array.isArray(list) && list.every(isJsonObject) ? (list as readonly Record<string, Json>[]) : refuse();
+  const responses: WatchResponse[] = [];
+  const polled = isJsonObject(answer) ? shapes.polled.read(answer, onUnchecked) : refuse();
+  for (const response of objects(polled.responses)) {
+    const { events: received, started, progress, compacted } = shapes.response.read(response, onUnchecked);
+    if ((received ?? started ?? progress ?? compacted) === undefined) refuse();
+    if (started !== undefined) responses.push({ started: revision(started, 'started') });
+    let events: ReceivedEvent[] | undefined;
+    for (const event of objects(received ?? [])) {
+      const members = shapes.event.read(event, onUnchecked);
+      const { key, value } = members;
+      const at = revision(members.modRevision ?? members.revision, 'revision') ?? refuse();
+      const type = eventType(members);
+      if (type === 'bookmark') {
+        responses.push({ progress: at });
+        events = undefined;
+        continue;
+      }
+      if (events === undefined) responses.push({ events: (events = []) });
+      const isDelete = type === 'delete';
+      events.push({
+        key: typeof key === 'string' ? key : refuse(),
+        revision: at,
+        isDelete,
+        // A delete event may carry the last state of its key.
+        value: isDelete ? undefined : value,
+        version: isDelete ? undefined : versionOf(members, onUnchecked),
+      });
+    }
+    if (progress !== undefined) responses.push({ progress: revision(progress, 'progress') });
+    if (compacted !== undefined) responses.push({ compacted: revision(compacted, 'compacted') });
+  }
+  return { responses };
 }
 
-/** Clients may return one version as a number and as a string. */
-export function sameVersion(a: Version, b: Version): boolean {
-  return a === b || String(a) === String(b);
+function eventType({ type, value }: Members): 'put' | 'delete' | 'bookmark' {
+  if (type === undefined) return value === undefined ? 'delete' : 'put';
+  const known = typeof type === 'string' ? eventTypes.get(type.toLowerCase()) : undefined;
+  if (known !== undefined) return known;
+  throw wrongMember('type', 'PUT, DELETE, ADDED, MODIFIED, DELETED or BOOKMARK', type);
 }
 
-const isVersion = (value: Json | undefined): boolean => typeof value === 'string' || isInteger(value);
-
-function hasTokens({ version, revision }: Members): boolean {
-  return (version === undefined || isVersion(version)) && (revision === undefined || isInteger(revision));
+function versionOf(members: Members, onUnchecked: OnUnchecked): Version | undefined {
+  const { version: own, etag } = members;
+  if (own !== undefined && etag !== undefined && own !== etag) onUnchecked('etag beside version', false);
+  return own === undefined && typeof etag === 'number' ? String(etag) : version(own ?? etag, 'version');
 }
 
-function isListOf(value: Json | undefined, fits: (item: Members) => boolean): boolean {
-  return Array.isArray(value) && (value as readonly Json[]).every((item) => fits(membersOf(item)));
+function version(member: Json | undefined, name: string): Version | undefined {
+  if (member === undefined || typeof member === 'string' || Number.isSafeInteger(member))
+    return member as Version | undefined;
+  throw wrongMember(name, 'a string or an integer', member);
 }
 
-function isEntry(entry: Members): boolean {
-  return typeof entry['key'] === 'string' && entry['value'] !== undefined && hasTokens(entry);
+export function isRevision(member: Json | undefined): member is Revision {
+  return typeof member === 'string' ? /^\d{1,40}$/.test(member) : Number.isSafeInteger(member);
 }
 
-function isResponse(response: Members): boolean {
-  const { events, started, progress, compacted } = response;
-  if (Object.keys(response).length !== 1) return false;
-  if (events === undefined) return isInteger(started ?? progress ?? compacted);
-  return isListOf(events, ({ key, revision }) => typeof key === 'string' && isInteger(revision));
+function revision(member: Json | undefined, name: string): Revision | undefined {
+  if (member === undefined) return undefined;
+  if (!isRevision(member)) throw wrongMember(name, 'an integer', member);
+  return typeof member === 'string' && member.length <= 15 ? Number(member) : member;
 }
 
-function hasArguments({ f, value }: Call): boolean {
-  if (f === 'update')
-    return (
-      writtenValue({ f, value: value ?? null }) !== undefined && isVersion(membersOf(value)['ifVersion'])
-    );
-  if (f === 'batch') return isJsonObject(value);
-  return f === 'compact' ? isInteger(value) : value !== undefined && value !== null;
+/** Some stores return a count, such as the number of deleted keys. */
+function flag(member: Json | undefined, name: string): boolean | undefined {
+  if (member === undefined || typeof member === 'boolean') return member;
+  if (member === 0 || member === 1 || member === '0' || member === '1') return Number(member) === 1;
+  throw wrongMember(name, 'true, false, 0 or 1', member);
 }
 
-const tokens = '{version} or {revision}';
-// `false` means that nothing was written, which a call that succeeded cannot say.
-const written = { allowed: tokens, fits: (answer: Json) => answer !== false && hasTokens(membersOf(answer)) };
-const watched = {
-  allowed: '{responses}, each {events: [{key, revision, value}]}, {started}, {progress} or {compacted}',
-  fits: (answer: Json) => answer === null || isListOf(membersOf(answer)['responses'], isResponse),
-};
+function wrongMember(name: string, allowed: string, member: Json): FormError {
+  return new FormError(`its ${name} must be ${allowed}, not ${JSON.stringify(member).slice(0, 100)}`);
+}
 
 /** See {@link Model.refuses}. */
-export const refusesKvCall = allowedCalls(
-  'key-value store',
-  {
-    get: undefined,
-    put: 'a value',
-    create: 'a value',
-    update: '{value, ifVersion}',
-    delete: undefined,
-    batch: 'values by key',
-    list: undefined,
-    watch: undefined,
-    poll: undefined,
-    compact: 'a revision',
-  },
-  hasArguments,
-  {
-    get: { allowed: `a value, or {value} with ${tokens}`, fits: (answer) => hasTokens(membersOf(answer)) },
-    put: written,
-    create: written,
-    update: written,
-    batch: written,
-    delete: { allowed: 'a boolean, or {deleted, revision}', fits: (answer) => hasTokens(membersOf(answer)) },
-    list: {
-      allowed: '{entries: [{key, value, version}], revision}',
-      fits: (answer) =>
-        answer === null ||
-        (hasTokens(membersOf(answer)) &&
-          isListOf(Array.isArray(answer) ? answer : membersOf(answer)['entries'], isEntry)),
-    },
-    watch: watched,
-    poll: watched,
-  },
-);
+export function refusesKvCall(call: Call, answer?: Json, onUnchecked?: OnUnchecked): string | undefined {
+  try {
+    readRequest(call, onUnchecked);
+    readReply(call, answer, onUnchecked);
+    return undefined;
+  } catch (error) {
+    if (error instanceof FormError) return error.message;
+    throw error;
+  }
+}
+
+/** Like `readReply`, but empty for a result in an unknown form. */
+export function replyOf(f: string, answer: Json | undefined, argument?: Json): Reply {
+  try {
+    return readReply(argument === undefined ? { f } : { f, value: argument }, answer);
+  } catch (error) {
+    if (error instanceof FormError) return nothing;
+    throw error;
+  }
+}
+
+/** The value that a `put`, `create` or `update` stores. */
+export function writtenValue(call: Call): Json | undefined {
+  return readRequest(call).value;
+}
+
+export function expectedVersion(call: Call): Version {
+  const { ifVersion, ifRevision } = readRequest(call);
+  return (ifVersion ?? ifRevision) as Version;
+}

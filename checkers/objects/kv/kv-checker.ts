@@ -1,26 +1,154 @@
-// The whole check of a key-value store: revisions, lists and watches, and then the linearizability of each key.
+// The checker of key-value stores: reads the history, decides it, and reports the result.
 
-import type { Checker } from '../../checker.ts';
-import { objectChecker } from '../object-checker.ts';
-import { kvAnalysis } from './kv-analysis.ts';
+import type { Budget, Checker, CheckResult } from '../../checker.ts';
+import type { Counterexample } from '../../counterexample.ts';
+import type { History } from '../../history/history.ts';
+import type { Json } from '../../json.ts';
+import { list, seconds } from '../../linearizability/explain/describe-operation.ts';
+import { spanOf } from '../../linearizability/explain/explanation.ts';
+import { type Decision, decide } from './decide.ts';
+import { countedKinds, countsOf, validSummary, whyInconclusive } from './kv-summary.ts';
+import { kvClause, operationAt } from './kv-text.ts';
+import { FormError } from './reading/members.ts';
+import { type Recording, readKvHistory } from './reading/read-kv-history.ts';
+import { type Finding, kvKinds } from './rules/findings.ts';
+import type { KvCall } from './specification/kv-history.ts';
 
-/** Findings that also make a key non-linearizable, so that allowing one of them rules out the search. */
-const implyNonLinearizable = ['unexpected', 'decreased', 'conflicting', 'stale', 'spurious'];
-
-/** `eachKey`: checks that each key is linearizable. */
-export function kvChecker(eachKey: Checker, allow: readonly string[] = []): Checker {
-  const acrossKeys = objectChecker(kvAnalysis, { allow });
+/** `allow`: the guarantees that are waived. Their violations are counted, and everything else is still checked. */
+export function kvChecker(allow: readonly string[] = []): Checker {
   return {
-    name: acrossKeys.name,
+    name: 'kv',
     async check(history, budget) {
-      const result = await acrossKeys.check(history, budget);
-      if (result.validity !== 'valid' || implyNonLinearizable.some((kind) => allow.includes(kind)))
-        return result;
-      const keys = await eachKey.check(history, budget);
-      const details = { ...Object(keys.details), kv: result.details ?? {} };
-      const summary =
-        keys.validity === 'valid' ? `each key is linearizable; ${result.summary}` : keys.summary;
-      return { ...keys, summary, details };
+      const started = performance.now();
+      const stopped = budget.giveUp(0);
+      if (stopped !== undefined) return gaveUp(stopped, budget);
+      let recording: Recording;
+      try {
+        recording = readKvHistory(history);
+      } catch (error) {
+        if (error instanceof FormError)
+          return { validity: 'unknown', summary: `cannot be checked: ${error.message}` };
+        throw error;
+      }
+      const decision = decide(recording, allow, budget);
+      const result = resultOf(recording, decision, allow, budget);
+      if (decision.validity !== 'valid' || result.validity !== 'valid') return result;
+      const details = { ...Object(result.details), ...keyDetails(decision, performance.now() - started) };
+      return { ...result, details: { ...details, kv: result.details } };
     },
+  };
+}
+
+function resultOf(
+  recording: Recording,
+  decision: Decision,
+  allow: readonly string[],
+  budget: Budget,
+): CheckResult {
+  const { history, operations } = recording;
+  const { found } = decision;
+  const counts = countsOf(recording);
+  const kinds = Object.fromEntries(kvKinds.map((kind) => [kind, found.counts.get(kind) ?? 0]));
+  const details = { objects: 1, operations, ...counts, ...kinds };
+  if (decision.validity === 'invalid') {
+    const counterexamples = decision.violations.map((finding) =>
+      counterexampleOf(finding, history, operations),
+    );
+    const others = counterexamples.length === 1 ? '' : ` (in all: ${list(countedKinds(found))})`;
+    return {
+      validity: 'invalid',
+      summary: `${counterexamples[0]?.sentence}${others}`,
+      details,
+      counterexamples,
+    };
+  }
+  if (decision.validity === 'unknown') {
+    const { cause } = decision;
+    if (typeof cause === 'string') return { ...gaveUp(cause, budget), details };
+    return {
+      validity: 'unknown',
+      summary: `the verifier rejected the order that the checker found: ${cause.rejected}`,
+      details,
+    };
+  }
+  const open = whyInconclusive(recording, counts, found, allow);
+  if (open !== undefined) return { validity: 'unknown', summary: open.summary, details, lacks: [open.lack] };
+  return {
+    validity: 'valid',
+    summary: validSummary(recording, decision.checked, counts, found, allow),
+    details,
+  };
+}
+
+function gaveUp(cause: NonNullable<ReturnType<Budget['giveUp']>>, budget: Budget): CheckResult {
+  if (cause === 'interrupted')
+    return { validity: 'unknown', summary: 'the check of the kv was interrupted', lacks: [] };
+  const limit = budget.allowance?.(cause);
+  const summary = `the check of the kv ran out of ${cause}${limit === undefined ? '' : ` (${limit})`}`;
+  return { validity: 'unknown', summary, lacks: [{ of: cause }] };
+}
+
+/** The members that every linearizability check has, from which reports list the keys. All keys are searched together. */
+function keyDetails(
+  { checked, witness }: Decision & { validity: 'valid' },
+  ms: number,
+): Record<string, Json> {
+  const counts = new Map<string, number>();
+  for (const point of witness) {
+    const { f, key } = checked.calls[point.call] as KvCall;
+    if (f !== 'list' && f !== 'batch') counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  const algorithm = 'kv-witness';
+  return {
+    algorithm,
+    model: 'kv',
+    keys: { total: counts.size, valid: counts.size, invalid: 0, unknown: 0 },
+    statesSearched: witness.length,
+    ms: Math.round(ms),
+    threads: 0,
+    perKey: [...counts].map(([key, operations]) => ({
+      key,
+      validity: 'valid',
+      algorithm,
+      operations,
+      states: operations,
+      bytes: 0,
+      ms: 0,
+    })),
+  };
+}
+
+function counterexampleOf(finding: Finding, history: History, operationsBefore: number): Counterexample {
+  const { shape, title, happened, because, element, fault, watch, least } = finding;
+  const ids = finding.operations.filter((id) => id !== undefined).filter((id) => id >= 0);
+  const culprit = ids.at(-1) as number;
+  const operations = [...new Set(ids)].sort((a, b) => a - b).map((id) => operationAt(history, id));
+  return {
+    evidence:
+      least === undefined
+        ? {
+            kind: 'elements',
+            elements: [{ element, fault, seenBy: culprit }],
+            total: 1,
+            isDescribed: true,
+            ...(watch && { watch }),
+          }
+        : { kind: 'range', read: culprit, found: element, least },
+    shape,
+    sentence: `${title}: ${happened}`,
+    observed: operations.map((operation) => {
+      const { id, process, node, invokedAt, completedAt } = operation;
+      const from = seconds(history.time(invokedAt));
+      const when =
+        completedAt === Infinity ? `from ${from} on` : `${from} to ${seconds(history.time(completedAt))}`;
+      return `${when}: process ${process}${node === undefined ? '' : ` (at ${node})`} ${kvClause(operation)} (operation ${id})`;
+    }),
+    because,
+    operations,
+    culprit,
+    longestOrder: [],
+    deadEnds: [],
+    operationsBefore,
+    ...spanOf(history, operations),
   };
 }

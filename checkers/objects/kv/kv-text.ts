@@ -1,52 +1,44 @@
 // Operations of a key-value store in words.
 
+import type { History } from '../../history/history.ts';
 import type { Operation } from '../../history/operation.ts';
-import type { Json } from '../../json.ts';
 import { valueText } from '../../linearizability/explain/describe-operation.ts';
+import { failedOperation } from '../../linearizability/explain/explanation.ts';
 import { plural } from '../../plural.ts';
-import {
-  expectedVersion,
-  type Reply,
-  replyOf,
-  type WatchResponse,
-  watchStart,
-  writtenValue,
-} from './kv-calls.ts';
+import { type Reply, readRequest, replyOf, type WatchResponse } from './kv-calls.ts';
 
 const maxResponses = 4;
 
-/** `the put of 5 to a/1`, `the delete of a/1`. */
-export function writeNoun(key: string, value: Json | undefined): string {
-  return value === undefined ? `the delete of ${key}` : `the put of ${valueText(value)} to ${key}`;
-}
-
-/** `a/1 = 5`, `a/1 absent`. */
-export function entryText(key: string, value: Json | undefined): string {
-  return value === undefined ? `${key} absent` : `${key} = ${valueText(value)}`;
+/** The operation that was invoked at `id`, even if it failed. */
+export function operationAt(history: History, id: number): Operation {
+  return history.operation(id) ?? failedOperation(history, id);
 }
 
 /** A clause that follows the name of a process. */
-export function kvClause({ call, result }: Operation): string {
+export function kvClause({ call, result, completedAt }: Operation): string {
   const { f, key = '', value } = call;
-  const reply = replyOf(f, result?.value);
-  if (f === 'get') return `read ${entryText(key, reply.value)}${tokensText(reply)}`;
+  const request = readRequest(call);
+  const reply = replyOf(f, result?.value, value);
+  if (f === 'get')
+    return `read ${key} ${reply.value === undefined ? 'absent' : `= ${valueText(reply.value)}`}${tokensText(reply)}`;
   if (f === 'list')
     return `listed ${key}* and got ${plural(reply.entries?.length ?? 0, 'key')}${tokensText(reply)}`;
-  if (f === 'delete')
-    return `deleted ${key}${reply.deleted === false ? ', which was absent' : ''}${tokensText(reply)}`;
   if (f === 'compact') return `compacted the revisions before ${valueText(value)}`;
   if (f === 'poll') return `received ${responsesText(reply)} on its watch`;
   if (f === 'watch') {
-    const from = watchStart(call);
-    return `watched ${key}* from ${from === undefined ? 'now' : `revision ${from}`} and received ${responsesText(reply)}`;
+    const from = request.revision === undefined ? 'now' : `revision ${request.revision}`;
+    return `watched ${key}* from ${from} and received ${responsesText(reply)}`;
   }
+  const expected = request.ifVersion ?? request.ifRevision;
   const condition =
-    f === 'create'
-      ? ' if absent'
-      : f === 'update'
-        ? ` if at version ${valueText(expectedVersion(call))}`
-        : '';
-  return `put ${valueText(writtenValue(call))} to ${key}${f === 'batch' ? '*' : condition}${tokensText(reply)}`;
+    f === 'create' ? ' if absent' : expected === undefined ? '' : ` if at version ${valueText(expected)}`;
+  const target = f === 'delete' ? key : `${valueText(request.value)} to ${key}${f === 'batch' ? '*' : ''}`;
+  const attempt = `tried to ${f === 'delete' ? 'delete' : 'put'} ${target}${condition}`;
+  if (completedAt === Infinity) return `${attempt}, with an unknown outcome`;
+  if (result === undefined || result.mismatch === true || reply.isRejected === true)
+    return `${attempt}, and was rejected`;
+  const found = reply.deleted === false ? ', which was absent' : '';
+  return `${f === 'delete' ? 'deleted' : 'put'} ${target}${condition}${found}${tokensText(reply)}`;
 }
 
 function tokensText({ version, revision }: Reply): string {

@@ -15,7 +15,9 @@ const integers = new Set(['value', 'revision', 'started', 'progress', 'compacted
 /** Throws ResultError for a result in an unknown form, and RefusedError for a write that was not acknowledged. */
 export async function kvOutcome(call: Call, answer: unknown): Promise<Outcome> {
   const { f } = call;
-  if (answer === false && (f === 'create' || f === 'update')) return failure(call, conditionFailed);
+  const { succeeded } = Object(answer) as { readonly succeeded?: unknown };
+  if ((answer === false || succeeded === false) && (f === 'create' || f === 'update'))
+    return failure(call, conditionFailed);
   const value = kvReads.includes(f) ? readResult(f, answer) : await writeResult(f, answer);
   const why = refusesKvCall(call, value);
   if (why !== undefined) throw new ResultError(why);
@@ -31,7 +33,12 @@ function readResult(f: string, answer: unknown): Json | undefined {
 async function writeResult(f: string, answer: unknown): Promise<Json | undefined> {
   if (f === 'delete' && typeof answer === 'boolean') return { deleted: answer };
   await valueOfReply(answer, f);
-  const { version, revision, deleted } = Object(answer) as Record<string, unknown>;
+  const reply = Object(answer) as Record<string, unknown>;
+  const { deleted } = reply;
+  const revision = reply['revision'] ?? reply['mod_revision'] ?? reply['modRevision'];
+  // A revision is the better version, and the version of a delete would be that of a key which is gone.
+  const etag = revision === undefined ? (reply['etag'] ?? reply['ETag']) : undefined;
+  const version = f === 'delete' ? undefined : (reply['version'] ?? etag);
   const isEmpty = version === undefined && revision === undefined && deleted === undefined;
   if (isEmpty || f === 'compact') return undefined;
   // Some stores return the number of deleted keys.

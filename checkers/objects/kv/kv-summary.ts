@@ -1,0 +1,119 @@
+// What a history without violations has shown, and what it has not.
+
+import type { UnknownReason } from '../../checker.ts';
+import { faultCalls } from '../../faults/fault-spans.ts';
+import { timedOutFinalPhase } from '../../faults/final-timeout.ts';
+import { groupedDigits } from '../../grouped-digits.ts';
+import { bare } from '../../json-errors.ts';
+import { list } from '../../linearizability/explain/describe-operation.ts';
+import { plural } from '../../plural.ts';
+import type { Recording } from './reading/read-kv-history.ts';
+import { type Findings, kvKinds } from './rules/findings.ts';
+import type { KvHistory } from './specification/kv-history.ts';
+
+export interface Counts {
+  readonly gets: number;
+  readonly lists: number;
+  readonly watches: number;
+  readonly events: number;
+}
+
+/** A call that fails this often and never succeeds was not tested. */
+const maxFailures = 10;
+const maxNames = 5;
+
+/** Errors that say that a request never reached the store's condition. */
+const transportErrors =
+  /time|connect|unavailable|unreachable|leader|gave-up|not-sent|closed|reset|down|client-/i;
+
+export function countsOf({ tally, watches }: Recording): Counts {
+  let events = 0;
+  for (const { stretches } of watches)
+    for (const { messages } of stretches) for (const message of messages) events += message.events.length;
+  const answered = (f: string): number => tally.get(f)?.answered ?? 0;
+  return { gets: answered('get'), lists: answered('list'), watches: watches.length, events };
+}
+
+/** `3 stale`, for each kind that was found. */
+export function countedKinds({ counts }: Findings): string[] {
+  return kvKinds.flatMap((kind) =>
+    counts.has(kind) ? [`${groupedDigits(counts.get(kind) ?? 0)} ${kind}`] : [],
+  );
+}
+
+/** Why a history with a witness still does not show that the store works; undefined if it does. */
+export function whyInconclusive(
+  { tally, history, calls }: Recording,
+  { gets, lists, watches, events }: Counts,
+  found: Findings,
+  allow: readonly string[],
+): { readonly summary: string; readonly lack: UnknownReason } | undefined {
+  const nothing = (why: string) => ({
+    summary: `nothing to check: ${why}`,
+    lack: { of: 'success' } as const,
+  });
+  if (tally.size === 0) return nothing('there are no operations');
+  if (gets + lists + watches === 0) return nothing('no get, list or watch succeeded');
+  const untested = [...tally].filter(
+    ([, { answered, unanswered }]) => answered === 0 && unanswered >= maxFailures,
+  );
+  if (untested.length > 0) return nothing(`no ${untested.map(([f]) => f).join(' or ')} succeeded`);
+  if (watches === 0 || allow.includes('unseen')) return undefined;
+  if (timedOutFinalPhase(history) !== undefined)
+    return { summary: 'the watches had not caught up at the final timeout', lack: { of: 'final-polls' } };
+  if (events > 0 || (found.counts.size > 0 && calls.length > 0)) return undefined;
+  return { summary: 'no watch delivered an event', lack: { of: 'success' } };
+}
+
+/** `checked`: the history that has a witness, after `allow` has weakened it. */
+export function validSummary(
+  recording: Recording,
+  checked: KvHistory,
+  counts: Counts,
+  found: Findings,
+  allow: readonly string[],
+): string {
+  const { lists, events, watches } = counts;
+  const allowed = countedKinds(found);
+  const isWeakened = allow.length > 0;
+  const shown = [
+    ...(checked.dialect.hasRevisions ? ['revisions never decreased'] : []),
+    ...(lists > 0 ? [`${plural(lists, 'list')} matched the writes`] : []),
+    ...(events > 0
+      ? [
+          `${plural(watches, 'watch', 'watches')} delivered ${plural(events, 'event')} in order and without gaps`,
+        ]
+      : []),
+  ];
+  const delivered =
+    events > 0 ? `; ${plural(watches, 'watch', 'watches')} delivered ${plural(events, 'event')}` : '';
+  // A waived guarantee was not checked, so the summary must not claim it.
+  const claim = !isWeakened
+    ? `each key is linearizable; ${shown.length === 0 ? 'no read was stale' : list(shown)}`
+    : `${allowed.length > 0 ? `only allowed anomalies (${list(allowed)})` : `no anomalies other than the allowed kinds (${list(allow)})`}${delivered}`;
+  const gaps = uncheckedParts(recording, checked);
+  return `${claim}: ${plural(recording.operations, 'operation')} checked${gaps.length === 0 ? '' : `; not checked: ${list(gaps)}`}`;
+}
+
+function uncheckedParts(recording: Recording, checked: KvHistory): string[] {
+  const { watches, history, firstCompaction, uncheckedMembers, uncheckedFailures, dialect } = recording;
+  const lastOpened = watches.at(-1)?.id ?? Infinity;
+  const firstFault = watches.length === 0 ? undefined : faultCalls(history).find(({ f }) => f !== 'phase');
+  const failures = [...uncheckedFailures].filter(([code]) => !transportErrors.test(code));
+  const failed = failures.reduce((sum, [, count]) => sum + count, 0);
+  const names = (all: readonly string[]): string =>
+    [...all.slice(0, maxNames).map((name) => bare(name)), ...(all.length > maxNames ? ['…'] : [])].join(', ');
+  return [
+    ...(watches.length > 0 && firstCompaction !== Infinity && lastOpened < firstCompaction
+      ? ['opening a watch after a compaction']
+      : []),
+    ...(firstFault !== undefined && lastOpened < firstFault.index ? ['opening a watch after a fault'] : []),
+    ...(dialect.hasRevisions && !checked.dialect.hasRevisions ? ['the order of revisions'] : []),
+    ...(failed > 0
+      ? [
+          `${plural(failed, 'conditional write')} that failed with an error other than a rejection (${names(failures.map(([code]) => code))})`,
+        ]
+      : []),
+    ...(uncheckedMembers.size > 0 ? [`unused members (${names([...uncheckedMembers].sort())})`] : []),
+  ];
+}

@@ -1,0 +1,140 @@
+// Infers a store's conventions from its results, and rewrites versions and conditions so that they mean one thing.
+
+import { isRevision, type Revision } from '../kv-calls.ts';
+import type { Dialect, Entry, KvCall, KvWatch, Version, WatchEvent } from '../specification/kv-history.ts';
+
+type Writable<T> = { -readonly [Member in keyof T]: T[Member] };
+type Versioned = Writable<Pick<Entry, 'version' | 'modRevision'>>;
+
+/** Changes the calls and events in place. */
+export function inferDialect(
+  calls: readonly Writable<KvCall>[],
+  watches: readonly KvWatch[],
+  numberOf: (revision: Revision) => number,
+): Dialect {
+  const events = watches.flatMap(({ stretches }) => stretches.flatMap(({ messages }) => messages));
+  const forEachEvent = (visit: (event: Writable<WatchEvent>) => void): void => {
+    for (const message of events) for (const event of message.events) visit(event);
+  };
+  const meaning = versionMeaning(calls, numberOf);
+  const isRevisionOf = (version: Version | undefined, revision: number | undefined): boolean =>
+    meaning === 'revision' && isRevision(version) && numberOf(version) === revision;
+  const seen = { count: 0, areNumbers: true, min: Infinity, hasZero: false };
+  const see = (version: Version | undefined): void => {
+    if (version === undefined) return;
+    seen.count++;
+    seen.hasZero ||= version === 0 || version === '0';
+    if (typeof version === 'number') seen.min = Math.min(seen.min, version);
+    else seen.areNumbers = false;
+  };
+  let minRevision = Infinity;
+  let deletesTakeRevisions = watches.length > 0;
+  let hasTombstones = false;
+  const seeRevision = (revision: number | undefined, isWritten: boolean): void => {
+    if (revision !== undefined) minRevision = Math.min(minRevision, revision - Number(isWritten));
+  };
+  for (const call of calls) {
+    const isWritten = call.changes.length > 0 && call.outcome === 'ok' && call.deleted !== false;
+    if (isRevisionOf(call.version, call.revision)) call.version = undefined;
+    see(call.version);
+    seeRevision(call.revision, isWritten);
+    if (isWritten && call.f === 'delete' && call.revision !== undefined) {
+      deletesTakeRevisions = true;
+      hasTombstones ||= call.deleted === undefined;
+    }
+    if (call.entries === undefined) continue;
+    for (const entry of call.entries as readonly Versioned[]) {
+      translate(entry, meaning, numberOf);
+      see(entry.version);
+      seeRevision(entry.modRevision, true);
+    }
+  }
+  forEachEvent((event) => {
+    if (isRevisionOf(event.version, event.revision)) event.version = undefined;
+    see(event.version);
+    seeRevision(event.revision, true);
+  });
+  let versions: Dialect['versions'] = seen.count === 0 ? 'none' : seen.areNumbers ? 'counter' : 'opaque';
+  for (const call of calls) {
+    if (typeof call.condition !== 'object') continue;
+    const condition: Versioned = call.condition;
+    const token = condition.version ?? condition.modRevision;
+    // etcd, Consul and NATS write 0 for an absent key, but ZooKeeper's versions start at 0.
+    if ((token === 0 || token === '0') && !seen.hasZero && minRevision >= 0) call.condition = 'absent';
+    else if (condition.version !== undefined) {
+      if (meaning !== 'revision' && versions === 'none') versions = 'opaque';
+      translateCondition(condition, meaning === 'revision' ? meaning : versions, numberOf);
+    } else if (minRevision === Infinity) minRevision = 0;
+  }
+  if (versions === 'opaque') {
+    const toText = (each: Versioned): void => {
+      if (typeof each.version === 'number') each.version = String(each.version);
+    };
+    for (const call of calls) {
+      toText(call);
+      call.entries?.forEach(toText);
+    }
+    forEachEvent(toText);
+  }
+  return {
+    versions,
+    minVersion: Math.min(0, seen.min),
+    hasRevisions: minRevision !== Infinity || watches.length > 0,
+    deletesTakeRevisions,
+    hasTombstones,
+    initialRevision: Math.min(0, minRevision),
+  };
+}
+
+/**
+ * What `version` means in reads and conditions. `revision`: the revision of the key's last write. `own`: what writes return as `version`.
+ * `renamed`: the same, but reads return it as `mod_revision`.
+ */
+type Meaning = 'revision' | 'own' | 'renamed';
+
+function versionMeaning(calls: readonly KvCall[], numberOf: (revision: Revision) => number): Meaning {
+  let [writesHaveRevisions, readsHaveVersions, readsHaveRevisions, differs] = [false, false, false, false];
+  const keysWithVersions = new Set<string>();
+  for (const { f, key, entries, version, revision, condition, outcome } of calls) {
+    for (const entry of entries ?? []) {
+      readsHaveVersions ||= entry.version !== undefined;
+      readsHaveRevisions ||= entry.modRevision !== undefined;
+      if (entry.version !== undefined && !isRevision(entry.version)) return 'own';
+    }
+    if (entries !== undefined || outcome !== 'ok') continue;
+    if (typeof condition === 'object' && !isRevision(condition.version ?? 0)) return 'own';
+    // A delete returns no version, so it does not show that the store has none of its own.
+    writesHaveRevisions ||= revision !== undefined && f !== 'delete';
+    if (version === undefined) continue;
+    differs ||= !isRevision(version) || numberOf(version) !== revision;
+    if (keysWithVersions.size < 2) keysWithVersions.add(key);
+  }
+  if (keysWithVersions.size === 0) return writesHaveRevisions || readsHaveRevisions ? 'revision' : 'own';
+  // The counter of a single key can equal the revision by coincidence.
+  if (!differs && keysWithVersions.size > 1) return 'revision';
+  return readsHaveRevisions && !readsHaveVersions && !writesHaveRevisions ? 'renamed' : 'own';
+}
+
+function translate(entry: Versioned, meaning: Meaning, numberOf: (revision: Revision) => number): void {
+  const { version, modRevision } = entry;
+  if (meaning === 'renamed') [entry.version, entry.modRevision] = [modRevision, undefined];
+  else if (meaning === 'revision' && version !== undefined && modRevision === undefined) {
+    entry.modRevision = numberOf(version);
+    entry.version = undefined;
+  }
+}
+
+function translateCondition(
+  condition: Versioned,
+  kind: 'revision' | Dialect['versions'],
+  numberOf: (revision: Revision) => number,
+): void {
+  const { version } = condition;
+  if (kind === 'opaque') condition.version = String(version);
+  else if (kind === 'counter' && isRevision(version)) condition.version = Number(version);
+  else {
+    // No write has the revision Infinity, so a malformed version matches nothing.
+    condition.modRevision ??= isRevision(version) ? numberOf(version) : Infinity;
+    condition.version = undefined;
+  }
+}

@@ -1,0 +1,256 @@
+// The moves that are possible in a configuration, the most promising first.
+
+import type { WatchCoverage } from '../facts/watch-coverage.ts';
+import type { Dialect } from '../specification/kv-history.ts';
+import type { Configuration, Move } from './configuration.ts';
+import { Demands, poolsFor } from './demands.ts';
+import { type KeyTransitions, LenientTransitions } from './key-transitions.ts';
+import {
+  ABSENT,
+  Access,
+  absent,
+  type KeyState,
+  type OpenRevision,
+  type Pool,
+  SOME_VALUE,
+  Step,
+} from './steps.ts';
+
+/**
+ * How the search treats optional writes. `guided` tries one only for an access that needs it, and may miss a witness. `complete` tries
+ * all. `lenient` accepts too much (see {@link LenientTransitions}), and so can only refute.
+ */
+export type Mode = 'guided' | 'complete' | 'lenient';
+
+/** Ranks are deadlines, plus one of these. */
+const [FIRST, LATE, LAST] = [-(2 ** 40), 2 ** 40, 2 ** 41];
+
+export class Moves {
+  readonly #at: Configuration;
+  readonly #transitions: KeyTransitions;
+  readonly #dialect: Dialect;
+  readonly #coverage: WatchCoverage;
+  readonly #mode: Mode;
+  readonly #demands: Demands;
+  #moves: Move[] = [];
+
+  constructor(
+    at: Configuration,
+    transitions: KeyTransitions,
+    dialect: Dialect,
+    coverage: WatchCoverage,
+    mode: Mode,
+  ) {
+    this.#at = at;
+    this.#transitions = transitions;
+    this.#dialect = dialect;
+    this.#coverage = coverage;
+    this.#mode = mode;
+    this.#demands = new Demands(at, transitions);
+  }
+
+  list(): readonly Move[] {
+    const at = this.#at;
+    const { frontier, nextStamp, component } = at;
+    this.#moves = [];
+    for (let i = at.stamped; i < component.byStamp.length; i++) {
+      const step = component.byStamp[i] as Step;
+      if (step.stamp > nextStamp || step.invokedAt >= frontier) break;
+      if (!step.isDone) this.#add(step, step.deadline);
+    }
+    for (let step = at.firstUnstamped; step !== undefined && step.invokedAt < frontier; step = step.next)
+      this.#add(step, step.deadline);
+    this.#addOptional();
+    if (this.#moves.length < 2) return this.#moves;
+    if (!this.#dialect.hasRevisions) this.#preferUrgentKeys();
+    return this.#moves.sort((a, b) => a.rank - b.rank);
+  }
+
+  /** Other keys can wait: the longer they do, the more is known about their order. */
+  #preferUrgentKeys(): void {
+    const urgent = this.#at.component.byDeadline[this.#at.urgent] as Step;
+    const blocked = urgent.accesses.find((access) => !this.#transitions.read(access, access.key.state));
+    const { key } = blocked ?? urgent.accesses[0] ?? {};
+    for (const move of this.#moves)
+      if (!move.step.accesses.some((access) => access.key === key)) move.rank += 2 * LAST;
+  }
+
+  #addOptional(): void {
+    const at = this.#at;
+    const open = at.nextOpen;
+    const [key] = open?.changes.keys() ?? [];
+    if (key?.optional !== undefined && at.nextKnown <= at.nextStamp) {
+      for (const pool of this.#mode === 'guided' ? poolsFor(key, key.state) : key.optional.all)
+        this.#addPool(pool, LATE, true);
+    }
+    const { hasRevisions, deletesTakeRevisions } = this.#dialect;
+    const hasGap = at.revision < Math.min(at.nextKnown - 1, at.nextStamp);
+    if (this.#mode === 'lenient' || (hasRevisions && deletesTakeRevisions && !hasGap)) return;
+    const offered = new Set<Pool>();
+    for (const { pool, deadline, isCertain } of this.#demands.current()) {
+      // A gap in the revisions does not come back, so a write that is certainly needed takes the first one.
+      const rank = deadline + (!isCertain ? LATE : hasRevisions ? FIRST : 0);
+      if (offered.size < offered.add(pool).size) this.#addPool(pool, rank, false);
+    }
+    if (this.#mode === 'guided') return;
+    for (const { optional, pending } of at.component.keys) {
+      for (const pool of pending > 0 ? (optional?.all ?? []) : [])
+        if (offered.size < offered.add(pool).size) this.#addPool(pool, LAST, false);
+    }
+  }
+
+  /** `isForOpen`: as the writer of the next open revision, and otherwise as a write of which nothing was seen. */
+  #addPool({ steps, used }: Pool, rank: number, isForOpen: boolean): void {
+    const first = steps[used];
+    if (first === undefined || first.invokedAt >= this.#at.frontier) return;
+    const step = this.#mode === 'lenient' ? withoutCondition(first) : first;
+    const states = this.#read(step);
+    if (states === undefined) return;
+    if (isForOpen) this.#addAsOpen(step, states, rank);
+    else if (Number.isNaN(step.stamp)) this.#addUnseen(step, states, rank);
+  }
+
+  #add(step: Step, rank: number): void {
+    const { revision, nextKnown } = this.#at;
+    const { stamp } = step;
+    if (stamp < revision || stamp > nextKnown) return;
+    const states = this.#read(step);
+    if (states === undefined) return;
+    if (!step.isWrite || this.#mayFindNothing(step, states)) {
+      if (stamp !== nextKnown) this.#offer(step, Number.NaN, step.isWrite ? [absent] : states, rank);
+      if (!step.isWrite) return;
+    }
+    if (this.#at.nextOpen !== undefined && (Number.isNaN(stamp) || stamp === nextKnown))
+      this.#addAsOpen(step, states, rank - 0.5);
+    if (Number.isNaN(stamp)) this.#addUnseen(step, states, rank);
+    else if (stamp > revision && !this.#isEmptyDelete(step, states)) {
+      // A delete that does not say whether it found the key is the only write whose stamp may not be a known revision.
+      const isFree =
+        stamp < nextKnown ? this.#firstUncovered(step, stamp) === stamp : this.#at.nextWriter === step.call;
+      if (isFree) this.#addWrite(step, states, stamp, rank);
+    }
+  }
+
+  #addAsOpen(step: Step, states: readonly KeyState[], rank: number): void {
+    const { nextOpen: open, nextKnown: revision, nextStamp } = this.#at;
+    if (open === undefined || revision > nextStamp || !(Number.isNaN(step.stamp) || step.stamp === revision))
+      return;
+    if (this.#isEmptyDelete(step, states) && !this.#dialect.hasTombstones) {
+      const { key } = step.accesses[0] as Access;
+      if (!(this.#transitions instanceof LenientTransitions && this.#transitions.mayHold(key, SOME_VALUE)))
+        return;
+    }
+    let matched = 0;
+    for (const { key, writes } of step.accesses) {
+      const seen = open.changes.get(key)?.writes;
+      if (seen === undefined) {
+        if (this.#coverage.skip(key.name, revision) !== revision) return;
+      } else if (seen === writes || (seen === SOME_VALUE && writes !== ABSENT)) matched++;
+    }
+    if (matched === open.changes.size) this.#addWrite(step, states, revision, rank, open);
+  }
+
+  /** The lowest free revision leaves the most room, and only those that a condition names can behave differently. */
+  #addUnseen(step: Step, states: readonly KeyState[], rank: number): void {
+    if (this.#isEmptyDelete(step, states)) return;
+    const { hasRevisions, deletesTakeRevisions } = this.#dialect;
+    if (!hasRevisions || (!deletesTakeRevisions && step.accesses[0]?.writes === ABSENT))
+      return this.#addWrite(step, states, Number.NaN, rank);
+    const { revision, nextKnown, nextStamp } = this.#at;
+    const max = Math.min(nextKnown - 1, nextStamp);
+    if (revision >= max) return;
+    const choices = new Set([this.#firstUncovered(step, revision + 1)]);
+    for (const { key } of step.accesses) {
+      for (const named of key.namedRevisions ?? [])
+        if (named > revision && named <= max)
+          choices.add(this.#firstUncovered(step, named)).add(this.#firstUncovered(step, named + 1));
+    }
+    for (const choice of choices)
+      if (choice <= max && choice !== Infinity) this.#addWrite(step, states, choice, rank);
+  }
+
+  #addWrite(
+    step: Step,
+    states: readonly KeyState[],
+    revision: number,
+    rank: number,
+    open?: OpenRevision,
+  ): void {
+    const written: KeyState[] = [];
+    for (const access of step.accesses) {
+      const version = open?.changes.get(access.key)?.newVersion ?? Number.NaN;
+      const state = this.#transitions.write(access, states[written.length] as KeyState, revision, version);
+      if (state === undefined || (Number.isNaN(step.stamp) && this.#mustWait(access))) return;
+      written.push(state);
+    }
+    this.#offer(step, revision, written, rank, states);
+  }
+
+  #offer(step: Step, revision: number, states: readonly KeyState[], rank: number, read = states): void {
+    const losesValue = ({ key: { state }, source }: Access, i: number): boolean =>
+      state.source !== undefined &&
+      state.source !== states[i]?.source &&
+      state.source.readers > Number(source === state.source);
+    if (!step.accesses.some(losesValue)) this.#moves.push({ step, revision, read, states, rank });
+  }
+
+  /** Whether another access must come first, because it could not come between the write and the last read of its value. */
+  #mustWait(write: Access): boolean {
+    const limit = Math.min(write.lastReader, this.#at.frontier);
+    for (
+      let other = write.key.first;
+      other !== undefined && other.step.invokedAt < limit;
+      other = other.next
+    ) {
+      const { step, need, source = write } = other;
+      if (
+        other !== write &&
+        step.deadline < write.lastReader &&
+        (step.isWrite || need === 'absent' || source !== write)
+      )
+        return true;
+    }
+    return false;
+  }
+
+  #read({ accesses }: Step): KeyState[] | undefined {
+    const states: KeyState[] = [];
+    for (const access of accesses) {
+      const state = this.#transitions.read(access, access.key.state);
+      if (state === undefined) return undefined;
+      states.push(state);
+    }
+    return states;
+  }
+
+  #isEmptyDelete({ accesses }: Step, states: readonly KeyState[]): boolean {
+    return accesses[0]?.writes === ABSENT && states[0]?.value === ABSENT;
+  }
+
+  #mayFindNothing(step: Step, states: readonly KeyState[]): boolean {
+    const { key, need } = step.accesses[0] as Access;
+    if (need !== 'present-or-absent') return false;
+    const transitions = this.#transitions;
+    return (
+      states[0]?.value === ABSENT ||
+      (transitions instanceof LenientTransitions && transitions.mayHold(key, ABSENT))
+    );
+  }
+
+  /** The first revision from `start` on at which no watch would have seen the step. */
+  #firstUncovered({ accesses }: Step, start: number): number {
+    for (let revision = start; ; ) {
+      const before = revision;
+      for (const { key } of accesses) revision = this.#coverage.skip(key.name, revision);
+      if (revision === before) return revision;
+    }
+  }
+}
+
+/** A copy of an optional write that can be used any number of times, whatever the state. */
+function withoutCondition({ call, invokedAt, stamp, accesses }: Step): Step {
+  const step = new Step(call, invokedAt, Infinity, stamp);
+  step.isWrite = true;
+  step.accesses = accesses.map(({ key, writes }) => Object.assign(new Access(step, key), { writes }));
+  return step;
+}

@@ -1,0 +1,152 @@
+// Searches for a witness of a key-value history, or proves that there is none.
+//
+// Reads are done as soon as they are possible, writes with known revisions in that order, and indeterminate writes only where a later
+// result needs them. A valid history therefore needs almost no backtracking. If that fails, three searches take turns with growing
+// effort: the guided one, a lenient one that refutes quickly, and a complete one.
+
+import type { Budget, GaveUp } from '../../../checker.ts';
+import type { Facts } from '../facts/facts.ts';
+import { coveredRanges, WatchCoverage } from '../facts/watch-coverage.ts';
+import type { KvCall, Point, Version, Witness } from '../specification/kv-history.ts';
+import { Steps } from './build-steps.ts';
+import { Configuration } from './configuration.ts';
+import { type DeadEnd, depthFirst, type Outcome } from './depth-first.ts';
+import { KeyTransitions, LenientTransitions } from './key-transitions.ts';
+import { type Mode, Moves } from './moves.ts';
+import { ABSENT, type Component, type KeyState, NO_WRITE, type Step } from './steps.ts';
+
+export type SearchResult =
+  | { readonly kind: 'found'; readonly witness: Witness }
+  | { readonly kind: 'refuted'; readonly deadEnd: DeadEnd }
+  | { readonly kind: 'gave-up'; readonly cause: GaveUp };
+
+const firstPatience = 5_000;
+
+export class WitnessSearch {
+  readonly #facts: Facts;
+  readonly #steps: Steps;
+  readonly #coverage: WatchCoverage;
+  readonly #exact: KeyTransitions;
+  readonly #mayKeepVersion: boolean;
+  readonly #budget: Budget;
+  readonly #orders: (readonly Step[])[] = [];
+  #unsolved: readonly Component[];
+
+  constructor(facts: Facts, allow: readonly string[], budget: Budget) {
+    this.#facts = facts;
+    this.#steps = new Steps(facts);
+    this.#coverage = new WatchCoverage(coveredRanges(facts.kv.watches, allow));
+    this.#mayKeepVersion = allow.includes('unchanged');
+    this.#exact = new KeyTransitions(facts.kv.dialect, this.#mayKeepVersion);
+    this.#budget = budget;
+    this.#unsolved = this.#steps.components;
+  }
+
+  /** One pass in about linear time. Undefined if it is not enough. */
+  quickly(): Witness | undefined {
+    this.#unsolved = this.#unsolved.filter(
+      (each) => this.#run(each, 'guided', firstPatience).kind !== 'found',
+    );
+    return this.#unsolved.length === 0 ? this.#witness() : undefined;
+  }
+
+  /** Runs until the history is decided, or the budget is exhausted. */
+  thoroughly(modes: readonly Mode[] = ['guided', 'lenient', 'complete']): SearchResult {
+    const open = new Map(this.#unsolved.map((component) => [component, new Set(modes)]));
+    for (let patience = firstPatience; open.size > 0; patience *= 4) {
+      for (const [component, useful] of open) {
+        const isExact = component.keys.every(({ optional }) => optional === undefined);
+        for (const mode of isExact ? (['complete'] as const) : useful) {
+          const outcome = this.#run(component, isExact ? 'guided' : mode, patience);
+          if (outcome.kind === 'gave-up') return outcome;
+          if (outcome.kind === 'stalled') continue;
+          if (outcome.kind === 'exhausted' && mode !== 'guided')
+            return { kind: 'refuted', deadEnd: outcome.deadEnd };
+          useful.delete(mode);
+          if (outcome.kind === 'found' && mode !== 'lenient' && open.delete(component)) break;
+        }
+      }
+    }
+    return { kind: 'found', witness: this.#witness() };
+  }
+
+  #run(component: Component, mode: Mode, patience: number): Outcome {
+    const { kv, knownRevisions } = this.#facts;
+    const revisions = {
+      initial: kv.dialect.initialRevision,
+      known: knownRevisions,
+      open: this.#steps.openRevisions,
+    };
+    const at = new Configuration(component, revisions);
+    const transitions =
+      mode === 'lenient'
+        ? new LenientTransitions(kv.dialect, this.#mayKeepVersion, () => at.frontier)
+        : this.#exact;
+    const start = at.mark();
+    const moves = new Moves(at, transitions, kv.dialect, this.#coverage, mode);
+    const outcome = depthFirst(at, moves, transitions, patience, this.#budget);
+    if (outcome.kind === 'found' && mode !== 'lenient') this.#orders.push(at.trail);
+    else at.undo(start);
+    return outcome;
+  }
+
+  /** Merges the orders of the components by the earliest position at which each step can be done. */
+  #witness(): Witness {
+    const { calls, dialect } = this.#facts.kv;
+    if (dialect.versions !== 'none') this.#chooseVersions();
+    const points: Point[] = [];
+    const positions: number[] = [];
+    for (const order of this.#orders) {
+      let position = 0;
+      for (const step of order) {
+        position = Math.max(position, step.invokedAt);
+        if (step.call === -1) continue;
+        points.push(this.#pointOf(step));
+        positions.push(position);
+      }
+    }
+    calls.forEach(({ f, isAtomic, mayBeStale, completedAt }: KvCall, call) => {
+      if (mayBeStale !== true && (f !== 'list' || isAtomic === true)) return;
+      points.push({ call, key: undefined, revision: undefined, versions: undefined });
+      positions.push(completedAt);
+    });
+    return sortedByPosition(points, positions);
+  }
+
+  /** The last state in which a write is current has everything that was learned about its version. */
+  #chooseVersions(): void {
+    const choose = (state: KeyState | undefined): void => {
+      if (state?.source !== undefined) state.source.newVersion = this.#exact.finalVersion(state);
+    };
+    for (const order of this.#orders) {
+      for (const { accesses } of order)
+        for (const { writes, found } of accesses) if (writes !== NO_WRITE) choose(found);
+    }
+    for (const { keys } of this.#steps.components) for (const { state } of keys) choose(state);
+  }
+
+  #pointOf({ call, isPart, isWrite, revision, accesses }: Step): Point {
+    const { versions } = this.#facts.kv.dialect;
+    const versionOf = (number: number): Version =>
+      versions === 'counter' ? number : (this.#steps.versions[number] ?? `\0unseen version of call ${call}`);
+    return {
+      call,
+      key: isPart ? accesses[0]?.key.name : undefined,
+      revision: isWrite && !Number.isNaN(revision) ? revision : undefined,
+      versions:
+        isWrite && versions !== 'none'
+          ? accesses.map(({ writes, newVersion }) => (writes === ABSENT ? undefined : versionOf(newVersion)))
+          : undefined,
+    };
+  }
+}
+
+/** A stable counting sort. */
+function sortedByPosition(points: readonly Point[], positions: readonly number[]): Point[] {
+  const starts = new Int32Array(positions.reduce((max, position) => Math.max(max, position), 0) + 2);
+  for (const position of positions) (starts[position + 1] as number)++;
+  for (let i = 1; i < starts.length; i++) (starts[i] as number) += starts[i - 1] as number;
+  const sorted = points.slice();
+  points.forEach((point, i) => (sorted[(starts[positions[i] as number] as number)++] = point));
+  return sorted;
+}
