@@ -15,10 +15,13 @@ import { trustedConfig } from './trusted-config.ts';
 
 /**
  * Resolves with the exit code of the repeated run, or with a failure code if the recordings differ. Throws UsageError for a
- * run that cannot be repeated.
+ * run that cannot be repeated. `system` is the user's copy of the run's adapter.
  */
-export async function replayRun(directory: string, out: string): Promise<number> {
-  const config = await trustedConfig(directory, await readSimulatedTest(directory));
+export async function replayRun(directory: string, out: string, system?: string): Promise<number> {
+  const config = await trustedConfig(directory, await readSimulatedTest(directory), system);
+  const { plan } = await planConfig({ ...config, out });
+  if (plan.environment === linuxSimulator)
+    return (await import('../simulation/replay-store.ts')).replayStore(directory, plan);
   const saved = await readSavedRun(directory);
   const made = saved.versions['faultline'] ?? 'unknown';
   const say = (text: string) => void process.stdout.write(`${singleLine(text)}\n`);
@@ -30,9 +33,6 @@ export async function replayRun(directory: string, out: string): Promise<number>
       `${directory} was recorded by ${recorder}, but this is version ${version()}, so the same seed may produce a different run.`,
     );
   }
-  const { plan } = await planConfig({ ...config, out });
-  if (plan.environment === linuxSimulator)
-    return (await import('../simulation/replay-store.ts')).replayStore(directory, plan);
   const { run, directory: again } = await runTest(plan);
   await writeReports(run, again, (text) => process.stderr.write(`${text}\n`));
   const differences = await differencesOf(directory, again.path, saved.partial);

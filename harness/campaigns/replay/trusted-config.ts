@@ -1,14 +1,20 @@
 // The config of a saved run, for commands that run it again. The run directory may come from another machine.
 
 import { traitsOf } from '../../core/environment-traits.ts';
+import { UsageError } from '../../core/errors.ts';
 import { refuseForeignPlan } from '../../plan/config/refuse-foreign-plan.ts';
 import { type SavedConfig, without } from '../../plan/config/saved-config.ts';
 import type { TestOfRun } from '../../plan/config/test-of-run.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { settings } from '../../plan/settings/settings.ts';
-import { refuseForeignStore } from '../simulation/store-of-run.ts';
+import { isSystemFile } from '../../plan/user-files/system-file.ts';
+import { adoptRun, hasSiblingWorkload, knownAdapter, withAdapter } from '../simulation/store-of-run.ts';
 
-/** `allowedSystem`: the adapter that the user named. Throws UsageError for a foreign run that names other code or hosts. */
+/**
+ * The run's test with the files of this machine. `allowedSystem` is the adapter that the user named, which replaces the
+ * recorded one. For a simulated run, later simulations of this process get the run's PATH and working directory. Throws
+ * UsageError for a foreign run that names other code or hosts.
+ */
 export async function trustedConfig(
   directory: string,
   { config, identity }: TestOfRun,
@@ -16,17 +22,30 @@ export async function trustedConfig(
 ): Promise<SavedConfig> {
   // Not the environment in the run's summary, which can differ from the one that would run.
   const { isDeterministic } = traitsOf(config.environment ?? settings.environment.default);
+  const adapter = await adapterOf(directory, config.system, allowedSystem, isDeterministic);
   // Recorded faults are data, and in a simulation they reach nothing outside it.
   let unchecked = isDeterministic ? without(config, 'faults') : config;
-  if (isDeterministic && config.system !== undefined && allowedSystem === undefined) {
-    await refuseForeignStore(directory, config.system);
+  if (adapter !== undefined) {
     unchecked = without(unchecked, 'system');
+    if (allowedSystem !== undefined && hasSiblingWorkload(config)) unchecked = { ...unchecked, workload: 'file' };
   }
-  await refuseForeignPlan({
-    directory,
-    plan: identity,
-    commands: [toArgv(unchecked)],
-    system: allowedSystem,
-  });
-  return config;
+  await refuseForeignPlan({ directory, plan: identity, commands: [toArgv(unchecked)], system: undefined });
+  const local = adapter === undefined ? config : withAdapter(config, adapter);
+  return isDeterministic ? adoptRun(directory, config, local) : local;
+}
+
+/** The adapter file that may be loaded; undefined if the run has none, or if its whole test must have run here before. */
+async function adapterOf(
+  directory: string,
+  recorded: string | undefined,
+  allowed: string | undefined,
+  isDeterministic: boolean,
+): Promise<string | undefined> {
+  if (allowed === undefined)
+    return isDeterministic && isSystemFile(recorded) ? knownAdapter(directory, recorded) : undefined;
+  if (isSystemFile(recorded) && isSystemFile(allowed)) return allowed;
+  if (allowed === recorded) return undefined;
+  const tested = isSystemFile(recorded) ? `the adapter ${recorded}` : (recorded ?? 'no adapter');
+  const remedy = isSystemFile(recorded) ? 'name your copy of that file' : 'remove --system';
+  throw new UsageError(`--system ${allowed}: ${directory} tested ${tested}; ${remedy}`);
 }

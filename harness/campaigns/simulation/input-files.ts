@@ -16,28 +16,55 @@ const maxSources = 300;
 /** A campaign hashes a large program once. */
 const cache = new Map<string, Promise<string>>();
 
-/** `named`: the files in the command line. `words`: the words of the nodes' commands. */
-export async function recordInputs(
-  directory: string,
-  { named, words }: { readonly named: readonly string[]; readonly words: readonly string[] },
-): Promise<void> {
+interface Inputs {
+  /** The files in the command line. */
+  readonly named: readonly string[];
+  /** The words of the nodes' commands, and the paths of their binaries. */
+  readonly words: readonly string[];
+  /** The environment variables that the adapter got. */
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+/** Marks the entries that are variables. Their hashes are too short to reveal a secret. */
+const variablePrefix = '$';
+
+export async function recordInputs(directory: string, { named, words, variables }: Inputs): Promise<void> {
   const directories = new Set(named.filter((file) => sourcePattern.test(file)).map((file) => dirname(file)));
   const sources = await Promise.all([...directories].map((directory) => sourcesIn(directory, maxDepth)));
   const files = new Set([...named, ...words.flatMap(fileOf), ...sources.flat().slice(0, maxSources)]);
   const entries = await Promise.all([...files].map(async (file) => [file, await hashOf(file)]));
+  const ofVariables = Object.entries(variables).map(([name, value]) => [
+    variablePrefix + name,
+    createHash('sha256').update(value).digest('hex').slice(0, 2),
+  ]);
   replaceJson(
     join(directory, fileName),
-    Object.fromEntries(entries.filter(([, hash]) => hash !== undefined)),
+    Object.fromEntries([...entries.filter(([, hash]) => hash !== undefined), ...ofVariables]),
   );
 }
 
-/** The files that had another hash in the earlier run. Runs of earlier versions have no hashes. */
-export async function changedInputs(before: string, after: string): Promise<readonly string[]> {
-  const [old, now] = await Promise.all([readInputs(before), readInputs(after)]);
+/**
+ * The files of the earlier run whose content the later one did not have, under whatever path. Those in `workingDirectory`
+ * are named relative to it. Runs of earlier versions have no hashes.
+ */
+export async function changedFiles(before: string, after: string, workingDirectory = '.'): Promise<string[]> {
+  const [old = {}, now] = await Promise.all([readInputs(before), readInputs(after)]);
   if (now === undefined) return [];
-  return Object.entries(old ?? {})
-    .filter(([file, hash]) => now[file] !== hash)
-    .map(([file]) => (relative('.', file).startsWith('..') ? file : relative('.', file)));
+  const hashes = new Set(Object.values(now));
+  // A file that is reached under two paths is named once.
+  const changed = new Map(Object.entries(old).toReversed().map(([file, hash]) => [hash, file]));
+  return [...changed]
+    .toReversed()
+    .filter(([hash, file]) => !file.startsWith(variablePrefix) && !hashes.has(hash))
+    .map(([, file]) => (relative(workingDirectory, file).startsWith('..') ? file : relative(workingDirectory, file)));
+}
+
+/** The names of the variables that were set differently, or in only one of the runs. */
+export async function changedVariables(before: string, after: string): Promise<readonly string[]> {
+  const [old, now] = await Promise.all([readInputs(before), readInputs(after)]);
+  return Object.keys({ ...old, ...now })
+    .filter((key) => key.startsWith(variablePrefix) && old?.[key] !== now?.[key])
+    .map((key) => key.slice(variablePrefix.length));
 }
 
 async function readInputs(directory: string): Promise<Readonly<Record<string, string>> | undefined> {

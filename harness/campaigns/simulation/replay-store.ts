@@ -3,6 +3,7 @@
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { singleLine } from '../../../reports/text/safe-text.ts';
 import { writeReports } from '../../check/write-reports.ts';
 import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
 import { exitCodeOf, exitCodes, worstExitCode } from '../../run/exit-codes.ts';
@@ -11,7 +12,7 @@ import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
 import { containerAdvice } from './container-advice.ts';
-import { changedInputs } from './input-files.ts';
+import { changedInputs } from './changed-inputs.ts';
 import { firstDifference } from './saved-calls.ts';
 import { checkSimulation, simulateStore } from './simulate-store.ts';
 
@@ -20,7 +21,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
   const before = await realpath(recorded);
   const facts = await readSimulationFacts(before);
   const status = new StatusLine();
-  const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  const say = (text: string): void => void process.stdout.write(`${singleLine(text)}\n`);
   const interruption = onInterrupt(
     (text) => status.print(text),
     () => {},
@@ -33,7 +34,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
       trace,
       out: plan.directory,
       plan: plan.summary,
-      directory: facts?.directory ?? process.cwd(),
+      directory: process.cwd(),
       signal: interruption.signal,
       onLine: (text) => status.show(text),
     });
@@ -49,15 +50,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
         ? `The replay is identical to the recorded run: all ${facts.calls} system calls match.`
         : 'The replay differs from the recorded run.',
     );
-    const changed = isSame ? [] : await changedInputs(before, directory);
-    if (changed.length > 0) say(`Changed since it was recorded: ${changed.join(', ')}`);
-    if (!isSame)
-      say(
-        `First difference: ${(await firstDifference(before, trace)) ?? secondOfDifference(facts, again.facts)}`,
-      );
-    const advice =
-      isSame || changed.length > 0 || again.facts === undefined ? undefined : containerAdvice(again.facts);
-    if (advice !== undefined) say(`${advice}.`);
+    if (!isSame) for (const line of await explainDifference(before, directory, trace)) say(line);
     say(`Report: ${directory}/report.html`);
     const code = exitCodeOf(run.verdict.conclusion, interruption.by());
     return isSame ? code : worstExitCode([code, exitCodes.unknown]);
@@ -67,9 +60,24 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
   }
 }
 
-/** Runs without saved calls have a hash for each second. */
-function secondOfDifference(before?: SimulationFacts, after?: SimulationFacts): string {
-  if (before === undefined || after === undefined) return 'one of the two runs was cut short';
+/** Names the inputs that changed. Only if none did, the first system call that differs is the best clue. */
+async function explainDifference(before: string, after: string, trace: string): Promise<readonly string[]> {
+  const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);
+  if (old === undefined || now === undefined) return ['One of the two runs was cut short.'];
+  const changed = await changedInputs(before, after);
+  const advice = containerAdvice(now);
+  const lines = changed.length === 0 ? [] : [`Changed since it was recorded: ${changed.join('; ')}.`];
+  if (old.model !== now.model) return lines;
+  if (advice !== undefined) lines.push(`${advice}.`);
+  if (!old.repeatable) lines.push('The recorded run was interrupted, or had random memory addresses.');
+  const call = lines.length === 0 ? await firstDifference(before, trace) : undefined;
+  return [
+    ...(lines.length === 0 ? ['No recorded input has changed, so a node or the adapter may read another file.'] : lines),
+    `First difference: ${call ?? secondOfDifference(old, now)}`,
+  ];
+}
+
+function secondOfDifference(before: SimulationFacts, after: SimulationFacts): string {
   const at = before.checkpoints.findIndex(({ hash }, i) => hash !== after.checkpoints[i]?.hash);
   // If all are equal, the difference comes after the last one.
   const from = before.checkpoints.slice(0, at < 0 ? undefined : at).at(-1)?.ms ?? 0;

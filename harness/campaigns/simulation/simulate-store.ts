@@ -1,6 +1,6 @@
 // Runs a store once in the simulator. The history is recorded inside the simulation, and checked outside.
 
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { checkRecording } from '../../check/check-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
@@ -14,6 +14,8 @@ import {
 } from '../../environments/simulator/launch.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
+import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
+import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import type { PlanSummary, TestRun } from '../../run/finished-run.ts';
@@ -22,7 +24,7 @@ import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
-import { rememberStore } from './store-of-run.ts';
+import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
@@ -39,10 +41,14 @@ export interface RecordedSimulation extends EndedSimulation {
 
 /** Throws EnvironmentError where machines cannot be simulated, and if the run has recorded nothing because of the simulator. */
 export async function simulateStore(simulation: StoreSimulation): Promise<RecordedSimulation> {
-  const { directory, plan, out, trace, signal, onLine, onSpawn } = simulation;
-  const config = parseSavedConfig(plan.config);
-  if (isSystemFile(config.system)) rememberStore(config.system);
+  const { plan, out, trace, signal, onLine, onSpawn } = simulation;
+  const { directory = simulation.directory } = recordedSetup();
+  const config = seenFrom(directory, simulation.directory, parseSavedConfig(plan.config));
+  const adapter = isSystemFile(config.system) ? resolve(directory, config.system) : undefined;
+  if (adapter !== undefined) rememberStore(adapter);
   if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
+  const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
+  const faults = config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   const files = [
     config.system,
@@ -56,7 +62,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     project: projectOf(config, directory),
     seed: plan.seed,
     runDirectory,
-    variables: isSystemFile(config.system) ? variablesNamedIn(config.system) : {},
+    variables,
     files,
     ...(trace !== undefined && { trace }),
     ...(onSpawn && { onSpawn }),
@@ -93,9 +99,29 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   };
   await recordInputs(runDirectory, {
     named: files.map((file) => resolve(directory, file)),
-    words: commandWords,
+    words: [...commandWords, ...(ended.facts?.binaries ?? [])],
+    variables,
   });
+  if (faults) writeFileSync(join(runDirectory, replayedFaultsFile), faults);
   return { ...ended, folder: runDirectory };
+}
+
+/** The test with its paths, which are relative to `given`, as they are written in `directory`. */
+function seenFrom(directory: string, given: string, config: SavedConfig): SavedConfig {
+  const { system, workload, faults } = config;
+  const moved = (file: string): string =>
+    directory === given ? file : pathFrom(directory, resolve(given, file));
+  return {
+    ...config,
+    ...(isSystemFile(system) && { system: moved(system) }),
+    ...(isSystemFile(workload) && { workload: moved(workload) }),
+    ...(faults !== undefined && { faults: withoutLatest(directory, moved(faults)) }),
+  };
+}
+
+/** Resolves the link `latest`, which the new run takes over before it reads its faults. */
+function withoutLatest(directory: string, path: string): string {
+  return path.split('/').includes('latest') ? realpathSync(resolve(directory, path)) : path;
 }
 
 /** The directory with the files that nodes run: the adapter's, the working directory for `--bin`, or else Faultline's own. */
@@ -117,11 +143,14 @@ export function checkSimulation(
   return checkRecording(directory, { read: {}, timeMs, memoryBytes }, { note });
 }
 
+/** The simulation sets these itself, or has no use for them. */
+const fixedVariables = ['HOME', 'LANG', 'PATH', 'PWD', 'OLDPWD'];
+
 /** The environment variables that the adapter mentions. Others would change the run needlessly. */
 function variablesNamedIn(file: string): Readonly<Record<string, string>> {
   const names = new Set(readFileSync(file, 'utf8').match(/\b[A-Z][A-Z0-9_]{2,}\b/g));
   return Object.fromEntries(
-    Object.entries(process.env).flatMap(([name, value = '']) => (names.has(name) ? [[name, value]] : [])),
+    Object.entries(process.env).flatMap(([name, value = '']) => (names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [])),
   );
 }
 

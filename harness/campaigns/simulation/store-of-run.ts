@@ -1,25 +1,79 @@
-// Resolves the adapter that a simulated run names. The run directory is untrusted, so the adapter is loaded only if it has
-// already been run on this machine.
+// Finds the files of a saved run on this machine, which may be in another directory or on another machine. The run directory is
+// untrusted, so its adapter is loaded only if the user names it, or has already run it here.
 
-import { resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, normalize, relative, resolve } from 'node:path';
+import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
+import { shellWords } from '../../core/process/shell-words.ts';
 import { rememberStart, wasStartedHere } from '../../core/started-here.ts';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
+import { useRecordedSetup } from '../../environments/simulator/recorded-setup.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
+
+/** In the directory of a simulated run with `--faults`: a copy of the recording. */
+export const replayedFaultsFile = 'replayed-faults.json';
 
 export function rememberStore(file: string): void {
   rememberStart(['simulated store', resolve(file)]);
 }
 
-/** `system` is a file or a name. Throws UsageError, with what to type. */
-export async function refuseForeignStore(runDirectory: string, system: string): Promise<void> {
-  if (!isSystemFile(system)) return;
-  const { directory = process.cwd() } = (await readSimulationFacts(runDirectory)) ?? {};
-  if (!wasStartedHere(['simulated store', resolve(directory, system)]))
-    throw new UsageError(
-      `${runDirectory}: its adapter ${system} has never been run on this machine, so it is not loaded automatically; run the test yourself: faultline test … --system ${system}`,
-    );
-  // Paths and their lengths are a part of the run.
-  if (resolve(directory) !== process.cwd())
-    throw new UsageError(`${runDirectory}: was recorded in another directory; first run: cd ${directory}`);
+/** The adapter of a simulated run, if it has already run on this machine. Throws UsageError, with what to type. */
+export async function knownAdapter(runDirectory: string, system: string): Promise<string> {
+  const { directory = '.' } = (await readSimulationFacts(runDirectory)) ?? {};
+  const known = [resolve(String(directory), system), resolve(system)].find(
+    (file) => existsSync(file) && wasStartedHere(['simulated store', file]),
+  );
+  if (known !== undefined) return known === resolve(system) ? system : pathFrom('.', known);
+  const remedy = existsSync(system)
+    ? `to run it, add ${shellWords(['--system', system])}`
+    : `name your copy of ${basename(system)} with --system FILE`;
+  throw new UsageError(
+    `${runDirectory}: its adapter ${system} has never been run on this machine, so it is not loaded automatically; ${remedy}`,
+  );
+}
+
+/** The test with this adapter. A workload file that was beside the recorded adapter is taken from beside this one. */
+export function withAdapter(config: SavedConfig, adapter: string): SavedConfig {
+  const { workload } = config;
+  const moves = hasSiblingWorkload(config) && adapter !== config.system;
+  return {
+    ...config,
+    system: adapter,
+    ...(moves && { workload: pathFrom('.', join(dirname(adapter), basename(workload))) }),
+  };
+}
+
+export function hasSiblingWorkload({ system, workload }: SavedConfig): boolean {
+  return isSystemFile(system) && isSystemFile(workload) && resolve(dirname(workload)) === resolve(dirname(system));
+}
+
+/**
+ * Makes later simulations use the run's PATH and working directory, and returns `local` with the run's own copy of its
+ * faults. `recorded` is the run's test, and `local` the same test with the files on this machine.
+ */
+export async function adoptRun(
+  runDirectory: string,
+  recorded: SavedConfig,
+  local: SavedConfig,
+): Promise<SavedConfig> {
+  const { path } = (await readSimulationFacts(runDirectory)) ?? {};
+  const directory = workingDirectoryOf(recorded.system, local.system);
+  useRecordedSetup(defined({ path: typeof path === 'string' ? path : undefined, directory }));
+  const faults = join(runDirectory, replayedFaultsFile);
+  return local.faults !== undefined && existsSync(faults) ? { ...local, faults } : local;
+}
+
+/** The directory from which the recorded, relative path leads to the adapter; undefined if there is none. */
+function workingDirectoryOf(recorded: string | undefined, adapter: string | undefined): string | undefined {
+  if (!isSystemFile(recorded) || adapter === undefined || isAbsolute(recorded)) return undefined;
+  const directory = resolve(adapter, ...normalize(recorded).split('/').fill('..'));
+  return resolve(directory, recorded) === resolve(adapter) ? directory : undefined;
+}
+
+/** A relative path that cannot be mistaken for a name. */
+export function pathFrom(directory: string, file: string): string {
+  const path = relative(directory, file);
+  return path.startsWith('../') ? path : `./${path}`;
 }

@@ -9,7 +9,9 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
-import { mapPaths, type ProjectView, projectView, reversed, stablePath } from './project-view.ts';
+import { mapPaths, type ProjectView, projectView, reversed } from './project-view.ts';
+import { recordedSetup } from './recorded-setup.ts';
+import { isSafePath, missingCommands, rememberPath, stablePath } from './search-path.ts';
 import { ensureSimulator } from './simulator-binary.ts';
 
 export interface Simulation {
@@ -41,6 +43,8 @@ export interface SimulationFacts {
   readonly model?: number;
   /** The PATH that nodes had. Absent in runs from earlier versions. */
   readonly path?: string;
+  /** The executables and shared libraries that nodes ran. */
+  readonly binaries?: readonly string[];
   readonly processor?: string;
   /** A hash of the CPU's feature flags. */
   readonly processorFeatures?: string;
@@ -76,9 +80,6 @@ export interface EndedSimulation {
   /** Absent if the simulator was killed. */
   readonly facts?: SimulationFacts;
 }
-
-/** If this variable is set, nodes get its value as their PATH. It holds the PATH of a run that is being repeated. */
-export const recordedPathVariable = 'FAULTLINE_RECORDED_PATH';
 
 const factsFile = 'simulation.json';
 
@@ -117,8 +118,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   const { simulator, isolation } = await prepareSimulator();
   await makeRoot(root);
   const view = projectView({ project, workingDirectory: directory, home: process.env['HOME'] ?? '/', root });
-  const ownPath = mapPaths(stablePath(process.env['PATH'] ?? ''), view.mappings);
-  const path = process.env[recordedPathVariable]?.replaceAll(rootNumbered(0), root) ?? ownPath;
+  const { path, links } = choosePath({ root, view });
   const flags: readonly (readonly [flag: string, value: string])[] = [
     ['seed', String(seed)],
     ['root', root],
@@ -133,6 +133,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     [
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
       ...view.flags,
+      ...links,
       ...isolation,
       '--',
       process.execPath,
@@ -158,9 +159,31 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   const measured = await readSimulationFacts(runDirectory);
   if (exitCode === rootIsBusy && measured === undefined) return undefined;
   await takeRunDirectory(copied, runDirectory, { root, view });
-  const facts = measured && { ...measured, directory, path: path.replaceAll(root, rootNumbered(0)) };
+  const facts = measured && {
+    ...measured,
+    directory,
+    path: path.replaceAll(root, rootNumbered(0)),
+    binaries: (measured.binaries ?? []).map((file) => mapPaths(file, reversed(view.mappings))),
+  };
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
   return { exitCode, ...(facts && { facts }) };
+}
+
+/** The last directory of the PATH, for commands that a recorded PATH lacks on this machine. */
+function moreCommands(root: string): string {
+  return join(root, 'host/more-bin');
+}
+
+/** The PATH of the run that is being repeated, or else the user's. `links` are flags for the simulator. */
+function choosePath({ root, view }: Layout): { readonly path: string; readonly links: readonly string[] } {
+  const first = rootNumbered(0);
+  const real = stablePath(process.env['PATH'] ?? '');
+  const own = mapPaths(real, view.mappings).replaceAll(root, first);
+  const { path: recorded = own } = recordedSetup();
+  rememberPath(own);
+  const path = (isSafePath(recorded, own, first) ? recorded : own).replaceAll(first, root);
+  const missing = missingCommands(mapPaths(path, reversed(view.mappings)), real);
+  return { path, links: [...missing].flatMap(([name, file]) => ['--link', file, join(moreCommands(root), name)]) };
 }
 
 async function makeRoot(root: string): Promise<void> {
@@ -220,7 +243,7 @@ function controllerEnvironment(
     ),
     HOME: view.home,
     LANG: 'C.UTF-8',
-    PATH: `${view.packageCommands}:${path}`,
+    PATH: `${view.packageCommands}:${path}:${moreCommands(root)}`,
     TZ: 'UTC',
     // Otherwise the next run would find this run's bytecode next to the store, and behave differently.
     PYTHONDONTWRITEBYTECODE: '1',

@@ -100,10 +100,3 @@ export function mapPaths(text: string, mappings: readonly PathMapping[]): string
 export function reversed(mappings: readonly PathMapping[]): readonly PathMapping[] {
   return mappings.map(([real, shown]) => [shown, real]);
 }
-
-/** The PATH without the directories that npm and npx add, repeated ones, and those that do not exist. */
-export function stablePath(path: string): string {
-  const isStable = (directory: string): boolean =>
-    !/\/(?:node_modules\/\.bin|node-gyp-bin)\/?$/.test(directory) && existsSync(directory);
-  return [...new Set(path.split(':'))].filter(isStable).join(':');
-}

@@ -5,6 +5,7 @@
 
 #include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
+#include "support/binaries.h"
 #include "support/fail.h"
 #include "support/trace.h"
 #include "syscalls/table.h"
@@ -45,6 +46,8 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   writeCheckpoints(file);
   fputs(",\"unsupportedCalls\":", file);
   writeUnsupported(file);
+  fputs(",\"binaries\":", file);
+  writeBinaries(file);
   fputs("}\n", file);
   if (fclose(file) != 0) failCall(path);
 }

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "scheduler/controller.h"
+#include "support/binaries.h"
 #include "support/fail.h"
 #include "tracing/tracee.h"
 
@@ -191,7 +192,11 @@ static void finishMmap(Thread *thread, long result) {
   ARGUMENTS(thread, address, size, protection, flags, descriptor, offset);
   struct stat file;
   CLOSED_AT_END descriptor = result > 0 ? borrowDescriptor(thread, (int)args.descriptor) : -1;
-  if (descriptor >= 0 && fstat(descriptor, &file) == 0) patchRange(thread, &file, (u64)result, args.offset, args.size);
+  if (descriptor < 0 || fstat(descriptor, &file) != 0) return;
+  char link[64];
+  snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
+  noteBinary(thread, link);
+  patchRange(thread, &file, (u64)result, args.offset, args.size);
 }
 
 void patchMapped(Thread *thread) {

@@ -19,6 +19,7 @@
 
 #include "sandbox/mounts.h"
 #include "sandbox/sandbox.h"
+#include "support/binaries.h"
 #include "support/fail.h"
 #include "support/output.h"
 #include "support/trace.h"
@@ -196,6 +197,7 @@ static void traceProgram(const Thread *thread) {
   snprintf(link, sizeof link, "/proc/%d/exe", thread->tid);
   const ssize_t length = readlink(link, path, sizeof path - 1);
   path[length < 0 ? 0 : length] = 0;
+  noteBinary(thread, link);
   const char *slash = strrchr(path, '/');
   traceProcess(thread->process, "runs %s", slash == NULL ? path : slash + 1);
 }

@@ -1,0 +1,42 @@
+// Explains why a simulated run and its replay differ, by the inputs that changed between them.
+
+import { readSimulationFacts, type SimulationFacts } from '../../environments/simulator/launch.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
+import { changedFiles, changedVariables } from './input-files.ts';
+
+const maxFiles = 8;
+
+/** One phrase for each input that differs between the two run directories, such as `the CPU's features`. */
+export async function changedInputs(before: string, after: string): Promise<readonly string[]> {
+  const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);
+  const files = await changedFiles(before, after, old?.directory);
+  return [
+    ...files.slice(0, maxFiles),
+    ...(files.length > maxFiles ? [`${files.length - maxFiles} more files`] : []),
+    ...(await changedVariables(before, after)).map((name) => `the variable ${name}`),
+    ...(old && now ? changedFacts(old, now) : []),
+    ...(await changedVersions(before, after)),
+  ];
+}
+
+function changedFacts(old: SimulationFacts, now: SimulationFacts): readonly string[] {
+  const changes = [
+    old.model !== now.model &&
+      `the simulator's model (version ${old.model ?? 1}, now ${now.model}), so the seed means another run`,
+    old.processorFeatures !== now.processorFeatures &&
+      `the CPU's features (recorded on ${old.processor}, now ${now.processor})`,
+    old.path !== undefined && old.path !== now.path && `PATH (recorded with ${old.path})`,
+    old.fixedProcessNumbers === true && now.fixedProcessNumbers === false && 'the PIDs (no namespaces here)',
+    old.fixedProcessNumbers === false && now.fixedProcessNumbers === true && 'the PIDs (recorded without namespaces)',
+  ];
+  return changes.filter((change) => change !== false);
+}
+
+/** Clients may send other bytes in another version. */
+async function changedVersions(before: string, after: string): Promise<readonly string[]> {
+  const [old, now] = await Promise.all([readSavedRun(before), readSavedRun(after)]);
+  return Object.entries({ faultline: 'Faultline', node: 'Node.js' }).flatMap(([key, name]) => {
+    const [was, is] = [old.versions[key], now.versions[key]];
+    return was === undefined || was === is ? [] : [`${name} (${was}, now ${is})`];
+  });
+}
