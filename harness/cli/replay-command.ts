@@ -6,13 +6,16 @@ import { checkedByRules, rulesPrefix } from '../campaigns/fuzz/trial/checked-rul
 import { planTrial, resultOf } from '../campaigns/fuzz/trial/run-trial.ts';
 import { replayRun } from '../campaigns/replay/replay-run.ts';
 import { writeReports } from '../check/write-reports.ts';
+import { UsageError } from '../core/errors.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { runTest } from '../run/run-test.ts';
 import type { ReplayArguments } from './arguments/fuzz-arguments.ts';
 
-export async function replayCommand({ trial: given, out }: ReplayArguments): Promise<number> {
+export async function replayCommand({ trial: given, out, system }: ReplayArguments): Promise<number> {
   const path = trialFileOf(given) ?? given;
-  if (await isRunPath(path)) return replayRun(path, out);
+  if (await isRunPath(path)) return replayRun(path, out, system);
+  if (system !== undefined)
+    throw new UsageError(`--system ${system}: ${given} is a trial of the built-in register; remove --system`);
   const kept = await readTrial(path);
   const watched = planTrial(kept.trial, { out, scenario: kept.scenario });
   const { plan, broken } = watched;

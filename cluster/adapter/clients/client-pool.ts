@@ -5,9 +5,14 @@ import type { RunTime } from '../../../harness/core/time/run-time.ts';
 import type { Store, StoreCall, StoreNode } from '../adapter.ts';
 import { ClientProcess, maxUnknownMs } from './client-process.ts';
 import { untilAborted } from './fresh-signal.ts';
+import { resolveShim } from './resolve-shim.ts';
 
 /** The assumed startup time until one has been measured. */
 const defaultStartupMs = 10_000;
+
+/** A process whose call has timed out is kept this long, in case it answers after all and can take other calls. */
+const maxLateMs = 15_000;
+const maxIdleProcesses = 24;
 
 /** Calls without side effects. The protocol has no handshake, so only an answer shows that a process has started. */
 const probes: readonly StoreCall[] = [
@@ -40,11 +45,13 @@ export class ClientPool {
   readonly #store: Store;
   /** Started ahead of the first operation, and not taken yet. */
   readonly #ready = new Set<ClientProcess>();
-  /** Released after an unknown outcome, each with the timer that stops it. */
-  readonly #idle = new Map<ClientProcess, NodeJS.Timeout>();
+  /** Released after an unknown outcome or a timeout, each with the timer that stops it. */
+  readonly #idle = new Map<ClientProcess, { readonly timer: NodeJS.Timeout; readonly wasLate: boolean }>();
   /** The measured time from the start of a process to its first answer. */
   #startupMs: number | undefined;
   #hasExitHandler = false;
+  /** By command. */
+  readonly #executables = new Map<string, string>();
 
   constructor(store: Store) {
     this.#store = store;
@@ -55,10 +62,11 @@ export class ClientPool {
     const wanted = JSON.stringify(argv);
     const program = [...this.#idle.keys(), ...this.#ready].find(
       (each) =>
-        (this.#ready.has(each) ? each.isFree : each.isReusable) && JSON.stringify(each.argv) === wanted,
+        (this.#idle.get(each)?.wasLate === false ? each.isReusable : each.isFree) &&
+        JSON.stringify(each.argv) === wanted,
     );
     if (program === undefined) return this.#spawn(argv);
-    clearTimeout(this.#idle.get(program));
+    clearTimeout(this.#idle.get(program)?.timer);
     this.#idle.delete(program);
     this.#ready.delete(program);
     return program;
@@ -66,18 +74,16 @@ export class ClientPool {
 
   release(program: ClientProcess): void {
     this.#startupMs ??= program.firstAnswerMs;
-    if (!program.isReusable) return program.close();
-    const stop = (): void => {
-      this.#idle.delete(program);
-      program.close();
-    };
-    this.#idle.set(program, setTimeout(stop, maxUnknownMs));
+    const wasLate = program.isLate && this.#idle.size < maxIdleProcesses;
+    if (!program.isReusable && !wasLate) return program.close();
+    const stop = (): void => this.#stopIdle(program);
+    this.#idle.set(program, { timer: setTimeout(stop, wasLate ? maxLateMs : maxUnknownMs), wasLate });
     this.#stopAllAtExit();
   }
 
   /**
    * Starts one process for each entry of `nodes`, and waits until they can take calls. Never rejects: a process that fails here is
-   * replaced, and its error appears in the history. Disposing of the result stops the processes that no client has taken.
+   * replaced, and its error appears in the history. Disposing of the result stops the processes that no client is using.
    */
   async start(
     nodes: readonly StoreNode[],
@@ -102,8 +108,15 @@ export class ClientPool {
     return {
       [Symbol.dispose]: () => {
         for (const program of programs) if (this.#ready.delete(program)) program.close();
+        for (const program of this.#idle.keys()) this.#stopIdle(program);
       },
     };
+  }
+
+  #stopIdle(program: ClientProcess): void {
+    clearTimeout(this.#idle.get(program)?.timer);
+    this.#idle.delete(program);
+    program.close();
   }
 
   /** A start takes longer while the test keeps the machine busy. */
@@ -112,7 +125,10 @@ export class ClientPool {
   }
 
   #spawn(argv: readonly string[]): ClientProcess {
-    return new ClientProcess(argv, this.#maxStartupMs);
+    const [command = ''] = argv;
+    const executable = this.#executables.get(command) ?? resolveShim(command);
+    this.#executables.set(command, executable);
+    return new ClientProcess(argv, this.#maxStartupMs, executable);
   }
 
   #stopAllAtExit(): void {

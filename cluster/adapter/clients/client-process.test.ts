@@ -7,7 +7,7 @@ import type { Client } from '../../../harness/core/system.ts';
 import { realTime } from '../../../harness/core/time/run-time.ts';
 import type { StoreNode } from '../adapter.ts';
 import { openStoreClient } from './adapter-client.ts';
-import { withClientProcess } from './client-pool.ts';
+import { ClientPool, withClientProcess } from './client-pool.ts';
 import { ClientProcess, ClientProcessError } from './client-process.ts';
 
 const program = `
@@ -81,6 +81,30 @@ test('a program continues after an unknown outcome, unless only such follow for 
   });
   expect(numbers[1]).toEqual(numbers[0]);
   expect(numbers[2]).not.toEqual(numbers[0]);
+});
+
+test('a process whose call timed out takes no other call until it has answered, and is then reused', async () => {
+  const answersOnSignal = `
+    const answer = () => console.log(JSON.stringify({ type: 'ok', value: process.pid }));
+    process.on('SIGUSR2', answer);
+    require('readline').createInterface({ input: process.stdin }).on('line', (line) => line.includes('slow') || answer());`;
+  const pool = new ClientPool({
+    name: 's',
+    start: () => ['s'],
+    client: () => [process.execPath, '-e', answersOnSignal],
+  });
+  const read = (key: string) => ({ object: 'register', f: 'read', key, value: undefined });
+  const first = pool.take({} as StoreNode);
+  const pid = await first.ask(read('k'));
+  const late = first.ask(read('slow'));
+  pool.release(first);
+  const second = pool.take({} as StoreNode);
+  second.close();
+  expect(second).not.toBe(first);
+  process.kill(Number(pid), 'SIGUSR2');
+  await late;
+  expect(pool.take({} as StoreNode)).toBe(first);
+  first.close();
 });
 
 test('a program that waits for the next client ends with this process, even if it ignores the end of its input', async () => {

@@ -47,13 +47,13 @@ export class ClientProcess {
   #end: Error | undefined;
   #waiting: { resolve(line: string): void; reject(error: Error): void } | undefined;
 
-  /** `maxStartupMs`: after this time, a process that has not answered counts as started. */
-  constructor(argv: readonly string[], maxStartupMs = 0) {
+  /** `maxStartupMs`: after this time, a process that has not answered counts as started. `executable` runs in place of `argv[0]`. */
+  constructor(argv: readonly string[], maxStartupMs = 0, executable?: string) {
     const [file = '', ...args] = argv;
     this.argv = argv;
     this.#maxStartupMs = maxStartupMs;
     this.#name = [file, ...args.slice(0, 1)].join(' ');
-    this.#child = spawn(file, args, { stdio: 'pipe' });
+    this.#child = spawn(executable ?? file, args, { stdio: 'pipe' });
     const { stdin, stdout, stderr } = this.#child;
     stdin.on('error', () => undefined);
     stderr.on('data', (chunk: Buffer) => {
@@ -106,6 +106,11 @@ export class ClientProcess {
     const since = this.#unknownSince;
     const isRecent = since !== undefined && performance.now() - since < maxUnknownMs;
     return isRecent && this.isFree;
+  }
+
+  /** Whether the process is running, and has started but not answered its last call. */
+  get isLate(): boolean {
+    return this.#waiting !== undefined && this.#end === undefined && this.firstAnswerMs !== undefined;
   }
 
   /** Whether the process is running and has no call in progress. */

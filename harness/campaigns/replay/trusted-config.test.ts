@@ -42,6 +42,12 @@ it('a foreign run may use built-in code, and the adapter that the user names', a
   expect(await open(builtIn)).toEqual(builtIn);
   const adapter = { workload: 'set', system: './store.mjs' };
   expect(await open(adapter, './store.mjs')).toEqual(adapter);
+  const moved = await open({ workload: './mine.mjs', system: './store.mjs' }, 'copy/store.mjs');
+  expect(moved).toEqual({ workload: './copy/mine.mjs', system: 'copy/store.mjs' });
+  await expect(open({ ...adapter, workload: './sent/a.mjs' }, './store.mjs')).rejects.toThrow(
+    'has the workload',
+  );
+  await expect(open({ workload: 'set', system: 'etcd' }, './store.mjs')).rejects.toThrow('remove --system');
 });
 
 it('a test that ran on this machine is trusted with any seed, until its config is edited', async () => {

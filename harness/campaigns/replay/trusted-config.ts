@@ -27,7 +27,8 @@ export async function trustedConfig(
   let unchecked = isDeterministic ? without(config, 'faults') : config;
   if (adapter !== undefined) {
     unchecked = without(unchecked, 'system');
-    if (allowedSystem !== undefined && hasSiblingWorkload(config)) unchecked = { ...unchecked, workload: 'file' };
+    if (allowedSystem !== undefined && hasSiblingWorkload(config))
+      unchecked = { ...unchecked, workload: 'file' };
   }
   await refuseForeignPlan({ directory, plan: identity, commands: [toArgv(unchecked)], system: undefined });
   const local = adapter === undefined ? config : withAdapter(config, adapter);

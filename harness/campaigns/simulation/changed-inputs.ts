@@ -27,7 +27,9 @@ function changedFacts(old: SimulationFacts, now: SimulationFacts): readonly stri
       `the CPU's features (recorded on ${old.processor}, now ${now.processor})`,
     old.path !== undefined && old.path !== now.path && `PATH (recorded with ${old.path})`,
     old.fixedProcessNumbers === true && now.fixedProcessNumbers === false && 'the PIDs (no namespaces here)',
-    old.fixedProcessNumbers === false && now.fixedProcessNumbers === true && 'the PIDs (recorded without namespaces)',
+    old.fixedProcessNumbers === false &&
+      now.fixedProcessNumbers === true &&
+      'the PIDs (recorded without namespaces)',
   ];
   return changes.filter((change) => change !== false);
 }

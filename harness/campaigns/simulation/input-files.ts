@@ -52,11 +52,17 @@ export async function changedFiles(before: string, after: string, workingDirecto
   if (now === undefined) return [];
   const hashes = new Set(Object.values(now));
   // A file that is reached under two paths is named once.
-  const changed = new Map(Object.entries(old).toReversed().map(([file, hash]) => [hash, file]));
+  const changed = new Map(
+    Object.entries(old)
+      .toReversed()
+      .map(([file, hash]) => [hash, file]),
+  );
   return [...changed]
     .toReversed()
     .filter(([hash, file]) => !file.startsWith(variablePrefix) && !hashes.has(hash))
-    .map(([, file]) => (relative(workingDirectory, file).startsWith('..') ? file : relative(workingDirectory, file)));
+    .map(([, file]) =>
+      relative(workingDirectory, file).startsWith('..') ? file : relative(workingDirectory, file),
+    );
 }
 
 /** The names of the variables that were set differently, or in only one of the runs. */

@@ -11,8 +11,8 @@ import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { onInterrupt } from '../../terminal/interrupt.ts';
 import { StatusLine } from '../../terminal/status-line.ts';
-import { containerAdvice } from './container-advice.ts';
 import { changedInputs } from './changed-inputs.ts';
+import { containerAdvice } from './container-advice.ts';
 import { firstDifference } from './saved-calls.ts';
 import { checkSimulation, simulateStore } from './simulate-store.ts';
 
@@ -72,7 +72,9 @@ async function explainDifference(before: string, after: string, trace: string): 
   if (!old.repeatable) lines.push('The recorded run was interrupted, or had random memory addresses.');
   const call = lines.length === 0 ? await firstDifference(before, trace) : undefined;
   return [
-    ...(lines.length === 0 ? ['No recorded input has changed, so a node or the adapter may read another file.'] : lines),
+    ...(lines.length === 0
+      ? ['No recorded input has changed, so a node or the adapter may read another file.']
+      : lines),
     `First difference: ${call ?? secondOfDifference(old, now)}`,
   ];
 }

@@ -12,9 +12,9 @@ import {
   type Simulation,
   simulatorFailure,
 } from '../../environments/simulator/launch.ts';
+import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
 import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { identityOf } from '../../plan/config/test-of-run.ts';
-import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
 import { faultFileText, recordedFaults } from '../../plan/faults/recorded-faults.ts';
 import { toArgv } from '../../plan/flags/config-command.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
@@ -48,7 +48,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   if (adapter !== undefined) rememberStore(adapter);
   if (isSystemFile(config.workload)) rememberStart(['plan', identityOf(config)]);
   const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
-  const faults = config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
+  const faults =
+    config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   const files = [
     config.system,
@@ -150,7 +151,9 @@ const fixedVariables = ['HOME', 'LANG', 'PATH', 'PWD', 'OLDPWD'];
 function variablesNamedIn(file: string): Readonly<Record<string, string>> {
   const names = new Set(readFileSync(file, 'utf8').match(/\b[A-Z][A-Z0-9_]{2,}\b/g));
   return Object.fromEntries(
-    Object.entries(process.env).flatMap(([name, value = '']) => (names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [])),
+    Object.entries(process.env).flatMap(([name, value = '']) =>
+      names.has(name) && !fixedVariables.includes(name) ? [[name, value]] : [],
+    ),
   );
 }
 

@@ -46,7 +46,9 @@ export function withAdapter(config: SavedConfig, adapter: string): SavedConfig {
 }
 
 export function hasSiblingWorkload({ system, workload }: SavedConfig): boolean {
-  return isSystemFile(system) && isSystemFile(workload) && resolve(dirname(workload)) === resolve(dirname(system));
+  return (
+    isSystemFile(system) && isSystemFile(workload) && resolve(dirname(workload)) === resolve(dirname(system))
+  );
 }
 
 /**

@@ -64,7 +64,10 @@ export const replaySyntax = {
   name: 'replay',
   about: 'replay a simulated run or a fuzz trial exactly',
   positionals: { trial },
-  flags: { out: testOptions.out },
+  flags: {
+    out: testOptions.out,
+    system: { ...text('your copy of the adapter, for a run from elsewhere'), placeholder: 'FILE' },
+  },
 };
 
 export type ReplayArguments = ArgumentsOf<typeof replaySyntax>;

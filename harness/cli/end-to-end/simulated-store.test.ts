@@ -1,7 +1,7 @@
 // A user's store in simulated time, from the command line.
 
-import { copyFile, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { appendFile, copyFile, cp, readFile, realpath, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ if (!canSimulate) process.stderr.write('skipped: stores are simulated on Linux w
 
 /** The followers of this store answer reads from a copy that is a little behind, if `staleness` is set. */
 const store = (staleness: string) => `
-  import { join } from 'node:path';
+  import { dirname, join } from 'node:path';
   const flags = ({ name, listen, peers, data }) =>
     ['--id', name, '--listen', listen.client, '--data', data, ...peers.flatMap((peer) => ['--peer', peer.name + '=' + peer.client])];
   export default {
@@ -86,6 +86,27 @@ describe.skipIf(!canSimulate)("a user's store in simulated time", { timeout: 400
     expect(again.exitCode).toBe(exitCodes.valid);
     const run = await readFile(join(place.path, 'faultline-runs/latest/run.json'), 'utf8');
     expect(JSON.parse(run).versions).toMatchObject({ 'commit subject': 'later' });
+  });
+
+  it('replays a run from another machine with consent, and names the file that changed', async () => {
+    const test = ['test', 'register', '--system', 'sound.mjs', ...flags, '--nemesis', 'none', '--out', 'ci'];
+    const path = `${dirname(process.execPath)}:/usr/bin:/bin`;
+    await place.startWith({ PATH: `${path}:/usr/sbin` }, ...test);
+    await using other = await workplace();
+    const at = (path: string): string => join(other.path, path);
+    await cp(await realpath(join(place.path, 'ci/latest')), at('artifact'), { recursive: true });
+    for (const file of ['sound.mjs', 'program.cjs'])
+      await cp(join(place.path, file), at(`a/checkout/${file}`));
+    const machine = { XDG_STATE_HOME: at('state'), PATH: `${at('a')}:${path}` };
+    const refused = await other.startWith(machine, 'replay', 'artifact');
+    expect(refused.stderr).toContain('name your copy of sound.mjs with --system FILE');
+    expect(refused.exitCode).toBe(exitCodes.usage);
+    const replay = () => other.startWith(machine, 'replay', 'artifact', '--system', 'a/checkout/sound.mjs');
+    expect((await replay()).stdout).toContain('The replay is identical');
+    await appendFile(at('a/checkout/program.cjs'), "\nconsole.log('new');");
+    expect((await replay()).stdout).toMatch(
+      /differs from the recorded run\.\nChanged since it was recorded: program\.cjs[.;]/,
+    );
   });
 
   it("loses writes after a downgrade to a version that ignores the newer one's log", async () => {

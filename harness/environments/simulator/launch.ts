@@ -81,6 +81,9 @@ export interface EndedSimulation {
   readonly facts?: SimulationFacts;
 }
 
+/** Only one thread runs at a time, so V8's background work would only add switches between threads. */
+const v8Flags = ['--single-threaded', '--no-incremental-marking', '--min-semi-space-size=16'];
+
 const factsFile = 'simulation.json';
 
 /** The exit code for a simulator failure, or for a system call that it does not simulate. */
@@ -137,6 +140,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       ...isolation,
       '--',
       process.execPath,
+      ...v8Flags,
       scriptPath('harness/cli/main.ts'),
       ...words,
     ],
@@ -183,7 +187,10 @@ function choosePath({ root, view }: Layout): { readonly path: string; readonly l
   rememberPath(own);
   const path = (isSafePath(recorded, own, first) ? recorded : own).replaceAll(first, root);
   const missing = missingCommands(mapPaths(path, reversed(view.mappings)), real);
-  return { path, links: [...missing].flatMap(([name, file]) => ['--link', file, join(moreCommands(root), name)]) };
+  return {
+    path,
+    links: [...missing].flatMap(([name, file]) => ['--link', file, join(moreCommands(root), name)]),
+  };
 }
 
 async function makeRoot(root: string): Promise<void> {

@@ -7,6 +7,7 @@
 
 // In clock reads. The maximum is far more than starting a runtime takes.
 enum { MAX_ALLOWANCE = 2000000, MIN_ALLOWANCE = 2000, COST_OF_CALL = 10 };
+enum { CALLS_BEFORE_YIELDING = 2000 }; // without blocking
 #define REAL_COST_OF_CALL (30 * MICROSECONDS)
 
 static bool isReady(const Thread *thread) {
@@ -66,6 +67,8 @@ void chargeControllerCall(Thread *thread) {
   allowance->left -= allowance->left < COST_OF_CALL ? allowance->left : COST_OF_CALL;
   if (allowance->left == 0) thread->pace.restsUntil = (now() / MILLISECONDS + 1) * MILLISECONDS;
   thread->pace.busyTime += allowance->left == 0 ? MILLISECONDS : REAL_COST_OF_CALL;
+  // It may be polling for the work of another thread, as V8 does for its concurrent marker.
+  if (thread->pace.busyTime >= CALLS_BEFORE_YIELDING * REAL_COST_OF_CALL) thread->yields = true;
   if (isController(thread)) refuseEndlessLoop(thread->pace.busyTime);
 }
 
