@@ -110,9 +110,9 @@ test('a process whose call timed out takes no other call until it has answered, 
 test('a program that waits for the next client ends with this process, even if it ignores the end of its input', async () => {
   const stubborn = `setInterval(() => {}, 1000); ${answersItsNumber}`;
   const script = `
-    const { withClientProgram } = await import(process.argv[1]);
+    const { withClientProcess } = await import(process.argv[1]);
     const client = () => [process.execPath, '-e', process.argv[2]];
-    const store = withClientProgram({ name: 's', start: () => ['s'], client });
+    const store = withClientProcess({ name: 's', start: () => ['s'], client });
     const program = store.connect({});
     const { message } = await store.objects.register.write(program, { f: 'write' }).catch((error) => error);
     store.disconnect(program);
