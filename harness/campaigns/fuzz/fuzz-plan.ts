@@ -52,7 +52,8 @@ export interface FuzzPlan {
 }
 
 export const defaultCorpus = 'faultline-corpus';
-const defaultTimeLimit = '60s';
+/** A trial of the built-in register takes milliseconds, and one of a store can take half a minute. */
+const defaultTimeLimits = { builtIn: '60s', store: '5m' };
 /** Running clusters are excluded, because a campaign draws the cluster size and injects faults unattended. */
 export const fuzzEnvironments: readonly string[] = ['sim', 'local', 'docker'];
 
@@ -64,7 +65,8 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
   if (maxCpu !== undefined && !hasVirtualTime)
     throw new UsageError(`--trial-cpu limits simulated trials; remove it for --env ${env}`);
   const [firstSeed, lastSeed] = seedsOf(options.seeds ?? '1..');
-  const limit = options.for ?? (Number.isFinite(lastSeed) ? undefined : defaultTimeLimit);
+  const defaultLimit = defaultTimeLimits[options.system === undefined && env === 'sim' ? 'builtIn' : 'store'];
+  const limit = options.for ?? (Number.isFinite(lastSeed) ? undefined : defaultLimit);
   const defaultJobs = runsLocally ? jobsForAllCores() : 1;
   return {
     environment: env,

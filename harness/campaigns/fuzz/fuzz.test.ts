@@ -81,6 +81,10 @@ describe('seeds', () => {
     expect([firstSeed, lastSeed, timeLimitMs]).toEqual(expected);
   });
 
+  it('of a store are searched for five minutes', () => {
+    expect(fuzzPlan({ ...args, system: 'etcd' }).timeLimitMs).toBe(300_000);
+  });
+
   it.each([
     [{ seeds: '9..3' }, '--seeds: "9..3"; allowed: a seed, or FIRST..LAST'],
     [{ seeds: 'x' }, '--seeds: "x"'],

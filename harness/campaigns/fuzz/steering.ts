@@ -49,14 +49,19 @@ export class Steering {
 
   /** The highest hit rate among the features with which a finding is at least twice as likely as without. */
   #risk(features: readonly string[]): number {
+    const trialsWith = (feature: string): number => this.#trialsByFeature.get(feature) ?? 0;
     const rates = [...this.#hits.values()].flatMap(({ total, byFeature }) =>
       features.map((feature) => {
         const hits = byFeature.get(feature) ?? 0;
-        const trials = this.#trialsByFeature.get(feature) ?? 0;
+        const trials = trialsWith(feature);
         const others = this.#trials - trials;
         if (hits < minHits || others === 0) return 0;
+        // If the finding needs one call of a workload, trials without that call should go on.
+        const hasNarrowerCause = [...byFeature].some(
+          ([other, its]) => its >= hits && trialsWith(other) < trials,
+        );
         const rate = hits / trials;
-        return rate >= minHitRate && rate >= (2 * (total - hits)) / others ? rate : 0;
+        return !hasNarrowerCause && rate >= minHitRate && rate >= (2 * (total - hits)) / others ? rate : 0;
       }),
     );
     return Math.max(0, ...rates);

@@ -1,12 +1,18 @@
 // Published bugs in versions that can be installed, and how to tell their findings from others. `faultline fuzz` knows nothing of this list.
 
+import { killsProcess } from '../../run/nemesis/registry.ts';
+import type { Compactions } from './compactions.ts';
+
 /** A violation that a campaign saved. */
 export interface ObservedFinding {
-  /** The summaries of the checks that failed, by check. */
-  readonly failed: Readonly<Record<string, string>>;
+  /** What the checks say about the violations. */
+  readonly sentences: readonly string[];
+  readonly failedChecks: readonly string[];
   /** The counts of the kv checker, by kind of violation. */
   readonly counts: Readonly<Record<string, number>>;
   readonly faults: readonly string[];
+  /** Absent if the run was not saved. */
+  readonly compactions?: Compactions;
 }
 
 export interface KnownBug {
@@ -35,19 +41,34 @@ export interface Campaign {
   readonly isFixed?: true;
 }
 
-const says = ({ failed }: ObservedFinding, pattern: RegExp): boolean =>
-  pattern.test(Object.values(failed).join('; '));
+const says = ({ sentences }: ObservedFinding, pattern: RegExp): boolean =>
+  sentences.some((sentence) => pattern.test(sentence));
 const has = ({ counts }: ObservedFinding, kind: string): boolean => (counts[kind] ?? 0) > 0;
 const had = ({ faults }: ObservedFinding, ...names: string[]): boolean =>
   names.some((name) => faults.includes(name));
-const crashes = ['kill', 'power', 'crash-loop', 'crash-voter'];
-const wrongAnswers = ({ failed }: ObservedFinding): boolean => failed['linearizable'] !== undefined;
+const hadCrash = ({ faults }: ObservedFinding): boolean => faults.some(killsProcess);
+const wrongAnswers = ({ failedChecks }: ObservedFinding): boolean =>
+  failedChecks.some((name) => ['linearizable', 'set'].includes(name));
+
+const lostRevision = (found: ObservedFinding): boolean =>
+  hadCrash(found) && (has(found, 'decreased') || has(found, 'conflicting'));
+
+/** For each event that a watch skipped, how it relates to the compactions. */
+function skippedEvents({ sentences, compactions }: ObservedFinding): readonly string[] {
+  const events = sentences.join('; ').matchAll(/skipped (?:the|a) (\w+) [^;]*? at revision (\d+)/g);
+  return [...events].map(([, f, revision]) => {
+    if (compactions === undefined) return f === 'delete' ? 'delete at a compaction' : 'before a compaction';
+    const { revisions } = compactions;
+    if (f === 'delete' && revisions.includes(Number(revision))) return 'delete at a compaction';
+    return revisions.some((compacted) => compacted > Number(revision)) ? 'before a compaction' : 'other';
+  });
+}
 
 const etcdBugs: readonly KnownBug[] = [
   {
     number: 1,
     about: '#18089: a watch misses a delete at the compacted revision',
-    matches: (found) => says(found, /from revision (\d+) at \S+ skipped the delete of \S+ at revision \1\b/),
+    matches: (found) => skippedEvents(found).includes('delete at a compaction'),
   },
   {
     number: 2,
@@ -63,12 +84,12 @@ const etcdBugs: readonly KnownBug[] = [
   {
     number: 4,
     about: '#17529: a slow watcher loses events after a compaction',
-    matches: (found) => says(found, /skipped the put/),
+    matches: (found) => skippedEvents(found).includes('before a compaction'),
   },
   {
     number: 5,
     about: '#17780: the revision decreases after a crash during a compaction',
-    matches: (found) => had(found, ...crashes) && (has(found, 'decreased') || has(found, 'conflicting')),
+    matches: (found) => lostRevision(found) && found.compactions?.lostRevisionOfDelete === true,
   },
   {
     number: 6,
@@ -80,7 +101,8 @@ const etcdBugs: readonly KnownBug[] = [
     about: '#20418: a stale read after a pause',
     matches: (found) =>
       had(found, 'pause', 'freeze') &&
-      !had(found, ...crashes) &&
+      !found.compactions?.lostRevisionOfDelete &&
+      !has(found, 'conflicting') &&
       (has(found, 'stale') || has(found, 'decreased') || says(found, /stale read/)),
   },
 ];
@@ -89,11 +111,9 @@ const lostWrite: KnownBug = {
   number: 8,
   about: '#14370: a single node loses an acknowledged write in a crash',
   matches: (found) =>
-    had(found, ...crashes) &&
-    (wrongAnswers(found) ||
-      found.failed['set'] !== undefined ||
-      has(found, 'decreased') ||
-      has(found, 'conflicting')),
+    hadCrash(found) &&
+    !found.compactions?.lostRevisionOfDelete &&
+    (wrongAnswers(found) || lostRevision(found)),
 };
 
 const serializability: KnownBug = {
@@ -106,8 +126,7 @@ const pysyncobjBugs: readonly KnownBug[] = [
   {
     number: 10,
     about: '#84, #201: term and vote are not persisted',
-    matches: (found) =>
-      had(found, ...crashes) && says(found, /lost its term in a restart|two leaders in term/),
+    matches: (found) => hadCrash(found) && says(found, /lost its term in a restart|two leaders in term/),
   },
   {
     number: 11,

@@ -32,7 +32,7 @@ function rowsOf(
     const outcome =
       first === undefined
         ? `${isFixed ? 'absent, as expected' : 'missed'} in ${seconds(cpuMs)}`
-        : `${isFixed ? 'FOUND IN A FIXED VERSION' : 'found'} after ${seconds(first.cpuMs)}, seed ${first.seed}: ${first.run}`;
+        : `${isFixed ? 'FOUND IN A FIXED VERSION' : 'found'} after ${seconds(first.cpuMs)}, seed ${first.seed}: ${first.run ?? 'not saved'}`;
     return `  ${String(number).padStart(2)}  ${about.padEnd(66)} ${outcome}`;
   });
   return [`${name}: ${trials} trials in ${seconds(cpuMs)} of CPU time`, ...rows, ...otherRows(others)];

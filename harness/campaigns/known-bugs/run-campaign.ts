@@ -7,14 +7,17 @@ import { execa } from 'execa';
 import type { CheckResult } from '../../../checkers/checker.ts';
 import { treeCpuMs } from '../../core/process/cpu-time.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
+import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import type { TrialLine } from '../fuzz/trial-line.ts';
+import { compactionsOf } from './compactions.ts';
 import type { Campaign, ObservedFinding } from './known-bugs.ts';
 
 export interface Sighting {
   readonly seed: number;
   /** Since the start of the campaign, including the repetitions of findings. */
   readonly cpuMs: number;
-  readonly run: string;
+  /** Undefined if the corpus already had enough findings with the same signature. */
+  readonly run: string | undefined;
 }
 
 export interface CampaignResult {
@@ -61,8 +64,8 @@ export async function runCampaign(
     cpuMs = treeCpuMs(child.pid ?? 0);
     trials++;
     onTrial(line, cpuMs);
-    if (finding?.kind === 'violation' && run !== undefined) {
-      const violation = await readFinding(run, line.faults ?? []);
+    if (finding?.kind === 'violation') {
+      const violation = await readFinding(line);
       const shown = bugs.filter(({ matches }) => matches(violation));
       for (const { number } of shown) found.set(number, found.get(number) ?? { seed, cpuMs, run });
       if (shown.length === 0) others.push(line);
@@ -75,12 +78,19 @@ export async function runCampaign(
   return { trials, cpuMs, found, others };
 }
 
-async function readFinding(run: string, faults: readonly string[]): Promise<ObservedFinding> {
-  const { result } = JSON.parse(await readFile(join(run, 'results.json'), 'utf8')) as { result: CheckResult };
+/** Without a saved run, only the sentences of its violations are known. */
+async function readFinding({ kept, faults = [], violations = [] }: TrialLine): Promise<ObservedFinding> {
+  const sentences = violations.map(({ sentence }) => sentence);
+  if (kept === undefined) return { sentences, failedChecks: [], counts: {}, faults };
+  const { result } = JSON.parse(await readFile(join(kept, 'results.json'), 'utf8')) as {
+    result: CheckResult;
+  };
   const failed = Object.entries(result.parts ?? {}).filter(([, { validity }]) => validity === 'invalid');
   return {
-    failed: Object.fromEntries(failed.map(([name, { summary }]) => [name, summary])),
+    sentences: [...sentences, ...failed.map(([, { summary }]) => summary)],
+    failedChecks: failed.map(([name]) => name),
     counts: Object(result.parts?.['kv']?.details),
     faults,
+    compactions: compactionsOf([...(await readSavedRun(kept)).history]),
   };
 }

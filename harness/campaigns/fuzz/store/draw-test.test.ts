@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { configFromArgv } from '../../../plan/flags/config-command.ts';
 import { drawTest } from './draw-test.ts';
+import type { StoreSearch } from './search-space.ts';
 
 const search = {
   system: './my-store.mjs',
   workloads: [{ name: 'queue' }],
   faults: ['partition', 'kill', 'pause'],
-  frequent: [],
 };
 const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
+const commandsOf = (space: StoreSearch) => seeds.map((seed) => drawTest(space, seed).join(' '));
 
 describe('the test of a seed', () => {
   it('is the same each time, and understood by the command line', () => {
@@ -57,20 +58,35 @@ describe('the test of a seed', () => {
     expect([...new Set(kinds)].toSorted()).toEqual(['false,false', 'true,false', 'true,true']);
   });
 
-  it('reads old registers again in some tests without pauses, with clients that follow the leader if they can', () => {
+  it('reads old registers again in some tests, with clients that follow the leader if they can', () => {
     const kinds = (more: object) => {
-      const parts = ['pause', '--reread-keys', '--ops-per-key 4', '--follow-leader'];
-      const commands = seeds.map((seed) => drawTest({ ...search, ...more }, seed).join(' '));
-      return [...new Set(commands.map((text) => parts.filter((part) => text.includes(part)).join(' ')))];
+      const parts = ['--wait-for-resume', '--reread-keys', '--ops-per-key 4', '--follow-leader'];
+      const commands = commandsOf({ ...search, ...more });
+      return [
+        ...new Set(commands.map((text) => parts.filter((part) => text.includes(part)).join(' '))),
+      ].toSorted();
     };
     const register = { workloads: [{ name: 'register' }] };
-    expect(kinds({ canFollowLeader: true }).toSorted()).toEqual(['', 'pause']);
-    expect(kinds(register).toSorted()).toEqual(['', '--reread-keys --ops-per-key 4', 'pause']);
-    expect(kinds({ ...register, canFollowLeader: true }).toSorted()).toEqual([
-      '',
+    expect(kinds({ canFollowLeader: true })).toEqual(['', '--wait-for-resume']);
+    expect(kinds(register)).toEqual(['', '--reread-keys --ops-per-key 4', '--wait-for-resume']);
+    expect(kinds({ ...register, canFollowLeader: true })).toContain(
       '--reread-keys --ops-per-key 4 --follow-leader',
-      'pause',
-    ]);
+    );
+  });
+
+  it('skips every subset of the optional calls in some tests', () => {
+    const kv = { ...search, workloads: [{ name: 'kv', skippableCalls: ['watch', 'compact'] }] };
+    const skipped = commandsOf(kv).map((command) => /--skip-calls (\S+)/.exec(command)?.[1] ?? '');
+    expect([...new Set(skipped)].toSorted()).toEqual(['', 'compact', 'watch', 'watch,compact']);
+  });
+
+  it('keeps connections in some tests, but never with transactions or if the adapter cannot', () => {
+    const share = (more: object) =>
+      commandsOf({ ...search, ...more }).filter((command) => command.includes('--keep-connections')).length /
+      seeds.length;
+    expect(share({ canKeepConnections: true })).toBeCloseTo(1 / 3, 0.5);
+    expect(share({ canKeepConnections: true, workloads: [{ name: 'append' }] })).toBe(0);
+    expect(share({})).toBe(0);
   });
 
   it('has every workload and every value of a setting, and kills all nodes in some tests', () => {
@@ -78,7 +94,8 @@ describe('the test of a seed', () => {
       workloads: [{ name: 'set' }, { name: 'kv', calls: 9 }],
       settings: { a: ['1', '2'], b: ['x'] },
     };
-    const tests = seeds.map((seed) => drawTest({ ...search, ...more }, seed));
+    const space = { ...search, ...more };
+    const tests = seeds.map((seed) => drawTest(space, seed));
     const after = (word: string) => tests.map((words) => words[words.indexOf(word) + 1]);
     expect(new Set(after('test'))).toEqual(new Set(['set', 'kv']));
     expect(after('test').filter((name) => name === 'kv').length).toBeGreaterThan(seeds.length / 2);
@@ -86,21 +103,9 @@ describe('the test of a seed', () => {
     expect(after('--nemesis')).toContain('kill:all');
   });
 
-  it('begins with each frequent fault alone', () => {
-    const faults = ['delay', 'partition', 'reset', 'slow', 'kill'];
-    const nemesis = seeds.slice(0, 6).map((seed) => {
-      const words = drawTest({ ...search, faults, frequent: ['partition', 'kill'] }, seed);
-      return words[words.indexOf('--nemesis') + 1];
-    });
-    expect(nemesis[0]).toMatch(/^partition(:(each-)?leader)?$/);
-    expect(nemesis[1]).toMatch(/^kill(:leader|:all)?$/);
-    expect(nemesis[2]).toMatch(/^[a-z:-]+$/);
-    expect(nemesis[3]).toMatch(/^partition(:(each-)?leader)?,[a-z:-]+$/);
-  });
-
   it('takes the power of all nodes, unless the store relies on its copies', () => {
-    const some = { ...search, faults: ['power'], frequent: ['power'] };
-    const tests = (more: object) => seeds.flatMap((seed) => drawTest({ ...some, ...more }, seed));
+    const some = { ...search, faults: ['power'] };
+    const tests = (more: object) => commandsOf({ ...some, ...more }).join();
     expect(tests({})).toContain('power:all');
     expect(tests({ syncsLater: true })).not.toContain('power:all');
   });

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { planTest } from '../../../plan/plan-test.ts';
-import { drawTest, type StoreSearch } from './draw-test.ts';
+import { drawTest } from './draw-test.ts';
 import { keptTests } from './kept-seeds.ts';
+import type { StoreSearch } from './search-space.ts';
 
 const search: StoreSearch = {
   system: './store.mjs',
   workloads: [{ name: 'register', series: 'register-mine' }, { name: 'set' }],
   faults: ['kill', 'pause', 'membership'],
-  frequent: [],
 };
 
 async function corpusWith(command: string): Promise<string> {

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { readMany } from '../../../core/read-many.ts';
 import { testOfRun } from '../../../plan/config/test-of-run.ts';
 import { readSavedPlan } from '../../../run/run-directory/read-run.ts';
-import { type DrawnTest, drawnFlagsOf, drawTest, type StoreSearch, testArgv } from './draw-test.ts';
+import { type DrawnTest, drawnFlagsOf, drawTest, testArgv } from './draw-test.ts';
+import type { StoreSearch } from './search-space.ts';
 
 export interface SeededTest {
   readonly seed: number;
@@ -39,7 +40,10 @@ async function readDrawnTest(directory: string): Promise<Pick<DrawnTest, 'seed' 
 }
 
 /** Whether this campaign could have drawn the test. */
-function isWithin({ faults, nodes, settings = {}, ...search }: StoreSearch, { flags }: DrawnTest): boolean {
+function isWithin(
+  { faults, nodes, settings = {}, ...search }: StoreSearch,
+  { workload, flags }: DrawnTest,
+): boolean {
   const entries = (flag: string): string[] =>
     flags[flag] === undefined ? [] : String(flags[flag]).split(',');
   const hasValue = ([name = '', value = '']: string[]) => settings[name]?.includes(value) === true;
@@ -49,6 +53,8 @@ function isWithin({ faults, nodes, settings = {}, ...search }: StoreSearch, { fl
     !(search.syncsLater === true && entries('nemesis').includes('power:all')) &&
     (nodes === undefined || flags['nodes'] === nodes) &&
     (flags['follow-leader'] === undefined || search.canFollowLeader === true) &&
+    (flags['keep-connections'] === undefined || search.canKeepConnections === true) &&
+    entries('skip-calls').every((f) => workload.skippableCalls?.includes(f)) &&
     entries('settings').every((entry) => hasValue(entry.split(/=(.*)/s)))
   );
 }

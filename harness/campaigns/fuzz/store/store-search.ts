@@ -2,7 +2,7 @@
 
 import { makeLiveChecker } from '../../../../checkers/online/make-live-checker.ts';
 import { systems } from '../../../../cluster/systems/registry.ts';
-import { workloads } from '../../../../workloads/registry.ts';
+import { allWorkloads, workloads } from '../../../../workloads/registry.ts';
 import { UsageError } from '../../../core/errors.ts';
 import type { System } from '../../../core/system.ts';
 import { entryNamed } from '../../../core/unknown-name.ts';
@@ -11,6 +11,7 @@ import { configFromArgv } from '../../../plan/flags/config-command.ts';
 import { valuesToArgv } from '../../../plan/flags/flag-values.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
 import { servedObjects } from '../../../plan/refuse-impossible.ts';
+import { skippableCalls } from '../../../plan/skip-calls.ts';
 import { resolveSettings } from '../../../plan/system-settings.ts';
 import { isStoreFile, isSystemFile, systemFromFile } from '../../../plan/user-files/system-file.ts';
 import {
@@ -22,14 +23,8 @@ import {
 } from '../../../run/nemesis/registry.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
 import type { FuzzOptions } from '../fuzz-plan.ts';
-import { drawTest, type SearchedWorkload, type StoreSearch } from './draw-test.ts';
-
-/** A correct store need not survive these, so they are drawn only if `--nemesis` names them. */
-const notSurvivable = ['corrupt', 'monotonic'];
-
-/** The most productive faults. Those that the adapter implements follow them. */
-const productive = ['partition', 'power', 'pause', 'kill', 'reset', 'clock', 'crash-voter'];
-const byAdapter = ['membership', 'snapshot', 'transfer', 'upgrade'];
+import { drawTest } from './draw-test.ts';
+import type { SearchedWorkload, StoreSearch } from './search-space.ts';
 
 export type SearchOptions = FuzzOptions & { readonly system: string; readonly env: string };
 
@@ -56,8 +51,8 @@ export async function storeSearch(args: SearchOptions): Promise<StoreSearch> {
     }),
     ...(system.syncsLater === true && { syncsLater: true }),
     canFollowLeader: args.consistency === undefined && (await isStoreFile(args.system)),
+    canKeepConnections: system.openKeptClient !== undefined,
     faults,
-    frequent: [...productive, ...byAdapter, ...own].filter((fault) => faults.includes(fault)),
     settings: settingChoices(system, args.settings),
   };
   const served = servedObjects(system);
@@ -68,11 +63,12 @@ export async function storeSearch(args: SearchOptions): Promise<StoreSearch> {
   return { ...search, ...(await plannableWorkloads(search, names.length === 0 ? ['register'] : names)) };
 }
 
+/** Faults that a correct store need not survive are drawn only if `--nemesis` names them. */
 function supportedFaults(system: System, { system: name, env }: SearchOptions, nodes = 3): readonly string[] {
   const environment = entryNamed('--env', env, environments).make({ workload: 'register', system: name }, 1);
   return faultNames.filter(
     (fault) =>
-      !notSurvivable.includes(fault) &&
+      faultTraits(fault).storeOwes !== 'nothing' &&
       minNodesOf(fault) <= nodes &&
       faultTraits(fault).whyUnsupported(system) === undefined &&
       (fault !== 'upgrade' || (system.releases?.versions.length ?? 0) >= 2) &&
@@ -103,10 +99,12 @@ async function plannableWorkloads(
     try {
       const plan = await planOf(drawTest({ ...search, workloads: [{ name }] }, 1));
       const { checker } = plan.summary;
+      const entry = allWorkloads.find((each) => each.name === name);
       planned.push({
         name,
         series: plan.summary.name,
         calls: plan.workload.calls?.length ?? 0,
+        skippableCalls: entry ? skippableCalls(entry, servedObjects(plan.system)[entry.object]) : [],
         endsEarly: checker !== undefined && makeLiveChecker(checker) !== undefined,
       });
     } catch (error) {

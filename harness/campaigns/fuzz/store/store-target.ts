@@ -4,8 +4,9 @@ import { configFromArgv } from '../../../plan/flags/config-command.ts';
 import { flagsFromConfig } from '../../../plan/settings/config-flags.ts';
 import type { FuzzPlan } from '../fuzz-plan.ts';
 import type { FinishedTrial, FuzzTarget, PlannedTrial } from '../fuzz-target.ts';
-import { drawTest, type StoreSearch } from './draw-test.ts';
+import { drawTest } from './draw-test.ts';
 import { keptTests, type SeededTest } from './kept-seeds.ts';
+import type { StoreSearch } from './search-space.ts';
 import { SimulatedTrials } from './simulated-trials.ts';
 import { planOf, type SearchOptions, storeSearch } from './store-search.ts';
 import { runStoreTrial } from './store-trial.ts';
@@ -31,13 +32,12 @@ export async function storeTarget(
     const [note, fault] = /the (\S+) fault is not possible here: [^;]*/.exec(finding?.summary ?? '') ?? [];
     if (note === undefined || finding?.kind !== 'harness' || options.nemesis !== undefined) return trial;
     if (search.faults.includes(fault ?? '')) notes.push(note);
-    const others = (names: readonly string[]) => names.filter((name) => name !== fault);
-    search = { ...search, faults: others(search.faults), frequent: others(search.frequent) };
+    search = { ...search, faults: search.faults.filter((name) => name !== fault) };
     return { ...trial, line: { ...line, isUnknown: true, note } };
   };
   const planned = (test: SeededTest): PlannedTrial => ({
     seed: test.seed,
-    features: featuresOf(test.words),
+    features: featuresOf(search, test.words),
     run: async (signal) => withoutImpossibleFault(await runStoreTrial(test, executor, plan.corpus, signal)),
   });
   return {
@@ -58,13 +58,16 @@ function spaceOf({ faults, workloads, settings = {} }: StoreSearch): FuzzTarget[
   };
 }
 
-/** Each value of each flag, whatever the flags are. `kill:leader` also counts as `kill`. */
-function featuresOf(argv: readonly string[]): readonly string[] {
-  const { seed: _, ...flags } = flagsFromConfig(configFromArgv(argv));
+/** Each value of each flag, whatever the flags are, and each optional call that the test makes. `kill:leader` also counts as `kill`. */
+function featuresOf({ workloads }: StoreSearch, argv: readonly string[]): readonly string[] {
+  const config = configFromArgv(argv);
+  const { seed: _, ...flags } = flagsFromConfig(config);
+  const optional = workloads.find(({ name }) => name === argv[1])?.skippableCalls ?? [];
+  const calls = optional.filter((f) => !config.skipCalls?.includes(f)).map((f) => `call=${f}`);
   const values = Object.entries(flags).flatMap(([flag, value]) =>
     String(value)
       .split(',')
       .flatMap((each) => [`${flag}=${each}`, `${flag}=${each.split(':')[0]}`]),
   );
-  return [...new Set([`workload=${argv[1]}`, ...values])];
+  return [...new Set([`workload=${argv[1]}`, ...calls, ...values])];
 }

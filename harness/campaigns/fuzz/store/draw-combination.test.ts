@@ -1,0 +1,82 @@
+import { describe, expect, it } from 'vitest';
+import { type Combination, drawCombination } from './draw-combination.ts';
+import type { StoreSearch } from './search-space.ts';
+
+const search: StoreSearch = {
+  system: './store.mjs',
+  workloads: [{ name: 'register' }, { name: 'set' }, { name: 'kv', calls: 10 }],
+  faults:
+    'partition slow delay long-delay reset crash-voter catch-up pause freeze kill power terminate membership clock failover'.split(
+      ' ',
+    ),
+  settings: { snapshotEntries: ['1000', '10', '100000'], preVote: ['true', 'false'] },
+};
+
+function trials(count: number, firstSeed = 1, space = search): readonly Combination[] {
+  return Array.from({ length: count }, (_, i) => drawCombination(space, firstSeed + i));
+}
+
+function missingPairs(drawn: readonly Combination[]): readonly string[] {
+  const has = drawn.map(({ workload, faults, settings }) => [
+    workload.name,
+    ...faults,
+    ...settings.map((entry) => entry.join('=')),
+  ]);
+  const others = [
+    ...search.faults,
+    'register',
+    'set',
+    'kv',
+    'snapshotEntries=10',
+    'preVote=true',
+    'preVote=false',
+  ];
+  return search.faults.flatMap((a, i) =>
+    others
+      .slice(i + 1)
+      .flatMap((b) => (has.some((names) => names.includes(a) && names.includes(b)) ? [] : [`${a} ${b}`])),
+  );
+}
+
+describe('the combinations of consecutive seeds', () => {
+  it.each([1, 85, 84_001])(
+    'from seed %i pair each fault with every other fault, workload and small setting',
+    (firstSeed) => {
+      expect(missingPairs(trials(49, firstSeed))).toEqual([]);
+    },
+  );
+
+  it("combine the adapter's faults with a partition and a small threshold early", () => {
+    const missing = missingPairs(trials(7));
+    for (const pair of [
+      'partition membership',
+      'membership snapshotEntries=10',
+      'partition snapshotEntries=10',
+      'catch-up snapshotEntries=10',
+    ])
+      expect(missing).not.toContain(pair);
+  });
+
+  it('use the smallest value of a threshold first and most, and the others too', () => {
+    const values = trials(30).map(({ settings }) => settings[0]?.[1]);
+    expect(values[0]).toBe('10');
+    expect(values.filter((value) => value === '10')).toHaveLength(20);
+    expect(new Set(values).size).toBe(3);
+  });
+
+  it('have one to six faults, and only the long ones have more than four', () => {
+    const shapes = trials(14).map(({ faults, isLong }) => `${new Set(faults).size}${isLong ? ' long' : ''}`);
+    expect([...new Set(shapes)].toSorted()).toEqual(['1', '2', '3', '4', '6 long']);
+  });
+
+  it('do not depend on the order in which seeds are drawn', () => {
+    const fresh = { ...search };
+    for (const seed of [200, 7, 0, 90])
+      expect(drawCombination(fresh, seed)).toEqual(drawCombination({ ...search }, seed));
+    expect(drawCombination(fresh, 5)).toEqual(trials(5).at(-1));
+  });
+
+  it('have no faults if the search has none', () => {
+    expect(trials(7, 1, { ...search, faults: [] }).flatMap(({ faults }) => faults)).toEqual([]);
+  });
+});

@@ -1,0 +1,191 @@
+// Chooses the workload, faults and settings that a trial combines. Consecutive seeds form a block, in which each trial
+// greedily covers the most new pairs of them. Pure, apart from a cache.
+
+import { type Random, Stream } from '../../../core/random.ts';
+import { pickWeighted } from '../../../run/generator/parallel.ts';
+import { anySystem } from '../../../run/nemesis/fault-traits.ts';
+import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
+import { type Feature, PairCoverage } from './pair-coverage.ts';
+import type { SearchedWorkload, StoreSearch } from './search-space.ts';
+
+export interface Combination {
+  readonly workload: SearchedWorkload;
+  readonly faults: readonly string[];
+  readonly settings: readonly (readonly [name: string, value: string])[];
+  readonly nodes: string;
+  /** It has many faults, and needs more time. */
+  readonly isLong: boolean;
+  /** It opens a block, and may be the only trial of a short campaign. */
+  readonly isFirst: boolean;
+}
+
+interface Shape {
+  readonly faults: number;
+  /** How many of them may kill, pause or isolate nodes. With more, the cluster would rarely serve. */
+  readonly maxDisruptive: number;
+  /** The share of these trials that have five nodes instead of three, which costs more. */
+  readonly largeShare?: number;
+  readonly isLong?: true;
+}
+
+/**
+ * Trials take these shapes in turn. Many faults cover pairs quickly, but one fault can hide a bug that another exposes (Groce et al.,
+ * "Swarm Testing", ISSTA 2012). Their number is prime, so that every shard gets all of them.
+ */
+const shapes: readonly Shape[] = [
+  { faults: 3, maxDisruptive: 2 },
+  { faults: 2, maxDisruptive: 2, largeShare: 1 / 4 },
+  { faults: 1, maxDisruptive: 1 },
+  { faults: 6, maxDisruptive: 5, largeShare: 1 / 4, isLong: true },
+  { faults: 3, maxDisruptive: 3, largeShare: 1 },
+  { faults: 4, maxDisruptive: 3 },
+  { faults: 1, maxDisruptive: 1 },
+];
+
+/** Enough for all pairs of about 20 faults. */
+const blockSize = 12 * shapes.length;
+const candidatesPerTrial = 6;
+const firstFaultChoices = 4;
+const alone: Feature = { name: 'no other fault', weight: 3 };
+const maxCachedBlocks = 16;
+
+/** The faults that find the most bugs, and those that mostly repeat another. */
+const faultWeights: Readonly<Record<string, number>> = {
+  partition: 4,
+  power: 3,
+  kill: 3,
+  pause: 3,
+  'catch-up': 3,
+  freeze: 1,
+  terminate: 1,
+  loss: 1,
+};
+
+/** Faults that an adapter implements reach code that nothing else does. */
+function faultWeight(fault: string): number {
+  if (Object.hasOwn(faultWeights, fault)) return faultWeights[fault] as number;
+  return faultTraits(fault).whyUnsupported === anySystem && faultNames.includes(fault) ? 2 : 4;
+}
+
+/** A workload with many different calls has more to exercise. */
+function workloadWeight({ calls = 0 }: SearchedWorkload): number {
+  return Math.max(3, calls) / 2;
+}
+
+const blocksBySearch = new WeakMap<StoreSearch, Map<number, Block>>();
+
+export function drawCombination(search: StoreSearch, seed: number): Combination {
+  const blocks = blocksBySearch.get(search) ?? new Map<number, Block>();
+  blocksBySearch.set(search, blocks);
+  const number = Math.floor((seed - 1) / blockSize);
+  const block = blocks.get(number) ?? new Block(search, Stream.of(number + 1).fork('store tests'));
+  if (blocks.size >= maxCachedBlocks) blocks.clear();
+  blocks.set(number, block);
+  return block.at(seed - 1 - number * blockSize);
+}
+
+class Block {
+  readonly #search: StoreSearch;
+  readonly #stream: Stream;
+  readonly #coverage = new PairCoverage();
+  readonly #disruptive: ReadonlySet<string>;
+  readonly #trials: Combination[] = [];
+
+  constructor(search: StoreSearch, stream: Stream) {
+    this.#search = search;
+    this.#stream = stream;
+    this.#disruptive = new Set(search.faults.filter((fault) => faultTraits(fault).effect !== 'other'));
+  }
+
+  at(index: number): Combination {
+    while (this.#trials.length <= index) this.#trials.push(this.#draw(this.#trials.length));
+    return this.#trials[index] as Combination;
+  }
+
+  #draw(index: number): Combination {
+    const { workloads, settings = {}, nodes } = this.#search;
+    const shape = shapes[index % shapes.length] as Shape;
+    const random = this.#stream.fork(index).source();
+    // These are the same for all candidates, since the candidate with the most features would always win.
+    const isLarge = random.next() < (shape.largeShare ?? 0);
+    const choices = Object.entries(settings).map(
+      ([name, values]) => [name, this.#valuesAt(index, name, values)] as const,
+    );
+    const candidates = Array.from({ length: candidatesPerTrial }, () => {
+      const setup = {
+        workload: workloads[pickWeighted(workloads.map(workloadWeight), random.next())] as SearchedWorkload,
+        settings: choices.map(([name, values]) => [name, random.pick(values)] as const),
+        nodes: nodes ?? (isLarge ? '5' : '3'),
+      };
+      // Trials with one fault go through the faults by weight. Chasing the last pairs would spend them on the least productive ones.
+      const others = shape.faults === 1 ? [alone] : featuresOf(setup, settings);
+      const faults = this.#chooseFaults(shape, others, random);
+      return { ...setup, faults, features: [...others, ...faults.map(faultFeature)] };
+    });
+    const { features, ...best } = maxBy(candidates, (candidate) => this.#coverage.gainOf(candidate.features));
+    this.#coverage.cover(features);
+    return { ...best, isLong: shape.isLong === true, isFirst: index === 0 };
+  }
+
+  /** Each fault adds the most to those before it. The first is the best of a few random ones, so that candidates differ. */
+  #chooseFaults(shape: Shape, others: readonly Feature[], random: Random): readonly string[] {
+    const shuffled = random.shuffle(this.#search.faults);
+    const chosen: string[] = [];
+    while (chosen.length < shape.faults) {
+      const isFull = chosen.filter((fault) => this.#disruptive.has(fault)).length >= shape.maxDisruptive;
+      const left = shuffled.filter(
+        (fault) => !chosen.includes(fault) && !(isFull && this.#disruptive.has(fault)),
+      );
+      if (left.length === 0) break;
+      const features = [...others, ...chosen.map(faultFeature)];
+      const gain = (fault: string): number => this.#coverage.gainOfAdding(faultFeature(fault), features);
+      chosen.push(maxBy(chosen.length === 0 ? left.slice(0, firstFaultChoices) : left, gain));
+    }
+    return chosen;
+  }
+
+  /** A threshold has its smallest value in two of every three trials, since only then does a short trial reach it often. */
+  #valuesAt(index: number, name: string, values: readonly string[]): readonly string[] {
+    const smallest = smallestOf(values);
+    if (smallest === undefined) return values;
+    const group = Math.floor(index / 3);
+    const larger = group === 0 ? 1 : this.#stream.fork(`setting ${name}`).integer(group, 3);
+    return values.filter((value) => (value === smallest) !== (index % 3 === larger));
+  }
+}
+
+/** Undefined unless the values are several different numbers. */
+function smallestOf(values: readonly string[]): string | undefined {
+  const numbers = values.map(Number);
+  if (new Set(values).size < 2 || !values.every((value) => /^-?[\d.]+$/.test(value))) return undefined;
+  return values[numbers.indexOf(Math.min(...numbers))];
+}
+
+/** The first of the best items. */
+function maxBy<T>(items: readonly T[], score: (item: T) => number): T {
+  const scores = items.map(score);
+  return items[scores.indexOf(Math.max(...scores))] as T;
+}
+
+function faultFeature(fault: string): Feature {
+  return { name: `fault ${fault}`, weight: faultWeight(fault) };
+}
+
+function featuresOf(
+  { workload, settings, nodes }: Pick<Combination, 'workload' | 'settings' | 'nodes'>,
+  choices: NonNullable<StoreSearch['settings']>,
+): readonly Feature[] {
+  const settingWeight = (name: string, value: string): number => {
+    const smallest = smallestOf(choices[name] ?? []);
+    if (smallest === undefined) return 1;
+    return value === smallest ? 3 : 0.1;
+  };
+  return [
+    { name: `workload ${workload.name}`, weight: workloadWeight(workload) },
+    ...settings.map(([name, value]) => ({
+      name: `setting ${name}=${value}`,
+      weight: settingWeight(name, value),
+    })),
+    ...(nodes === '5' ? [{ name: 'five nodes', weight: 1 }] : []),
+  ];
+}
