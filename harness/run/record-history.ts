@@ -331,6 +331,7 @@ function makeNemesis(
     linkRules: linkRules(),
     ...ofRun,
     intervalMs: plan.nemesisIntervalMs,
+    faultCount: plan.faults.length,
     ...(plan.intervalGrows && { intervalGrows: true }),
     ...(plan.shortestWaitMs !== undefined && { shortestWaitMs: plan.shortestWaitMs }),
     timer: time,

@@ -37,6 +37,8 @@ export interface FaultContext {
    * vary around the mean.
    */
   readonly shortestWaitMs?: number;
+  /** How many faults the run has. */
+  readonly faultCount?: number;
   /** Each fault lasts at least this long, so that it outlasts elections and client timeouts; default two seconds. */
   readonly minimumFaultMs?: number;
   /** How long the nemesis waits for a started node to serve. */

@@ -163,3 +163,19 @@ describe('the schedule of a fault', () => {
     expect(share).toBeLessThan(0.3);
   });
 });
+
+it('a fault in a run with more than four is active less often, but for as long', () => {
+  const waits = (faultCount: number) => {
+    const context = new FakeCluster(3).context({ shortestWaitMs: 0, intervalMs: 3_000, faultCount });
+    const { generator } = scheduled(context, Stream.of(1), [{ call: { f: 'kill' }, weight: 1 }], {
+      f: 'start',
+    });
+    const [first = 0, healed = 0, second = 0] = invocations(simulate(generator, { maxOps: 3 })).map(
+      ({ time }) => time / nanosPerMs,
+    );
+    return { holdMs: healed - first, gapMs: second - healed };
+  };
+  expect(waits(4)).toEqual(waits(1));
+  expect(waits(6).holdMs).toBeCloseTo(waits(1).holdMs);
+  expect(waits(6).gapMs / waits(1).gapMs).toBeCloseTo(3, 0);
+});

@@ -48,11 +48,16 @@ export interface ScheduleOptions {
   readonly intervalGrows?: boolean;
   /** The minimum for every wait but the first, whatever the interval is. */
   readonly minWaitMs?: number;
+  /** With `shortestWaitMs`: stretches the time from a heal to the next injection. */
+  readonly gapFactor?: number;
 }
+
+/** With more faults in quick succession, the cluster would never serve, so each of them pauses for longer. */
+const maxDenseFaults = 4;
 
 /** Builds a fault's generators, using the heal as its final recovery. */
 export function scheduled(
-  { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets }: FaultContext,
+  { intervalMs, intervalGrows, shortestWaitMs, minimumFaultMs, targets, faultCount = 1 }: FaultContext,
   stream: Stream,
   defaults: readonly Injection[],
   heal: Call,
@@ -65,6 +70,7 @@ export function scheduled(
     stream: stream.fork('schedule'),
     intervalMs,
     minWaitMs,
+    gapFactor: faultCount > maxDenseFaults ? faultCount / 2 : 1,
     ...(minimumFaultMs !== undefined && { minimumFaultMs }),
     ...(intervalGrows && { intervalGrows }),
     ...(shortestWaitMs !== undefined && { shortestWaitMs }),
@@ -162,7 +168,7 @@ function drawWait(
   const draw = stream.fork(isInjected ? 'hold' : 'gap').draw(count);
   if (shortestWaitMs !== undefined) {
     // Most faults need to outlast an election, but the gaps between them can be short.
-    const share = isInjected ? draw : draw ** 2;
+    const share = isInjected ? draw : draw ** 2 * (options.gapFactor ?? 1);
     return Math.round(shortestWaitMs + (intervalMs - shortestWaitMs) * share) * nanosPerMs;
   }
   if (!isInjected) return Math.round((count === 0 ? draw : draw + 0.5) * intervalMs) * nanosPerMs;

@@ -45,6 +45,8 @@ const shapes: readonly Shape[] = [
 /** Enough for all pairs of about 20 faults. */
 const blockSize = 12 * shapes.length;
 const candidatesPerTrial = 6;
+/** Less than a new pair of faults gains. Once all pairs are covered, it keeps the same few combinations from always winning. */
+const noise = 0.3;
 const firstFaultChoices = 4;
 const alone: Feature = { name: 'no other fault', weight: 3 };
 const maxCachedBlocks = 16;
@@ -122,7 +124,10 @@ class Block {
       const faults = this.#chooseFaults(shape, others, random);
       return { ...setup, faults, features: [...others, ...faults.map(faultFeature)] };
     });
-    const { features, ...best } = maxBy(candidates, (candidate) => this.#coverage.gainOf(candidate.features));
+    const { features, ...best } = maxBy(
+      candidates,
+      (candidate) => this.#coverage.gainOf(candidate.features) + noise * random.next(),
+    );
     this.#coverage.cover(features);
     return { ...best, isLong: shape.isLong === true, isFirst: index === 0 };
   }
@@ -138,7 +143,8 @@ class Block {
       );
       if (left.length === 0) break;
       const features = [...others, ...chosen.map(faultFeature)];
-      const gain = (fault: string): number => this.#coverage.gainOfAdding(faultFeature(fault), features);
+      const gain = (fault: string): number =>
+        this.#coverage.gainOfAdding(faultFeature(fault), features) + noise * random.next();
       chosen.push(maxBy(chosen.length === 0 ? left.slice(0, firstFaultChoices) : left, gain));
     }
     return chosen;
