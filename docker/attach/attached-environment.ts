@@ -37,6 +37,7 @@ type JoinOptions = Pick<
   /** The helper image. */
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
+  readonly limitsCpu: boolean;
   /** Empty if the run has no clock faults. */
   readonly clockMethods: ReadonlyMap<NodeName, ClockMethod>;
 };
@@ -71,7 +72,7 @@ export class AttachedEnvironment implements Environment {
   }
 
   async #join(target: Target, options: JoinOptions): Promise<AttachedNode> {
-    const { image, labels, clockMethods, ...shared } = options;
+    const { image, labels, clockMethods, limitsCpu, ...shared } = options;
     const method = clockMethods.get(target.node);
     const { engine } = this.#parts;
     await options.record('joined', target);
@@ -81,6 +82,7 @@ export class AttachedEnvironment implements Environment {
       labels: { ...labels, [roleLabel]: 'helper', [nodeLabel]: target.node },
       onLost: (reason) => this.#isLost(reason),
       patchesClock: method === 'patch',
+      limitsCpu,
     });
     const prepared =
       method === 'patch' ? await patchedClock(helper) : method && faketimeClock(engine, target);

@@ -22,6 +22,8 @@ interface JoinOptions {
   readonly onLost: (reason: string) => void;
   /** Gives the helper `faultline-clock`, and the capabilities to trace any user's processes and write to their memory. */
   readonly patchesClock: boolean;
+  /** Gives the helper write access to the host's cgroups. */
+  readonly limitsCpu: boolean;
 }
 
 const endTimeoutMs = 10_000;
@@ -118,7 +120,7 @@ async function create(engine: Engine, target: Target, options: JoinOptions): Pro
         ...(options.patchesClock ? ['SYS_PTRACE', 'DAC_OVERRIDE'] : []),
       ],
       SecurityOpt: [...settings.HostConfig.SecurityOpt, 'label=disable'],
-      Binds: [`/sys/fs/cgroup:${cgroupMount}`],
+      Binds: options.limitsCpu ? [`/sys/fs/cgroup:${cgroupMount}`] : [],
     },
   };
   try {

@@ -108,6 +108,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   if (changesClocks && clockless !== undefined)
     throw new ImpossibleFaultError(`the clock fault is not possible here: ${clockless}`);
   const clockMethods = new Map(changesClocks ? methods : []);
+  const limitsCpu = wanted.needs?.includes('cpu') === true;
   const { baseImage: base } = options;
   const image = await ensureImage(engine, {
     software: 'register',
@@ -131,7 +132,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
   const labels = { [runLabel]: run, [ownerLabel]: currentOwner(engine, reaper.identity) };
   const record = async (change: TargetChange, target: Target) => {
     const patchesClock = clockMethods.get(target.node) === 'patch';
-    const undo = undoOfChange(change, target, { engine, run, image: image.name, patchesClock });
+    const undo = undoOfChange(change, target, { engine, run, image: image.name, patchesClock, limitsCpu });
     const id = await ledger.record(`${changeWords[change]} of ${target.container}`, undo);
     const remove = await recordOnEngine(engine, undo, labels);
     return async () => {
@@ -157,6 +158,7 @@ async function up(wanted: Wanted, options: AttachOptions): Promise<Environment> 
       network,
       labels,
       clockMethods,
+      limitsCpu,
       portNumber: (port) => portNumber(port, given, targets),
       reach,
       record,

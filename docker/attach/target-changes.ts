@@ -58,15 +58,27 @@ export function undoOfChange(
     run,
     image,
     patchesClock,
+    limitsCpu,
   }: {
     readonly engine: Engine;
     readonly run: string;
     readonly image: string;
     readonly patchesClock: boolean;
+    readonly limitsCpu: boolean;
   },
 ): ForeignUndo {
   const { DOCKER_HOST: address, DOCKER_CONTEXT: context } = engine.endpoint.selection;
-  return { kind: `docker:${change}`, id, container, run, image, engine: address, context, patchesClock };
+  return {
+    kind: `docker:${change}`,
+    id,
+    container,
+    run,
+    image,
+    engine: address,
+    context,
+    patchesClock,
+    limitsCpu,
+  };
 }
 
 /**
@@ -85,12 +97,13 @@ export async function undoChange(engine: Engine, undo: ForeignUndo): Promise<str
 
 type Details = Readonly<Record<'id' | 'container' | 'image' | 'run', string>> & {
   readonly patchesClock: boolean;
+  readonly limitsCpu: boolean;
 };
 type UndoKind = `docker:${TargetChange}`;
 
 /** Each returns false if there was nothing to undo. */
 const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Promise<boolean>>> = {
-  'docker:joined': async (engine, { id, container, image, run, patchesClock }) => {
+  'docker:joined': async (engine, { id, container, image, run, patchesClock, limitsCpu }) => {
     const held = await engine.look(helperName({ id }));
     // Another run holds the container, so this run never joined it.
     if (held !== undefined && held.Config.Labels[runLabel] !== run) return false;
@@ -106,6 +119,7 @@ const undos: Readonly<Record<UndoKind, (engine: Engine, target: Details) => Prom
       labels: { [runLabel]: run, [ownerLabel]: currentOwner(engine) },
       onLost: () => undefined,
       patchesClock,
+      limitsCpu,
     });
     try {
       if (patchesClock) await patchedClock(helper);
@@ -172,6 +186,14 @@ export async function thawTarget(
 function details(undo: ForeignUndo): Details {
   const { id, container, image, run } = undo;
   if ([id, container, image, run].every((text) => typeof text === 'string'))
-    return { id, container, image, run, patchesClock: undo['patchesClock'] === true } as Details;
+    // Entries from earlier versions have no `limitsCpu`.
+    return {
+      id,
+      container,
+      image,
+      run,
+      patchesClock: undo['patchesClock'] === true,
+      limitsCpu: undo['limitsCpu'] !== false,
+    } as Details;
   throw new EnvironmentError('the ledger entry names no container');
 }

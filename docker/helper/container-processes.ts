@@ -3,7 +3,7 @@
 // restart policy.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   isAlive,
@@ -14,7 +14,7 @@ import {
 } from '../../harness/core/process/os-process.ts';
 import type { ContainerFacts, CpuQuota } from '../../harness/network/helper/protocol.ts';
 
-/** Where the host's cgroups are mounted in the helper. */
+/** Where the host's cgroups are mounted in the helper, in runs that limit CPU. */
 export const cgroupMount = '/run/cgroup';
 
 /**
@@ -72,7 +72,7 @@ export class ContainerProcesses {
     const living = this.#living();
     for (const { pid, state } of living) if (state === 'T') send(pid, 'SIGCONT');
     const { quota = unlimited } = this.#container;
-    const files = living.length === 0 ? undefined : this.#cpuFiles();
+    const files = living.length === 0 || !existsSync(this.#cgroups) ? undefined : this.#cpuFiles();
     if (files !== undefined && files.read().quotaUs !== quota.quotaUs) files.write(quota);
   }
 

@@ -18,7 +18,7 @@ export interface ClientBuild {
 }
 
 const missingBuildx = /buildx component is missing/;
-const errorLines = 8;
+const errorLines = 4;
 
 /** Whether the Dockerfile reads its build context or needs BuildKit. Other files can be built through the engine's API. */
 export function needsClient(dockerfile: string): boolean {
@@ -58,8 +58,19 @@ export async function buildWithClient(engine: Engine, build: ClientBuild): Promi
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
-  const lines = stripVTControlCharacters(output).trim().split('\n').slice(-errorLines);
-  throw new EnvironmentError(`could not build ${dockerfile} in the context ${context}:\n${lines.join('\n')}`);
+  throw new EnvironmentError(`could not build ${dockerfile} in the context ${context}: ${summarize(output)}`);
+}
+
+/** The last lines of a failed build, without step numbers and the Dockerfile excerpt. */
+function summarize(output: string): string {
+  const lines = stripVTControlCharacters(output)
+    .split('\n')
+    .filter(
+      (line) =>
+        !/^\s*(?:-+|#\d+ (?:sha256:|DONE|ERROR|CACHED).*|\d+ \|.*|> .*|View build details.*)?$/.test(line),
+    )
+    .map((line) => line.replace(/^#\d+ /, '').trim());
+  return lines.slice(-errorLines).join('; ');
 }
 
 /** Since version 23, a client has BuildKit only if the buildx plugin is installed. The legacy builder is the last resort. */

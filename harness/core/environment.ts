@@ -129,6 +129,8 @@ export interface Environment extends AsyncDisposable {
   readonly net: Net;
   /** Default: real time. */
   readonly time?: RunTime;
+  /** How long an orchestrator may wait before it restarts a killed process. A heal gets that much more time. */
+  readonly maxRestartDelayMs?: number;
   /** Why a capability is missing here, determined by trying it; undefined if it is available. */
   lacks(capability: Capability): string | undefined;
   /** Versions and digests of what the nodes run on, for the run's record. */

@@ -34,6 +34,11 @@ if (verb === 'get') {
   });
   const isWanted = ({ metadata }) => option('selector') === undefined || metadata.name.startsWith('db');
   process.stdout.write(JSON.stringify({ items: items.filter(isWanted) }));
+} else if (verb === 'create') {
+  // Access reviews, which are all allowed.
+  process.stdout.write('true\n'.repeat(JSON.parse(readFileSync(0, 'utf8')).items.length));
+} else if (words.includes('--dry-run=server') || (verb === 'delete' && option('selector') !== undefined)) {
+  // No admission controller objects, and `run` removes its own pod.
 } else if (verb === 'run') {
   const name = words[1];
   if (existsSync(`${folder}/${name}`)) fail(`(AlreadyExists): pods "${name}" already exists`);

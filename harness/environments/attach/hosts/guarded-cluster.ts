@@ -4,6 +4,7 @@
 import { hostname, userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { Ledger, runMark } from '../../../core/clean-up/ledger.ts';
+import { defined } from '../../../core/defined.ts';
 import type { Capability, Environment, EnvironmentProvider, NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import { all } from '../../../core/settle-all.ts';
@@ -28,6 +29,8 @@ export interface GuardedCluster {
   readonly openAccess: (nodes: readonly NodeName[], run: HostRun, signal: AbortSignal) => Promise<HostAccess>;
   /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
+  /** Set if only an orchestrator can restart a process: the longest that it waits before doing so. */
+  readonly maxRestartDelayMs?: number;
 }
 
 type Wanted = Parameters<EnvironmentProvider['up']>[0];
@@ -107,6 +110,7 @@ class JoinedNodes {
       name: this.#cluster.name,
       nodes,
       net,
+      ...defined({ maxRestartDelayMs: this.#cluster.maxRestartDelayMs }),
       lacks: (capability) =>
         this.#cluster.lacks(capability) ?? (capability === 'power' ? undefined : net.lacks(capability)),
       abandon: () => void this.#close(),
@@ -167,6 +171,8 @@ class JoinedNodes {
       place,
       stop: () => this.#access.stop(name),
       program: this.#cluster.program,
+      maxRestartDelayMs: this.#cluster.maxRestartDelayMs,
+      interrupted: this.#wanted.signal,
       restartPolicy: place.shell.facts.restartPolicy,
       portNumber: (port) => ports[port] ?? 0,
       endpoint: (port) => endpoints.get(port) ?? node.peer(name, port),

@@ -3,6 +3,7 @@
 
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeName } from '../../../core/environment.ts';
 import { EnvironmentError } from '../../../core/errors.ts';
 import type { Shell, ShellResult } from '../../../core/process/shell.ts';
@@ -29,6 +30,8 @@ export interface GuardedShellOptions extends ShellEvents {
   readonly heal: string;
   /** The command would wait for connections that it forwards, but is not needed once the guard has exited. */
   readonly endsLate?: boolean;
+  /** Aborts the wait for the shell, which then fails with the signal's reason. */
+  readonly signal?: AbortSignal;
 }
 
 const beatMs = 500;
@@ -80,6 +83,8 @@ export class GuardedShell implements Shell {
       await connection.#hold();
       return connection;
     } catch (error) {
+      // A command that is still waiting for its node ignores the end of its input.
+      if (options.signal?.aborted === true) connection.#process.kill('SIGKILL');
       await connection.close();
       throw error;
     }
@@ -116,14 +121,11 @@ export class GuardedShell implements Shell {
       this.#onReady = resolve;
     });
     this.#process.stdin.write(`${guardScript(this.#options.functions)}${endOfScript}\n`);
-    let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<void>((resolve) => {
-      timer = setTimeout(resolve, holdTimeoutMs);
-    });
+    const { explain, heal, signal } = this.#options;
+    const late = sleep(holdTimeoutMs, undefined, { ref: false, signal }).catch(() => undefined);
     await Promise.race([ready, this.#ended, late]);
-    clearTimeout(timer);
     if (this.#facts !== undefined) return;
-    const { explain, heal } = this.#options;
+    signal?.throwIfAborted();
     const held = this.#lines.find((line) => line.startsWith('held '));
     if (held !== undefined)
       throw this.#error(`another run is testing it (${held.slice(5)}); run "${heal}" to stop that run`);

@@ -1,5 +1,6 @@
 // A node on another machine, set up by other tooling. Faults signal its process, and its configured commands restart it.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Address, Node, NodeName, PortName, ProcessState, Signal } from '../../../core/environment.ts';
 import { eventually } from '../../../core/process/os-process.ts';
 import { parseState } from '../../../core/process/process-states.ts';
@@ -22,6 +23,9 @@ export interface HostNodeParts extends RunningNodeParts {
   /** For display; undefined if the process is unknown. */
   readonly program: string | undefined;
   readonly restartPolicy: string | undefined;
+  /** Set if only an orchestrator can restart the process: the longest that it waits before doing so. */
+  readonly maxRestartDelayMs?: number | undefined;
+  readonly interrupted?: AbortSignal;
   /** Where the controller and its clients reach a port of the node. */
   readonly endpoint: (port: PortName) => Address;
 }
@@ -30,6 +34,8 @@ const signalTimeoutMs = 20_000;
 /** The interval for polling its state. */
 const roundMs = 50;
 const startTimeoutMs = 60_000;
+const restartPollMs = 500;
+const slowRestartMs = 12_000;
 
 export class HostNode extends RunningNode implements Node, NetNode {
   readonly #parts: HostNodeParts;
@@ -69,10 +75,30 @@ export class HostNode extends RunningNode implements Node, NetNode {
 
   /** Starts the process with the host's own command. */
   async start(): Promise<void> {
+    const { maxRestartDelayMs } = this.#parts;
+    if (maxRestartDelayMs !== undefined) return this.#awaitRestart(maxRestartDelayMs + startTimeoutMs);
     await eventually(() => !this.isOff, startTimeoutMs);
     const letters = await this.#run(`start_and_wait ${startTimeoutMs / roundMs}`, 3 * startTimeoutMs);
     if (parseState(lastLine(letters)) === 'dead')
       throw this.error(`its process did not start within ${startTimeoutMs / 1000} s`);
+  }
+
+  async #awaitRestart(timeoutMs: number): Promise<void> {
+    const begun = performance.now();
+    let isNoted = false;
+    while (this.isOff || parseState(lastLine(await this.#run('start_and_wait 0'))) === 'dead') {
+      const waitedMs = performance.now() - begun;
+      if (waitedMs > timeoutMs) throw this.error(`its process did not restart within ${timeoutMs / 1000} s`);
+      if (waitedMs > slowRestartMs && this.#parts.interrupted?.aborted === true)
+        throw this.error('it is still down; its orchestrator will restart it after a back-off');
+      if (waitedMs > slowRestartMs && !isNoted) {
+        isNoted = true;
+        this.#parts.note(
+          `waiting for ${this.name} to restart; its orchestrator backs off longer after each kill`,
+        );
+      }
+      await sleep(restartPollMs);
+    }
   }
 
   async signal(signal: Signal): Promise<void> {

@@ -324,8 +324,8 @@ guard() {
   seen=-
   read -r heard rest < /proc/uptime
   now=$heard
-  # Uptimes have two decimals: 400 is 4 s.
-  while [ $((\${now%.*}\${now#*.} - \${heard%.*}\${heard#*.})) -lt 400 ] && [ ! -e "$held/end" ]; do
+  # Uptimes have two decimals, so their digits are hundredths of a second.
+  while [ $((\${now%.*}\${now#*.} - \${heard%.*}\${heard#*.})) -lt "\${silence}00" ] && [ ! -e "$held/end" ]; do
     find_program
     [ "$pids" = "$seen" ] || { seen=$pids; echo "program$pids"; }
     [ -z "$pod" ] || [ -n "$members" ] || { echo gone; echo > "$held/end"; break; }
@@ -349,6 +349,8 @@ export function hostFunctions(
 ): string {
   const settings = {
     held: directory,
+    // Seconds without a heartbeat. A pod's heartbeats pass through the API server and the kubelet, which stall on a busy node.
+    silence: pod === '' ? '4' : '30',
     cgroups,
     mark,
     owner,

@@ -8,6 +8,7 @@ import type { GuardedShell } from '../hosts/guarded-shell.ts';
 import type { HostAccess } from '../hosts/host-access.ts';
 import type { HostRun } from '../hosts/host-script.ts';
 import { type HelperSettings, openHelper } from './helper-pod.ts';
+import { startHelperReaper } from './helper-reaper.ts';
 import { kubectl } from './kubectl.ts';
 import { answerProbes, greetFrom } from './pod-probes.ts';
 import { type Pod, podsOf, replacementOf } from './pods.ts';
@@ -17,18 +18,26 @@ import { podUndo } from './undo-pod.ts';
 const replacementTimeoutMs = 300_000;
 const greetingTimeoutMs = 10_000;
 
-/** `note` reports new pod names to the user. */
+interface AccessOptions {
+  /** Aborts when the run ends. */
+  readonly signal: AbortSignal;
+  /** Aborts on Ctrl-C. */
+  readonly interrupted: AbortSignal;
+  /** Reports new pod names to the user. */
+  readonly note: (text: string) => void;
+}
+
 export function podAccess(
   pods: readonly Pod[],
   run: HostRun,
   settings: HelperSettings,
-  signal: AbortSignal,
-  note: (text: string) => void,
+  { signal, interrupted, note }: AccessOptions,
 ): HostAccess {
   /** The present pod of each node. */
   const current = new Map(pods.map((pod) => [pod.name, pod]));
   const shells = new Map<NodeName, GuardedShell>();
   const forwards = new Map<NodeName, { readonly from: number; readonly to: number; end: () => void }[]>();
+  const reaper = startHelperReaper(run.mark, settings);
   const podOf = (node: NodeName) => found(current, node);
 
   async function replacement(node: NodeName): Promise<Pod> {
@@ -48,7 +57,7 @@ export function podAccess(
       const before = podOf(node);
       if (shells.has(node)) current.set(node, await replacement(node));
       const pod = podOf(node);
-      const shell = await openHelper(pod, run, settings, events);
+      const shell = await openHelper(pod, run, settings, events, shells.has(node) ? signal : interrupted);
       shells.set(node, shell);
       await answerProbes(shell, shell.facts.server);
       if (pod.name !== before.name) note(`${node} is now the pod ${pod.name}`);
@@ -85,6 +94,7 @@ export function podAccess(
     },
     async [Symbol.asyncDispose]() {
       for (const { end } of [...forwards.values()].flat()) end();
+      await reaper[Symbol.asyncDispose]();
     },
   };
 }

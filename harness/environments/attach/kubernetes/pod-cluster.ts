@@ -5,11 +5,15 @@ import { joinCluster } from '../hosts/guarded-cluster.ts';
 import type { HelperSettings } from './helper-pod.ts';
 import { podAccess } from './pod-access.ts';
 import { choosePods, type Pod, podsOf } from './pods.ts';
+import { refuseForbidden } from './preflight.ts';
 
 export interface PodsOptions extends HelperSettings {
   /** The client port, if it differs from the system's default. */
   readonly clientPort?: number;
 }
+
+/** The kubelet doubles its back-off after each exit of a container, up to five minutes. */
+const maxRestartDelayMs = 300_000;
 
 const onlyTheFirewall = "Faultline changes only a pod's firewall, not its packet queues";
 const never: Partial<Record<Capability, string>> = {
@@ -32,6 +36,7 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
     attached: {
       async look(names) {
         const pods = choosePods(await podsOf(settings), names);
+        if (pods[0] !== undefined) await refuseForbidden(pods[0], settings);
         const machines = [...new Set(pods.map(({ machine }) => machine))].join(', ');
         const lines = pods.map(({ name, address, machine }) => `${name}: ${address} on ${machine}`);
         return {
@@ -49,7 +54,12 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
         lacks: (capability) => (capability === 'power' ? whyIrreplaceable(pods) : never[capability]),
         refuse: () => undefined,
         openAccess: async (_nodes, run, signal) =>
-          podAccess(pods, run, settings, signal, wanted.note ?? (() => undefined)),
+          podAccess(pods, run, settings, {
+            signal,
+            interrupted: wanted.signal,
+            note: wanted.note ?? (() => undefined),
+          }),
+        maxRestartDelayMs,
         ...(clientPort === undefined ? {} : { clientPort }),
       });
     },

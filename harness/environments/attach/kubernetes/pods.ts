@@ -7,6 +7,7 @@ import { type KubectlSettings, kubectl } from './kubectl.ts';
 
 export interface Pod {
   readonly name: string;
+  readonly namespace: string;
   readonly uid: string;
   readonly address: string;
   /** The machine on which it runs. */
@@ -14,13 +15,24 @@ export interface Pod {
   /** What would replace it, such as a StatefulSet. */
   readonly owner: string | undefined;
   readonly phase: string;
+  /** For a helper pod: the mark of the run that created it. */
+  readonly run: string | undefined;
+  /** Why its containers cannot start, such as an image that cannot be pulled. */
+  readonly startError: string | undefined;
   /** Why it cannot be tested. */
   readonly refused: string | undefined;
 }
 
+export const runLabel = 'faultline.run';
+
+const problemShape = { reason: v.optional(v.string(), ''), message: v.optional(v.string(), '') };
+const containerShape = v.object({ state: v.object({ waiting: v.optional(v.object(problemShape)) }) });
+
 const podShape = v.object({
   metadata: v.object({
     name: v.string(),
+    namespace: v.optional(v.string(), 'default'),
+    labels: v.optional(v.record(v.string(), v.string()), {}),
     uid: v.pipe(v.string(), v.regex(/^[\w-]{8,}$/)),
     deletionTimestamp: v.optional(v.string()),
     ownerReferences: v.optional(v.array(v.object({ uid: v.string() }))),
@@ -30,7 +42,12 @@ const podShape = v.object({
     hostNetwork: v.optional(v.boolean(), false),
     restartPolicy: v.optional(v.string(), 'Always'),
   }),
-  status: v.object({ phase: v.optional(v.string(), 'Unknown'), podIP: v.optional(v.string(), '') }),
+  status: v.object({
+    phase: v.optional(v.string(), 'Unknown'),
+    podIP: v.optional(v.string(), ''),
+    containerStatuses: v.optional(v.array(containerShape), []),
+    ...problemShape,
+  }),
 });
 const listShape = v.object({ items: v.array(podShape) });
 
@@ -46,7 +63,10 @@ export function parsePods(json: string): readonly Pod[] {
     .parse(listShape, JSON.parse(json))
     .items.map(({ metadata, spec, status }) => ({
       name: metadata.name,
+      namespace: metadata.namespace,
       uid: metadata.uid,
+      run: metadata.labels[runLabel],
+      startError: startErrorOf(status),
       address: status.podIP,
       machine: spec.nodeName,
       owner: metadata.ownerReferences?.[0]?.uid,
@@ -54,6 +74,15 @@ export function parsePods(json: string): readonly Pod[] {
       refused: whyRefused({ metadata, spec, status }),
     }))
     .sort((a, b) => byName.compare(a.name, b.name));
+}
+
+function startErrorOf(status: v.InferOutput<typeof podShape>['status']): string | undefined {
+  // The kubelet gives a reason if it has rejected the pod, for example for lack of CPU.
+  if (status.phase === 'Failed' && status.reason !== '') return `${status.reason}: ${status.message}`;
+  const waiting = status.containerStatuses
+    .map(({ state }) => state.waiting)
+    .find((each) => /Image|^CreateContainer|^RunContainer/.test(each?.reason ?? ''));
+  return waiting && `${waiting.reason}: ${waiting.message}`;
 }
 
 function whyRefused({ metadata, spec, status }: v.InferOutput<typeof podShape>): string | undefined {

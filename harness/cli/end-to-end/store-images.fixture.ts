@@ -1,0 +1,95 @@
+// A workplace with three kinds of container image for one small store, and an adapter for them.
+
+import { randomBytes } from 'node:crypto';
+import { copyFile, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import type { Engine } from '../../../docker/engine/engine.ts';
+import { ensureToolbox } from '../../../docker/images/image.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { type Workplace, workplace } from './compiled-tool.fixture.ts';
+
+export interface StoreImages extends Workplace {
+  /** Its tags are `1` and `2` (scratch), `musl` and `debian`. */
+  readonly repository: string;
+  /** Writes an adapter with these fields, given as source code, and returns its path. */
+  adapter(name: string, fields: string): Promise<string>;
+  /** The ID of the image with this tag. */
+  idOf(tag: string): Promise<string>;
+  /** A file of the latest run in the directory `out`. */
+  read(out: string, file: string): Promise<string>;
+}
+
+export const scratchDockerfile = (release: number): string => `FROM scratch
+COPY static /file-store
+ENV store.release=${release}
+ENTRYPOINT ["/file-store"]
+`;
+
+/** Starts as root and switches to another user, as many official images do. */
+const muslDockerfile = (base: string) => `FROM scratch
+COPY --from=${base} /bin/busybox /bin/busybox
+RUN ["/bin/busybox", "--install", "-s", "/bin"]
+COPY libc.so /lib/ld-musl-x86_64.so.1
+COPY dynamic /bin/file-store
+RUN echo 'store:x:77:77::/:/bin/sh' >>/etc/passwd && echo 'store:x:77:' >>/etc/group
+ENTRYPOINT ["start-stop-daemon", "-S", "-c", "store", "-x", "/bin/file-store", "--"]
+`;
+
+/** Keeps its data in its own VOLUME. Its entrypoint reads a note from there. */
+const debianDockerfile = (base: string) => `FROM ${base}
+COPY static /usr/local/bin/file-store
+RUN useradd --uid 4321 store && install -d -o store -m 700 /var/lib/store /srv/store && \\
+    printf '#!/bin/bash\\necho started >./marker && NOTE=$(cat $STORE_DATA/note) exec "$@"\\n' >/entrypoint.sh && chmod +x /entrypoint.sh
+ENV STORE_DATA=/var/lib/store
+USER store
+WORKDIR /srv/store
+VOLUME /var/lib/store
+ENTRYPOINT ["/entrypoint.sh"]
+`;
+
+const calls = `read: async ({ url }, key, signal) => (await fetch(\`\${url}/\${key}\`, { signal })).json(),
+  write: async ({ url }, key, value, signal) => (await fetch(\`\${url}/\${key}/\${value}\`, { signal })).json(),`;
+
+export async function storeImages(engine: Engine): Promise<StoreImages> {
+  const place = await workplace();
+  const inPlace = execa({ cwd: place.path });
+  const source = scriptPath('../docker/testdata/file-store.c');
+  await inPlace('musl-gcc', ['-static', '-o', 'static', source]);
+  await inPlace('musl-gcc', ['-o', 'dynamic', source]);
+  await copyFile('/lib/ld-musl-x86_64.so.1', join(place.path, 'libc.so'));
+  const { name: base } = await ensureToolbox(engine, {
+    note: () => {},
+    signal: new AbortController().signal,
+  });
+  const repository = `faultline-test-store-${randomBytes(4).toString('hex')}`;
+  const dockerfiles = {
+    1: scratchDockerfile(1),
+    2: scratchDockerfile(2),
+    musl: muslDockerfile(base),
+    debian: debianDockerfile(base),
+  };
+  for (const [tag, input] of Object.entries(dockerfiles))
+    await inPlace('docker', ['build', '--tag', `${repository}:${tag}`, '--file', '-', '.'], {
+      input,
+      env: { DOCKER_BUILDKIT: '0' },
+    });
+  return {
+    ...place,
+    repository,
+    async adapter(name, fields) {
+      await writeFile(
+        join(place.path, `${name}.mjs`),
+        `export default {\n  name: '${name}',\n  ${fields},\n  ${calls}\n};\n`,
+      );
+      return `./${name}.mjs`;
+    },
+    idOf: async (tag) =>
+      (await inPlace('docker', ['inspect', '--format', '{{.Id}}', `${repository}:${tag}`])).stdout,
+    read: (out, file) => readFile(join(place.path, out, 'latest', file), 'utf8'),
+    async [Symbol.asyncDispose]() {
+      await inPlace('docker', ['rmi', ...Object.keys(dockerfiles).map((tag) => `${repository}:${tag}`)]);
+      await place[Symbol.asyncDispose]();
+    },
+  };
+}

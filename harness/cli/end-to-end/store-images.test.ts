@@ -1,0 +1,68 @@
+// End-to-end tests of stores that run in their own container images.
+
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { describeDocker } from '../../../docker/engine.fixture.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { decided } from './compiled-tool.fixture.ts';
+import { type StoreImages, scratchDockerfile, storeImages } from './store-images.fixture.ts';
+
+const withData = 'start: ({ listen, data }) => [listen.client, data]';
+
+await describeDocker("a store's own image", (engine) => {
+  let images: StoreImages;
+
+  beforeAll(async () => {
+    images = await storeImages(engine);
+  }, 600_000);
+  afterAll(() => images[Symbol.asyncDispose]());
+
+  /** Runs one node, with the run directory under `name`. */
+  async function test(name: string, fields: string, flags: string, exitCode: number = exitCodes.valid) {
+    const system = await images.adapter(name, fields);
+    const size = '--nodes 1 --concurrency 2 --rate 20 --time-limit 8s --nemesis-interval 1s';
+    const argv = ['test', 'register', '--system', system, '--out', name, ...`${size} ${flags}`.split(' ')];
+    const ended = await decided(() => images.start(...argv));
+    expect(ended.exitCode, `${ended.stderr}\n${ended.stdout}`).toBe(exitCode);
+    return ended;
+  }
+
+  it('upgrades between scratch images without losing data, and records the digest of --image', async () => {
+    const fields = `image: '${images.repository}', versions: ['1', 'next'], ${withData}`;
+    await test('upgrade', fields, `--nemesis upgrade --image ${images.repository}:2`);
+    const log = await images.read('upgrade', 'nodes/n1/log.txt');
+    expect(log).toMatch(/^uid=0 cwd=\/ release=1 note= sh=0\n[\s\S]*release=2/);
+    expect(await images.read('upgrade', 'run.json')).toContain(
+      `${images.repository}:2 (${await images.idOf('2')})`,
+    );
+  });
+
+  it('kills, pauses and skews a musl binary whose entrypoint switches users', async () => {
+    const fields = `image: '${images.repository}:musl', start: ({ listen, data }) => ['NOTE=hi', listen.client, data]`;
+    await test('musl', fields, '--nemesis kill,pause,clock');
+    expect(await images.read('musl', 'nodes/n1/log.txt')).toContain('uid=77 cwd=/ release= note=hi sh=1');
+  });
+
+  it("applies the image's user, directory and entrypoint, and shares `data` with its VOLUME", async () => {
+    const fields = `image: '${images.repository}:debian', files: () => ({ note: 'from-data' }), start: ({ listen }) => ['file-store', listen.client]`;
+    await test('debian', fields, '--nemesis power');
+    expect(await images.read('debian', 'nodes/n1/log.txt')).toContain(
+      'uid=4321 cwd=/srv/store release= note=from-data',
+    );
+  });
+
+  it('builds a Dockerfile with its context, and shows why a build fails', async () => {
+    await writeFile(join(images.path, 'Good'), scratchDockerfile(3));
+    await test('built', `dockerfile: 'Good', ${withData}`, '--nemesis none');
+    expect(await images.read('built', 'nodes/n1/log.txt')).toContain('release=3');
+    await writeFile(join(images.path, 'Bad'), 'FROM scratch\nCOPY no-such-file /\n');
+    const { stdout } = await test(
+      'unbuilt',
+      `dockerfile: 'Bad', ${withData}`,
+      '--nemesis none',
+      exitCodes.harnessFailure,
+    );
+    expect(stdout).toMatch(/could not build .*Bad[\s\S]*no-such-file/);
+  });
+});
