@@ -17,7 +17,8 @@ export interface ClientBuild {
   readonly signal: AbortSignal;
 }
 
-const missingBuildx = /buildx component is missing/;
+/** The client lacks the buildx plugin, or the engine is Podman, whose own builder has most BuildKit features. */
+const noBuildKit = /buildx component is missing|unable to upgrade to h2c/;
 const errorLines = 4;
 
 /** Whether the Dockerfile reads its build context or needs BuildKit. Other files can be built through the engine's API. */
@@ -53,7 +54,7 @@ export async function buildWithClient(engine: Engine, build: ClientBuild): Promi
       if (!failed) return (await readFile(idFile, 'utf8')).trim();
       signal.throwIfAborted();
       output = all;
-      if (!missingBuildx.test(all)) break;
+      if (!noBuildKit.test(all)) break;
     }
   } finally {
     await rm(directory, { recursive: true, force: true });

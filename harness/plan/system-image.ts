@@ -1,13 +1,22 @@
 // How a store's own container image affects the plan.
 
+import { systemNamed } from '../../cluster/systems/registry.ts';
 import { UsageError } from '../core/errors.ts';
 import type { System } from '../core/system.ts';
 import type { TestPlan } from '../run/test-plan.ts';
+import type { SavedConfig } from './config/saved-config.ts';
 import type { TestConfig } from './config/test-config.ts';
+import { isSystemFile, systemFromFile } from './user-files/system-file.ts';
 
 /** The system's own images, oldest first; empty if it has none. */
 export function imagesOf({ software }: Pick<System, 'software'>): readonly string[] {
   return typeof software === 'object' ? (software.images ?? []) : [];
+}
+
+/** The system that a saved config names; undefined for the default one. Throws UsageError. */
+export async function systemOfConfig({ system, image }: SavedConfig): Promise<System | undefined> {
+  if (isSystemFile(system)) return systemFromFile(system, 'sim', {}, image);
+  return image === undefined ? undefined : systemNamed(system ?? '')?.make({ image });
 }
 
 /** An image runs in Docker by default. */

@@ -15,6 +15,7 @@ import { changedInputs } from './changed-inputs.ts';
 import { containerAdvice } from './container-advice.ts';
 import { firstDifference } from './saved-calls.ts';
 import { checkSimulation, simulateStore } from './simulate-store.ts';
+import { changedImages } from './store-images.ts';
 
 export async function replayStore(recorded: string, plan: TestPlan): Promise<number> {
   // The new run takes over the link `latest`.
@@ -34,6 +35,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
       trace,
       out: plan.directory,
       plan: plan.summary,
+      pinnedImages: facts?.images,
       directory: process.cwd(),
       signal: interruption.signal,
       onLine: (text) => status.show(text),
@@ -64,7 +66,7 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
 async function explainDifference(before: string, after: string, trace: string): Promise<readonly string[]> {
   const [old, now] = await Promise.all([readSimulationFacts(before), readSimulationFacts(after)]);
   if (old === undefined || now === undefined) return ['One of the two runs was cut short.'];
-  const changed = await changedInputs(before, after);
+  const changed = [...(await changedInputs(before, after)), ...changedImages(old.images, now.images)];
   const advice = containerAdvice(now);
   const lines = changed.length === 0 ? [] : [`Changed since it was recorded: ${changed.join('; ')}.`];
   if (old.model !== now.model) return lines;

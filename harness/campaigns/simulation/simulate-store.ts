@@ -2,6 +2,7 @@
 
 import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { imageVersions } from '../../../docker/images/run-images.ts';
 import { checkRecording } from '../../check/check-recording.ts';
 import { EnvironmentError } from '../../core/errors.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
@@ -24,12 +25,15 @@ import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
+import { type ImageDigests, unpackStoreImages } from './store-images.ts';
 import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
   extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
+  /** The images of a run that is being repeated. They are used if they are available, even if their tags have moved. */
+  readonly pinnedImages?: ImageDigests | undefined;
   /** Root of the run directories. */
   readonly out: string;
 }
@@ -50,6 +54,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
   const faults =
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
+  const images = await unpackStoreImages(parseSavedConfig(plan.config), { pinned: simulation.pinnedImages, note: onLine, signal });
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   const files = [
     config.system,
@@ -65,6 +70,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     runDirectory,
     variables,
     files,
+    images,
     ...(trace !== undefined && { trace }),
     ...(onSpawn && { onSpawn }),
     signal,
@@ -91,7 +97,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const real = await provenance();
   changeRun(runDirectory, ({ versions, notes = [], problems }) => ({
     madeAt: new Date().toISOString(),
-    versions: { ...real, ...versions },
+    versions: { ...real, ...versions, ...(images.length > 0 && imageVersions(images)) },
     ...(added.length > 0 && { notes: [...notes, ...added] }),
     problems: hasFailed ? [problem] : problems?.map((each) => withUnsupportedCalls(each, unsupported)),
   }));

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { execa, type ResultPromise } from 'execa';
+import { execa } from 'execa';
 import { Engine } from '../../../docker/engine/engine.ts';
 import { ensureToolbox } from '../../../docker/images/image.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
@@ -19,9 +19,14 @@ export interface TestCluster extends AsyncDisposable {
   /** Runs kubectl as an administrator and returns its output. Throws if it fails. */
   kubectl(command: string, input?: string): Promise<string>;
   /** Starts Faultline in the cluster's network. Does not throw for nonzero exit codes. */
-  faultline(
-    command: string,
-  ): ResultPromise<{ cwd: string; env: Record<string, string>; reject: false; all: true }>;
+  faultline(command: string): ReturnType<typeof startCommand>;
+}
+
+function startCommand(
+  args: readonly string[],
+  options: { readonly cwd: string; readonly env: Record<string, string> },
+) {
+  return execa('nsenter', args, { ...options, reject: false, all: true });
 }
 
 const pauseSource = '#include <unistd.h>\nint main(void) { for (;;) pause(); }\n';
@@ -53,8 +58,7 @@ export async function startCluster(prefix: string): Promise<TestCluster> {
     images,
     kubectl: async (command, input = '') =>
       (await execa('nsenter', [...enter, 'kubectl', ...command.split(' ')], { ...options, input })).stdout,
-    faultline: (command) =>
-      execa('nsenter', [...enter, ...tool, ...command.split(' ')], { ...options, reject: false, all: true }),
+    faultline: (command) => startCommand([...enter, ...tool, ...command.split(' ')], options),
     [Symbol.asyncDispose]: dispose,
   };
 }

@@ -77,6 +77,7 @@ export async function storeImages(engine: Engine): Promise<StoreImages> {
   return {
     ...place,
     repository,
+    start: (...argv) => place.startWith({ XDG_CACHE_HOME: join(place.path, 'cache') }, ...argv),
     async adapter(name, fields) {
       await writeFile(
         join(place.path, `${name}.mjs`),

@@ -2,6 +2,7 @@
 
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
@@ -64,5 +65,38 @@ await describeDocker("a store's own image", (engine) => {
       exitCodes.harnessFailure,
     );
     expect(stdout).toMatch(/could not build .*Bad[\s\S]*no-such-file/);
+  });
+
+  it.each([
+    ['musl', "['NOTE=hi', listen.client, data]", 'uid=77 cwd=/ release= note=hi sh=1'],
+    ['debian', "['file-store', listen.client]", 'uid=4321 cwd=/srv/store release= note=from-data'],
+    ['1', '({ db: [listen.client, data] })', 'uid=0 cwd=/ release=1 note= sh=0'],
+  ])('simulates the image with the tag %s', async (tag, command, started) => {
+    const fields = `image: '${images.repository}:${tag}', files: () => ({ note: 'from-data' }), start: ({ listen, data }) => ${command}`;
+    await test(`sim-${tag}`, fields, '--env sim --nemesis kill,power --seed 1');
+    expect(await images.read(`sim-${tag}`, `nodes/n1/${tag === '1' ? 'db.log' : 'log.txt'}`)).toContain(
+      started,
+    );
+  });
+
+  it('loses unsynced data in a simulated VOLUME', async () => {
+    const fields = `image: '${images.repository}:debian', start: ({ listen }) => ['STORE_SYNC=no', 'file-store', listen.client]`;
+    await test('unsynced', fields, '--env sim --nemesis power --seed 1', exitCodes.violation);
+  });
+
+  it('simulates an upgrade from an archive, and replays it by digest after the archive has changed', async () => {
+    const save = (tag: string) =>
+      execa('docker', ['save', '--output', 'new.tar', `${images.repository}:${tag}`], { cwd: images.path });
+    await save('2');
+    await test(
+      'pinned',
+      `versions: ['${images.repository}:1', './new.tar'], ${withData}`,
+      '--env sim --nemesis upgrade --seed 1',
+    );
+    expect(await images.read('pinned', 'nodes/n1/log.txt')).toMatch(/release=1[\s\S]*release=2/);
+    expect(await images.read('pinned', 'run.json')).toContain(`new.tar (${await images.idOf('2')})`);
+    await save('musl');
+    const { stdout } = await images.start('replay', 'pinned/latest');
+    expect(stdout).toContain('The replay is identical');
   });
 });

@@ -5,9 +5,11 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
+import type { UnpackedImage } from '../../core/images/image-config.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import { insideVariable, mappingsVariable } from './commands.ts';
+import { imageView } from './images/image-view.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
 import { mapPaths, type ProjectView, projectView, reversed } from './project-view.ts';
 import { recordedSetup } from './recorded-setup.ts';
@@ -27,6 +29,8 @@ export interface Simulation {
   readonly variables: Readonly<Record<string, string>>;
   /** Files of the user that programs need. */
   readonly files: readonly string[];
+  /** The container images that nodes run, oldest first. */
+  readonly images?: readonly UnpackedImage[];
   /** The file for a trace of every system call. */
   readonly trace?: string;
   readonly signal: AbortSignal;
@@ -45,6 +49,8 @@ export interface SimulationFacts {
   readonly path?: string;
   /** The executables and shared libraries that nodes ran. */
   readonly binaries?: readonly string[];
+  /** The container images that nodes ran, oldest first. Absent if there were none. */
+  readonly images?: readonly Pick<UnpackedImage, 'name' | 'id'>[];
   readonly processor?: string;
   /** A hash of the CPU's feature flags. */
   readonly processorFeatures?: string;
@@ -122,6 +128,8 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   await makeRoot(root);
   const view = projectView({ project, workingDirectory: directory, home: process.env['HOME'] ?? '/', root });
   const { path, links } = choosePath({ root, view });
+  const { images = [] } = simulation;
+  const shownImages = imageView(images, simulator, root);
   const flags: readonly (readonly [flag: string, value: string])[] = [
     ['seed', String(seed)],
     ['root', root],
@@ -137,6 +145,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
       ...view.flags,
       ...links,
+      ...shownImages.flags,
       ...isolation,
       '--',
       process.execPath,
@@ -145,7 +154,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       ...words,
     ],
     {
-      env: controllerEnvironment(variables, path, { root, view }),
+      env: { ...controllerEnvironment(variables, path, { root, view }), ...shownImages.variables },
       extendEnv: false,
       stdin: 'ignore',
       stdout: 'ignore',
@@ -165,6 +174,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   await takeRunDirectory(copied, runDirectory, { root, view });
   const facts = measured && {
     ...measured,
+    ...(images.length > 0 && { images: images.map(({ name, id }) => ({ name, id })) }),
     directory,
     path: path.replaceAll(root, rootNumbered(0)),
     binaries: (measured.binaries ?? []).map((file) => mapPaths(file, reversed(view.mappings))),
@@ -278,10 +288,11 @@ function prepareSimulator(): Promise<PreparedSimulator> {
 }
 
 /** Why stores cannot be simulated on this machine; undefined if they can. */
-export async function whyNoSimulator(): Promise<string | undefined> {
+export async function whyNoSimulator({ runsImage = false } = {}): Promise<string | undefined> {
   try {
-    await prepareSimulator();
-    return undefined;
+    const { isolation } = await prepareSimulator();
+    const hasNamespaces = !isolation.includes('--no-namespaces');
+    return runsImage && !hasNamespaces ? 'simulating an image needs mount namespaces' : undefined;
   } catch (error) {
     if (error instanceof EnvironmentError) return error.message;
     throw error;

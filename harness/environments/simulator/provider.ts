@@ -8,6 +8,7 @@ import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { insidePlace, mappingsVariable, order } from './commands.ts';
+import { takeImages } from './images/image-view.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
 import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
@@ -59,6 +60,7 @@ async function up({
   });
   const moment = new SharedMoment();
   const mappings = takeMappings();
+  const images = takeImages();
   const machine = (name: string): SimulatedMachine =>
     new SimulatedMachine({
       name,
@@ -66,6 +68,7 @@ async function up({
       place,
       moment,
       mappings,
+      images,
       hasDisk,
       onUnexpectedExit,
     });

@@ -23,6 +23,8 @@ import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
 import { order, randomBelow } from './commands.ts';
+import type { ShownImages } from './images/image-view.ts';
+import { SimulatedImage } from './images/simulated-image.ts';
 import { rejectLostProcess } from './kept-directories.ts';
 import { describeLosses } from './power-losses.ts';
 import { mapPaths, type PathMapping } from './project-view.ts';
@@ -78,6 +80,7 @@ interface MachineParts {
   readonly moment: SharedMoment;
   /** Applied to the paths in commands and their environment. */
   readonly mappings: readonly PathMapping[];
+  readonly images?: ShownImages | undefined;
   /** Whether its disk can lose what was not synced. */
   readonly hasDisk: boolean;
   readonly place: (name: NodeName, port: PortName) => Address;
@@ -89,6 +92,7 @@ export class SimulatedMachine implements Node {
   readonly dataDirectory: string;
   readonly logFiles: readonly string[];
   readonly clock: NodeClock;
+  readonly image: SimulatedImage | undefined;
   readonly #parts: MachineParts;
   #program: GroupLeader | undefined;
   #startedAt = 0;
@@ -104,6 +108,8 @@ export class SimulatedMachine implements Node {
     this.dataDirectory = join(parts.directory, 'data');
     this.logFiles = [join(parts.directory, 'log.txt')];
     this.clock = simulatedClock(parts.name);
+    const { images, name, directory } = parts;
+    this.image = images && new SimulatedImage(images, { name, directory, dataDirectory: this.dataDirectory });
   }
 
   listen(port: PortName): Address {
@@ -129,6 +135,7 @@ export class SimulatedMachine implements Node {
     for (const file of await readdir(this.dataDirectory)) {
       await rm(join(this.dataDirectory, file), { recursive: true });
     }
+    this.image?.reset();
   }
 
   async start(command: Command): Promise<void> {
@@ -158,7 +165,7 @@ export class SimulatedMachine implements Node {
   }
 
   async run(command: Command, timeoutMs = 10_000): Promise<string> {
-    const placed = this.#prepareSpawn(command);
+    const placed = this.#prepareSpawn(this.image?.place(command) ?? command);
     const [file = '', ...args] = placed.argv;
     const { exitCode, all } = await execa(file, args, {
       env: placed.env,
@@ -169,6 +176,7 @@ export class SimulatedMachine implements Node {
       timeout: timeoutMs,
     });
     if (exitCode !== 0) throw commandError(this.name, command.argv, `exit code ${exitCode ?? 'none'}`, all);
+    this.image?.handOverData();
     // Stores are not to blame for the loss of a configuration file that was written for them.
     if (this.#parts.hasDisk) order('disk', this.name);
     return all;

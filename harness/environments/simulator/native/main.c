@@ -16,6 +16,7 @@
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
+#include "sandbox/enter-image.h"
 #include "sandbox/mounts.h"
 #include "sandbox/pids.h"
 #include "sandbox/preflight.h"
@@ -134,6 +135,7 @@ static int simulate(void) {
 }
 
 int main(int count, char **arguments) {
+  if (count > 1 && strcmp(arguments[1], "--enter") == 0) enterImage(count - 2, arguments + 2);
   readArguments(count, arguments);
   if (options.isCheck) return checkMachine(options.root, options.hasNamespaces);
   // A signal for the parent's process group would arrive twice, directly and from the parent, and cut the run off.

@@ -7,6 +7,7 @@
 #include "cluster/triggers.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
+#include "sandbox/image-mounts.h"
 #include "sandbox/mounts.h"
 #include "sandbox/pids.h"
 #include "scheduler/pauses.h"
@@ -248,6 +249,13 @@ static int spawn(Command *command) {
   return DONE;
 }
 
+/** `image IMAGE LAYER NODE`, with the directories of `ImageDirectories`. */
+static int mountImage(Command *command) {
+  if (command->count != 3) return INVALID;
+  createImageMounts(&(ImageDirectories){command->words[0], command->words[1], command->words[2]});
+  return DONE;
+}
+
 static const struct {
   const char *name;
   int (*execute)(Command *);
@@ -271,6 +279,7 @@ static const struct {
     {"disk", prepareDisks},
     {"power", power},
     {"losses", losses},
+    {"image", mountImage},
     {"random", drawNumber},
     {"reseed", reseed},
     {"spawn", spawn},

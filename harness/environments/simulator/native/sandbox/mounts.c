@@ -105,7 +105,18 @@ static void mountRun(void) {
   free(directories);
 }
 
+static void mountPrivateDirectories(const void *unused) {
+  (void)unused;
+  mountMemory("/tmp", "mode=1777");
+  mountMemory("/dev/shm", "mode=1777");
+  mountRun();
+}
+
 int openMounts(void) {
+  return openMountsWith(mountPrivateDirectories, NULL);
+}
+
+int openMountsWith(void (*setUp)(const void *), const void *argument) {
   int ready[2], status;
   char path[64], byte;
   if (!hasMounts) return -1;
@@ -114,9 +125,7 @@ int openMounts(void) {
   if (child < 0) failCall("fork");
   if (child == 0) {
     if (unshare(CLONE_NEWNS) != 0) failCall("create a mount namespace");
-    mountMemory("/tmp", "mode=1777");
-    mountMemory("/dev/shm", "mode=1777");
-    mountRun();
+    setUp(argument);
     if (write(ready[1], "", 1) != 1) failCall("pipe");
     for (;;) pause();
   }

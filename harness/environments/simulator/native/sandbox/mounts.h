@@ -10,6 +10,8 @@ void keepPath(const char *path);
 void useMounts(void);
 /** A descriptor of a new mount namespace; -1 without `useMounts`. */
 int openMounts(void);
+/** Like `openMounts`, with the mounts that `setUp` creates in a child process. */
+int openMountsWith(void (*setUp)(const void *), const void *argument);
 /** Empties the machine's private mounts, as a reboot would. */
 void renewMounts(int *mounts);
 /** Called in a child process just before exec. */

@@ -22,6 +22,7 @@
 #include "network/option-calls.h"
 #include "network/socket-calls.h"
 #include "sandbox/pids.h"
+#include "sandbox/image-mounts.h"
 #include "scheduler/busy-threads.h"
 #include "scheduler/controller.h"
 #include "support/fail.h"
@@ -90,10 +91,12 @@ static void callSplice(Thread *thread) {
 
 /**
  * Denied here, because the filter would also deny it to the simulator, which uses it to move processes to their
- * machine.
+ * machine. A process may only enter its image.
  */
 static void callSetns(Thread *thread) {
-  answerCall(thread, -EPERM);
+  ARGUMENTS(thread, descriptor);
+  CLOSED_AT_END mounts = borrowDescriptor(thread, (int)args.descriptor);
+  if (mounts < 0 || !isImageMounts(mounts)) answerCall(thread, -EPERM);
 }
 
 static void letKernel(Thread *thread) {
