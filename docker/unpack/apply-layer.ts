@@ -12,14 +12,11 @@ import {
   mkdirSync,
   openSync,
   readdirSync,
-  readSync,
   rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { pipeline, type Transform } from 'node:stream';
-import zlib from 'node:zlib';
 import { resolveInRoot } from '../../harness/core/images/resolve-in-root.ts';
 import type { SizeLimit } from './size-limit.ts';
 import { type EntrySink, readTar, type TarEntry } from './tar-entries.ts';
@@ -38,7 +35,7 @@ export function applyLayer(
   signal: AbortSignal,
 ): Promise<string> {
   const layer = new Layer(root, limit);
-  return readTar(decompressed(file), (entry) => layer.add(entry), signal);
+  return readTar(createReadStream(file), (entry) => layer.add(entry), signal);
 }
 
 class Layer {
@@ -107,6 +104,8 @@ class Layer {
       case 'OldFile':
       case 'ContiguousFile':
         return createFile(path, entry);
+      case 'SparseFile':
+        throw new Error(`${entry.path} is a sparse file, which is not supported`);
       default:
         return undefined;
     }
@@ -150,24 +149,4 @@ function isDirectory(path: string): boolean {
   } catch {
     return false;
   }
-}
-
-function decompressed(file: string): AsyncIterable<Buffer> {
-  const magic = Buffer.alloc(4);
-  const descriptor = openSync(file, 'r');
-  readSync(descriptor, magic);
-  closeSync(descriptor);
-  const decompressor = decompressorFor(magic.toString('hex'));
-  const source = createReadStream(file);
-  // An error destroys the last stream, whose reader then throws it.
-  return decompressor === undefined ? source : pipeline(source, decompressor, () => undefined);
-}
-
-function decompressorFor(magic: string): Transform | undefined {
-  if (magic.startsWith('1f8b')) return zlib.createGunzip();
-  if (magic !== '28b52ffd') return undefined;
-  const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
-  if (createZstdDecompress === undefined)
-    throw new Error('its layers use zstd, which needs Node.js 22.15 or newer');
-  return createZstdDecompress();
 }

@@ -116,15 +116,9 @@ export async function archiveDigest(path: string, signal: AbortSignal): Promise<
 }
 
 export function unreadableImage(name: string, error: unknown): UsageError {
-  const { code } = Object(error) as { code?: string };
-  const known: Readonly<Record<string, string>> = {
-    EISDIR: 'it is a directory; pack it with tar first',
-    TAR_BAD_ARCHIVE: 'it is truncated, or not a tar archive',
-    TAR_ENTRY_INVALID: 'it is damaged, or not a tar archive',
-  };
-  return new UsageError(`cannot read the image ${name}: ${known[code ?? ''] ?? errorText(error)}`, {
-    cause: error,
-  });
+  const isDirectory = (Object(error) as NodeJS.ErrnoException).code === 'EISDIR';
+  const reason = isDirectory ? 'it is a directory; pack it with tar first' : errorText(error);
+  return new UsageError(`cannot read the image ${name}: ${reason}`, { cause: error });
 }
 
 async function extractMembers(

@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { Pax } from 'tar/pax';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { configOf, digestOf, type Member, ociArchive, savedArchive, tarOf } from './archive.fixture.ts';
 import { imageCacheDirectory, unpackImage } from './image-cache.ts';
@@ -83,6 +84,20 @@ describe('unpacking an image', () => {
       ['a/.wh.gone', 'b/c/new', 'b/.wh..wh..opq', 'b/new', '.wh.d', 'e', '.wh.e'].map((path) => ({ path })),
     );
     expect(filesIn(root)).toEqual(['a', 'a/stays', 'b', 'b/c', 'b/c/new', 'b/new', 'e']);
+  });
+
+  it('reads long names, and whiteouts with a link name, as Docker writes them', async () => {
+    const long = `${'d'.repeat(200)}/${'f'.repeat(200)}`;
+    const pax: Member = {
+      path: 'header',
+      type: 'ExtendedHeader',
+      content: new Pax({ path: long }).encodeBody(),
+    };
+    const { root } = await unpackLayers(
+      [{ path: 'gone' }, pax, { path: 'short' }, { path: 'next' }],
+      [{ path: '.wh.gone', linkpath: 'other' }],
+    );
+    expect(filesIn(root)).toEqual(['d'.repeat(200), long, 'next']);
   });
 
   it('follows links within the image, and lets a layer change the type of a path', async () => {

@@ -5,6 +5,7 @@ import { mutantNamed, mutants } from '../../cluster/mutants/catalogue.ts';
 import { clientsName } from '../../cluster/simulator/world/network/virtual-network.ts';
 import { type SystemEntry, systems } from '../../cluster/systems/registry.ts';
 import { allWorkloads, defaultOpsPerKey } from '../../workloads/registry.ts';
+import { defined } from '../core/defined.ts';
 import { traitsOf } from '../core/environment-traits.ts';
 import { UsageError } from '../core/errors.ts';
 import { Salt, Stream } from '../core/random.ts';
@@ -37,6 +38,7 @@ import { concurrencyOf } from './flags/concurrency.ts';
 import { mutantAdvice } from './mutant-advice.ts';
 import { refuseImpossible, servedObjects } from './refuse-impossible.ts';
 import { withoutCalls } from './skip-calls.ts';
+import { refuseUnusableImage } from './system-image.ts';
 import { resolveSettings } from './system-settings.ts';
 import { maelstromBinary } from './user-files/maelstrom-binary.ts';
 
@@ -69,6 +71,7 @@ function planUnvaried(given: TestConfig, salt: Salt): TestPlan {
   const program = bin === undefined ? undefined : maelstromBinary({ ...config, bin }, provider, stream);
   const environment = program?.environment ?? provider;
   const own = withConnections(program?.system ?? systemOf(config, entry), config);
+  refuseUnusableImage(config, own);
   const faults = parseFaultNames(wanted.names, {
     ...(named?.all && { all: named.all }),
     own: Object.keys(own.faults ?? {}),
@@ -167,11 +170,11 @@ function nodeNames(nodes: number | readonly string[], likeMaelstrom: boolean): r
   return Array.from({ length: nodes }, (_, i) => `n${likeMaelstrom ? i : i + 1}`);
 }
 
-function systemOf({ system, mutant, groups }: TestConfig, entry: SystemEntry | undefined): System {
+function systemOf({ system, mutant, groups, image }: TestConfig, entry: SystemEntry | undefined): System {
   if (mutant !== undefined && mutantNamed(mutant) === undefined) entryNamed('--mutant', mutant, mutants);
   if (typeof system !== 'object') {
     const chosen = entry ?? entryNamed('--system', 'register', systems);
-    return chosen.make({ ...(mutant !== undefined && { mutant }), ...(groups !== undefined && { groups }) });
+    return chosen.make(defined({ mutant, groups, image }));
   }
   if (mutant !== undefined) throw new UsageError('--mutant: only the built-in register has mutants');
   if (groups === undefined) return system;

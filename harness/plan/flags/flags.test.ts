@@ -116,7 +116,10 @@ const flags: Readonly<
   keep: ['--env docker --keep', { keep: true, docker: { keep: true } }],
   'wait-for-resume': ['--wait-for-resume', { waitForResume: true }],
   'cut-clients': ['--env docker --cut-clients', { cutClients: true }],
-  image: ['--system etcd --image etcd:3.6', { environment: { name: 'docker' } }],
+  image: [
+    '--system etcd --image etcd:3.6',
+    { environment: { name: 'docker' }, system: { software: { images: ['etcd:3.6'] } } },
+  ],
   'base-image': ['--env docker --base-image x', { docker: { baseImage: 'x' } }],
   'node-memory': ['--env docker --node-memory 100', { docker: { memoryMiB: 100 } }],
   settings: ['--env sim --system etcd --settings snapshotEntries=7', { settings: { snapshotEntries: 7 } }],
