@@ -35,7 +35,6 @@ export async function replayStore(recorded: string, plan: TestPlan): Promise<num
       trace,
       out: plan.directory,
       plan: plan.summary,
-      pinnedImages: facts?.images,
       directory: process.cwd(),
       signal: interruption.signal,
       onLine: (text) => status.show(text),

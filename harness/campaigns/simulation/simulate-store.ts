@@ -25,15 +25,13 @@ import { makeRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { replaceJson } from '../../run/run-directory/series-directory.ts';
 import type { TestPlan } from '../../run/test-plan.ts';
 import { recordInputs } from './input-files.ts';
-import { type ImageDigests, unpackStoreImages } from './store-images.ts';
+import { unpackStoreImages } from './store-images.ts';
 import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
   extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
-  /** The images of a run that is being repeated. They are used if they are available, even if their tags have moved. */
-  readonly pinnedImages?: ImageDigests | undefined;
   /** Root of the run directories. */
   readonly out: string;
 }
@@ -54,7 +52,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   const variables = adapter === undefined ? {} : variablesNamedIn(adapter);
   const faults =
     config.faults && faultFileText((await recordedFaults(resolve(directory, config.faults))).recording);
-  const images = await unpackStoreImages(parseSavedConfig(plan.config), { pinned: simulation.pinnedImages, note: onLine, signal });
+  const images = await unpackStoreImages(parseSavedConfig(plan.config), { note: onLine, signal });
   const runDirectory = makeRunDirectory(out, plan.name, new Date());
   const files = [
     config.system,
@@ -106,7 +104,8 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
   };
   await recordInputs(runDirectory, {
     named: files.map((file) => resolve(directory, file)),
-    words: [...commandWords, ...(ended.facts?.binaries ?? [])],
+    // An image's digest covers its binaries, whose paths mean nothing on this machine.
+    words: images.length > 0 ? [] : [...commandWords, ...(ended.facts?.binaries ?? [])],
     variables,
   });
   if (faults) writeFileSync(join(runDirectory, replayedFaultsFile), faults);

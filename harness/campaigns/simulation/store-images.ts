@@ -4,14 +4,13 @@ import { unpackImage } from '../../../docker/unpack/image-cache.ts';
 import type { NodeSoftware } from '../../core/environment.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
 import type { SimulationFacts } from '../../environments/simulator/launch.ts';
+import { recordedSetup } from '../../environments/simulator/recorded-setup.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { systemOfConfig } from '../../plan/system-image.ts';
 
-export type ImageDigests = NonNullable<SimulationFacts['images']>;
+type ImageDigests = NonNullable<SimulationFacts['images']>;
 
 interface Options {
-  /** The images of a run that is being repeated. */
-  readonly pinned?: ImageDigests | undefined;
   readonly note: (text: string) => void;
   readonly signal: AbortSignal;
 }
@@ -22,13 +21,13 @@ const unpacked = new Map<string, Promise<UnpackedImage>>();
 /** Oldest first; empty if the store has none. Throws UsageError and EnvironmentError. */
 export async function unpackStoreImages(
   config: SavedConfig,
-  { pinned = [], ...options }: Options,
+  options: Options,
 ): Promise<readonly UnpackedImage[]> {
   const found = (await systemOfConfig(config))?.software;
   const software: NodeSoftware = typeof found === 'object' ? found : {};
   const images: UnpackedImage[] = [];
   for (const [index, name] of (software.images ?? []).entries()) {
-    const id = pinned[index]?.id;
+    const id = recordedSetup().imageIds?.[index];
     const key = JSON.stringify([name, id, software.dockerfile]);
     const image = unpacked.get(key) ?? unpackImage(name, software, { ...options, pinned: id });
     unpacked.set(key, image);

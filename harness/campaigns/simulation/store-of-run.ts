@@ -60,9 +60,10 @@ export async function adoptRun(
   recorded: SavedConfig,
   local: SavedConfig,
 ): Promise<SavedConfig> {
-  const { path } = (await readSimulationFacts(runDirectory)) ?? {};
+  const { path, images } = (await readSimulationFacts(runDirectory)) ?? {};
   const directory = workingDirectoryOf(recorded.system, local.system);
-  useRecordedSetup(defined({ path: typeof path === 'string' ? path : undefined, directory }));
+  const imageIds = Array.isArray(images) ? images.map((image) => String(Object(image).id)) : undefined;
+  useRecordedSetup(defined({ path: typeof path === 'string' ? path : undefined, directory, imageIds }));
   const faults = join(runDirectory, replayedFaultsFile);
   return local.faults !== undefined && existsSync(faults) ? { ...local, faults } : local;
 }

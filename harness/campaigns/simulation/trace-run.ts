@@ -22,7 +22,6 @@ export async function traceRun(directory: string, signal: AbortSignal): Promise<
       signal,
       out: place,
       plan: plan.summary,
-      pinnedImages: before.images,
       directory: process.cwd(),
       onLine: () => {},
     });

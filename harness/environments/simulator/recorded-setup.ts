@@ -7,6 +7,8 @@ export interface RecordedSetup {
   readonly path?: string;
   /** The directory on this machine that corresponds to its working directory. */
   readonly directory?: string;
+  /** The IDs of its container images, oldest first. They are used if they are available, even if their tags have moved. */
+  readonly imageIds?: readonly string[];
 }
 
 export function useRecordedSetup(setup: RecordedSetup): void {
