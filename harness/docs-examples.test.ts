@@ -8,7 +8,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { scriptPath } from './core/process/script-path.ts';
 import { beginsAs, readPages, root, sessionsOf } from './documents.fixture.ts';
 
-const pages = readPages();
+// The tutorial has its own files, and its own test: cli/end-to-end/tutorial.test.ts.
+const pages = readPages().filter(({ path }) => path !== 'docs/tutorial.md');
 const sessions = pages.flatMap(sessionsOf);
 const requests = sessions.filter(({ command }) => command.startsWith('curl '));
 const programs = sessions.filter(({ command }) => !command.startsWith('curl '));

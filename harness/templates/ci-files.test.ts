@@ -42,7 +42,7 @@ it.each(['github', 'gitlab'] as const)(
   (server) => {
     const { text } = workflowFile(server, projects[1] as Project);
     expect(text).toMatch(
-      /go build -o \. \.\/\.\.\.\n.*faultline gate .*--fuzz 3m\n.*faultline-corpus.*--seeds random/s,
+      /go build -o \. \.\/\.\.\.\n.*faultline gate .*--fuzz 5m\n.*faultline-corpus.*--seeds random/s,
     );
     expect(text).not.toContain('npx');
   },

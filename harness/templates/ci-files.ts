@@ -22,7 +22,7 @@ const noBuild = "echo 'Replace this with the command that builds your store.'";
 function gateCommands({ lacksFuzzEntry }: Project): { readonly push: string; readonly nightly: string } {
   const gate = 'node_modules/.bin/faultline gate';
   return {
-    push: `${gate} --budget 20m${lacksFuzzEntry === true ? ' --fuzz 3m' : ''}`,
+    push: `${gate} --budget 20m${lacksFuzzEntry === true ? ' --fuzz 5m' : ''}`,
     nightly: `${gate} --budget 45m --fuzz 30m --seeds random:20`,
   };
 }

@@ -23,7 +23,7 @@ ${tested}
     },
   },
   // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
-  fuzz: { for: '3m', minTrials: 10 },
+  fuzz: { for: '5m', minTrials: 10 },
   requiredFaults: ['partition', 'kill', 'pause'],
 };
 `;

@@ -122,7 +122,7 @@ export function campaignClaim(campaign: Counted): string {
     ...(undecided === 0
       ? []
       : [
-          `${undecided} reached no verdict${failures === 0 ? '' : ` (${plural(failures, 'harness failure')})`}`,
+          `${known === 0 ? undecided : plural(undecided, 'trial')} reached no verdict${failures === 0 ? '' : ` (${plural(failures, 'harness failure')})`}`,
         ]),
     ...(ended === 'interrupted' ? ['stopped early'] : []),
     ...(found > 0 || ended === 'interrupted' ? campaign.missing : shortcomings(campaign)),

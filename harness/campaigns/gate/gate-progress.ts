@@ -10,9 +10,8 @@ export function gateProgress(tests: number, hasCampaign: boolean, directory: str
   const begun = performance.now();
   const line = new StatusLine();
   let finished = 0;
-  line.print(
-    `${[...(tests > 0 ? [plural(tests, 'test')] : []), ...(hasCampaign ? ['a fuzz campaign'] : [])].join(' and ') || 'No tests'}; results in ${directory}`,
-  );
+  if (tests > 0)
+    line.print(`${plural(tests, 'test')}${hasCampaign ? ', then fuzzing' : ''}; results in ${directory}`);
   const timer = setInterval(() => {
     const seconds = Math.floor((performance.now() - begun) / 1000);
     line.wait(`${plural(finished, 'test')} finished, ${formatDurationMs(seconds * 1000)}`);

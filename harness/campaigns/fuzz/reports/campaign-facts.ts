@@ -110,7 +110,7 @@ export function notesOf({ notes, trials, startupCrashes, steeredTrials }: Campai
   ];
 }
 
-/** `my-store, sim, seeds 1..`. */
+/** `my-store, sim, seeds from 1`. */
 export function subjectText({ plan: { system, environment, mutant, seeds } }: Campaign): string {
-  return `${system}${mutant === undefined ? '' : ` with the mutant ${mutant}`}, ${environment}, seeds ${seeds}`;
+  return `${system}${mutant === undefined ? '' : ` with the mutant ${mutant}`}, ${environment}, seeds ${seeds.replace(/^(\d+)\.\.$/, 'from $1')}`;
 }
