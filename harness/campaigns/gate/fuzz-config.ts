@@ -60,8 +60,19 @@ export const fuzzShape = {
  * system to fuzz is ambiguous.
  */
 export function fuzzOptionsOf(config: GateConfig, path: string, system?: string): FuzzOptions {
-  const entry = config.fuzz ?? {};
-  const fuzz = (system ?? entry.system) === undefined ? { ...storeOfTests(config, path), ...entry } : entry;
+  const fromHere = (name: string): string => systemFromHere(name, dirname(path));
+  const configured = config.fuzz?.system ?? (system === undefined ? systemOfTests(config, path) : undefined);
+  const chosen = system ?? (configured && fromHere(configured));
+  const test = Object.values(config.tests).find((each) =>
+    [each.system ?? []].flat().some((name) => resolve(fromHere(name)) === resolve(chosen ?? '')),
+  );
+  // The tests state what the store guarantees, and whether it is replicated.
+  const inherited = defined({
+    consistency: test?.consistency,
+    allow: test?.allow,
+    nodes: test?.nodes === 1 ? 1 : undefined,
+  });
+  const fuzz: FuzzConfig = { ...inherited, ...config.fuzz };
   const { settings, consistency, allow, mutant, baseImage } = fuzz;
   const flags = flagsFromConfig(defined({ settings, consistency, allow, mutant, baseImage }));
   return {
@@ -69,7 +80,7 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
     for: fuzz.for,
     'min-trials': fuzz.minTrials,
     seeds: fuzz.seeds,
-    system: system ?? (fuzz.system && systemFromHere(fuzz.system, dirname(path))),
+    system: chosen,
     env: fuzz.environment,
     workload: fuzz.workload,
     nemesis: fuzz.nemesis && (fuzz.nemesis.join(',') || 'none'),
@@ -81,14 +92,11 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
   };
 }
 
-/** The tests' store and its guarantees. Fuzzing the built-in register in its place would prove nothing. */
-function storeOfTests({ tests = {} }: GateConfig, path: string): FuzzConfig {
+/** Undefined for the built-in register. Fuzzing that in place of the tests' store would prove nothing. */
+function systemOfTests({ tests }: GateConfig, path: string): string | undefined {
   const named = Object.values(tests).filter(({ system, bin }) => (system ?? bin) !== undefined);
-  const systems = new Set(named.flatMap(({ system }) => system ?? []));
-  const [system] = systems;
-  if (named.length === 0) return {};
-  if (system === undefined || systems.size > 1)
+  const [system, ...others] = new Set(named.flatMap((test) => test.system ?? []));
+  if (named.length > 0 && (system === undefined || others.length > 0))
     throw new UsageError(`${path}: cannot tell which system to fuzz; set fuzz.system, or pass --system`);
-  const { consistency, allow, nodes } = named[0] as GateTest;
-  return { system, ...defined({ consistency, allow }), ...(nodes === 1 && { nodes }) };
+  return system;
 }

@@ -37,6 +37,8 @@ export function gateFuzzOptions(
   if (args.fuzz !== undefined) durationMs('fuzz', args.fuzz);
   if (args.system?.includes(',') === true)
     throw new UsageError('--system: a gate fuzzes one system; name one, or add --fuzz none');
+  if (givenFlags(args)['bin'] !== undefined)
+    throw new UsageError('--bin: Maelstrom nodes cannot be fuzzed; add --fuzz none');
   const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
   const options = mergedOptions(configured, optionsOfFlags(args));
   // The built-in register's own trials cannot be restricted, but ordinary tests of it can.

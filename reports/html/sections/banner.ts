@@ -81,6 +81,7 @@ function warnings({ run, actions, facts }: RunView): Html | undefined {
     plan.timeless &&
       html`<strong>No times were recorded</strong>: events are shown one millisecond apart, in file order.`,
     verdict.partial &&
+      !stoppedAtViolation(plan, verdict) &&
       html`<strong>Partial history</strong>: it ends before the planned end of the run. The verdict covers only what was recorded.`,
     problems.length > 0 &&
       html`<strong>${plural(problems.length, 'harness problem')}</strong>: see <a href="#harness">Harness</a>.`,
@@ -125,4 +126,10 @@ function effectiveFaults(actions: readonly FaultAction[]): Html {
   const applied = effective.reduce((sum, fault) => sum + fault.applied, 0);
   const each = effective.map((fault) => `${fault.name} ${fault.applied}`).join(', ');
   return html`${applied} <small>${each === '' ? 'none' : each}</small>`;
+}
+
+/** The run was planned to end at its first violation or crash, as fuzz trials are. */
+function stoppedAtViolation({ config }: TestRun['plan'], { conclusion }: TestRun['verdict']): boolean {
+  const { failFast, stopOnCrash } = Object(config) as Record<string, unknown>;
+  return conclusion === 'violation' && (failFast === true || stopOnCrash === true);
 }

@@ -1,0 +1,53 @@
+// Follows docs/tutorial.md: writes its files, runs its commands and applies its fix.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { type Page, readPages, sessionsOf } from '../../documents.fixture.ts';
+import { isSupported } from '../../environments/simulator/simulator-binary.ts';
+import { exitCodes } from '../../run/exit-codes.ts';
+import { workplace } from './compiled-tool.fixture.ts';
+
+const page = readPages().find(({ path }) => path === 'docs/tutorial.md') as Page;
+if (!isSupported(process)) process.stderr.write('skipped: the tutorial needs Linux on x86-64\n');
+
+/** For each command of the page: its exit code, and flags that make it run fewer tests unless FAULTLINE_LONG is set. */
+const steps = [
+  [exitCodes.violation, '--until-failure --jobs 1'],
+  [exitCodes.violation, '--repeat 1'],
+  [exitCodes.valid, '--tries 1'],
+  [exitCodes.valid, '--fuzz 1s --min-trials 1 --jobs 1'],
+  [exitCodes.valid, ''],
+] as const;
+
+/** The first words of the lines that carry a result. The rest varies with the Node.js version that runs the store. */
+const landmarks = (output: string): readonly string[] =>
+  output.match(/^(?:(?:IN)?VALID:|Finding|Report:|Keep:|Kept as \S+|lost-write: \w+ \w+|Written: \S+)/gm) ??
+  [];
+
+it.skipIf(!isSupported(process))('leads from a red gate to a green one', { timeout: 1_800_000 }, async () => {
+  await using place = await workplace();
+  const sessions = sessionsOf(page);
+  expect(sessions).toHaveLength(steps.length);
+  let minimized = '';
+  let step = 0;
+  for (const { file, language, text } of page.blocks) {
+    if (file !== undefined) await writeFile(join(place.path, file), text);
+    if (language === 'diff') {
+      const server = join(place.path, 'server.mjs');
+      const [before, after] = [text.replaceAll(/^\+.*\n|^ /gm, ''), text.replaceAll(/^[+ ]/gm, '')];
+      await writeFile(
+        server,
+        (await readFile(server, 'utf8')).replace(before, () => after),
+      );
+    }
+    if (language !== 'console') continue;
+    const { command = '', output = '' } = sessions[step] ?? {};
+    const [exitCode, cheaper = ''] = steps[step++] ?? [];
+    const line = `${command.replace('RUN', minimized)} ${process.env['FAULTLINE_LONG'] ? '' : cheaper}`;
+    const ran = await place.start(...line.trim().split(' ').slice(2));
+    expect(ran.exitCode, `${line}\n${ran.stdout}\n${ran.stderr}`).toBe(exitCode);
+    expect(landmarks(ran.stdout)).toEqual(expect.arrayContaining([...landmarks(output)]));
+    minimized = /faultline keep (\S+)/.exec(ran.stdout)?.[1] ?? minimized;
+  }
+});
