@@ -33,7 +33,7 @@ export function completeModel<State>(custom: CustomModel<State>, defaultName = '
     const byKey = new Map(states.map((state) => [JSON.stringify(keyOf(state)), state]));
     return byKey.size === 1 ? states[0] : new Alternatives(byKey);
   };
-  const { fromAnyState } = model;
+  const fromAnyState = model.fromAnyState?.bind(model);
   return extend(model, {
     readsFields: true,
     isKeyedByDefault: custom.keyed === undefined,
@@ -53,7 +53,7 @@ export function completeModel<State>(custom: CustomModel<State>, defaultName = '
       statesOf(state)
         .map((each) => model.describe(each))
         .join(' or '),
-    ...(fromAnyState && { fromAnyState: () => completeModel(fromAnyState.call(model), model.name) }),
+    ...(fromAnyState && { fromAnyState: () => completeModel(fromAnyState(), model.name) }),
   });
 }
 

@@ -25,7 +25,9 @@ const cell: CustomModel<unknown> = {
   init: () => 0,
   step(state, call, result) {
     if (call.f === 'write') return legal(call.value);
-    return result === undefined || result.value === state ? legal(state) : illegal(() => `it held ${state}`);
+    return result === undefined || result.value === state
+      ? legal(state)
+      : illegal(() => `it held ${JSON.stringify(state)}`);
   },
 };
 
@@ -80,7 +82,10 @@ describe('a model with only init and step', () => {
     const history = sequential([{ f: 'cas', ext: { old: 1 } }, { ext: { revision: 2, mismatch: true } }]);
     await checked(history, {
       init: () => 0,
-      step: (state, call, result) => legal(state + 0 * seen.push([call, result])),
+      step(state, call, result) {
+        seen.push([call, result]);
+        return legal(state);
+      },
     });
     expect(seen).toContainEqual([{ f: 'cas', old: 1 }, { revision: 2 }]);
   });
@@ -97,7 +102,7 @@ describe('a nondeterministic model', () => {
   });
 
   it('may have several initial states', async () => {
-    const model = { initialStates: () => [1, 2], step: cell.step };
+    const model = { initialStates: () => [1, 2], step: cell.step.bind(cell) };
     expect((await checked(sequential(read(2), read(2)), model)).validity).toBe('valid');
     expect((await checked(sequential(read(2), read(1)), model)).validity).toBe('invalid');
   });

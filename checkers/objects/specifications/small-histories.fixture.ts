@@ -60,8 +60,8 @@ export function generate(store: Store, count: number, random: Random): Recorded[
   const first = inSequence(store.firstCalls, 100, -100);
   const concurrent = calls
     .sort((a, b) => a.at - b.at)
-    .map(({ at: _, takesEffect, ...planned }) => {
-      const operation = { ...planned, call: store.nextCall() };
+    .map(({ process, start, end, outcome, takesEffect }) => {
+      const operation = { process, start, end, outcome, call: store.nextCall() };
       return takesEffect ? complete(store, operation) : { ...operation, result: undefined };
     });
   return [...first, ...concurrent, ...inSequence(store.finalCalls, 101, 1000)];
@@ -116,7 +116,7 @@ function changed(value: Json | undefined, random: Random): Json | undefined {
   if (!Array.isArray(value)) {
     const members = Object.entries(value);
     const [name = '', member] = members[random(members.length)] ?? [];
-    return { ...value, [name]: changed(member, random) };
+    return { ...Object.fromEntries(members), [name]: changed(member, random) };
   }
   const items = value as readonly Json[];
   const at = random(items.length);

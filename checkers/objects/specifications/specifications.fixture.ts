@@ -7,8 +7,8 @@ export type Specification = (history: readonly Recorded[]) => boolean;
 interface Sequential<State> {
   readonly initial: State;
   /** The states that may follow. `result` is meaningful only if the outcome is ok. */
-  next(state: State, operation: Recorded): readonly State[];
-  isFinal?(state: State): boolean;
+  readonly next: (state: State, operation: Recorded) => readonly State[];
+  readonly isFinal?: (state: State) => boolean;
 }
 
 /** Whether some order of all ok operations and some indeterminate ones respects real time and is legal. */
@@ -36,15 +36,13 @@ function linearizable<State>({ initial, next, isFinal = () => true }: Sequential
 
 const when = <State>(isLegal: boolean, state: State): State[] => (isLegal ? [state] : []);
 const numbers = (result: unknown): readonly number[] => (result ?? []) as number[];
+const sorted = (all: readonly number[]): string => all.toSorted((a, b) => a - b).join();
 
 export const set = linearizable<readonly number[]>({
   initial: [],
   next(elements, { call, outcome, result }) {
     if (call.f === 'add') return [[...new Set([...elements, Number(call.value)])]];
-    return when(
-      outcome === 'ok' && numbers(result).toSorted().join() === elements.toSorted().join(),
-      elements,
-    );
+    return when(outcome === 'ok' && sorted(numbers(result)) === sorted(elements), elements);
   },
 });
 

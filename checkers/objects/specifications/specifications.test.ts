@@ -121,18 +121,19 @@ it.each<[keyof typeof specifications, ObjectChecker, (random: Random) => Store]>
   ['log', { checker: 'log' }, logStore],
 ])('%s: a history is invalid exactly if the specification rejects it', async (name, spec, storeOf) => {
   const checker = builtInChecker(spec, { threads: 0 });
+  const accepts = { ...specifications }[name];
   const counts = { valid: 0, invalid: 0, unknown: 0 };
   for (let seed = 1; seed <= seeds; seed++) {
     const next = randomNumbers(seed);
     const random: Random = (bound) => Math.floor(next() * bound);
     const correct = generate(storeOf(random), 3 + random(4), random);
-    expect(specifications[name](correct), `seed ${seed}\n${text(correct)}`).toBe(true);
+    expect(accepts(correct), `seed ${seed}\n${text(correct)}`).toBe(true);
     for (const history of [
       correct,
       ...Array.from({ length: mutationsPerSeed }, () => mutate(correct, random)),
     ]) {
       const { validity, summary } = await checker.check(historyOf(history), budget({}));
-      if ((validity === 'invalid') === specifications[name](history))
+      if ((validity === 'invalid') === accepts(history))
         expect.fail(`seed ${seed}: ${validity}: ${summary}\n${text(history)}`);
       counts[validity]++;
     }

@@ -50,13 +50,7 @@ export class AssertionCollector {
       visits.nextAt = isLast
         ? Infinity
         : time + (isRemote ? containerIntervalMs : localIntervalMs) * nanosPerMs;
-      visits.pending = setAssertionFilesAside(node, ++visits.count)
-        // A node that is paused or powered off is visited again later.
-        .catch(() => false)
-        .then((hasFiles) => {
-          visits.hasFiles ||= hasFiles;
-          visits.pending = undefined;
-        });
+      visits.pending = visit(node, visits);
     }
   }
 
@@ -78,4 +72,10 @@ export class AssertionCollector {
       ? { assertions, problems: [...malformed, ...unreadable], warnings: [] }
       : { assertions, problems: malformed, warnings: unreadable };
   }
+}
+
+async function visit(node: Node, visits: Visits): Promise<void> {
+  // A node that is paused or powered off is visited again later.
+  if (await setAssertionFilesAside(node, ++visits.count).catch(() => false)) visits.hasFiles = true;
+  visits.pending = undefined;
 }
