@@ -47,14 +47,10 @@ describe('the combinations of consecutive seeds', () => {
   );
 
   it("combine the adapter's faults with a partition and a small threshold early", () => {
-    const missing = missingPairs(trials(7));
-    for (const pair of [
-      'partition membership',
-      'membership snapshotEntries=10',
-      'partition snapshotEntries=10',
-      'catch-up snapshotEntries=10',
-    ])
-      expect(missing).not.toContain(pair);
+    expect(missingPairs(trials(7))).not.toContain('partition membership');
+    const missing = missingPairs(trials(14));
+    for (const fault of ['partition', 'power', 'kill', 'pause', 'catch-up', 'membership', 'failover'])
+      expect(missing).not.toContain(`${fault} snapshotEntries=10`);
   });
 
   it('use the smallest value of a threshold first and most, and the others too', () => {

@@ -184,7 +184,7 @@ function featuresOf(
   const settingWeight = (name: string, value: string): number => {
     const smallest = smallestOf(choices[name] ?? []);
     if (smallest === undefined) return 1;
-    return value === smallest ? 3 : 0.1;
+    return value === smallest ? 5 : 0.1;
   };
   return [
     { name: `workload ${workload.name}`, weight: workloadWeight(workload) },
