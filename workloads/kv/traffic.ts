@@ -38,6 +38,8 @@ const reopenShare = 0.3;
 const longWatchShare = 0.06;
 const maxLongWatchNanosPerWatcher = 3e9;
 const stallShare = 0.02;
+/** A watch on a future revision starts up to this far ahead, each order of magnitude equally often, so that some still wait after a fault. */
+const maxRevisionsAhead = 10_000;
 
 interface State {
   readonly observed: Observed;
@@ -141,7 +143,7 @@ function watchCall({ observed, count }: State, random: Random): Call {
     compacted + BigInt(Math.floor(random.next() * Math.max(0, Number(revision - compacted)))),
     compacted,
     compacted - BigInt(1 + random.integer(5)),
-    revision + BigInt(1 + random.integer(20)),
+    revision + BigInt(Math.floor(maxRevisionsAhead ** random.next())),
   ];
   const from = oneOf(starts, random);
   const options = {
