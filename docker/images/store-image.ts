@@ -5,7 +5,7 @@ import type { NodeSoftware } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { type ImageConfig, parseImageConfig } from '../../harness/core/images/image-config.ts';
 import { isImageArchive } from '../../harness/core/images/image-name.ts';
-import type { Engine } from '../engine/engine.ts';
+import { Engine } from '../engine/engine.ts';
 import { archiveDigest } from '../unpack/image-archive.ts';
 import { imageOnEngine, pullImage } from './base-image.ts';
 import { loadImage } from './copy-image.ts';
@@ -48,6 +48,19 @@ export async function ensureStoreImage(
     docker.getImage(id).inspect(),
   );
   return { name, id, config: parseImageConfig(Config ?? {}) };
+}
+
+/** Undefined if there is no engine, or it lacks the image. Pulls nothing. */
+export async function localImageConfig(name: string): Promise<ImageConfig | undefined> {
+  const openTimeoutMs = 3_000;
+  try {
+    const engine = await Engine.open(openTimeoutMs);
+    const found = await engine.find(`inspect the image ${name}`, (docker) => docker.getImage(name).inspect());
+    return found && parseImageConfig(found.Config ?? {});
+  } catch (error) {
+    if (error instanceof EnvironmentError) return undefined;
+    throw error;
+  }
 }
 
 async function findOrPull(engine: Engine, name: string, { note, signal }: Options): Promise<string> {

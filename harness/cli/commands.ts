@@ -64,7 +64,14 @@ export const initSyntax = {
       choice('client language', Object.keys(clientProcesses) as ClientLanguage[]),
       'javascript',
     ),
-    ci: choice('write a CI workflow (and no adapter, unless --object or --language is given)', ciServers),
+    image: {
+      ...text('write the adapter for this container image, such as my-store:1.4'),
+      placeholder: 'IMAGE',
+    },
+    ci: choice(
+      'write a CI workflow (and no adapter, unless --object, --language or --image is given)',
+      ciServers,
+    ),
     system: { ...text('with --ci: an existing adapter for the workflow to test'), placeholder: 'FILE' },
     force: toggle('overwrite existing files'),
   },
@@ -84,12 +91,7 @@ export const healSyntax = {
   flags: {
     ...runningOptions,
     out: testOptions.out,
-    env: choice('heal only one cluster, of this kind (kubernetes is experimental)', [
-      'compose',
-      'containers',
-      'ssh',
-      'kubernetes',
-    ]),
+    env: choice('heal only one cluster, of this kind', ['compose', 'containers', 'ssh', 'kubernetes']),
     'dry-run': toggle('show what would be healed, without changing anything'),
   },
 };
@@ -103,7 +105,7 @@ export const doctorSyntax = {
     yes: toggle('pull the base image without asking, if Docker does not have it'),
     json: toggle('print the results as one JSON object'),
     out: testOptions.out,
-    env: text('check a running cluster instead: compose, containers, ssh or kubernetes (experimental)'),
+    env: text('check a running cluster instead: compose, containers, ssh or kubernetes'),
   },
 };
 

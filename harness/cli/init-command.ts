@@ -4,8 +4,10 @@ import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { systems } from '../../cluster/systems/registry.ts';
+import { localImageConfig } from '../../docker/images/store-image.ts';
 import { configIn } from '../campaigns/gate/load-config.ts';
 import { UsageError } from '../core/errors.ts';
+import { isImageArchive, isImageName } from '../core/images/image-name.ts';
 import { scriptPath } from '../core/process/script-path.ts';
 import { unknownName } from '../core/unknown-name.ts';
 import type { ArgumentsOf } from '../plan/flags/parse-args.ts';
@@ -17,6 +19,7 @@ import { type ClientLanguage, type ClientProcess, clientProcesses } from '../tem
 import { configFile } from '../templates/config-file.ts';
 import { type CourseLab, courseLabs, labFiles } from '../templates/course-labs.ts';
 import { goExample, goExampleFiles } from '../templates/go-example.ts';
+import { imageMembers } from '../templates/image-start.ts';
 import { exampleNode, type FirstObjectName, firstObjects } from '../templates/objects.ts';
 import { inspectProject } from '../templates/project.ts';
 import { canPrompt, choose } from '../terminal/prompt.ts';
@@ -43,8 +46,14 @@ interface GeneratedFile {
 }
 
 export async function initCommand(args: InitArguments): Promise<number> {
-  const { name, ci, system, language, object, force } = args;
-  const isNewAdapter = language !== undefined || object !== undefined;
+  const { name, ci, system, language, object, image, force } = args;
+  const isNewAdapter = (language ?? object ?? image) !== undefined;
+  if (image !== undefined && !isImageName(image))
+    throw new UsageError(`--image: "${image}" is not an image name, such as my-store:1.4 or ./my-store.tar`);
+  if (image !== undefined && (name ?? system) !== undefined)
+    throw new UsageError(
+      `init: --image writes a new adapter; to run ${name ?? system} in that image, pass --image to "faultline test"`,
+    );
   if (isNewAdapter && (name ?? system) !== undefined)
     throw new UsageError(
       `init: --language and --object write a new adapter; remove them to use ${name ?? system}`,
@@ -71,18 +80,21 @@ async function initNamed(name: string, force: boolean): Promise<void> {
   return initDirectory({ name, files: goExampleFiles(), hint, ignored: `${name}/server`, force });
 }
 
-/** Writes an adapter that runs as it is, with its example node, its client and a config file. */
+/** Writes an adapter, its client and a config file. Without `--image`, it also writes an example node, so that it runs as is. */
 async function initAdapter(args: InitArguments): Promise<void> {
   const { object, language } = await choicesOf(args);
   const client: ClientProcess | undefined = clientProcesses[language];
-  const adapter = adapterFile(language, object);
+  const { image } = args;
+  const adapter = adapterFile(language, object, image && imageMembers(image, await localImageConfig(image)));
   const project = inspectProject(client === undefined ? [] : [language as Toolchain]);
+  const buildsImage = image !== undefined && !isImageArchive(image) && existsSync('Dockerfile');
+  const build = buildsImage ? `docker build --tag ${image} .` : project.build;
   const files: GeneratedFile[] = [
     adapter,
-    { path: 'example-node.mjs', text: exampleNode(object) },
+    ...(image === undefined ? [{ path: 'example-node.mjs', text: exampleNode(object) }] : []),
     ...(client === undefined ? [] : [client]),
-    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, object) },
-    ...(args.ci === undefined ? [] : [workflowFile(args.ci, project)]),
+    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, object, image && 'docker') },
+    ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build })]),
   ];
   const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);
   if (existing.length > 0 && !args.force)
@@ -94,6 +106,8 @@ async function initAdapter(args: InitArguments): Promise<void> {
   if (args.ci !== undefined && !project.listsFaultline) adviseInstallation();
   const problem = language === 'typescript' ? whyNoTypeScript(resolve(adapter.path)) : undefined;
   if (problem !== undefined) note(problem);
+  if (image !== undefined)
+    process.stdout.write(`First: edit start and the client calls in ${adapter.path}\n`);
   process.stdout.write(`Next: npx faultline test ${object} --system ./${adapter.path} --nodes 3\n`);
 }
 

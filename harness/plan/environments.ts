@@ -68,7 +68,7 @@ export const environments: readonly NamedEnvironment[] = [
   },
   {
     name: 'kubernetes',
-    about: '(experimental) pods that are already running, reached through your kubectl',
+    about: 'pods that are already running, reached through your kubectl',
     make: runningPods,
   },
 ];

@@ -14,9 +14,18 @@ export function imagesOf({ software }: Pick<System, 'software'>): readonly strin
 }
 
 /** The system that a saved config names; undefined for the default one. Throws UsageError. */
-export async function systemOfConfig({ system, image }: SavedConfig): Promise<System | undefined> {
+export async function systemOfConfig({
+  system,
+  image,
+}: Pick<SavedConfig, 'system' | 'image'>): Promise<System | undefined> {
   if (isSystemFile(system)) return systemFromFile(system, 'sim', {}, image);
   return image === undefined ? undefined : systemNamed(system ?? '')?.make({ image });
+}
+
+/** Whether the nodes would run the store's own image. False if the adapter is invalid, which planning reports. */
+export async function hasImage(config: Pick<SavedConfig, 'system' | 'image'>): Promise<boolean> {
+  const system = await systemOfConfig(config).catch(() => undefined);
+  return config.image !== undefined || imagesOf(system ?? {}).length > 0;
 }
 
 /** An image runs in Docker by default. */

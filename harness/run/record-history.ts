@@ -258,7 +258,8 @@ async function operate(running: Running): Promise<InterpreterReport> {
         return plan.system.openClient(node, signal, plan.workload.object);
       },
       nemesis: plan.waitForResume ? resumingLate(nemesis, time) : nemesis,
-      nemesisTimeoutMs: INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0),
+      nemesisTimeoutMs:
+        INTERPRETER_MS + (plan.recovery?.timeoutMs ?? 0) + (environment.maxRestartDelayMs ?? 0),
       clock,
       timers: time.timers,
       measureLag: () => time.measureLag(),
@@ -344,7 +345,13 @@ function makeNemesis(
     return makeFault(name, { ...context, ...(targets && { targets }) });
   });
   const parts = [...faults, awaitLeader(context, plan.leaderMs), ...(recovery ? [recovery] : [])];
-  return { faults, nemesis: composeNemesis(parts, { timer: time, timeoutMs: NEMESIS_MS }) };
+  return {
+    faults,
+    nemesis: composeNemesis(parts, {
+      timer: time,
+      timeoutMs: NEMESIS_MS + (environment.maxRestartDelayMs ?? 0),
+    }),
+  };
 }
 
 async function restore(nemesis: Nemesis, state: RunState): Promise<void> {

@@ -30,24 +30,35 @@ const definite = `  // After an error, an operation may still have taken effect,
   definite: [503],
 `;
 
+const noDefinite = `  // After an error, an operation may still have taken effect, so its outcome is
+  // unknown (info). List only the errors that guarantee it did not (fail).
+  definite: [],
+`;
+
 export function adapterFile(
   language: ClientLanguage,
   object: FirstObjectName,
+  /** Replaces the members that start the example node. */
+  startMembers?: string,
 ): { readonly path: string; readonly text: string } {
   const client: ClientProcess | undefined = clientProcesses[language];
   const isTyped = language === 'typescript';
   const calls = Object.keys(firstObjects[object].calls);
   const members =
     client === undefined
-      ? [object === 'register' ? registerFunctions : objectFunctions(object, calls), definite]
+      ? [
+          object === 'register' ? registerFunctions : objectFunctions(object, calls),
+          startMembers === undefined ? definite : noDefinite,
+        ]
       : [clientCommand(client, object, calls)];
+  const exampleStart = isTyped ? start.replace('nodes[0]', 'nodes[0]!') : start;
   // The extension .mts is an ES module in any project.
   const path = isTyped ? 'store.mts' : 'store.mjs';
   const text = `// ${path}
 ${isTyped ? "import type { Store } from 'faultline';\n\n" : ''}${client?.build ?? ''}export default {
   name: 'my-store',
 
-${[isTyped ? start.replace('nodes[0]', 'nodes[0]!') : start, ...members].join('\n')}}${isTyped ? ' satisfies Store' : ''};
+${[startMembers ?? exampleStart, ...members].join('\n')}}${isTyped ? ' satisfies Store' : ''};
 ${client === undefined ? requestFunction(isTyped) : ''}`;
   return { path, text };
 }

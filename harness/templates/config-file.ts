@@ -1,7 +1,7 @@
 // The config file that `faultline init` writes.
 
 /** `system`: the path of an adapter. The file imports nothing, so that it also works in projects without npm packages. */
-export function configFile(system: string | undefined, workload = 'register'): string {
+export function configFile(system: string | undefined, workload = 'register', environment = 'local'): string {
   const tested =
     system === undefined
       ? `    // The built-in register. To test your own system, set system: './store.mjs', environment: 'local'
@@ -11,7 +11,7 @@ export function configFile(system: string | undefined, workload = 'register'): s
       : `    store: {
       workload: '${workload}',
       system: ${JSON.stringify(system)},
-      environment: 'local',`;
+      environment: '${environment}',`;
   return `/** @type {import('faultline').GateConfig} */
 export default {
   tests: {

@@ -24,6 +24,7 @@ export interface FuzzOptions {
   readonly consistency?: string | undefined;
   readonly allow?: string | undefined;
   readonly mutant?: string | undefined;
+  readonly image?: string | undefined;
   readonly 'base-image'?: string | undefined;
   readonly 'trial-cpu'?: string | undefined;
   readonly 'min-trials'?: number | undefined;

@@ -31,7 +31,16 @@ export interface CampaignRun {
   readonly onTrial?: (line: TrialLine) => void;
 }
 
-const storeFlags = ['workload', 'nemesis', 'nodes', 'settings', 'consistency', 'allow', 'trial-cpu'] as const;
+const storeFlags = [
+  'workload',
+  'nemesis',
+  'nodes',
+  'settings',
+  'consistency',
+  'allow',
+  'image',
+  'trial-cpu',
+] as const;
 
 /** Throws UsageError. */
 export async function prepareCampaign(

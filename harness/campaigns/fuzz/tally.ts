@@ -31,6 +31,7 @@ function exercisedBy(line: TrialLine): Record<string, readonly (readonly [string
     faults: faults.map((name) => [name, !unusedFaults.includes(name)]),
     workloads: workload === undefined ? [] : [[workload, true]],
     settings: settings.map((name) => [name, true]),
+    images: line.image === undefined ? [] : [[line.image, true]],
     assertions: Object.entries(coverage),
   };
 }

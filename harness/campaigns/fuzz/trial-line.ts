@@ -62,6 +62,8 @@ export const trialLineShape = v.object({
   /** When it ended, counted from the start of the campaign. */
   atMs: optional(v.number()),
   workload: optional(v.string()),
+  /** The name and ID of the container image that its nodes ran. */
+  image: optional(v.string()),
   faults: optional(v.pipe(v.array(v.string()), v.readonly())),
   /** Those of `faults` that never took effect, for example because the trial ended early. */
   unusedFaults: optional(v.pipe(v.array(v.string()), v.readonly())),

@@ -63,7 +63,7 @@ export function concludeGate(gate: Gate, today: string): GateVerdict {
   const missing = [
     ...missingNames('workload', policy.requiredWorkloads, tests, ({ workload }) => [workload], campaign),
     ...missingNames('fault', policy.requiredFaults, tests, ({ faults }) => faults, campaign),
-    ...missingImage(policy.image, tests),
+    ...missingImage(policy.image, tests, campaign),
   ];
   const part = shard && `part ${shard.index} of ${shard.count}`;
   const states = new Set(tests.map(({ state }) => state));
@@ -188,13 +188,18 @@ export function hasVerdict({ state }: TestOutcome): boolean {
 }
 
 /** The Docker images that were tested, with their IDs. */
-export function imagesOf(tests: readonly TestOutcome[]): readonly string[] {
-  return [...new Set(tests.flatMap(({ attempt }) => attempt?.image ?? []))];
+export function imagesOf(tests: readonly TestOutcome[], campaign: Campaign | undefined): readonly string[] {
+  const fuzzed = Object.keys(campaign?.exercised['images'] ?? {});
+  return [...new Set([...tests.flatMap(({ attempt }) => attempt?.image ?? []), ...fuzzed])];
 }
 
-export function missingImage(released: string | undefined, tests: readonly TestOutcome[]): readonly string[] {
+export function missingImage(
+  released: string | undefined,
+  tests: readonly TestOutcome[],
+  campaign: Campaign | undefined,
+): readonly string[] {
   if (released === undefined) return [];
-  const tested = imagesOf(tests);
+  const tested = imagesOf(tests, campaign);
   const others = tested.filter((image) => !image.includes(`sha256:${released.replace(/^sha256:/, '')}`));
   if (tested.length > 0 && others.length === 0) return [];
   return [`a test of the image ${released}${others.length === 0 ? '' : ` instead of ${others.join(', ')}`}`];

@@ -12,7 +12,7 @@ import { systemFromHere } from './system-from-here.ts';
 
 /** The options of `faultline fuzz`. */
 export interface FuzzConfig
-  extends Pick<GateTest, 'settings' | 'consistency' | 'allow' | 'mutant' | 'baseImage'> {
+  extends Pick<GateTest, 'settings' | 'consistency' | 'allow' | 'mutant' | 'image' | 'baseImage'> {
   /** How long to run, such as `5m`. */
   readonly for?: string;
   /** With fewer trials that reach a verdict, the gate is unknown. */
@@ -52,6 +52,7 @@ export const fuzzShape = {
   consistency: testConfigShape.consistency,
   allow: testConfigShape.allow,
   mutant: testConfigShape.mutant,
+  image: testConfigShape.image,
   baseImage: testConfigShape.baseImage,
 } as const satisfies Record<keyof FuzzConfig, readonly Kind[]>;
 
@@ -70,11 +71,12 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
   const inherited = defined({
     consistency: test?.consistency,
     allow: test?.allow,
+    image: test?.image,
     nodes: test?.nodes === 1 ? 1 : undefined,
   });
   const fuzz: FuzzConfig = { ...inherited, ...config.fuzz };
-  const { settings, consistency, allow, mutant, baseImage } = fuzz;
-  const flags = flagsFromConfig(defined({ settings, consistency, allow, mutant, baseImage }));
+  const { settings, consistency, allow, mutant, image, baseImage } = fuzz;
+  const flags = flagsFromConfig(defined({ settings, consistency, allow, mutant, image, baseImage }));
   return {
     ...(flags as FuzzOptions),
     for: fuzz.for,

@@ -6,6 +6,7 @@ import { defined } from '../../core/defined.ts';
 import { traitsOf } from '../../core/environment-traits.ts';
 import { whyNoSimulator } from '../../environments/simulator/launch.ts';
 import { flagsToArgv } from '../../plan/flags/flag-values.ts';
+import { hasImage } from '../../plan/system-image.ts';
 import { isSystemFile } from '../../plan/user-files/system-file.ts';
 import { campaignKind } from '../fuzz/campaign-directory.ts';
 import { defaultCorpus, type FuzzOptions } from '../fuzz/fuzz-plan.ts';
@@ -18,14 +19,19 @@ export function campaignDirectoryOf(gateDirectory: string): string {
 export async function simulatorFallback(
   system: string | undefined,
   environment = 'sim',
+  image?: string,
 ): Promise<{ readonly environment: string; readonly reason: string } | undefined> {
   if (system === undefined || !traitsOf(environment).isDeterministic || systemNamed(system)?.isOurs === true)
     return undefined;
-  const reason = await whyNoSimulator();
+  const runsImage = await hasImage(defined({ system, image }));
+  const reason = await whyNoSimulator({ runsImage });
   // Bundled third-party systems need a machine for each node.
   return reason === undefined
     ? undefined
-    : { environment: isSystemFile(system) ? 'local' : 'docker', reason: reason.split('; ')[0] ?? reason };
+    : {
+        environment: isSystemFile(system) && !runsImage ? 'local' : 'docker',
+        reason: reason.split('; ')[0] ?? reason,
+      };
 }
 
 /** The command that runs the campaign alone, without `faultline`. */
@@ -43,6 +49,11 @@ export function externalArgv({
   corpus,
   ...options
 }: FuzzOptions): readonly string[] {
-  const [, ...flags] = campaignArgv({ system, corpus, 'base-image': options['base-image'] });
+  const [, ...flags] = campaignArgv({
+    system,
+    corpus,
+    image: options.image,
+    'base-image': options['base-image'],
+  });
   return ['test', workload, ...flags];
 }

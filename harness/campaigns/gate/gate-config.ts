@@ -141,9 +141,14 @@ function refuseUnknownNames(
   if (wrong !== undefined) throw unknownName(where, wrong, allowed);
 }
 
+/** Whether the text is a full or short Docker image ID, rather than a name. */
+export function isImageId(image: string): boolean {
+  return /^(?:sha256:)?[0-9a-f]{12,64}$/.test(image);
+}
+
 /** Throws UsageError unless `image` is a full or short Docker image ID. */
-export function refuseWrongImage(where: string, image: string): void {
-  if (/^(?:sha256:)?[0-9a-f]{12,64}$/.test(image)) return;
+function refuseWrongImage(where: string, image: string): void {
+  if (isImageId(image)) return;
   throw new UsageError(
     `${where}: ${JSON.stringify(image)}; allowed: an ID, as printed by: docker image inspect -f '{{.Id}}' NAME`,
   );

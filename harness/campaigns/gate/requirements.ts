@@ -56,7 +56,7 @@ export function requirementsOf(
       ),
     ),
     ...thresholds(policy, tests),
-    ...(image === undefined ? [] : [imageRequirement(image, tests)]),
+    ...(image === undefined ? [] : [imageRequirement(image, tests, campaign)]),
     ...expectedViolations.map((entry) => exception(entry, tests, campaign)),
   ];
   const order = ['not met', 'not checked', 'met'];
@@ -109,11 +109,11 @@ function thresholds(
   ].flat();
 }
 
-function imageRequirement(image: string, tests: readonly TestOutcome[]): Requirement {
+function imageRequirement(image: string, tests: readonly TestOutcome[], campaign?: Campaign): Requirement {
   return {
     text: `Only the image ${image} is tested`,
-    status: missingImage(image, tests).length === 0 ? 'met' : 'not met',
-    evidence: `tested: ${imagesOf(tests).join(', ') || 'no image'}`,
+    status: missingImage(image, tests, campaign).length === 0 ? 'met' : 'not met',
+    evidence: `tested: ${imagesOf(tests, campaign).join(', ') || 'no image'}`,
   };
 }
 

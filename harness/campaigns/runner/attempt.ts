@@ -56,7 +56,6 @@ const MAX_VIOLATIONS = 200;
 /** `folder` is the run directory, relative to the campaign's directory. */
 export function attemptOf(resultsJson: string, directory: string, ms: number): Attempt {
   const { verdict, sentence, advice, result, versions, availability } = JSON.parse(resultsJson) as Results;
-  const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
   return {
     conclusion: verdict,
     sentence,
@@ -67,9 +66,15 @@ export function attemptOf(resultsJson: string, directory: string, ms: number): A
       advice: advice?.[0],
       availability: availability?.answered,
       recoveryMs: availability?.longestRecoveryMs,
-      image: images.length === 0 ? undefined : images.join(' on '),
+      image: testedImage(versions),
     }),
   };
+}
+
+/** The name and ID of the image that a run's nodes ran, and of the one on which it was built. */
+export function testedImage(versions: Results['versions']): string | undefined {
+  const images = [versions.image, versions['base image']].filter((image) => image !== undefined);
+  return images.length === 0 ? undefined : images.join(' on ');
 }
 
 export function failedAttempt(why: string, ms: number): Attempt {

@@ -24,7 +24,7 @@ export async function findCluster(
 ): Promise<{ readonly provider: EnvironmentProvider; readonly nodes: readonly NodeName[] }> {
   if (!isOfRunningNodes(flags.env))
     throw new UsageError(
-      `--env ${flags.env}: this command needs a running cluster; use ${runningEnvironments.join(', ')} (kubernetes is experimental)`,
+      `--env ${flags.env}: this command needs a running cluster; use ${runningEnvironments.join(', ')}`,
     );
   const { nodes = [], ...config } = await withRunningNodes({ ...configOf(flags), nemesis: faults });
   return { provider: environmentOf(config, 0), nodes: typeof nodes === 'number' ? [] : nodes };

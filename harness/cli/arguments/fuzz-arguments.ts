@@ -18,6 +18,7 @@ export const fuzzSyntax = {
       conflicts: ['mutant'],
     },
     env: text('where trials run: sim, or in real time with local or docker [default: sim]'),
+    image: testOptions.image,
     'base-image': testOptions['base-image'],
     'min-trials': number('with fewer trials that reach a verdict, the campaign is unknown [default: 1]'),
     workload: text('with --system: the workload [default: all that the system supports]'),

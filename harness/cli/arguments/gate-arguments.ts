@@ -1,5 +1,6 @@
 // The arguments of `faultline gate`: the `faultline test` flags, some with several values, and the flags that control the gate.
 
+import { isImageId } from '../../campaigns/gate/gate-config.ts';
 import { type Flags, type Matrix, parseSeeds } from '../../campaigns/gate/matrix.ts';
 import { parseShard, type Shard } from '../../campaigns/runner/shard.ts';
 import { UsageError } from '../../core/errors.ts';
@@ -22,7 +23,9 @@ const matrixFlags = {
   ),
   env: text('comma-separated environments, as for "test" [default: local]'),
   system: text('comma-separated systems or adapters [default: register]'),
-  image: text('ID of the Docker image to release; the gate is valid only if no other image was tested'),
+  image: text(
+    'container image to test; or an image ID, and the gate is valid only if no other image was tested',
+  ),
 };
 
 const gate = {
@@ -153,9 +156,11 @@ export function withFlags(matrix: Matrix, args: GateArguments): Matrix {
 
 export function givenFlags(args: Readonly<Record<string, unknown>>): Flags {
   return Object.fromEntries(
-    Object.keys(forwardedOptions).flatMap((name) => {
+    [...Object.keys(forwardedOptions), 'image'].flatMap((name) => {
       const value = args[name];
-      return value === undefined ? [] : [[name, value as string | number | boolean]];
+      // An image ID is a requirement of the gate, not a setting of its tests.
+      const isPolicy = name === 'image' && isImageId(String(value));
+      return value === undefined || isPolicy ? [] : [[name, value as string | number | boolean]];
     }),
   );
 }

@@ -16,7 +16,7 @@ import { type GateArguments, givenFlags } from './gate-arguments.ts';
 import type { LoadedConfig } from './plan-gate.ts';
 import { faultSetSeparator } from './prepare-arguments.ts';
 
-const forwarded = ['settings', 'consistency', 'allow', 'mutant', 'base-image'];
+const forwarded = ['settings', 'consistency', 'allow', 'mutant', 'image', 'base-image'];
 /** The test flags that also apply to the campaign. */
 export const campaignFlags: readonly string[] = ['system', 'env', 'seeds', 'nemesis', 'nodes', ...forwarded];
 

@@ -16,7 +16,7 @@ export const injectSyntax = {
   },
   flags: {
     for: text('how long the fault lasts [default: until Ctrl-C]'),
-    env: text('where the cluster runs: compose, containers, ssh or kubernetes (experimental)', 'compose'),
+    env: text('where the cluster runs: compose, containers, ssh or kubernetes', 'compose'),
     ...runningOptions,
     yes: testOptions.yes,
     'dry-run': testOptions['dry-run'],

@@ -10,7 +10,7 @@ import {
 } from '../../campaigns/gate/findings/findings-directory.ts';
 import { type Gate, gateFormat, type TestCase } from '../../campaigns/gate/gate.ts';
 import { simulatorFallback } from '../../campaigns/gate/gate-campaign.ts';
-import { type GateConfig, matrixOf, policyOf, refuseWrongImage } from '../../campaigns/gate/gate-config.ts';
+import { type GateConfig, isImageId, matrixOf, policyOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import type { Matrix } from '../../campaigns/gate/matrix.ts';
 import { planTests } from '../../campaigns/gate/plan-tests.ts';
@@ -18,7 +18,9 @@ import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { defined } from '../../core/defined.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
+import type { SavedConfig } from '../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../plan/faults/saved-finding.ts';
+import { hasImage } from '../../plan/system-image.ts';
 import {
   defaultMatrix,
   type GateArguments,
@@ -45,11 +47,10 @@ export async function loadNearestConfig(given: string | undefined): Promise<Load
 export async function planGate(args: GateArguments, { rounds, shard }: GateSettings): Promise<Gate> {
   const findings = await readFindings(findingsDirectory(process.cwd()));
   const loaded = await loadNearestConfig(args.config);
-  const { image } = args;
-  if (image !== undefined) refuseWrongImage('--image', image);
+  const [image, imageName] = isImageId(args.image ?? '') ? [args.image] : [undefined, args.image];
   const notes: string[] = [];
   let fuzz = gateFuzzOptions(args, loaded);
-  const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.env));
+  const fallback = fuzz && (await simulatorFallback(fuzz.system, fuzz.env, fuzz.image));
   if (fallback !== undefined) {
     fuzz = defined({ ...fuzz, env: fallback.environment, 'trial-cpu': undefined });
     notes.push(`fuzzing runs in real time (--env ${fallback.environment}), because ${fallback.reason}`);
@@ -59,11 +60,13 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
     isFuzzing: fuzz !== undefined,
   });
   const seeded = withDrawnSeeds(
-    matrices.map((matrix) => withFlags(matrix, args)),
+    await Promise.all(
+      matrices.map((matrix) => withDefaultEnvironment(withFlags(matrix, args), args, loaded)),
+    ),
     shard !== undefined,
   );
   const tests: TestCase[] = [];
-  for (const finding of findings) tests.push(...(await testsOfSaved(finding, notes)));
+  for (const finding of findings) tests.push(...(await testsOfSaved(finding, imageName, notes)));
   tests.push(...(await planTests(seeded, rounds)));
   if (shard !== undefined && fuzz === undefined && shard.count > tests.length)
     throw new UsageError(
@@ -82,17 +85,37 @@ export async function planGate(args: GateArguments, { rounds, shard }: GateSetti
   };
 }
 
-/** Adds a note if a simulated finding has to run in real time. */
-async function testsOfSaved(saved: NamedFinding, notes: string[]): Promise<readonly TestCase[]> {
-  const { system, environment = 'local' } = 'trial' in saved.finding ? {} : configOfFinding(saved.finding);
-  const fallback = await simulatorFallback(system, environment);
-  if (fallback === undefined) return testsOfFinding(saved);
+/** A store with its own image runs in Docker, unless an environment is named. */
+async function withDefaultEnvironment(
+  matrix: Matrix,
+  { env }: GateArguments,
+  loaded: LoadedConfig | undefined,
+): Promise<Matrix> {
+  if ((env ?? loaded?.config.tests[matrix.test ?? '']?.environment) !== undefined) return matrix;
+  const image = matrix.flags['image'] === undefined ? undefined : String(matrix.flags['image']);
+  const systems = matrix.axes.system ?? ['register'];
+  const withImage = await Promise.all(systems.map((system) => hasImage(defined({ system, image }))));
+  return withImage.includes(false) ? matrix : { ...matrix, axes: { ...matrix.axes, env: ['docker'] } };
+}
+
+/** `image` replaces the one that the finding was saved with. Adds a note if a simulated finding has to run in real time. */
+async function testsOfSaved(
+  saved: NamedFinding,
+  image: string | undefined,
+  notes: string[],
+): Promise<readonly TestCase[]> {
+  const config: Partial<SavedConfig> = 'trial' in saved.finding ? {} : configOfFinding(saved.finding);
+  const { system, environment = 'local' } = config;
+  // The built-in register, which has no `system`, takes no image.
+  const overrides = defined({ image: system && image });
+  const fallback = await simulatorFallback(system, environment, image ?? config.image);
+  if (fallback === undefined) return testsOfFinding(saved, overrides);
   notes.push(
     `the finding ${saved.name} runs in real time (--env ${fallback.environment}), because ${fallback.reason}`,
   );
   // Its rate was measured in the simulator.
   const { reproduced: _, ...finding } = { reproduced: undefined, ...saved.finding };
-  return testsOfFinding({ ...saved, finding }, fallback.environment);
+  return testsOfFinding({ ...saved, finding }, { ...overrides, environment: fallback.environment });
 }
 
 /** Draws one seed for all matrices with random seeds, and prints how to repeat the gate. Throws UsageError. */

@@ -26,7 +26,7 @@ describe.skipIf(prefix === undefined)('a Kubernetes cluster', { timeout: 1_200_0
   const pods = (image = cluster.images.etcd) =>
     `--env kubernetes --context tester --selector app=etcd --base-image ${image}`;
   const test = (flags: string, image?: string) =>
-    cluster.faultline(`test register --system etcd --rate 10 --concurrency 3 --yes ${pods(image)} ${flags}`);
+    cluster.faultline(`test register --system etcd --rate 10 --yes ${pods(image)} ${flags}`);
 
   async function expectRefusal(reason: RegExp): Promise<void> {
     for (const { exitCode, all } of [await test('--dry-run'), await cluster.faultline(`doctor ${pods()}`)]) {

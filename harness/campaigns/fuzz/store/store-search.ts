@@ -47,6 +47,7 @@ export async function storeSearch(args: SearchOptions): Promise<StoreSearch> {
       consistency: args.consistency,
       allow: args.allow,
       mutant: args.mutant,
+      image: args.image,
       'base-image': args['base-image'],
     }),
     ...(system.syncsLater === true && { syncsLater: true }),

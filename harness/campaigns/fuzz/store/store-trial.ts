@@ -1,6 +1,6 @@
 // One trial of a store: runs its test in a temporary directory, and turns the run into the trial's line.
 
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { faultCalls } from '../../../../checkers/faults/fault-spans.ts';
@@ -14,7 +14,7 @@ import { readSavedAssertions } from '../../../run/run-directory/read-run.ts';
 import { makeRunDirectory, openRunDirectory } from '../../../run/run-directory/run-directory.ts';
 import { countInvocations } from '../../../run/run-state.ts';
 import type { TestPlan } from '../../../run/test-plan.ts';
-import { onePerSignature, violationsOf } from '../../runner/attempt.ts';
+import { onePerSignature, testedImage, violationsOf } from '../../runner/attempt.ts';
 import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
@@ -64,6 +64,7 @@ export async function runStoreTrial(
       events,
       isUnknown: false,
       ...(await coverageOf(directory)),
+      ...defined({ image: await imageOf(directory) }),
     };
     if (execution.isValid) return { line, ...removal };
     const run = await checkSimulation(directory, plan);
@@ -125,6 +126,14 @@ function missedMutant({ plan, result, verdict }: TestRun): boolean {
     result.validity === 'valid' &&
     !verdict.partial
   );
+}
+
+async function imageOf(directory: string): Promise<string | undefined> {
+  const { versions } = JSON.parse(await readFile(join(directory, 'run.json'), 'utf8')) as Pick<
+    TestRun,
+    'versions'
+  >;
+  return testedImage(versions);
 }
 
 async function coverageOf(directory: string): Promise<Pick<TrialLine, 'coverage'>> {

@@ -3,7 +3,7 @@
 
 import { dirname, relative } from 'node:path';
 import { defined } from '../../../core/defined.ts';
-import { without } from '../../../plan/config/saved-config.ts';
+import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
 import { configOfFinding } from '../../../plan/faults/saved-finding.ts';
 import { toArgv } from '../../../plan/flags/config-command.ts';
 import { planConfig } from '../../../plan/plan-config.ts';
@@ -14,16 +14,16 @@ import { testCaseWithSeed } from '../repeated-test.ts';
 import { configFromHere } from '../system-from-here.ts';
 import type { NamedFinding } from './findings-directory.ts';
 
-/** `environment` replaces the finding's own. Throws UsageError if the finding's test can no longer run. */
+/** `overrides` replace the finding's own settings. Throws UsageError if the finding's test can no longer run. */
 export async function testsOfFinding(
   { name, path, finding }: NamedFinding,
-  environment?: string,
+  overrides: Pick<SavedConfig, 'environment' | 'image'> = {},
 ): Promise<readonly TestCase[]> {
   if ('trial' in finding) return [testOfTrial(name, path, finding)];
   const test = configFromHere(configOfFinding(finding), dirname(dirname(path)));
   const config = {
     ...without(test, 'seed'),
-    ...defined({ environment }),
+    ...overrides,
     faults: relative(process.cwd(), path),
   };
   const { plan } = await planConfig(config);

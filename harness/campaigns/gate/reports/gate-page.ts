@@ -89,7 +89,7 @@ function banner(gate: Gate, { tests, conclusion, part, sentence, findings, notes
   const look = conclusionLooks[conclusion];
   const attempts = Object.values(gate.results).flatMap((result) => result.attempts);
   const retries = tests.reduce((sum, each) => sum + each.retries, 0);
-  const images = imagesOf(tests);
+  const images = imagesOf(tests, gate.campaign);
   return html`<header class="banner ${look.tone}">
 <p class="eyebrow">Faultline · ${gate.isRepetition === true ? 'repeated test' : 'gate'} · ${momentOfDay(gate.startedAt)}${part === undefined ? '' : ` · ${part}`}</p>
 ${verdictHeading(conclusion, sentence)}

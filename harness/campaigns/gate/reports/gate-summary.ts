@@ -19,7 +19,7 @@ const maxShownTests = 20;
 export function gateSummary(verdict: GateVerdict, directory = '.'): string {
   const { conclusion, sentence, tests, findings, notes, policy, campaign } = verdict;
   const troubled = troubledTests(tests);
-  const images = imagesOf(tests);
+  const images = imagesOf(tests, campaign);
   const rows = testGroups(tests).map(
     ({ texts: [title, ...others] }) => `| ${[escapedMarkdown(title), ...others].join(' | ')} |`,
   );
