@@ -3,12 +3,56 @@
 import { nearestWord } from '../../harness/core/nearest-word.ts';
 import type { Store } from './adapter.ts';
 
-const fields: readonly string[] =
-  `name ports usualPorts packages dockerfile versions canDowngrade settings version dataFiles syncsLater
-  usualFaults neverLogged logFiles files setUp join start prepare prepareLeader isComplete faults leads
-  status leave rejoin finishRejoin members transferLeadership takeSnapshot logEnd connect disconnect
-  answeredBy client clientsFollowLeader definite read write cas objects image context finishJoin
-  alwaysReconnect leaderless`.split(/\s+/);
+/** An object, so that the compiler notices a field that is missing here. */
+const knownFields: Readonly<Record<keyof Store, true>> = {
+  name: true,
+  ports: true,
+  usualPorts: true,
+  packages: true,
+  image: true,
+  dockerfile: true,
+  context: true,
+  versions: true,
+  canDowngrade: true,
+  settings: true,
+  version: true,
+  dataFiles: true,
+  syncsLater: true,
+  leaderless: true,
+  usualFaults: true,
+  neverLogged: true,
+  logFiles: true,
+  files: true,
+  setUp: true,
+  join: true,
+  start: true,
+  prepare: true,
+  finishJoin: true,
+  prepareLeader: true,
+  isComplete: true,
+  faults: true,
+  leads: true,
+  status: true,
+  leave: true,
+  rejoin: true,
+  finishRejoin: true,
+  members: true,
+  transferLeadership: true,
+  takeSnapshot: true,
+  logEnd: true,
+  connect: true,
+  disconnect: true,
+  alwaysReconnect: true,
+  answeredBy: true,
+  client: true,
+  clientsFollowLeader: true,
+  definite: true,
+  read: true,
+  write: true,
+  cas: true,
+  objects: true,
+};
+const fields: readonly string[] = Object.keys(knownFields);
 
 /** Names that other tools use for an adapter's fields. */
 const synonyms: Readonly<Record<string, keyof Store>> = {

@@ -82,11 +82,17 @@ export class BuildProgress {
     const reason = this.#lastLine || this.#error || 'the engine gave no reason';
     const advice = this.#missesNetwork
       ? `; the build cannot reach the Debian package mirror: ${whatElse}`
-      : '';
+      : imageAdvice(reason);
     throw new EnvironmentError(
       `could not build the image ${name}: ${this.#step} failed: ${reason.replaceAll(/\s+/g, ' ').trim()}${advice}`,
     );
   }
+}
+
+/** A base image that lacks root, a shell or Node.js is probably the store's own. */
+function imageAdvice(reason: string): string {
+  const isBare = /unable to find user root|\/bin\/sh.*no such file|base image has no node/.test(reason);
+  return isBare ? "; to run your store's own image, pass it with --image instead of --base-image" : '';
 }
 
 /** A step may be a whole script, with its lines joined. */

@@ -94,6 +94,7 @@ export function dimensionsOf({ exercised }: Campaign): readonly Dimension[] {
 
 /** `faults: 5 of 7 exercised; never: clock, reset`. */
 export function dimensionText({ name, exercised, never }: Dimension): string {
+  if (name === 'images') return `image: ${[...exercised.map(([image]) => image), ...never].join(', ')}`;
   const maxNamed = 10;
   const more = never.length > maxNamed ? ` and ${never.length - maxNamed} more` : '';
   const missing = never.length === 0 ? '' : `; never: ${never.slice(0, maxNamed).join(', ')}${more}`;
