@@ -42,7 +42,7 @@ export function explainDeadEnd(
     blocked === undefined || call === undefined || last?.id === -1 || call.id === -1
       ? []
       : [
-          `the search got furthest with an order in which operation ${call.id} would ${last === undefined ? `come before any write to ${blocked.key}` : `follow operation ${last.id} on ${blocked.key}`}`,
+          `the search got furthest with an order in which operation ${call.id} would ${last === undefined ? `find ${blocked.key} absent` : `follow operation ${last.id} on ${blocked.key}`}`,
         ];
   const finding: Finding = {
     shape: 'other',

@@ -4,7 +4,7 @@ import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Configuration, Mark, Move } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
 import type { Moves } from './moves.ts';
-import type { Access, Step } from './steps.ts';
+import type { Access, Key, Step } from './steps.ts';
 
 /** Where the search got furthest. */
 export interface DeadEnd {
@@ -24,25 +24,52 @@ interface Choice {
   readonly mark: Mark;
   readonly moves: readonly Move[];
   tried: number;
+  /** The keys on which the moves that were tried have failed. */
+  blamed: ReadonlySet<Key>;
 }
 
-const bytesPerFailure = 100;
+const bytesPerFailure = 150;
+/** How many steps to search for the delete that made a key absent. */
+const maxLookBack = 500;
 
-/** Leaves the order in `at.trail` if it finds one. `patience`: the number of moves without progress after which it stalls. */
+const noKeys: ReadonlySet<Key> = new Set();
+
+export interface Effort {
+  /** The number of moves without progress after which the search stalls. */
+  readonly patience: number;
+  /**
+   * Whether to reconsider only the choices that concern the key of a dead end. That avoids trying every combination of the choices on
+   * other keys, but may miss an order.
+   */
+  readonly jumpsBack: boolean;
+  readonly budget: Budget;
+}
+
+/** Leaves the order in `at.trail` if it finds one. */
 export function depthFirst(
   at: Configuration,
   moves: Moves,
   transitions: KeyTransitions,
-  patience: number,
-  budget: Budget,
+  { patience, jumpsBack, budget }: Effort,
 ): Outcome {
   const choices: Choice[] = [];
-  /** By the position of the urgent step: the configurations from which no order exists. */
-  const failed = new Map<number, Set<string>>();
+  /** By the position of the urgent step, and by fingerprint: the configurations from which no order exists, with the keys to blame. */
+  const failed = new Map<number, Map<string, ReadonlySet<Key>>>();
   let failures = 0;
-  const fail = (): void => {
-    failed.set(at.urgent, (failed.get(at.urgent) ?? new Set<string>()).add(at.fingerprint()));
-    failures++;
+  const backtrack = (keys: ReadonlySet<Key>): Move | undefined => {
+    let blamed = keys;
+    for (let choice = choices.at(-1); choice !== undefined; choices.pop(), choice = choices.at(-1)) {
+      if (jumpsBack && !choice.moves.some((move) => touches(move, blamed))) continue;
+      at.undo(choice.mark);
+      if (jumpsBack) blamed = choice.blamed = new Set([...choice.blamed, ...blamed]);
+      while (choice.tried < choice.moves.length) {
+        const move = choice.moves[choice.tried++] as Move;
+        if (!jumpsBack || touches(move, blamed) || servesList(move, blamed, at, transitions)) return move;
+      }
+      failed.set(at.urgent, (failed.get(at.urgent) ?? new Map()).set(at.fingerprint(), blamed));
+      failures++;
+    }
+    return undefined;
   };
   let furthest = { urgent: -1, stamped: -1, work: 0, deadEnd: undefined as DeadEnd | undefined };
   for (let work = 0; ; work++) {
@@ -50,32 +77,59 @@ export function depthFirst(
     if (at.isComplete) return { kind: 'found' };
     const cause = work % 1024 === 0 ? budget.giveUp(failures * bytesPerFailure) : undefined;
     if (cause !== undefined) return { kind: 'gave-up', cause };
-    const hasFailed = failed.get(at.urgent)?.has(at.fingerprint()) === true;
-    const possible = hasFailed ? [] : moves.list();
+    const blamed = failed.get(at.urgent)?.get(at.fingerprint());
+    const possible = blamed === undefined ? moves.list() : [];
     let move = possible[0];
-    if (possible.length > 1) choices.push({ mark: at.mark(), moves: possible, tried: 1 });
+    if (possible.length > 1) choices.push({ mark: at.mark(), moves: possible, tried: 1, blamed: noKeys });
     if (move === undefined) {
       const { urgent, stamped } = at;
       if (urgent > furthest.urgent || (urgent === furthest.urgent && stamped > furthest.stamped))
         furthest = { urgent, stamped, work, deadEnd: deadEndOf(at, transitions) };
       const deadEnd = furthest.deadEnd as DeadEnd;
       if (work - furthest.work > patience) return { kind: 'stalled', deadEnd };
-      while (move === undefined) {
-        const choice = choices.at(-1);
-        if (choice === undefined) return { kind: 'exhausted', deadEnd };
-        at.undo(choice.mark);
-        move = choice.moves[choice.tried++];
-        if (move !== undefined) break;
-        fail();
-        choices.pop();
-      }
+      const key = jumpsBack ? blockedStep(at, transitions).key : undefined;
+      move = backtrack(blamed ?? (key === undefined ? noKeys : new Set([key])));
+      if (move === undefined) return { kind: 'exhausted', deadEnd };
     }
     at.apply(move);
   }
 }
 
-/** The urgent step may only be waiting for an earlier revision, whose step is then the one to blame. */
+function touches({ step }: Move, keys: ReadonlySet<Key>): boolean {
+  return step.accesses.some(({ key }) => keys.has(key));
+}
+
+/** Whether an atomic list of one of the keys waits for the key of the move. */
+function servesList(
+  { step }: Move,
+  keys: ReadonlySet<Key>,
+  at: Configuration,
+  transitions: KeyTransitions,
+): boolean {
+  const key = step.accesses[0]?.key;
+  for (
+    let access = key?.first;
+    access !== undefined && access.step.invokedAt < at.frontier;
+    access = access.next
+  ) {
+    const { accesses } = access.step;
+    const isWaiting = accesses.length > 1 && transitions.read(access, access.key.state) !== access.key.state;
+    if (isWaiting && accesses.some((other) => keys.has(other.key))) return true;
+  }
+  return false;
+}
+
 function deadEndOf(at: Configuration, transitions: KeyTransitions): DeadEnd {
+  const { step, key } = blockedStep(at, transitions);
+  const recent = at.trail.slice(-maxLookBack);
+  const lastWrite =
+    key?.state.source?.step ??
+    recent.findLast(({ isWrite, accesses }) => isWrite && accesses[0]?.key === key);
+  return { step, blocked: key && { key: key.name, lastWrite: lastWrite?.call } };
+}
+
+/** The urgent step may only be waiting for an earlier revision, whose step is then the one to blame. */
+function blockedStep(at: Configuration, transitions: KeyTransitions): { step: Step; key: Key | undefined } {
   const { byDeadline, byStamp } = at.component;
   const urgent = byDeadline[at.urgent] as Step;
   const next = byStamp[at.stamped];
@@ -85,9 +139,5 @@ function deadEndOf(at: Configuration, transitions: KeyTransitions): DeadEnd {
     const state = transitions.read(access, access.key.state);
     return state === undefined || (step.isWrite && !transitions.write(access, state, Number.NaN, Number.NaN));
   };
-  const key = (step.accesses.find(isBlocked) ?? step.accesses[0])?.key;
-  const lastWrite = at.trail.findLast(
-    ({ isWrite, accesses }) => isWrite && accesses.some((each) => each.key === key),
-  );
-  return { step, blocked: key && { key: key.name, lastWrite: lastWrite?.call } };
+  return { step, key: (step.accesses.find(isBlocked) ?? step.accesses[0])?.key };
 }

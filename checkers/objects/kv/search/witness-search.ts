@@ -1,8 +1,8 @@
 // Searches for a witness of a key-value history, or proves that there is none.
 //
 // Reads are done as soon as they are possible, writes with known revisions in that order, and indeterminate writes only where a later
-// result needs them. A valid history therefore needs almost no backtracking. If that fails, three searches take turns with growing
-// effort: the guided one, a lenient one that refutes quickly, and a complete one.
+// result needs them. A valid history therefore needs almost no backtracking. If that fails, the searches take turns with growing
+// effort: the guided ones, a lenient one that refutes quickly, and a complete one.
 
 import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Facts } from '../facts/facts.ts';
@@ -19,6 +19,9 @@ export type SearchResult =
   | { readonly kind: 'found'; readonly witness: Witness }
   | { readonly kind: 'refuted'; readonly deadEnd: DeadEnd }
   | { readonly kind: 'gave-up'; readonly cause: GaveUp };
+
+/** `jumping`: guided, and reconsiders only the choices that concern the key of a dead end. */
+type Strategy = Mode | 'jumping';
 
 const firstPatience = 5_000;
 
@@ -44,23 +47,31 @@ export class WitnessSearch {
 
   /** One pass in about linear time. Undefined if it is not enough. */
   quickly(): Witness | undefined {
-    this.#unsolved = this.#unsolved.filter(
-      (each) => this.#run(each, 'guided', firstPatience).kind !== 'found',
+    this.#unsolved = this.#unsolved.filter((each) =>
+      this.#quickModes(each).every((mode) => this.#run(each, mode, firstPatience).kind !== 'found'),
     );
     return this.#unsolved.length === 0 ? this.#witness() : undefined;
   }
 
+  /** Revisions connect all keys, so a dead end on one key may be the fault of another. */
+  #quickModes({ keys }: Component): readonly Strategy[] {
+    if (keys.length === 1) return ['guided'];
+    return this.#facts.kv.dialect.hasRevisions ? ['guided', 'jumping'] : ['jumping', 'guided'];
+  }
+
   /** Runs until the history is decided, or the budget is exhausted. */
-  thoroughly(modes: readonly Mode[] = ['guided', 'lenient', 'complete']): SearchResult {
+  thoroughly(modes: readonly Strategy[] = ['jumping', 'guided', 'lenient', 'complete']): SearchResult {
     const open = new Map(this.#unsolved.map((component) => [component, new Set(modes)]));
     for (let patience = firstPatience; open.size > 0; patience *= 4) {
       for (const [component, useful] of open) {
         const isExact = component.keys.every(({ optional }) => optional === undefined);
-        for (const mode of isExact ? (['complete'] as const) : useful) {
-          const outcome = this.#run(component, isExact ? 'guided' : mode, patience);
+        for (const mode of useful) {
+          // Without optional writes, the three modes are the same search.
+          if (isExact && (mode === 'guided' || mode === 'lenient')) continue;
+          const outcome = this.#run(component, isExact && mode === 'complete' ? 'guided' : mode, patience);
           if (outcome.kind === 'gave-up') return outcome;
           if (outcome.kind === 'stalled') continue;
-          if (outcome.kind === 'exhausted' && mode !== 'guided')
+          if (outcome.kind === 'exhausted' && (mode === 'lenient' || mode === 'complete'))
             return { kind: 'refuted', deadEnd: outcome.deadEnd };
           useful.delete(mode);
           if (outcome.kind === 'found' && mode !== 'lenient' && open.delete(component)) break;
@@ -70,7 +81,9 @@ export class WitnessSearch {
     return { kind: 'found', witness: this.#witness() };
   }
 
-  #run(component: Component, mode: Mode, patience: number): Outcome {
+  #run(component: Component, strategy: Strategy, patience: number): Outcome {
+    const jumpsBack = strategy === 'jumping';
+    const mode = jumpsBack ? 'guided' : strategy;
     const { kv, knownRevisions } = this.#facts;
     const revisions = {
       initial: kv.dialect.initialRevision,
@@ -84,7 +97,7 @@ export class WitnessSearch {
         : this.#exact;
     const start = at.mark();
     const moves = new Moves(at, transitions, kv.dialect, this.#coverage, mode);
-    const outcome = depthFirst(at, moves, transitions, patience, this.#budget);
+    const outcome = depthFirst(at, moves, transitions, { patience, jumpsBack, budget: this.#budget });
     if (outcome.kind === 'found' && mode !== 'lenient') this.#orders.push(at.trail);
     else at.undo(start);
     return outcome;
