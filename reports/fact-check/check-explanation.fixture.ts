@@ -11,6 +11,7 @@ import {
 } from './collection-forms.fixture.ts';
 import { faultLines, guesses, nodeLines } from './fault-forms.fixture.ts';
 import { guaranteeHeadlines, guaranteeLines } from './guarantee-forms.fixture.ts';
+import { kvHeadlines, kvObservations, kvReasons, revisionLines, watchLines } from './kv-forms.fixture.ts';
 import { orderLines } from './order-forms.fixture.ts';
 import { otherHeadlines, otherReasons, rangeLines } from './other-object-forms.fixture.ts';
 import { pairCalls, type RecordedCall } from './recorded-calls.fixture.ts';
@@ -65,6 +66,15 @@ const sections: readonly (readonly [RegExp, readonly Form[]])[] = [
   [/^Faults at that time$/, faultLines],
   [/^Node states$/, nodeLines],
   [/^Possible causes /, guesses],
+];
+
+/** The sentences of a key-value store resemble a register's, but mean something else. */
+const kvSections: typeof sections = [
+  [/^Observed$/, kvObservations],
+  [/^Explanation$/, kvReasons],
+  [/^Allowed: /, revisionLines],
+  [/^Revisions near the violation$/, watchLines],
+  ...sections,
 ];
 
 const initial = pattern(
@@ -124,7 +134,9 @@ export function checkExplanations(run: TestRun, edit = (text: string): string =>
     };
     return {
       text,
-      problems: findProblems(text, found.key, evidence).map((problem) => `${problem}\n\n${text}`),
+      problems: findProblems(text, found.key, evidence, run.plan.model === 'kv').map(
+        (problem) => `${problem}\n\n${text}`,
+      ),
     };
   });
   return {
@@ -145,7 +157,7 @@ function explanationOf(run: TestRun, found: Counterexample): string {
   return [headline, ...body].join('\n');
 }
 
-function findProblems(text: string, key: string | undefined, evidence: Evidence): string[] {
+function findProblems(text: string, key: string | undefined, evidence: Evidence, isKv: boolean): string[] {
   const [first = '', ...lines] = text.split('\n');
   const headline = key === undefined ? first : first.replace(` on key ${key}:`, ':');
   const check = (forms: readonly Form[], sentence: string, section: readonly string[] = []): string[] => {
@@ -156,12 +168,15 @@ function findProblems(text: string, key: string | undefined, evidence: Evidence)
   };
   const blocks = lines.join('\n').split(/\n(?! {2}- )/);
   return [
-    ...check(evidence.transactions.size > 0 ? transactionHeadlines : objectHeadlines, headline),
+    ...check(
+      isKv ? kvHeadlines : evidence.transactions.size > 0 ? transactionHeadlines : objectHeadlines,
+      headline,
+    ),
     ...blocks.flatMap((block) => {
       const [title = '', ...items] = block.split('\n  - ');
       if (items.length === 0) return check(reductions, title);
       const heading = title.slice(0, -1);
-      const forms = sections.find(([name]) => name.test(heading))?.[1] ?? [];
+      const forms = (isKv ? kvSections : sections).find(([name]) => name.test(heading))?.[1] ?? [];
       const clauses = items.map(clauseOf);
       return [
         ...(heading.startsWith('Allowed: ') ? check(forms, clauseOf(heading)) : []),

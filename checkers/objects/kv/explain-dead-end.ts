@@ -39,10 +39,10 @@ export function explainDeadEnd(
     .map((each) => each?.id)
     .filter((each) => each !== -1);
   const state =
-    blocked === undefined || call === undefined || last?.id === -1 || call.id === -1
+    blocked === undefined || call === undefined || last === undefined || last.id === -1 || call.id === -1
       ? []
       : [
-          `the search got furthest with an order in which operation ${call.id} would ${last === undefined ? `find ${blocked.key} absent` : `follow operation ${last.id} on ${blocked.key}`}`,
+          `the search got furthest with an order in which operation ${call.id} would follow operation ${last.id} on ${blocked.key}`,
         ];
   const finding: Finding = {
     shape: 'other',

@@ -24,7 +24,7 @@ const maxNames = 5;
 
 /** Errors that say that a request never reached the store's condition. */
 const transportErrors =
-  /time|connect|unavailable|unreachable|leader|gave-up|not-sent|closed|reset|down|client-/i;
+  /time|connect|unavailable|unreachable|leader|gave-up|not-sent|closed|reset|node-down|client-/i;
 
 export function countsOf({ tally, watches }: Recording): Counts {
   let events = 0;

@@ -4,6 +4,7 @@ import type { Budget, GaveUp } from '../../../checker.ts';
 import type { Configuration, Mark, Move } from './configuration.ts';
 import type { KeyTransitions } from './key-transitions.ts';
 import type { Moves } from './moves.ts';
+import { neededKeys } from './needed-keys.ts';
 import type { Access, Key, Step } from './steps.ts';
 
 /** Where the search got furthest. */
@@ -78,7 +79,7 @@ export function depthFirst(
     const cause = work % 1024 === 0 ? budget.giveUp(failures * bytesPerFailure) : undefined;
     if (cause !== undefined) return { kind: 'gave-up', cause };
     const blamed = failed.get(at.urgent)?.get(at.fingerprint());
-    const possible = blamed === undefined ? moves.list() : [];
+    const possible = blamed === undefined ? moves.list(jumpsBack) : [];
     let move = possible[0];
     if (possible.length > 1) choices.push({ mark: at.mark(), moves: possible, tried: 1, blamed: noKeys });
     if (move === undefined) {
@@ -87,8 +88,7 @@ export function depthFirst(
         furthest = { urgent, stamped, work, deadEnd: deadEndOf(at, transitions) };
       const deadEnd = furthest.deadEnd as DeadEnd;
       if (work - furthest.work > patience) return { kind: 'stalled', deadEnd };
-      const key = jumpsBack ? blockedStep(at, transitions).key : undefined;
-      move = backtrack(blamed ?? (key === undefined ? noKeys : new Set([key])));
+      move = backtrack(blamed ?? (jumpsBack ? neededKeys(at, transitions) : noKeys));
       if (move === undefined) return { kind: 'exhausted', deadEnd };
     }
     at.apply(move);
@@ -119,17 +119,8 @@ function servesList(
   return false;
 }
 
-function deadEndOf(at: Configuration, transitions: KeyTransitions): DeadEnd {
-  const { step, key } = blockedStep(at, transitions);
-  const recent = at.trail.slice(-maxLookBack);
-  const lastWrite =
-    key?.state.source?.step ??
-    recent.findLast(({ isWrite, accesses }) => isWrite && accesses[0]?.key === key);
-  return { step, blocked: key && { key: key.name, lastWrite: lastWrite?.call } };
-}
-
 /** The urgent step may only be waiting for an earlier revision, whose step is then the one to blame. */
-function blockedStep(at: Configuration, transitions: KeyTransitions): { step: Step; key: Key | undefined } {
+function deadEndOf(at: Configuration, transitions: KeyTransitions): DeadEnd {
   const { byDeadline, byStamp } = at.component;
   const urgent = byDeadline[at.urgent] as Step;
   const next = byStamp[at.stamped];
@@ -139,5 +130,8 @@ function blockedStep(at: Configuration, transitions: KeyTransitions): { step: St
     const state = transitions.read(access, access.key.state);
     return state === undefined || (step.isWrite && !transitions.write(access, state, Number.NaN, Number.NaN));
   };
-  return { step, key: (step.accesses.find(isBlocked) ?? step.accesses[0])?.key };
+  const key = (step.accesses.find(isBlocked) ?? step.accesses[0])?.key;
+  const isDelete = ({ isWrite, accesses }: Step): boolean => isWrite && accesses[0]?.key === key;
+  const lastWrite = key?.state.source?.step ?? at.trail.slice(-maxLookBack).findLast(isDelete);
+  return { step, blocked: key && { key: key.name, lastWrite: lastWrite?.call } };
 }

@@ -5,6 +5,7 @@ import type { Dialect } from '../specification/kv-history.ts';
 import type { Configuration, Move } from './configuration.ts';
 import { Demands, poolsFor } from './demands.ts';
 import { type KeyTransitions, LenientTransitions } from './key-transitions.ts';
+import { neededKeys } from './needed-keys.ts';
 import {
   ABSENT,
   Access,
@@ -49,7 +50,8 @@ export class Moves {
     this.#demands = new Demands(at, transitions);
   }
 
-  list(): readonly Move[] {
+  /** `isFocused`: leave out the moves that the urgent step does not wait for. */
+  list(isFocused: boolean): readonly Move[] {
     const at = this.#at;
     const { frontier, nextStamp, component } = at;
     this.#moves = [];
@@ -61,18 +63,14 @@ export class Moves {
     for (let step = at.firstUnstamped; step !== undefined && step.invokedAt < frontier; step = step.next)
       this.#add(step, step.deadline);
     this.#addOptional();
-    if (this.#moves.length < 2) return this.#moves;
-    if (!this.#dialect.hasRevisions) this.#preferUrgentKeys();
-    return this.#moves.sort((a, b) => a.rank - b.rank);
-  }
-
-  /** Other keys can wait: the longer they do, the more is known about their order. */
-  #preferUrgentKeys(): void {
-    const urgent = this.#at.component.byDeadline[this.#at.urgent] as Step;
-    const blocked = urgent.accesses.find((access) => !this.#transitions.read(access, access.key.state));
-    const { key } = blocked ?? urgent.accesses[0] ?? {};
-    for (const move of this.#moves)
-      if (!move.step.accesses.some((access) => access.key === key)) move.rank += 2 * LAST;
+    // Without revisions, other keys can wait: the longer they do, the more is known about their order.
+    if (!this.#dialect.hasRevisions && component.keys.length > 1) {
+      const needed = neededKeys(at, this.#transitions);
+      const isNeeded = ({ step }: Move): boolean => step.accesses.some(({ key }) => needed.has(key));
+      if (isFocused) this.#moves = this.#moves.filter(isNeeded);
+      else for (const move of this.#moves) if (!isNeeded(move)) move.rank += 2 * LAST;
+    }
+    return this.#moves.length < 2 ? this.#moves : this.#moves.sort((a, b) => a.rank - b.rank);
   }
 
   #addOptional(): void {
