@@ -52,7 +52,10 @@ export class WatchReader {
       const stretch = watch.stretches.at(-1) as OpenStretch;
       if (compacted !== undefined) interrupt(watch);
       else if (started !== undefined) {
-        const isFirst = watch.stretches.length === 1 && stretch.start === Infinity;
+        const isFirst =
+          watch.from === undefined &&
+          watch.stretches.length === 1 &&
+          stretch.messages.every((message) => message.events.length === 0);
         if (isFirst) watch.from = stretch.start = this.#numberOf(started) + 1;
       } else {
         const message = {
