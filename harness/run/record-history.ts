@@ -1,6 +1,7 @@
 // Executes a plan and records its history. This is the part of a run with side effects. Faults are healed and everything is
 // torn down on every code path.
 
+import { isRead } from '../../checkers/history/reads.ts';
 import type { Capability, Environment, Node } from '../core/environment.ts';
 import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { allowedInstead } from '../core/nearest-word.ts';
@@ -267,7 +268,7 @@ async function operate(running: Running): Promise<InterpreterReport> {
       ...(plan.workload.answers === undefined ? {} : { answers: plan.workload.answers }),
       findReplyMismatch: plan.workload.findReplyMismatch,
       record(op) {
-        if (op.type === 'ok' && op.f !== 'read' && op.f !== 'poll') lastWriter = op.node;
+        if (op.type === 'ok' && !isRead(op, plan.workload.reads)) lastWriter = op.node;
         if (op.process === 'nemesis' && op.type === 'invoke') callTimeMs = Math.floor(op.time / nanosPerMs);
         recovery?.observe(op);
         sampler?.observe(op);
@@ -309,7 +310,8 @@ async function readAssertions({ assertions: collector, state }: Running): Promis
 
 /** Falls back on inferring the leader from traffic if the system cannot report it. */
 function knownLeaders(system: System, environment: Environment): Pick<System, 'leaders'> {
-  if (system.leaders !== undefined || environment.likelyLeaders === undefined) return system;
+  if (system.leaderless || system.leaders !== undefined || environment.likelyLeaders === undefined)
+    return system;
   return {
     async leaders(asked) {
       const likely = (await environment.likelyLeaders?.()) ?? [];
