@@ -1,6 +1,7 @@
 // Parses argv, runs the command and exits. This is the only place that ends the process. Commands are loaded lazily, so
 // that `--help` and mistyped flags respond immediately.
 
+import { servingVariable } from '../environments/simulator/commands.ts';
 import { exitCodes } from '../run/exit-codes.ts';
 import { reportError } from '../terminal/report-error.ts';
 import { parse } from './parse.ts';
@@ -29,4 +30,8 @@ process.stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
 });
 
 // Without `await`: files that this one loads later may be in the same bundle, and would wait for it.
-parse(process.argv.slice(2)).then(end, (error: unknown) => end(reportError(error)));
+const exitCode =
+  process.env[servingVariable] === undefined
+    ? parse(process.argv.slice(2))
+    : import('./serve-runs.ts').then(({ serveRuns }) => serveRuns());
+exitCode.then(end, (error: unknown) => end(reportError(error)));

@@ -38,7 +38,7 @@ export async function testCommand(
   const inside = insidePlace();
   const place = inside === undefined ? assignedPlace : { out: inside };
   if (inside !== undefined)
-    globalThis.fetch = (await import('../environments/simulator/fetch/light-fetch.ts')).lightFetch(fetch);
+    (await import('../environments/simulator/prepare-controller.ts')).prepareController(Number(args.seed));
   const planned = await planConfig({ ...configFromFlags(args), ...place });
   const { plan, warnings } = planned;
   refuseRepeating(args);

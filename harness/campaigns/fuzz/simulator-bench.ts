@@ -1,14 +1,21 @@
 // Measures the speed of the simulator with trials like those of the fuzzer: five nodes under load, with faults, invariant
 // checks and a check of the history. Prints medians over trials of different seeds, after some that warm up the compiler.
 //   npm run bench:sim -- --runs 9 --warm-up 30
+// With --system, measures trials of these stores in the simulator for Linux binaries, and compares them with another checkout.
+//   npm run bench:sim -- --runs 8 --system etcd --system ./store.mjs --against ../older
 
+import { resolve } from 'node:path';
 import { parseScriptFlags, reportUsageErrors, wholeFlag } from '../../core/process/script-flags.ts';
+import { scriptPath } from '../../core/process/script-path.ts';
+import { trialsPerCpuMinute } from '../simulation/store-bench.ts';
 import { runTrial } from './trial/run-trial.ts';
 import type { Trial } from './trial/trial.ts';
 
 const flags = {
   runs: { type: 'string', default: '9' },
   'warm-up': { type: 'string', default: '30' },
+  system: { type: 'string', multiple: true },
+  against: { type: 'string' },
 } as const;
 
 /** Client operations per simulated second: few, as in the fuzzer, and up to the load of a cluster in one data center. */
@@ -41,9 +48,23 @@ async function speedOf(seed: number, size: (typeof sizes)[number]): Promise<read
 const median = (list: readonly number[]): number =>
   list.toSorted((a, b) => a - b)[Math.floor(list.length / 2)] ?? 0;
 
+async function benchStores(
+  systems: readonly string[],
+  runs: number,
+  against: string | undefined,
+): Promise<void> {
+  for (const system of systems) {
+    const own = await trialsPerCpuMinute(scriptPath(''), system, runs);
+    const other = against && (await trialsPerCpuMinute(resolve(against, 'dist'), system, runs));
+    const comparison = other ? `; ${against}: ${other.toFixed(1)}; ratio ${(own / other).toFixed(2)}` : '';
+    process.stdout.write(`${system}: ${own.toFixed(1)} trials per CPU minute${comparison}\n`);
+  }
+}
+
 await reportUsageErrors(async () => {
   const values = parseScriptFlags(process.argv.slice(2), flags);
   const runs = wholeFlag('runs', values.runs);
+  if (values.system !== undefined) return benchStores(values.system, runs, values.against);
   const warmUps = wholeFlag('warm-up', values['warm-up'], 0);
   process.stdout.write(`5 nodes, faults ${trial.nemesis.join(', ')}; medians of ${runs} trials\n`);
   for (const size of sizes) {

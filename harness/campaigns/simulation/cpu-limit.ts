@@ -33,8 +33,10 @@ export class CpuLimit implements Disposable {
   /** `kill` ends a simulator that does not react to the signal. */
   readonly watch = (pid: number, kill: () => void): void => {
     clearInterval(this.#timer);
+    // A warm simulator has already used some.
+    const earlierMs = treeCpuMs(pid);
     this.#timer = setInterval(() => {
-      this.usedMs = Math.max(this.usedMs, treeCpuMs(pid));
+      this.usedMs = Math.max(this.usedMs, treeCpuMs(pid) - earlierMs);
       if (this.usedMs > this.#timeoutMs) this.#exceeded.abort();
       if (this.usedMs > this.#timeoutMs + graceMs) kill();
     }, pollMs);

@@ -17,6 +17,7 @@ import { endingAt, fromTime, invokedFaultCalls, withFaultCalls } from '../../pla
 import { planConfig } from '../../plan/plan-config.ts';
 import { readSavedRun } from '../../run/run-directory/read-run.ts';
 import { simulateStore } from './simulate-store.ts';
+import { WarmRuns } from './warm-runs.ts';
 
 const isLong = process.env['FAULTLINE_LONG'] === '1';
 const timeLimitMs = 5_000;
@@ -24,6 +25,7 @@ const timeLimitMs = 5_000;
 interface Run {
   readonly directory: string;
   readonly hash: string | undefined;
+  readonly wasWarm: boolean | undefined;
   readonly ops: readonly { readonly time: number; readonly process: unknown; readonly value?: unknown }[];
 }
 
@@ -47,8 +49,12 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
     return join(directory, 'store.mjs');
   }
 
-  async function run(test: SavedConfig): Promise<Run> {
-    const { folder: directory = '', facts } = await simulateStore({
+  async function run(test: SavedConfig, simulate = simulateStore): Promise<Run> {
+    const {
+      folder: directory = '',
+      facts,
+      wasWarm,
+    } = await simulate({
       plan: (await planConfig(test)).plan.summary,
       out: join(program.directory, 'runs'),
       directory: program.directory,
@@ -56,7 +62,7 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
       onLine: () => {},
     });
     const lines = (await readFile(join(directory, 'history.jsonl'), 'utf8')).trim().split('\n');
-    return { directory, hash: facts?.hash, ops: lines.map((line) => JSON.parse(line)) };
+    return { directory, wasWarm, hash: facts?.hash, ops: lines.map((line) => JSON.parse(line)) };
   }
 
   function expectSame({ hash, ops }: Run): void {
@@ -101,6 +107,33 @@ describe.skipIf(!canSimulate())('a simulated run', { timeout: 600_000 }, () => {
         return add(...args);
       };`;
     expectSame(await run({ ...config, system: await project('a/much/longer/path', busy) }));
+  });
+
+  const short = (): SavedConfig => ({ ...config, timeLimitMs: 1_500, rate: 10 });
+
+  it('is the same with a warm controller', async () => {
+    await using warm = new WarmRuns();
+    const simulate = warm.simulate.bind(warm);
+    await run({ ...short(), seed: 1 }, simulate);
+    await run({ ...short(), seed: 2 }, simulate);
+    const third = await run(config, simulate);
+    expect(third.wasWarm).toBe(true);
+    expectSame(third);
+  });
+
+  it('is cold once an adapter turns out to keep state between runs', async () => {
+    const stateful = `
+      globalThis.loads = (globalThis.loads ?? 0) + 1;
+      const { connect } = store;
+      store.connect = async (node) => {
+        await new Promise((resolve) => setTimeout(resolve, globalThis.loads));
+        return connect(node);
+      };`;
+    const test = { ...short(), system: await project('stateful', stateful) };
+    await using warm = new WarmRuns();
+    const hashes = new Set<string | undefined>();
+    for (let i = 0; i < 3; i++) hashes.add((await run(test, warm.simulate.bind(warm))).hash);
+    expect([...hashes]).toEqual([expect.any(String)]);
   });
 
   it('is the same with its own faults', async () => {

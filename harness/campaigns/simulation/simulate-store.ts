@@ -30,7 +30,7 @@ import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
-  extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn'> {
+  extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm'> {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
   /** Root of the run directories. */
   readonly out: string;
@@ -71,6 +71,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     images,
     ...(trace !== undefined && { trace }),
     ...(onSpawn && { onSpawn }),
+    ...(simulation.isWarm && { isWarm: true }),
     signal,
     onLine(text) {
       const [, own] = /^faultline-simulator: (.*)$/.exec(text) ?? [];

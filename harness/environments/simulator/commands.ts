@@ -6,6 +6,9 @@ import { EnvironmentError } from '../../core/errors.ts';
 
 export const insideVariable = 'FAULTLINE_SIMULATION';
 
+/** Set if the controller serves several runs. */
+export const servingVariable = 'FAULTLINE_SERVES_RUNS';
+
 /** Holds the simulation's path mappings, as JSON. */
 export const mappingsVariable = 'FAULTLINE_PATH_MAPPINGS';
 

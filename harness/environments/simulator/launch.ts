@@ -2,7 +2,6 @@
 
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve } from 'node:path';
-import { createInterface } from 'node:readline';
 import { execa } from 'execa';
 import { EnvironmentError } from '../../core/errors.ts';
 import type { UnpackedImage } from '../../core/images/image-config.ts';
@@ -13,8 +12,10 @@ import { imageView } from './images/image-view.ts';
 import { keptDirectories, refuseLostFile } from './kept-directories.ts';
 import { mapPaths, type ProjectView, projectView, reversed } from './project-view.ts';
 import { recordedSetup } from './recorded-setup.ts';
+import { rootIsBusy, runCold } from './run-simulator.ts';
 import { isSafePath, missingCommands, rememberPath, stablePath } from './search-path.ts';
 import { ensureSimulator } from './simulator-binary.ts';
+import { runWarm } from './warm-simulators.ts';
 
 export interface Simulation {
   /** The arguments of `faultline`, relative to the directory `directory`. */
@@ -33,6 +34,8 @@ export interface Simulation {
   readonly images?: readonly UnpackedImage[];
   /** The file for a trace of every system call. */
   readonly trace?: string;
+  /** Reuses the controller of an earlier run where possible. Call `stopWarmSimulators` after the last run. */
+  readonly isWarm?: boolean;
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
   /** Receives the simulator's process, and a function that kills it. */
@@ -85,6 +88,8 @@ export interface EndedSimulation {
   readonly exitCode: number;
   /** Absent if the simulator was killed. */
   readonly facts?: SimulationFacts;
+  /** Set if its controller had made other runs before. */
+  readonly wasWarm?: boolean;
 }
 
 /** Only one thread runs at a time, so V8's background work would only add switches between threads. */
@@ -94,8 +99,6 @@ const factsFile = 'simulation.json';
 
 /** The exit code for a simulator failure, or for a system call that it does not simulate. */
 export const simulatorFailure = 125;
-/** The simulator's exit code if another run without namespaces is using the root. */
-const rootIsBusy = 124;
 const maxRoots = 100;
 
 /**
@@ -122,7 +125,7 @@ export async function launch(simulation: Simulation): Promise<EndedSimulation> {
 
 /** Undefined if another run is using the root. */
 async function launchIn(root: string, simulation: Simulation): Promise<EndedSimulation | undefined> {
-  const { words, directory, project, seed, runDirectory, variables, trace, signal, onLine } = simulation;
+  const { directory, project, runDirectory, variables } = simulation;
   const copied = join(runDirectory, '.simulation');
   const { simulator, isolation } = await prepareSimulator();
   await makeRoot(root);
@@ -131,17 +134,13 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   const { images = [] } = simulation;
   const shownImages = imageView(images, simulator, root);
   const flags: readonly (readonly [flag: string, value: string])[] = [
-    ['seed', String(seed)],
     ['root', root],
-    ['out', copied],
     ['directory', directory],
-    ['summary', join(runDirectory, factsFile)],
-    ...(trace === undefined ? [] : [['trace', trace] as const]),
     ...keptDirectories(neededDirectories(simulation, path)).map((kept) => ['keep', kept] as const),
   ];
-  const child = execa(
-    simulator,
-    [
+  const command = {
+    file: simulator,
+    args: [
       ...flags.flatMap(([flag, value]) => [`--${flag}`, value]),
       ...view.flags,
       ...links,
@@ -151,24 +150,20 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       process.execPath,
       ...v8Flags,
       scriptPath('harness/cli/main.ts'),
-      ...words,
     ],
-    {
-      env: { ...controllerEnvironment(variables, path, { root, view }), ...shownImages.variables },
-      extendEnv: false,
-      stdin: 'ignore',
-      stdout: 'ignore',
-      buffer: false,
-      reject: false,
-      // The run ends as after Ctrl-C, with what it has recorded.
-      cancelSignal: signal,
-      forceKillAfterDelay: false,
-    },
-  );
-  if (child.pid !== undefined) simulation.onSpawn?.(child.pid, () => child.kill('SIGKILL'));
-  for await (const line of createInterface({ input: child.stderr }))
-    onLine(mapPaths(line, reversed(view.mappings)));
-  const { exitCode = 1 } = await child;
+    env: { ...controllerEnvironment(variables, path, { root, view }), ...shownImages.variables },
+  };
+  const request = {
+    ...simulation,
+    out: copied,
+    summary: join(runDirectory, factsFile),
+    onLine: (line: string) => simulation.onLine(mapPaths(line, reversed(view.mappings))),
+  };
+  // The mounts of images last as long as the simulator.
+  const isWarm = simulation.isWarm === true && simulation.trace === undefined && images.length === 0;
+  const { exitCode, wasWarm } =
+    (isWarm && (await runWarm(command, JSON.stringify([flags, project, command.env]), request))) ||
+    (await runCold(command, request));
   const measured = await readSimulationFacts(runDirectory);
   if (exitCode === rootIsBusy && measured === undefined) return undefined;
   await takeRunDirectory(copied, runDirectory, { root, view });
@@ -180,7 +175,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     binaries: (measured.binaries ?? []).map((file) => mapPaths(file, reversed(view.mappings))),
   };
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
-  return { exitCode, ...(facts && { facts }) };
+  return { exitCode, ...(facts && { facts }), ...(wasWarm && { wasWarm }) };
 }
 
 /** The last directory of the PATH, for commands that a recorded PATH lacks on this machine. */

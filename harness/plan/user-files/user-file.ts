@@ -10,6 +10,12 @@ import { UsageError } from '../../core/errors.ts';
 import { prepareTypeScript } from './load-typescript.ts';
 
 let hasLoaded = false;
+let reloads = 0;
+
+/** Makes later imports evaluate an ES module again. The modules that it imports stay as they are. */
+export function reloadUserFiles(): void {
+  reloads++;
+}
 
 /** Whether this process has run code from a user's file. */
 export function hasLoadedUserCode(): boolean {
@@ -22,7 +28,8 @@ export async function defaultExportOf(path: string, flag: string): Promise<unkno
   hasLoaded = true;
   if (isTypeScript(path)) prepareTypeScript(resolve(path), flag);
   try {
-    return ((await import(pathToFileURL(resolve(path)).href)) as { default?: unknown }).default;
+    const url = `${pathToFileURL(resolve(path)).href}${reloads === 0 ? '' : `?reload=${reloads}`}`;
+    return ((await import(url)) as { default?: unknown }).default;
   } catch (error) {
     throw new UsageError(`${flag} ${path}${whyNotLoaded(path, error)}`, { cause: error });
   }

@@ -8,10 +8,12 @@ import type { TestPlan } from '../../../run/test-plan.ts';
 import { CpuLimit, defaultCpuTimeoutMs } from '../../simulation/cpu-limit.ts';
 import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
+import { WarmRuns } from '../../simulation/warm-runs.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
 export class SimulatedTrials implements TrialExecutor {
   readonly #maxCpuMs: number | undefined;
+  readonly #warm = new WarmRuns();
   readonly #finishedCpuMs: number[] = [];
   /** The signatures that have been reproduced. A rerun costs a trial, so each gets only one. */
   readonly #repeated = new Set<string>();
@@ -39,7 +41,7 @@ export class SimulatedTrials implements TrialExecutor {
       folder: directory,
       exitCode,
       facts,
-    } = await simulateStore({
+    } = await this.#warm.simulate({
       ...simulation,
       out: scratch,
       signal: AbortSignal.any([signal, limit.signal]),
@@ -60,7 +62,11 @@ export class SimulatedTrials implements TrialExecutor {
       const again = await simulateStore({ ...simulation, signal, out: join(scratch, 'again'), trace }).catch(
         () => undefined,
       );
-      if (again?.facts?.hash !== facts.hash) return signal.aborted || again === undefined ? undefined : false;
+      if (again?.facts?.hash !== facts.hash) {
+        if (signal.aborted || again === undefined) return undefined;
+        this.#warm.distrust();
+        return false;
+      }
       await saveCalls(trace, directory);
       for (const signature of signatures) this.#repeated.add(signature);
       return true;
@@ -76,8 +82,7 @@ export class SimulatedTrials implements TrialExecutor {
     };
   }
 
-  /** Each trial ends its own processes. */
   [Symbol.asyncDispose](): Promise<void> {
-    return Promise.resolve();
+    return this.#warm[Symbol.asyncDispose]();
   }
 }

@@ -13,6 +13,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "cluster/serving.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
@@ -35,12 +36,12 @@
 
 static struct {
   const char *seed, *root, *out, *directory, *trace, *summary;
-  bool hasNamespaces, isCheck;
+  bool hasNamespaces, isCheck, serves;
   char **program;
 } options = {.root = "/mnt", .hasNamespaces = true};
 
 static const char usage[] =
-    "usage: faultline-simulator --seed N --out DIR [--root DIR] [--directory DIR] [--keep PATH]... "
+    "usage: faultline-simulator (--seed N --out DIR | --serve) [--root DIR] [--directory DIR] [--keep PATH]... "
     "[--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] "
     "[--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
 
@@ -55,7 +56,7 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
 }
 
 static void readArguments(int count, char **arguments) {
-  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, CHECK };
+  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, CHECK, SERVE };
   static const struct option flags[] = {
       {"seed", required_argument, NULL, SEED},
       {"root", required_argument, NULL, ROOT},
@@ -70,6 +71,7 @@ static void readArguments(int count, char **arguments) {
       {"longest-loop", required_argument, NULL, LOOP},
       {"no-namespaces", no_argument, NULL, IN_PLACE},
       {"check", no_argument, NULL, CHECK},
+      {"serve", no_argument, NULL, SERVE},
       {NULL, 0, NULL, 0},
   };
   opterr = 0;
@@ -90,13 +92,15 @@ static void readArguments(int count, char **arguments) {
       case PROCESSORS: cpuCount = (int)readNumber("--processors", optarg, 1, 64); break;
       case LOOP: maxLoopSeconds = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
       case IN_PLACE: options.hasNamespaces = false; break;
+      case SERVE: options.serves = true; break;
       case CHECK: options.isCheck = true; break;
       default: fail("%s: unknown, or its value is missing. %s", arguments[optind - 1], usage);
     }
   }
   options.program = arguments + optind;
   if (options.isCheck) return;
-  if (options.seed == NULL || options.out == NULL || options.program[0] == NULL) fail("%s", usage);
+  if (options.serves) options.seed = "0"; // each request has its own
+  if (options.seed == NULL || (options.out == NULL && !options.serves) || options.program[0] == NULL) fail("%s", usage);
 }
 
 /** The simulator holds descriptors for every connection and every modified file. */
@@ -113,7 +117,7 @@ static int simulate(void) {
   snprintf(controller, sizeof controller, "%s/controller", options.root);
   if (mkdir(hidden, 0755) != 0 && errno != EEXIST) failCall(hidden);
   if (options.trace != NULL) openTrace(options.trace);
-  setSeed(readNumber("--seed", options.seed, 0, UINT64_MAX));
+  seedRun(readNumber("--seed", options.seed, 0, UINT64_MAX));
   requireTracing();
   tryCounter();
   openClocks(hidden);
@@ -125,7 +129,9 @@ static int simulate(void) {
   openPids();
   prepareCalls();
   const char *directory = options.directory == NULL ? controller : options.directory;
-  const int status = runUntilEnd(startFirstProcess(options.program, directory));
+  Process *first = startFirstProcess(options.program, directory);
+  if (options.serves) beginServing(options.root, first);
+  const int status = runUntilEnd(first);
   for (int i = 0; i < machineCount; i++) killMachine(&machines[i]);
   passOutput();
   closeTrace();

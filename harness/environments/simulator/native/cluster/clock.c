@@ -26,6 +26,11 @@ void openClocks(const char *directory) {
   close(file);
   virtualTime = pages;
   memcpy((char *)pages + PAGE, programCode(), programCodeSize());
+  resetClocks();
+}
+
+void resetClocks(void) {
+  virtualTime[0] = virtualTime[1] = 0;
   for (int i = 0; i < MAX_MACHINES; i++) {
     *clockOfMachine(i) = (MachineClock){
         .wall = {WALL_START, 0, NORMAL_RATE},

@@ -62,6 +62,8 @@ static inline struct timespec timespecOf(u64 nanoseconds) {
 
 /** Creates the clock file in `directory`, which all processes map. */
 void openClocks(const char *directory);
+/** Sets the time and all clocks to the start of a run. */
+void resetClocks(void);
 const char *clockFile(void);
 /** The offset of a machine's clock in that file. */
 u64 clockOffset(int machine);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/serving.h"
 #include "cluster/triggers.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
@@ -11,6 +12,7 @@
 #include "sandbox/mounts.h"
 #include "sandbox/pids.h"
 #include "scheduler/pauses.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/timers.h"
 #include "syscalls/waits.h"
@@ -230,7 +232,7 @@ static int losses(Command *command) {
 }
 
 static int drawNumber(Command *command) {
-  static MomentCounter counter;
+  static PER_RUN MomentCounter counter;
   Stream stream = streamOfMoment(COMMANDS, &counter);
   return snprintf(command->answer, (size_t)command->size, "%llu\n", (unsigned long long)drawFrom(&stream));
 }
@@ -241,6 +243,16 @@ static int reseed(Command *command) {
   if (command->count != 1 || !readNumber(command->words[0], &seed) || seed < 0 || seed > 0x1p53) return INVALID;
   setSeed(~(u64)seed); // differs from a run that started with this seed
   return DONE;
+}
+
+static int startRun(Command *command) {
+  return startServedRun(command->answer, command->size);
+}
+
+/** `finish-run EXIT-CODE`. */
+static int finishRun(Command *command) {
+  double exitCode;
+  return readNumber(command->words[0], &exitCode) && finishServedRun((int)exitCode) ? DONE : INVALID;
 }
 
 static int spawn(Command *command) {
@@ -283,6 +295,8 @@ static const struct {
     {"random", drawNumber},
     {"reseed", reseed},
     {"spawn", spawn},
+    {"start-run", startRun},
+    {"finish-run", finishRun},
 };
 
 /** Parses `at N EVENT COUNT: COMMAND`. */
@@ -298,7 +312,7 @@ static int addTriggerCommand(const char *text) {
 
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
-  static const char *const queries[] = {"traffic", "processes ", "losses ", "random"};
+  static const char *const queries[] = {"traffic", "processes ", "losses ", "random", "start-run", "finish-run"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

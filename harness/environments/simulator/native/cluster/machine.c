@@ -6,11 +6,12 @@
 
 #include "sandbox/mounts.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 
 enum { FIRST_PORT = 32768, LAST_PORT = 60999, CONTROLLER_LAST_BYTE = 100 };
 
-Machine machines[MAX_MACHINES];
-int machineCount;
+PER_RUN Machine machines[MAX_MACHINES];
+PER_RUN int machineCount;
 
 Machine *existingMachine(const char *name) {
   for (int i = 0; i < machineCount; i++)

@@ -6,6 +6,7 @@
 #include "cluster/commands.h"
 #include "scheduler/events.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 
 typedef struct Trigger {
@@ -18,7 +19,7 @@ typedef struct Trigger {
 
 static const char *const names[EVENT_KINDS] = {"sends",           "replies", "writes", "syncs", "multi-sector-writes",
                                                "unsynced-replies"};
-static Trigger *triggers;
+static PER_RUN Trigger *triggers;
 
 bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command) {
   for (int kind = 0; kind < EVENT_KINDS; kind++) {

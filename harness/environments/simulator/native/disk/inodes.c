@@ -1,9 +1,10 @@
 #include "disk/inodes.h"
 
 #include "support/hash-table.h"
+#include "support/per-run.h"
 
-static Table inodes;
-static u64 lastId;
+static PER_RUN Table inodes;
+static PER_RUN u64 lastId;
 
 Inode *findInode(dev_t device, u64 number) {
   return findRecord(&inodes, device, number);

@@ -9,11 +9,17 @@
 
 #include "tracing/tracee.h"
 
-/** Without namespaces, other simulators could otherwise use the same names. */
+static char prefixText[16];
+
+void renewSocketNames(void) {
+  static unsigned count;
+  snprintf(prefixText, sizeof prefixText, "sim%06x%02x.", (unsigned)getpid() & 0xffffff, count++ & 0xff);
+}
+
+/** Keeps the names apart from those of earlier runs and, without namespaces, of other simulators. */
 static const char *prefix(void) {
-  static char text[16];
-  if (text[0] == 0) snprintf(text, sizeof text, "sim%08x.", (unsigned)getpid());
-  return text;
+  if (prefixText[0] == 0) renewSocketNames();
+  return prefixText;
 }
 
 UnixName unixNameOf(const char *kind, SocketAddress place) {

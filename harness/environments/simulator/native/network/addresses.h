@@ -20,6 +20,8 @@ typedef struct {
   socklen_t size;
 } UnixName;
 
+/** Later names differ from all earlier ones. */
+void renewSocketNames(void);
 /** `kind` and the address together make the name unique. */
 UnixName unixNameOf(const char *kind, SocketAddress place);
 /** Returns false if the simulator did not create this name. */

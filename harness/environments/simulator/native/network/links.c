@@ -1,5 +1,7 @@
 #include "network/links.h"
 
+#include <string.h>
+
 #define MIN_LATENCY (500 * MICROSECONDS)
 #define MORE_LATENCY (2 * MILLISECONDS)
 
@@ -62,6 +64,10 @@ void noteTraffic(const Machine *from, const Machine *to, size_t bytes) {
   if (link->carried == 0) link->firstUse = now();
   link->lastUse = now();
   link->carried += bytes;
+}
+
+void resetLinks(void) {
+  memset(links, 0, sizeof links);
 }
 
 void clearRules(void) {

@@ -27,5 +27,7 @@ u64 arrivalInStream(const Machine *from, const Machine *to, size_t bytes);
 bool isLost(const Machine *from, const Machine *to);
 void noteTraffic(const Machine *from, const Machine *to, size_t bytes);
 void clearRules(void);
+/** Also forgets their traffic, and rewinds their random streams. */
+void resetLinks(void);
 
 #endif

@@ -9,6 +9,7 @@
 
 #include "support/fail.h"
 #include "support/hash-table.h"
+#include "support/per-run.h"
 #include "syscalls/known-streams.h"
 
 /** Sockets that share a port have a slot each, which is part of their name. */
@@ -17,7 +18,7 @@ typedef struct {
   bool isShared;
 } Port;
 
-static Table sockets, ports;
+static PER_RUN Table sockets, ports;
 
 static const SocketOption defaults[] = {
     {IPPROTO_TCP, TCP_KEEPIDLE, {7200}}, {IPPROTO_TCP, TCP_KEEPINTVL, {75}}, {IPPROTO_TCP, TCP_KEEPCNT, {9}},

@@ -14,6 +14,7 @@
 #include "scheduler/events.h"
 #include "scheduler/pauses.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "tracing/tracee.h"
 
@@ -27,10 +28,10 @@ enum {
   RECEIVE_WINDOW = 256 << 10,
 };
 
-static Connection **connections;
-static int connectionCount;
+static PER_RUN Connection **connections;
+static PER_RUN int connectionCount;
 static int proxies[2]; // an epoll descriptor for each party
-static Message *firstHeld, *lastHeld;
+static PER_RUN Message *firstHeld, *lastHeld;
 
 static void arrive(void *subject, u64 detail);
 

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sandbox/sandbox.h"
+#include "support/per-run.h"
 #include "tracing/tracee.h"
 
 typedef struct {
@@ -12,10 +13,10 @@ typedef struct {
 } PidRange;
 
 // Both end below 32768, the lowest default of kernel.pid_max.
-static PidRange ranges[] = {[NODES] = {100, 24000, 99}, [CONTROLLER] = {25000, 32000, 24999}};
+static PER_RUN PidRange ranges[] = {[NODES] = {100, 24000, 99}, [CONTROLLER] = {25000, 32000, 24999}};
 static PidRange *current = &ranges[CONTROLLER];
 static int lastPidFile = -1;
-static bool isNodeProcessNext;
+static PER_RUN bool isNodeProcessNext;
 
 void openPids(void) {
   if (hasFixedProcessNumbers()) lastPidFile = open("/proc/sys/kernel/ns_last_pid", O_WRONLY | O_CLOEXEC);

@@ -66,6 +66,7 @@ void keepRights(void) {
 
 /** Returns a descriptor of the directory, which stays reachable when something is mounted over its path. */
 static int openOut(const char *out) {
+  if (out == NULL) return -1;
   if (mkdir(out, 0777) != 0 && errno != EEXIST) failCall(out);
   const int directory = open(out, O_PATH | O_DIRECTORY | O_CLOEXEC);
   if (directory < 0) failCall(out);
@@ -86,11 +87,23 @@ static bool runTool(char *const arguments[]) {
 
 static void copyTo(int out, const char *root) {
   char from[300], to[64];
+  if (out < 0) return;
   snprintf(from, sizeof from, "%s/controller/.", root);
   snprintf(to, sizeof to, "/proc/self/fd/%d/", out);
   fcntl(out, F_SETFD, 0); // `cp` inherits it
   if (!runTool((char *[]){"cp", "-a", from, to, NULL}))
     fail("cannot copy the run's files out of %s/controller", root);
+}
+
+void moveRunFiles(const char *root, const char *out) {
+  char controller[300], hidden[300];
+  CLOSED_AT_END directory = openOut(out);
+  copyTo(directory, root);
+  snprintf(controller, sizeof controller, "%s/controller", root);
+  snprintf(hidden, sizeof hidden, "%s/.machines", root);
+  char *const remove[] = {"find", controller, hidden, "-mindepth", "1", "(", "!", "-path", "*/.machines/*",
+                          "-o",   "-name",    "removed-*", ")", "-delete", NULL};
+  if (!runTool(remove)) fail("cannot empty %s", controller);
 }
 
 /** Removes the files of this run or an earlier one. */

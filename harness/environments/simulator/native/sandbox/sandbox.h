@@ -10,9 +10,11 @@ void tryNamespaces(const char *root);
 void keepRights(void);
 /**
  * Runs `simulate` as the first process in new namespaces, where `root` is an empty directory. Afterward, copies
- * `root/controller` to `out`. Returns the exit code of `simulate`.
+ * `root/controller` to `out`, unless that is NULL. Returns the exit code of `simulate`.
  */
 int runInSandbox(const char *root, const char *out, int (*simulate)(void));
+/** Copies `root/controller` to `out`, and removes the run's files. Call it inside `simulate`. */
+void moveRunFiles(const char *root, const char *out);
 /** Whether PIDs are the same in every run, as they are in a private PID namespace. Call it inside `simulate`. */
 bool hasFixedProcessNumbers(void);
 enum { ROOT_IS_BUSY = 124 };

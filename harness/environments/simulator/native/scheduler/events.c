@@ -2,6 +2,7 @@
 
 #include "cluster/clock.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 
 typedef struct {
   u64 at, order;
@@ -10,9 +11,9 @@ typedef struct {
   u64 detail;
 } Event;
 
-static Event *heap; // a binary min-heap by time
-static int count;
-static u64 sequence;
+static PER_RUN Event *heap; // a binary min-heap by time
+static PER_RUN int count;
+static PER_RUN u64 sequence;
 
 static int isBefore(const Event *a, const Event *b) {
   return a->at < b->at || (a->at == b->at && a->order < b->order);

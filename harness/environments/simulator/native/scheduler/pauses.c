@@ -2,13 +2,15 @@
 // machine, those almost always come before client requests. The simulator often delays them, which no store can rule
 // out.
 
+#include "support/per-run.h"
+
 #include "scheduler/pauses.h"
 
 #define LATEST_THREAD (50 * MILLISECONDS)
 #define LATEST_MESSAGE (100 * MILLISECONDS)
 
 /** For each paused machine, a bit for each machine whose messages are late. Its own bit is for its threads. */
-static u64 lateOnes[MAX_MACHINES];
+static PER_RUN u64 lateOnes[MAX_MACHINES];
 
 /** Delays all senders or just some. A reply from before the pause can then renew a lease before the news arrives. */
 static void beginPause(Machine *machine) {

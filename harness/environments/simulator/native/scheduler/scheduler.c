@@ -19,6 +19,7 @@
 #include "scheduler/waiting-loops.h"
 #include "support/fail.h"
 #include "support/output.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/poll.h"
 #include "syscalls/signals.h"
@@ -38,9 +39,9 @@ enum {
 #define MAX_TURN (3 * MILLISECONDS) // for a thread that only reads the clock
 
 Thread *running, *pinned;
-int interruptions;
-const Machine *firstInterrupted;
-bool wasSignalledFromOutside;
+PER_RUN int interruptions;
+PER_RUN const Machine *firstInterrupted;
+PER_RUN bool wasSignalledFromOutside;
 int maxLoopSeconds = 10;
 
 static volatile sig_atomic_t outsideSignal;
@@ -375,12 +376,16 @@ static void idle(Process *first) {
   if (ofNodes <= now()) runDue();
 }
 
+void seedRun(u64 seed) {
+  Stream stream = streamOf(SCHEDULING, 0, 1);
+  setSeed(seed);
+  switchOdds = 4ull << (2 * (drawFrom(&stream) % 3)); // 4, 16 or 64
+}
+
 // The controller runs only at points that the nodes alone determine: when they are idle, after every few of their calls,
 // and once in each millisecond. A timer that wakes it for nothing then leaves no trace.
 int runUntilEnd(Process *first) {
   Thread *last = NULL;
-  Stream stream = streamOf(SCHEDULING, 0, 1);
-  switchOdds = 4ull << (2 * (drawFrom(&stream) % 3)); // 4, 16 or 64
   awaitSignals();
   while (first->isAlive) {
     forgetDeadThreads();

@@ -25,6 +25,8 @@ bool canAnyNodeRun(void);
 u64 nextDeadline(Party party);
 /** Wakes the party's threads whose timeouts have passed. */
 void wakeDueThreads(Party party);
+/** Called before a run starts. */
+void seedRun(u64 seed);
 /** Runs until the first process on the controller exits, and returns its `waitpid` status. */
 int runUntilEnd(Process *first);
 

@@ -9,6 +9,7 @@
 
 #include "scheduler/go-runtime.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/futex.h"
 #include "syscalls/signals.h"
@@ -22,7 +23,7 @@ int processCount;
 static pid_t *early; // new threads that have stopped before their parent reported them
 static int earlyCount;
 static u64 waits;
-static MomentCounter controllerProcesses;
+static PER_RUN MomentCounter controllerProcesses;
 
 Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
   Process *process = allocate(sizeof *process);

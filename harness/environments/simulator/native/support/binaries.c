@@ -3,13 +3,14 @@
 #include <string.h>
 
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/text.h"
 #include "tracing/tracee.h"
 
 enum { MAX_PATH = 4096 };
 
-static char **paths;
-static int pathCount;
+static PER_RUN char **paths;
+static PER_RUN int pathCount;
 
 void noteBinary(const Thread *thread, const char *link) {
   char path[MAX_PATH];

@@ -7,16 +7,17 @@
 #include "cluster/clock.h"
 #include "scheduler/thread.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 
 typedef struct {
   u64 milliseconds, calls, hash;
 } Checkpoint;
 
 static FILE *file;
-static u64 hash = 14695981039346656037ull, calls;
-static Checkpoint *checkpoints;
-static int checkpointCount;
-static u64 nextCheckpoint = SECONDS;
+static PER_RUN u64 hash = 14695981039346656037ull, calls;
+static PER_RUN Checkpoint *checkpoints;
+static PER_RUN int checkpointCount;
+static PER_RUN u64 nextCheckpoint = SECONDS;
 
 void openTrace(const char *path) {
   file = fopen(path, "we");

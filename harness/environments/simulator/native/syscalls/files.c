@@ -19,6 +19,7 @@
 #include "scheduler/scheduler.h"
 #include "support/fail.h"
 #include "support/hash-table.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/named-pipes.h"
 #include "syscalls/system-files.h"
@@ -89,7 +90,7 @@ typedef struct {
   Table numbers;
   u64 count;
 } Numbering;
-static Numbering devices[2], files[2];
+static PER_RUN Numbering devices[2], files[2];
 
 // The kernel's numbers depend on the host, and on the files that the controller has created.
 static u64 numberOf(Numbering *numbering, u64 first, u64 second) {

@@ -26,6 +26,7 @@
 #include "scheduler/busy-threads.h"
 #include "scheduler/controller.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/aio.h"
 #include "syscalls/files.h"
@@ -235,7 +236,7 @@ static const struct {
 
 enum { HANDLED_CALLS = sizeof calls / sizeof *calls, HARMLESS_CALLS = sizeof harmless / sizeof *harmless };
 
-u64 callCount;
+PER_RUN u64 callCount;
 static const Call *byNumber[CALL_NUMBERS];
 
 void prepareCalls(void) {

@@ -10,6 +10,7 @@
 
 #include "scheduler/events.h"
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/signals.h"
 #include "syscalls/unsupported.h"
@@ -36,8 +37,8 @@ typedef struct {
   u64 generation;       // events of earlier generations are stale
 } Timer;
 
-static Timer **timers;
-static int timerCount;
+static PER_RUN Timer **timers;
+static PER_RUN int timerCount;
 
 static Timer *addTimer(Timer settings) {
   Timer *timer = allocate(sizeof *timer);

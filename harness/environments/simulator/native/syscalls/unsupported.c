@@ -4,11 +4,12 @@
 #include <string.h>
 
 #include "support/fail.h"
+#include "support/per-run.h"
 #include "support/text.h"
 #include "tracing/tracee.h"
 
-static char **entries; // JSON objects
-static int entryCount;
+static PER_RUN char **entries; // JSON objects
+static PER_RUN int entryCount;
 
 static const char *errorName(int error) {
   switch (error) {

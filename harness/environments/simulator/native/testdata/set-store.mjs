@@ -4,12 +4,9 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 
 const elementsPerKey = 1_000_000;
-const keys = [];
 
-function keyNumber(key) {
-  if (!keys.includes(key)) keys.push(key);
-  return keys.indexOf(key);
-}
+/** The workload's keys are `s1`, `s2` and so on. Any other key is 0. */
+const keyNumber = (key) => Number(/^s(\d+)$/.exec(key)?.[1] ?? 0);
 
 async function request({ socket, lines }, text) {
   socket.write(`${text}\n`);

@@ -1,0 +1,13 @@
+// Replaces globals of the controller's process inside the simulator, before the adapter is loaded.
+
+import { Stream } from '../../core/random.ts';
+import { lightFetch } from './fetch/light-fetch.ts';
+
+const nodeFetch = fetch;
+
+/** Called before each run. `Math.random` then gives the same numbers, however many runs the process has made. */
+export function prepareController(seed: number): void {
+  const random = Stream.of(seed).fork('Math.random').source();
+  Math.random = () => random.next();
+  globalThis.fetch = lightFetch(nodeFetch);
+}
