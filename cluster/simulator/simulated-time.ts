@@ -9,7 +9,7 @@ const soonUs = 1;
 /** Longer waits are shortened to this limit, as in real time. */
 const maxDelayMs = 2 ** 31 - 1;
 
-export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
+export function simTime(world: Pick<World, 'time' | 'wallMs' | 'reseed'>): RunTime {
   const { time } = world;
   const toUs = (ms: number): number => Math.ceil(Math.max(0, Math.min(ms, maxDelayMs)) * 1_000);
   return {
@@ -51,6 +51,7 @@ export function simTime(world: Pick<World, 'time' | 'wallMs'>): RunTime {
       });
       return controller.signal;
     },
+    reseed: (seed) => world.reseed(seed),
     drive: (work) => drive(time, work),
     // In a simulation, the controller does everything exactly when it is due.
     measureLag: () => ({ stop: () => ({ p50: 0, p99: 0, max: 0 }) }),

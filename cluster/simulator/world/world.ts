@@ -1,7 +1,7 @@
 // A simulated world: machines and the network between them, with one virtual time and one seed.
 
 import type { Address, NodeName, PortName } from '../../../harness/core/environment.ts';
-import { Stream } from '../../../harness/core/random.ts';
+import { Salt, Stream } from '../../../harness/core/random.ts';
 import { type Decisions, processPlace, seededDecisions } from './decisions.ts';
 import { VirtualDisk } from './disk/virtual-disk.ts';
 import { Machine } from './machine.ts';
@@ -38,11 +38,12 @@ export class World {
   readonly #byName: ReadonlyMap<NodeName, Machine>;
   readonly #observers: ((machine: Machine) => void)[] = [];
   readonly #decisions: Decisions;
+  readonly #salt = new Salt();
   readonly #eventUs: number | undefined;
   #nextPid = firstPid;
 
   constructor({ seed, nodes, ports, profile = calmProfile, decisions, maxEventsPerSecond }: WorldOptions) {
-    this.stream = Stream.of(seed);
+    this.stream = Stream.of(seed, this.#salt);
     this.time = new VirtualTime(maxEventsPerSecond);
     this.#ports = ports;
     this.#eventUs = profile.eventUs;
@@ -73,6 +74,11 @@ export class World {
   /** Calls the observer after each event of a machine's process, when its promises have settled. */
   observe(observer: (machine: Machine) => void): void {
     this.#observers.push(observer);
+  }
+
+  /** Changes all later random choices. */
+  reseed(seed: number): void {
+    this.#salt.change(seed);
   }
 
   /** Digest of everything that has happened so far. Two runs with different digests were different. */

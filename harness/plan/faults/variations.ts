@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import type { History } from '../../../checkers/history/history.ts';
 import type { Json } from '../../../checkers/json.ts';
+import { traitsOf } from '../../core/environment-traits.ts';
 import { UsageError } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { script } from '../../run/generator/script.ts';
@@ -16,8 +17,11 @@ import { parseSeed } from '../settings/value-types.ts';
 import { type RecordedCall, recordedBands } from './fault-recording.ts';
 import { simulatedWarmUpMs } from './simulated-timing.ts';
 
-/** The nemesis's calls in the main phase, exactly as they were invoked, including those that had no effect. */
-export function invokedFaultCalls(history: History): readonly RecordedCall[] {
+/**
+ * The nemesis's calls in the main phase, exactly as they were invoked, including those that had no effect. `tickNanos` is the
+ * resolution of the controller's timers.
+ */
+export function invokedFaultCalls(history: History, tickNanos = nanosPerMs): readonly RecordedCall[] {
   const calls: RecordedCall[] = [];
   let isMain = false;
   for (let index = 0; index < history.length; index++) {
@@ -25,7 +29,7 @@ export function invokedFaultCalls(history: History): readonly RecordedCall[] {
     const [f, value] = [history.f(index), history.value(index)];
     if (f === 'phase') isMain = value === 'main';
     else if (isMain) {
-      const atMs = Math.floor(history.time(index) / nanosPerMs);
+      const atMs = (Math.floor(history.time(index) / tickNanos) * tickNanos) / nanosPerMs;
       calls.push({ atMs, tookMs: 0, f, ...(value !== undefined && { value }) });
     }
   }
@@ -52,8 +56,8 @@ export function fromTime(what: string | number, atMs: number): string {
 /** Adds the variations that the config has. Throws UsageError. */
 export function withVariations(plan: TestPlan, config: TestConfig): TestPlan {
   const { faultCalls, stopClients = [], stopKeys = [], reseed = [] } = config;
-  if (reseed.length > 0 && plan.environment.simulatesController !== true)
-    throw new UsageError('--reseed needs --env sim and a store that is not built in');
+  if (reseed.length > 0 && !traitsOf(plan.environment.name).isDeterministic)
+    throw new UsageError('--reseed needs --env sim');
   const threads = timed('stop-clients', stopClients).map(
     ([thread, atMs]) => [parseThread(thread, plan.summary.concurrency), atMs] as const,
   );
@@ -68,7 +72,7 @@ export function withVariations(plan: TestPlan, config: TestConfig): TestPlan {
 }
 
 /** Splits entries such as `3@1.5s`. Without a time, an entry applies from the start. */
-function timed(flag: string, entries: readonly string[]): readonly (readonly [string, number])[] {
+export function timed(flag: string, entries: readonly string[]): readonly (readonly [string, number])[] {
   return entries.map((entry) => {
     const [, what = entry, time] = /^(.*)@([^@]*)$/s.exec(entry) ?? [];
     return [what, time === undefined ? 0 : durationMs(flag, time)];

@@ -362,7 +362,7 @@ const rerun = {
     flag: 'reseed',
     type: type.keywords,
     help: 'switch to another seed at a time, such as 7@2.5s',
-    usedBy: [scope.rejectedOutside('simulated stores')],
+    usedBy: [scope.rejectedOutside('`--env sim`')],
   },
 } as const satisfies SettingTable;
 
