@@ -7,6 +7,7 @@ import { clockOf } from '../../reports/model/log-times.ts';
 import { historyBegan, LogParts, logWindows } from '../../reports/model/node-logs.ts';
 import type { TestRun } from '../run/finished-run.ts';
 import { readMarks } from '../run/observers/node-marks.ts';
+import { readPointOfNoReturn } from '../run/observers/point-of-no-return.ts';
 import type { LeaderLine } from '../run/observers/watch-leaders.ts';
 import type { NodeLog, WatchedNodes } from '../run/observers/watched-nodes.ts';
 import { fileInDirectory } from '../run/run-directory/file-in-directory.ts';
@@ -28,12 +29,14 @@ export async function readWatchedNodes(
     const statuses = (await readStatusLines(directory))?.filter(isSample);
     const marks =
       began && (await Promise.all(run.plan.nodes.map((node) => readMarks(directory, node, began.ms))));
+    const pointOfNoReturn = await readPointOfNoReturn(directory, warn);
     return {
       leaders,
       logs,
       ...(statuses && { statuses }),
       ...(messages.length > 0 && { messages }),
       ...(marks && { marks: marks.flat() }),
+      ...(pointOfNoReturn && { pointOfNoReturn }),
     };
   } catch (error) {
     warn(`the node logs cannot be read: ${(error as Error).message}`);
@@ -42,8 +45,12 @@ export async function readWatchedNodes(
 }
 
 /** Reads line by line, because a log may be larger than memory. */
-async function readLogs(run: TestRun, leaders: readonly LeaderLine[], directory: string): Promise<NodeLog[]> {
-  const windows = logWindows(run);
+export async function readLogs(
+  run: TestRun,
+  leaders: readonly LeaderLine[],
+  directory: string,
+  windows = logWindows(run),
+): Promise<NodeLog[]> {
   const began = historyBegan(run, leaders);
   if (windows.length === 0 || began === undefined) return [];
   const logs: NodeLog[] = [];

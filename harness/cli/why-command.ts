@@ -1,18 +1,20 @@
 // `faultline why RUN`: minimizes the faults and operations behind a violation, describes them in one sentence, and reports
-// how often they reproduce it.
+// its point of no return (for a deterministic run) or how often they reproduce it.
 
 import { plural } from '../../checkers/plural.ts';
 import { safeLine, singleLine } from '../../reports/text/safe-text.ts';
 import { wrappedText } from '../../reports/text/wrap-text.ts';
 import { trialFileOf } from '../campaigns/fuzz/corpus.ts';
 import { trustedConfig } from '../campaigns/replay/trusted-config.ts';
+import { changedInputs } from '../campaigns/simulation/changed-inputs.ts';
+import { explainRun, type MinimalRun } from '../campaigns/why/exact/explain-run.ts';
 import { type Cause, findCause } from '../campaigns/why/find-cause.ts';
 import { kindsOfRun, violationSentence } from '../campaigns/why/finding-of-run.ts';
 import { readCheckedRun } from '../campaigns/why/read-checked-run.ts';
 import { saveCause } from '../campaigns/why/save-cause.ts';
 import { TrialRuns } from '../campaigns/why/trial-runs.ts';
 import { traitsOf } from '../core/environment-traits.ts';
-import { UsageError } from '../core/errors.ts';
+import { EnvironmentError, UsageError } from '../core/errors.ts';
 import { shellWords } from '../core/process/shell-words.ts';
 import { timeoutSignal } from '../core/time/run-time.ts';
 import { withoutSchedule } from '../plan/config/saved-config.ts';
@@ -30,7 +32,7 @@ import { print } from '../terminal/runnable-commands.ts';
 import { StatusLine } from '../terminal/status-line.ts';
 import { outputWidth } from '../terminal/terminal.ts';
 import { chosenRun } from './arguments/chosen-run.ts';
-import type { WhyArguments } from './arguments/run-arguments.ts';
+import { type WhyArguments, whySyntax } from './arguments/run-arguments.ts';
 import { cleanUp } from './clean-command.ts';
 
 /** The maximum number of runs of a variant to reproduce the violation. */
@@ -61,6 +63,25 @@ export async function whyCommand(
   const signal = AbortSignal.any([interruption.signal, timeoutSignal(timeoutMs)]);
   const begun = performance.now();
   const clock = (): string => `${((performance.now() - begun) / 1000).toFixed(0).padStart(4)} s`;
+  const onStep = (text: string): void => status.print(`${clock()}  ${text}`);
+  const isExact = traitsOf(run.plan.environment).isDeterministic;
+  status.print(`Minimizing the violation, in ${directory}`);
+  if (isExact) {
+    if (counted !== whySyntax.flags.repeat.default)
+      status.print('--repeat has no effect on a run that replays exactly');
+    const deadline = begun + timeoutMs;
+    const explained = await explainRun(run, { directory, config, plan, signal, deadline, onStep });
+    if (explained.outcome === 'explained') {
+      printResult(explained, ['replay', explained.directory]);
+      return exitCodes.violation;
+    }
+    if (explained.outcome === 'canceled') return notReplayed(run, path, interruption.by() !== undefined);
+    if (explained.outcome === 'error')
+      throw new EnvironmentError(`the run cannot be repeated: ${explained.reason}`);
+    const changed = explained.directory === undefined ? [] : await changedInputs(path, explained.directory);
+    const reason = changed.length === 0 ? '' : ` (changed: ${singleLine(changed.join(', '))})`;
+    onStep(`the exact run: no such violation${reason}; trying other seeds`);
+  }
   await using trials = new TrialRuns({
     directory,
     config: withoutSchedule(config),
@@ -68,18 +89,28 @@ export async function whyCommand(
     kinds: kindsOfRun(run),
     signal,
   });
-  status.print(`Reproducing the violation with fewer faults, in ${directory}`);
   const cause = await findCause(run, trials, {
     directory: path,
     tries,
     counted,
-    isExact: traitsOf(run.plan.environment).isDeterministic,
+    isExact,
     signal,
     readRun: readCheckedRun,
-    onStep: (text) => status.print(`${clock()}  ${text}`),
+    onStep,
   });
   if (cause === undefined) return notSeenAgain(run, trials.runs, interruption.by() !== undefined);
-  await printCause(cause, trials, signal, traitsOf(run.plan.environment).isDeterministic);
+  await printCause(cause, trials, signal, isExact);
+  return exitCodes.violation;
+}
+
+/** Until its first rerun has ended, the best result is the run itself. */
+function notReplayed(run: TestRun, directory: string, isInterrupted: boolean): number {
+  const reason = isInterrupted ? 'Interrupted' : 'The time budget ran out';
+  const details = [`${reason} during the first rerun, so this is the original run.`];
+  printResult({ directory, sentence: violationSentence(run, false), details, messages: [] }, [
+    'replay',
+    directory,
+  ]);
   return exitCodes.violation;
 }
 
@@ -106,17 +137,24 @@ async function printCause(
   const command = isExact
     ? ['replay', shown.directory]
     : [...(await trials.commandOf(smallest, 'smallest')), '--seed', String(shown.seed)];
+  const details = all === 0 ? ['The time budget ran out before these steps could be confirmed.'] : [];
+  printResult({ directory: shown.directory, sentence, details, messages }, command);
+}
+
+/** `command` repeats the result. */
+function printResult(
+  { directory, sentence, details, messages }: MinimalRun,
+  command: readonly string[],
+): void {
   print(
     [
-      '',
-      wrappedText(safeLine(sentence), outputWidth()),
-      ...(all === 0 ? ['The time budget ran out before these steps could be confirmed.'] : []),
+      ...[sentence, ...details].flatMap((text) => ['', wrappedText(safeLine(text), outputWidth())]),
       ...(messages.length === 0 ? [] : ['', 'Messages between the nodes during these steps:']),
       ...messages.map((line) => `  ${line}`),
       '',
-      `Report:  ${shown.directory}/report.html`,
+      `Report:  ${directory}/report.html`,
       `Repeat:  ${shellWords(['faultline', ...command])}`,
-      `Keep:    ${shellWords(['faultline', 'keep', shown.directory, '--name', 'NAME'])}`,
+      `Keep:    ${shellWords(['faultline', 'keep', directory, '--name', 'NAME'])}`,
     ].join('\n'),
   );
 }

@@ -5,9 +5,11 @@ import { budget } from '../../checkers/checker.ts';
 import { History } from '../../checkers/history/history.ts';
 import { builtInChecker } from '../../checkers/registry.ts';
 import type { TestRun } from '../../harness/run/finished-run.ts';
+import { causeSentence } from '../model/cause-sentence.ts';
 import { runOf } from '../testdata/synthetic-run.ts';
 import { type ObjectUnderTest, objects } from './buggy-objects.fixture.ts';
 import { BuggyStore, bands, nodes } from './buggy-store.fixture.ts';
+import { checkCause } from './check-cause.fixture.ts';
 import { checkExplanations } from './check-explanation.fixture.ts';
 
 const seeds = process.env['FAULTLINE_LONG'] === '1' ? 210 : 14;
@@ -30,6 +32,13 @@ async function* runsOf(object: ObjectUnderTest, count: number): AsyncGenerator<T
   }
 }
 
+/** Checks the sentence of `faultline why` for each violation. `edit` changes it first. */
+function checkCauses(run: TestRun, edit = (text: string): string => text): string[] {
+  return (run.result.counterexamples ?? []).flatMap((found) =>
+    checkCause(run, found, edit(causeSentence(run, found, 0))),
+  );
+}
+
 it.each(Object.entries(objects))(
   'explanations state only facts: %s',
   async (_, object) => {
@@ -37,6 +46,7 @@ it.each(Object.entries(objects))(
     for await (const run of runsOf(object, seeds)) {
       const { problems, explanations } = checkExplanations(run);
       expect(problems, `seed ${run.plan.seed}`).toEqual([]);
+      expect(checkCauses(run), `seed ${run.plan.seed}`).toEqual([]);
       violations += explanations.length;
     }
     expect(violations).toBeGreaterThanOrEqual(seeds / 7);
@@ -82,4 +92,22 @@ describe('the fact check notices', () => {
     }
     expect(edited).toBeGreaterThan(0);
   });
+});
+
+it.each<[string, RegExp, string]>([
+  ['another violation', /: [^:]*$/, ': an acknowledged element is lost'],
+  ['another node', /(?<=(?:kill|pause) )n\d/, 'n4'],
+  ['an operation that is not involved', /(?<=read at )n\d/, 'n4'],
+  ['a link that was not cut', /from n\d and/, 'from'],
+  ['a leader that did not lead', /while \w+ leads/, 'while n4 leads'],
+  ['faults that are left out', /^.*(?=, \w+ at n\d: )/, '1000 other faults'],
+])('the fact check of why notices %s', async (_, pattern, replacement) => {
+  let edited = 0;
+  for await (const run of runsOf(objects['register'] as ObjectUnderTest, 7)) {
+    const [found] = run.result.counterexamples ?? [];
+    if (found === undefined || !pattern.test(causeSentence(run, found, 0))) continue;
+    edited++;
+    expect(checkCauses(run, (text) => text.replace(pattern, replacement))).not.toEqual([]);
+  }
+  expect(edited).toBeGreaterThan(0);
 });

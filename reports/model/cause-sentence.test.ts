@@ -106,6 +106,11 @@ it.each([
   );
 });
 
+it('uses the name that the checker gave the violation, not that of its shape', () => {
+  const what = { shape: 'lost-element', sentence: 'missed event on key k: …' };
+  expect(sentence([['poll', 'n1']], undefined, what)).toBe('poll at n1: missed event');
+});
+
 it('counts repetitions of a fault and its heal', () => {
   const killed = { targets: ['n1'] };
   const steps = [
@@ -131,7 +136,14 @@ it('names the writes whose values were read, if only reads contradict each other
     ...call(5, 'n3', 'read', 1),
   ]);
   const operations = history.operations().slice(3);
-  const found = { shape: 'reads-disagree', sentence: '', operations, key: 'k', from: 0, to: 5 };
+  const found = {
+    shape: 'reads-disagree',
+    sentence: 'reads contradict each other: …',
+    operations,
+    key: 'k',
+    from: 0,
+    to: 5,
+  };
   expect(causeSentence(runOf(history), found as unknown as Counterexample)).toBe(
     'write at n1, write at n2, read at n3: reads contradict each other',
   );

@@ -1,8 +1,8 @@
 // Describes how to reproduce a violation in one sentence, without jargon: "cut n1 from n2 and n3 while n1 leads, write at
 // n2, read at n1: a stale read".
 
-import type { Counterexample, ViolationShape } from '../../checkers/counterexample.ts';
-import { affectedTargets, type FaultSpan, faultSpans } from '../../checkers/faults/fault-spans.ts';
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import { affectedTargets, type FaultSpan, faultSpans, phases } from '../../checkers/faults/fault-spans.ts';
 import type { History } from '../../checkers/history/history.ts';
 import type { Operation } from '../../checkers/history/operation.ts';
 import type { Json } from '../../checkers/json.ts';
@@ -20,6 +20,7 @@ interface Step {
 }
 
 const maxOperations = 6;
+const maxFaults = 4;
 
 /**
  * Describes the faults and operations that led to the violation, in chronological order, and then the violation itself.
@@ -30,11 +31,23 @@ export function causeSentence(
   counterexample: Counterexample,
   since = counterexample.from,
 ): string {
-  const steps = [...faultSteps(run, counterexample, since), ...operationSteps(run, counterexample)].sort(
-    (a, b) => a.at - b.at,
-  );
-  const merged = steps.flatMap(({ text }, i) => (text === steps[i - 1]?.text ? [] : [text]));
-  return `${withoutRepetition(merged).join(', ')}: ${violationNoun(counterexample)}`;
+  const steps = [...faultSteps(run, counterexample, since), ...operationSteps(run, counterexample)];
+  return `${stepsText(steps)}: ${violationNoun(counterexample)}`;
+}
+
+/** For a violation without operations, such as a crash: the faults up to `until`, and then the checker's sentence. */
+export function faultsSentence(run: TestRun, until: number, violation: string): string {
+  const { history, plan } = run;
+  const recovery = phases(history).find(({ name }) => name === 'recovery')?.time ?? Infinity;
+  const spans = faultSpans(history, plan.faults);
+  // Without a time, a heal at the end of the run may have come after the violation.
+  const to = until === Infinity && spans.length > 0 ? recovery : until;
+  return `${stepsText(faultSteps(run, { operations: [], to }, 0)) || 'without any fault'}: ${violation}`;
+}
+
+function stepsText(steps: readonly Step[]): string {
+  const texts = steps.toSorted((a, b) => a.at - b.at).map(({ text }) => text);
+  return withoutRepetition(texts.filter((text, i) => text !== texts[i - 1])).join(', ');
 }
 
 /** Collapses a repeated pair of steps, such as a kill and a restart, into one with a count. */
@@ -53,15 +66,20 @@ function withoutRepetition(steps: readonly string[]): readonly string[] {
   return shown;
 }
 
-function faultSteps(run: TestRun, { operations, to: until }: Counterexample, since: number): readonly Step[] {
+function faultSteps(
+  run: TestRun,
+  { operations, to: until }: Pick<Counterexample, 'operations' | 'to'>,
+  since: number,
+): readonly Step[] {
   const { history, plan } = run;
   const strips = timelinesOf(run);
   const leads = (node: string, at: number): boolean =>
-    strips.some((strip) => strip.node === node && strip.leads.some(({ from, to }) => from <= at && to >= at));
-  const spans = faultSpans(history, plan.faults).filter(({ from, to }) => from <= until && to >= since);
+    strips.some((strip) => strip.node === node && strip.leads.some(({ from, to }) => from <= at && at < to));
+  const all = faultSpans(history, plan.faults).filter(({ from, to }) => from <= until && to >= since);
+  const spans = all.length <= maxFaults + 1 ? all : all.slice(-maxFaults);
   const replacedBy = (span: FaultSpan) => spans.find(({ startIndex }) => startIndex === span.healIndex);
   const replacing = new Set(spans.map(replacedBy));
-  return spans.flatMap((span): Step[] => {
+  const steps = spans.flatMap((span): Step[] => {
     const { nodes, harm, heal } = describeFault(span);
     const affectsAllNodes = nodes.length === plan.nodes.length;
     const leader = affectsAllNodes ? undefined : nodes.find((node) => leads(node, span.from));
@@ -75,6 +93,8 @@ function faultSteps(run: TestRun, { operations, to: until }: Counterexample, sin
       ? [injected, { at: healed, text: safeLine(heal) }]
       : [injected];
   });
+  const omitted = all.length - spans.length;
+  return omitted === 0 ? steps : [{ at: all[0]?.from ?? 0, text: `${omitted} other faults` }, ...steps];
 }
 
 /**
@@ -173,31 +193,33 @@ function neededOperations(history: History, counterexample: Counterexample): rea
   return [...writers.filter((writer) => writer !== undefined), ...operations];
 }
 
-const nouns: Partial<Record<ViolationShape, string>> = {
-  'stale-read': 'a stale read',
-  'lost-write': 'an acknowledged write is lost',
-  'lost-element': 'an acknowledged element is lost',
-  'lost-append': 'an acknowledged append is lost',
-  'never-written': 'a read returns a value that was never written',
-  'failed-took-effect': 'an operation that was reported as failed took effect',
-  'reads-backwards': 'a later read returns an older value',
-  'reads-disagree': 'reads contradict each other',
-  'double-cas': 'two cas operations from the same value both succeed',
-  'failed-cas': 'a cas fails although the value matches',
-  'taken-twice': 'an element is taken twice',
-  'two-holders': 'two clients hold the lock',
+/** Plainer words for some of the checkers' titles. Any other title is used as it is. */
+const nouns: Readonly<Record<string, string>> = {
+  'stale read': 'a stale read',
+  'lost write': 'an acknowledged write is lost',
+  'lost element': 'an acknowledged element is lost',
+  'lost append': 'an acknowledged append is lost',
+  'value never written': 'a read returns a value that was never written',
+  'failed operation took effect': 'an operation that was reported as failed took effect',
+  'reads going backwards': 'a later read returns an older value',
+  'two successful cas from one value': 'two cas operations from the same value both succeed',
+  'spurious cas failure': 'a cas fails although the value matches',
+  'two holders of one lock': 'two clients hold the lock',
+  'no valid order': 'answers that fit no order of the operations',
+  'wrong in every order': 'answers that fit no order of the operations',
 };
 
-/** Titles that mean nothing to a reader who does not know the theory. */
-const genericTitles: readonly (string | undefined)[] = [undefined, 'no valid order', 'wrong in every order'];
+/** The checker's name for the violation, such as `stale read` or `G-single`. It says more than the shape, which several kinds share. */
+export function violationKind({ shape, sentence, evidence }: Counterexample): string {
+  if (evidence?.kind === 'cycle' && shape === 'cycle') return evidence.anomaly;
+  const title = /^[^:]{3,80}?(?=(?: on key .*?)?: )/.exec(sentence)?.[0];
+  return title ?? (shape === 'other' ? 'no valid order' : shape.replaceAll('-', ' '));
+}
 
-function violationNoun({ shape, sentence, evidence }: Counterexample): string {
-  if (evidence?.kind === 'cycle') return `the transactions contradict each other (${evidence.anomaly})`;
-  if (shape === 'stale-read' && sentence.includes('may be lost')) return 'a stale read or a lost write';
-  const title = /^[a-z ]{4,60}?(?=(?: on key [^:]*)?: )/.exec(sentence)?.[0];
-  const noun = genericTitles.includes(title)
-    ? 'answers that fit no order of the operations'
-    : safeLine(title ?? '');
-  // The nouns are about registers and collections, and would be wrong for an event or a rejection.
-  return evidence?.kind === 'elements' && evidence.isDescribed === true ? noun : (nouns[shape] ?? noun);
+function violationNoun(counterexample: Counterexample): string {
+  const { shape, sentence } = counterexample;
+  const kind = violationKind(counterexample);
+  if (shape === 'cycle') return `the transactions contradict each other (${safeLine(kind)})`;
+  if (kind === 'stale read' && sentence.includes('may be lost')) return 'a stale read or a lost write';
+  return (Object.hasOwn(nouns, kind) && nouns[kind]) || safeLine(kind);
 }

@@ -173,6 +173,19 @@ describe('hypotheses', () => {
     }
   });
 
+  it('leave out restarts and leaders if the run had none', () => {
+    const backwards = { shape: 'reads-backwards' } as const;
+    expect(guesses(nemesis('kill', second, { targets: ['n4'] }), backwards)).toContain('a node restarted');
+    expect(guesses([], backwards)).not.toContain('restarted');
+    const { run, found } = stale([]);
+    const withLeaders = (...claims: readonly object[]): string => {
+      const leaders = [{}, ...claims].map((claim) => ({ time: 0, wallMs: 0, ...claim }));
+      return hypotheses({ ...run, watched: { leaders, logs: [] } }, found).join();
+    };
+    expect(withLeaders({ node: 'n1', term: 1 })).toContain('leadership');
+    expect(withLeaders()).not.toMatch(/leader|follower/);
+  });
+
   it('are marked as guesses in every report, and are not part of the verdict text', () => {
     const run = staleRun({ operations: 60 });
     const [summary] = markdownReport.render(run);

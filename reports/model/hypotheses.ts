@@ -20,19 +20,45 @@ export function hypotheses(run: TestRun, counterexample: Counterexample, states:
     ...causesOnNodes(counterexample, states, run.plan.reads),
   ];
   return [
-    ...(specific.length > 0 ? specific : commonCauses(counterexample)),
+    ...(specific.length > 0 ? specific : commonCauses(counterexample, run)),
     ...noFault(run, counterexample),
   ];
 }
 
-/** Imported histories do not say whether there were faults. An injection that failed may still have had an effect. */
 function noFault(run: TestRun, counterexample: Counterexample): string[] {
-  const wasInjected = faultActions(run.history, run.plan.faults).some(
-    ({ kind, from }) => kind === 'harm' && from <= counterexample.to,
-  );
-  return isImported(run) || wasInjected
+  return mayHave('fault', run, counterexample)
     ? []
     : ['No fault had been applied yet, so the violation does not need one.'];
+}
+
+/** What must have been in a run for a guess to make sense. */
+type Premise = 'fault' | 'restart' | 'leader';
+
+/** Faults that leave every process running. */
+const withoutRestart = [
+  'partition',
+  'reset',
+  'slow',
+  'delay',
+  'loss',
+  'pause',
+  'freeze',
+  'clock',
+  'monotonic',
+];
+
+/** False only if the run rules it out. Imported histories record neither faults nor leaders. */
+function mayHave(premise: Premise, run: TestRun, { to }: Counterexample): boolean {
+  if (isImported(run)) return true;
+  if (premise === 'leader') {
+    const lines = run.watched?.leaders ?? [];
+    return lines.length === 0 || lines.some(({ term }) => term !== undefined);
+  }
+  // An injection that failed may still have had an effect.
+  const injected = faultActions(run.history, run.plan.faults).filter(
+    ({ kind, from }) => kind === 'harm' && from <= to,
+  );
+  return injected.some(({ band }) => premise === 'fault' || !withoutRestart.includes(band?.name ?? ''));
 }
 
 const staleShapes: readonly ViolationShape[] = ['stale-read', 'reads-backwards', 'wrongly-empty'];
@@ -85,20 +111,38 @@ function causeOfStaleness({ fault: { node, kind }, timing }: FaultAtOperation): 
 /** Anomalies in which a transaction overwrote or missed what another one did concurrently. */
 const missedConflict = /^G(?:-single|2|-nonadjacent)(?!.*(?:realtime|process))/;
 
-function commonCauses({ shape, evidence }: Counterexample): readonly string[] {
+function commonCauses(counterexample: Counterexample, run: TestRun): readonly string[] {
+  const { shape, evidence } = counterexample;
   if (evidence?.kind === 'cycle' && !missedConflict.test(evidence.anomaly)) return [];
   if (evidence !== undefined && shape === 'reads-disagree')
     return ['An update did not reach all nodes, or they merged concurrent updates differently.'];
-  return [typicalCauses[shape]].flat();
+  return [typicalCauses[shape]].flat().flatMap((cause) => {
+    if (typeof cause === 'string') return [cause];
+    return mayHave(cause.needs, run, counterexample) ? [cause.text] : (cause.otherwise ?? []);
+  });
 }
 
+/** `otherwise` replaces `text` in a run that rules out the premise. */
+type Cause = string | { readonly needs: Premise; readonly text: string; readonly otherwise?: string };
+
 /** Typical causes of each shape. */
-const typicalCauses: Readonly<Record<ViolationShape, string | readonly string[]>> = {
-  'stale-read':
-    'A follower served the read from stale state, or a leader served it without confirming its leadership.',
+const typicalCauses: Readonly<Record<ViolationShape, Cause | readonly Cause[]>> = {
+  'stale-read': {
+    needs: 'leader',
+    text: 'A follower served the read from stale state, or a leader served it without confirming its leadership.',
+    otherwise: 'A node served the read from stale state.',
+  },
   'lost-write': [
-    'The write was acknowledged before a majority had it on disk, and was lost with the nodes that had it.',
-    'A node without the write became leader, or an old copy of the data was restored.',
+    {
+      needs: 'restart',
+      text: 'The write was acknowledged before a majority had it on disk, and was lost with the nodes that had it.',
+      otherwise: 'The write was acknowledged before a majority had it.',
+    },
+    {
+      needs: 'leader',
+      text: 'A node without the write became leader, or an old copy of the data was restored.',
+      otherwise: 'An older value replaced the write.',
+    },
   ],
   'never-written':
     'The response belongs to another key or request (mixed-up responses on a connection, a reused buffer), or a client outside this history wrote the value.',
@@ -106,14 +150,29 @@ const typicalCauses: Readonly<Record<ViolationShape, string | readonly string[]>
     'The operation was reported as failed although its request had been sent. Such an error must be recorded as unknown.',
   'reads-backwards': [
     'A lagging node served the second read.',
-    'The state itself went backwards: a node restarted without data that it had already returned.',
+    {
+      needs: 'restart',
+      text: 'The state itself went backwards: a node restarted without data that it had already returned.',
+    },
   ],
-  'double-cas': 'The comparison and the write were not atomic, or two leaders accepted one cas each.',
+  'double-cas': {
+    needs: 'leader',
+    text: 'The comparison and the write were not atomic, or two leaders accepted one cas each.',
+    otherwise: 'The comparison and the write were not atomic.',
+  },
   'failed-cas': 'The comparison used stale state, or the cas took effect and the response came from a retry.',
-  'taken-twice': 'The operation was retried after its response was lost, or two leaders executed one each.',
+  'taken-twice': {
+    needs: 'leader',
+    text: 'The operation was retried after its response was lost, or two leaders executed one each.',
+    otherwise: 'The operation was retried after its response was lost, or two nodes executed one each.',
+  },
   'out-of-order': 'Different nodes received the elements in different orders.',
   'wrongly-empty': 'The response came from stale state.',
-  'lost-element': 'The element was acknowledged before a majority had it on disk, and was lost.',
+  'lost-element': {
+    needs: 'fault',
+    text: 'The element was acknowledged before a majority had it on disk, and was lost.',
+    otherwise: 'A concurrent update overwrote the element, or it never reached the node that was read.',
+  },
   'resurrected-element': 'A retry added the element again after its removal, or the removal was lost.',
   'reads-disagree': 'The reads were served by nodes that applied the operations in different orders.',
   'impossible-count': 'An addition was lost, or applied twice because a retry was not deduplicated.',

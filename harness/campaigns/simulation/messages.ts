@@ -26,14 +26,29 @@ export async function messagesDuring(
   beganMs: number,
   open: readonly OpenTime[],
 ): Promise<readonly Message[]> {
-  const ends = new Map<string, readonly [string, string]>();
   const elsewhere = new Map<string, number>();
   const found: Message[] = [];
+  for await (const message of messagesIn(calls, nodes, beganMs)) {
+    if (open.some((time) => message.at >= time.from && message.at <= time.to)) found.push(message);
+    else elsewhere.set(kindOf(message), (elsewhere.get(kindOf(message)) ?? 0) + 1);
+  }
+  return found.filter((message) => (elsewhere.get(kindOf(message)) ?? 0) < commonCount);
+}
+
+/** All messages between the nodes, in order. */
+export async function* messagesIn(
+  calls: AsyncIterable<string>,
+  nodes: readonly string[],
+  beganMs: number,
+): AsyncGenerator<Message> {
+  const ends = new Map<string, readonly [string, string]>();
+  // A message's text is on the line after it.
   let last: Message | undefined;
   for await (const line of calls) {
-    const [, text] = /^[\d.]+ text (.*)$/.exec(line) ?? [];
-    if (text !== undefined && last !== undefined)
-      found[found.length - 1] = { ...last, text: essenceOf(text) };
+    if (last !== undefined) {
+      const [, text] = /^[\d.]+ text (.*)$/.exec(line) ?? [];
+      yield text === undefined ? last : { ...last, text: essenceOf(text) };
+    }
     last = undefined;
     const [, one, other, id = ''] = / (\S+) connects to ([^:\s]+)\S* as connection (\d+)$/.exec(line) ?? [];
     if (one !== undefined && other !== undefined) ends.set(id, [one, other]);
@@ -41,14 +56,10 @@ export async function messagesDuring(
     if (sent === null) continue;
     const [, ms, connection = '', from = '', bytes] = sent;
     const to = ends.get(connection)?.find((end) => end !== from) ?? '';
-    if (!nodes.includes(from) || !nodes.includes(to)) continue;
-    const message = { at: (Number(ms) - beganMs) * 1e6, from, to, bytes: Number(bytes) };
-    if (open.some((time) => message.at >= time.from && message.at <= time.to)) {
-      found.push(message);
-      last = message;
-    } else elsewhere.set(kindOf(message), (elsewhere.get(kindOf(message)) ?? 0) + 1);
+    if (nodes.includes(from) && nodes.includes(to))
+      last = { at: (Number(ms) - beganMs) * 1e6, from, to, bytes: Number(bytes) };
   }
-  return found.filter((message) => (elsewhere.get(kindOf(message)) ?? 0) < commonCount);
+  if (last !== undefined) yield last;
 }
 
 function kindOf({ from, to, bytes }: Message): string {

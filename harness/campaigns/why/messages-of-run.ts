@@ -7,20 +7,18 @@ import { simulatedEpochMs } from '../../environments/simulator/simulated-clock.t
 import type { TestRun } from '../../run/finished-run.ts';
 import { messagesDuring } from '../simulation/messages.ts';
 import { savedCalls } from '../simulation/saved-calls.ts';
-import { traceRun } from '../simulation/trace-run.ts';
 
 const maxLines = 12;
 const maxText = 120;
 
-/** One line per message. Empty unless the run used the simulator for Linux binaries. */
-export async function messagesOfRun(
+/** One line per message. Empty unless the run has a saved trace. */
+export async function savedMessages(
   directory: string,
   { plan, history, watched }: TestRun,
   { operations }: Counterexample,
-  signal: AbortSignal,
 ): Promise<readonly string[]> {
   const [first] = watched?.leaders ?? [];
-  if (first === undefined || !(await traceRun(directory, signal))) return [];
+  if (first === undefined) return [];
   const beganMs = first.wallMs - simulatedEpochMs - first.time / 1e6;
   const end = history.time(history.length - 1);
   const open = operations.map(({ invokedAt, completedAt }) => ({

@@ -4,13 +4,15 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeReports } from '../../check/write-reports.ts';
 import type { SavedConfig } from '../../plan/config/saved-config.ts';
-import { findingText } from '../../plan/faults/saved-finding.ts';
+import { findingText, type KeptFinding } from '../../plan/faults/saved-finding.ts';
+import type { TestRun } from '../../run/finished-run.ts';
 import { openRunDirectory } from '../../run/run-directory/run-directory.ts';
 import { changeRun } from '../simulation/simulate-store.ts';
 import type { Cause } from './find-cause.ts';
 import { findingOfRun, violationSentence } from './finding-of-run.ts';
-import { messagesOfRun } from './messages-of-run.ts';
+import { savedMessages } from './messages-of-run.ts';
 import { readCheckedRun } from './read-checked-run.ts';
+import { traceRun } from './trace-run.ts';
 
 export const causeFile = 'cause.json';
 
@@ -26,19 +28,26 @@ export async function saveCause(cause: Cause, config: SavedConfig, signal: Abort
   const { shown, times, tries, workloadVariant } = cause;
   const run = await readCheckedRun(shown.directory);
   const [found] = run.result.counterexamples ?? [];
-  const messages = found === undefined ? [] : await messagesOfRun(shown.directory, run, found, signal);
+  const isTraced = found !== undefined && (await traceRun(shown.directory, signal));
+  const messages = isTraced ? await savedMessages(shown.directory, run, found) : [];
   const what = violationSentence(run, true);
-  const sentence = tries === 0 ? what : `${what} in ${times} of ${tries} tries`;
+  const saved = { sentence: tries === 0 ? what : `${what} in ${times} of ${tries} tries`, messages };
+  await writeCause(shown.directory, run, saved, findingOfRun(run, workloadVariant.recording, config, true));
+  return saved;
+}
+
+export async function writeCause(
+  directory: string,
+  run: TestRun,
+  { sentence, messages }: SavedCause,
+  finding: KeptFinding,
+): Promise<void> {
   const notes = [
     ...(run.notes ?? []),
     sentence,
     ...(messages.length === 0 ? [] : [`Messages between the nodes during that time: ${messages.join('; ')}`]),
   ];
-  changeRun(shown.directory, () => ({ notes }));
-  await writeReports({ ...run, notes }, openRunDirectory(shown.directory), () => {});
-  await writeFile(
-    join(shown.directory, causeFile),
-    findingText(findingOfRun(run, workloadVariant.recording, config, true)),
-  );
-  return { sentence, messages };
+  changeRun(directory, () => ({ notes }));
+  await writeReports({ ...run, notes }, openRunDirectory(directory), () => {});
+  await writeFile(join(directory, causeFile), findingText(finding));
 }

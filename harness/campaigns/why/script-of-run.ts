@@ -2,6 +2,7 @@
 
 import type { Counterexample } from '../../../checkers/counterexample.ts';
 import type { History } from '../../../checkers/history/history.ts';
+import { isRead } from '../../../checkers/history/reads.ts';
 import type { Json } from '../../../checkers/json.ts';
 import { writersOf } from '../../../reports/model/open-writers.ts';
 import {
@@ -63,7 +64,8 @@ export function scriptOfRun(
   }
   const last = operations.at(-1);
   const before = Math.max(calls.at(-1)?.atMs ?? 0, operations.at(-2)?.atMs ?? 0);
-  const shown = last === undefined ? [] : isRepeated ? repeated(last, before) : [last];
+  const shown =
+    last === undefined ? [] : isRepeated ? repeated(last, before, isRead(last, plan.reads)) : [last];
   const healMs = Math.max(endMs + shift, shown.at(-1)?.atMs ?? 0) + roomMs;
   const heals = plan.faults.flatMap(({ from, to: [heal] }) =>
     heal !== undefined && calls.some(({ f }) => from.includes(f))
@@ -79,7 +81,7 @@ export function scriptOfRun(
     operations: [
       ...operations.slice(0, -1).map(asWrite),
       ...shown,
-      ...(last?.f === 'read' ? readsAfter(healMs, last, nodes.length) : []),
+      ...(last !== undefined && isRead(last, plan.reads) ? readsAfter(healMs, last, nodes.length) : []),
     ],
   };
 }
@@ -118,8 +120,12 @@ function readsAfter(ms: number, read: RecordedOperation, clients: number): reado
   }));
 }
 
-function repeated(last: RecordedOperation, beforeMs: number): readonly RecordedOperation[] {
-  const from = last.f === 'read' ? Math.max(beforeMs, last.atMs - timeoutMs) : last.atMs;
+function repeated(
+  last: RecordedOperation,
+  beforeMs: number,
+  mayStartEarly: boolean,
+): readonly RecordedOperation[] {
+  const from = mayStartEarly ? Math.max(beforeMs, last.atMs - timeoutMs) : last.atMs;
   const count = Math.ceil((last.atMs + timeoutMs - from) / repeatMs);
   return Array.from({ length: count }, (_, n) => ({ ...last, atMs: from + n * repeatMs }));
 }

@@ -40,7 +40,7 @@ export const whySyntax = {
   flags: {
     out,
     'time-budget': text('time limit; the smallest reproduction found by then is reported', '10m'),
-    repeat: number('runs of the final reproduction, to measure how often it fails', 5),
+    repeat: number('in real time: runs of the final reproduction, to measure how often it fails', 5),
     system,
     yes: testOptions.yes,
   },

@@ -21,14 +21,20 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
   const found = await place.start(...test, '--nemesis', 'partition', '--time-limit', '10s');
   expect(found.exitCode).toBe(exitCodes.violation);
 
-  const why = await place.start('why', '--repeat', '2');
-  const sentence = /^cut (n\d) from n\d and n\d while \1 leads, .*read at \1: a stale read in 2 of 2 tries$/m;
+  const why = await place.start('why');
+  const sentence = /^cut (n\d) from n\d and n\d while \1 leads, .*read at \1: a stale read$/m;
   expect(why.stdout).toMatch(sentence);
   expect(why.exitCode).toBe(exitCodes.violation);
   const run = /^Report: +(\S+)\/report\.html$/m.exec(why.stdout)?.[1] ?? '';
-  expect(await readFile(join(place.path, run, 'report.html'), 'utf8')).toContain(
-    'a stale read in 2 of 2 tries',
-  );
+  // The partition causes it with any seed, so the window must contain the moment of the partition.
+  const report = await readFile(join(place.path, run, 'report.html'), 'utf8');
+  const [, from, to] = /point of no return is between ([\d.]+) s and ([\d.]+) s/.exec(report) ?? [];
+  const history = await readFile(join(place.path, run, 'history.jsonl'), 'utf8');
+  const partitions = history.split('\n').filter((line) => /"invoke".*"start-partition"/.test(line));
+  expect(partitions).toHaveLength(1);
+  const seconds = JSON.parse(partitions[0] ?? '').time / 1e9;
+  expect([Number(from) <= seconds, seconds <= Number(to)]).toEqual([true, true]);
+  expect((await place.start('replay', run)).stdout).toContain('The replay is identical');
 
   const kept = await place.start('keep', run, '--name', 'old-leader', '--tries', '4');
   expect(kept.stdout).toMatch(/^Kept as faultline-findings\/old-leader\.json: reproduced in \d of 4 tries/);

@@ -1,6 +1,7 @@
 // Observations of nodes besides the history, for reports and never for a verdict. Old runs may lack all of it.
 
 import type { StatusSample } from '../status/status-file.ts';
+import type { PointOfNoReturn } from './point-of-no-return.ts';
 import type { LeaderLine } from './watch-leaders.ts';
 
 export interface WatchedNodes {
@@ -12,6 +13,8 @@ export interface WatchedNodes {
   /** The messages that concern the first violation, in order of their arrival or loss. */
   readonly messages?: readonly SeenMessage[];
   readonly marks?: readonly NodeMark[];
+  /** Only in a run that `faultline why` has minimized. */
+  readonly pointOfNoReturn?: PointOfNoReturn;
 }
 
 /** A moment or period that the adapter marked with `node.mark()`. Times are nanoseconds since the start of the history. */

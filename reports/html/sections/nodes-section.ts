@@ -1,16 +1,26 @@
-// The state of the nodes over the run.
+// The state of the nodes over the run, below the probability of the violation if `why` has measured it.
 
 import { certainAt } from '../../model/describe-violation.ts';
 import { timelinesOf } from '../../model/node-timelines.ts';
 import { type Html, html } from '../escape.ts';
 import { nodesPicture } from '../pictures/nodes-picture.ts';
 import type { RunView } from '../run-view.ts';
+import { pointOfNoReturnDetails, pointOfNoReturnPlot } from './point-of-no-return.ts';
 
 /** In larger clusters, only nodes with events are drawn. */
 const maxNodes = 25;
 
 /** Undefined if nothing is known about any node. */
-export function nodes({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
+export function nodes(view: RunView): Html | undefined {
+  const states = nodeStates(view);
+  const point = view.run.watched?.pointOfNoReturn;
+  if (point === undefined || view.facts.end === 0) return states;
+  return html`${pointOfNoReturnPlot(point, view.facts.end)}
+${states}
+${pointOfNoReturnDetails(view, point)}`;
+}
+
+function nodeStates({ run, facts: { end }, spans, missedRecovery }: RunView): Html | undefined {
   const { history, result, watched } = run;
   const strips = timelinesOf(run);
   const known = strips.filter((strip) => strip.spans.length + strip.leads.length + strip.versions.length > 0);

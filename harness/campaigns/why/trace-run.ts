@@ -4,16 +4,15 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
-import { readSimulatedTest } from '../../plan/config/test-of-run.ts';
-import { planConfig } from '../../plan/plan-config.ts';
-import { saveCalls } from './saved-calls.ts';
-import { simulateStore } from './simulate-store.ts';
+import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { saveCalls } from '../simulation/saved-calls.ts';
+import { simulateStore } from '../simulation/simulate-store.ts';
 
-/** Resolves to whether the rerun was identical. Only then is its trace saved. */
+/** `directory` must be a run that this command made. Resolves to whether the rerun was identical. Only then is its trace saved. */
 export async function traceRun(directory: string, signal: AbortSignal): Promise<boolean> {
   const before = await readSimulationFacts(directory);
   if (before === undefined || signal.aborted) return false;
-  const { plan } = await planConfig((await readSimulatedTest(directory)).config);
+  const plan = await readSavedPlan(directory);
   const place = await mkdtemp(join(tmpdir(), 'faultline-trace-'));
   const trace = join(place, 'calls.txt');
   try {
@@ -21,8 +20,8 @@ export async function traceRun(directory: string, signal: AbortSignal): Promise<
       trace,
       signal,
       out: place,
-      plan: plan.summary,
-      directory: process.cwd(),
+      plan,
+      directory: before.directory ?? process.cwd(),
       onLine: () => {},
     });
     const isSame = facts?.hash === before.hash;

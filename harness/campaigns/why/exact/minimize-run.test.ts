@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { type Failure, minimizeRun } from './minimize-run.ts';
+import { type Schedule, startOf } from './schedule.ts';
+
+/** A fault every 2 s, which lasts 1 s. */
+const schedule: Schedule = {
+  injections: Array.from({ length: 14 }, (_, i) => [
+    { atMs: 2_000 * (i + 1), tookMs: 0, f: i % 2 === 0 ? 'kill' : 'pause' },
+    { atMs: 2_000 * (i + 1) + 1_000, tookMs: 0, f: i % 2 === 0 ? 'start' : 'resume' },
+  ]),
+  endMs: 30_000,
+  stopClients: [],
+  stopKeys: [],
+  reseed: [],
+};
+const bystanders = { threads: [1, 2], keys: ['k1'] };
+const times = { fromMs: 16_200, atMs: 16_500 };
+
+async function minimize(fails: (schedule: Schedule) => boolean, when: object = times, maxRuns = 40) {
+  let runs = 0;
+  const failure = (failing: Schedule): Failure => ({ schedule: failing, bystanders, ...when });
+  const { smallest, withFullLoad } = await minimizeRun(failure(schedule), {
+    hasBudget: (stage) => runs < maxRuns + (stage === 'load' ? 5 : 0),
+    async attempt(candidate) {
+      runs++;
+      return fails(candidate) ? failure(candidate) : undefined;
+    },
+  });
+  expect(fails(smallest.schedule)).toBe(true);
+  expect(withFullLoad.schedule).toMatchObject({ stopClients: [], stopKeys: [] });
+  return { ...smallest.schedule, faults: smallest.schedule.injections.map(startOf) };
+}
+
+const has = ({ injections }: Schedule, ...starts: number[]): boolean =>
+  starts.every((ms) => injections.map(startOf).includes(ms));
+
+it('cuts the run at the violation, and keeps only the faults, clients and keys that it needs', async () => {
+  expect(await minimize((each) => has(each, 6_000, 16_000) && each.endMs > times.atMs)).toMatchObject({
+    faults: [6_000, 16_000],
+    endMs: 16_501,
+    stopClients: ['1@0ms', '2@0ms'],
+    stopKeys: ['k1@0ms'],
+  });
+});
+
+it('has a result even if any change before the violation hides it', async () => {
+  const prefix = [2, 4, 6, 8, 10, 12, 14, 16].map((s) => s * 1_000);
+  const fails = (each: Schedule): boolean =>
+    has(each, ...prefix) && [...each.stopClients, ...each.stopKeys].every((entry) => !entry.endsWith('@0ms'));
+  expect(await minimize(fails, times, 12)).toMatchObject({
+    faults: prefix,
+    endMs: 16_501,
+    stopClients: ['1@16200ms', '2@16200ms'],
+    reseed: [],
+  });
+});
+
+it('bisects for the end of a run whose violation has no time, such as a crash', async () => {
+  const { endMs, faults } = await minimize((each) => has(each, 8_000) && each.endMs > 9_100, {});
+  expect(faults).toEqual([8_000]);
+  expect(endMs).toBeLessThan(10_500);
+});
+
+it('tries other seeds before it concludes that a fault is needed', async () => {
+  const { faults, reseed } = await minimize(
+    (each) => has(each, 16_000) && (has(each, 2_000) || each.reseed.length > 0),
+  );
+  expect(faults).toEqual([16_000]);
+  expect(reseed).toEqual(['1@2000ms']);
+});

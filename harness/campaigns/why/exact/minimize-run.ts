@@ -1,0 +1,155 @@
+// Minimizes a deterministic run: cuts it at the violation, then removes faults, clients and keys. A change is kept only if the
+// run still fails, and changes late in the run are tried first, because everything before them stays identical.
+
+import { plural } from '../../../../checkers/plural.ts';
+import { momentText } from '../../../../reports/text/time-text.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { fromTime } from '../../../plan/faults/variations.ts';
+import { cutAt, type Injection, reseededAt, type Schedule, startOf } from './schedule.ts';
+import type { Bystanders } from './violation.ts';
+
+/** A run with the violation. */
+export interface Failure {
+  readonly schedule: Schedule;
+  /** When the violation's first operation began, and when the history proved it. Absent if unknown. */
+  readonly fromMs?: number;
+  readonly atMs?: number;
+  readonly bystanders: Bystanders;
+}
+
+export type Stage = 'cut' | 'faults' | 'load';
+
+export interface MinimizeOptions<F extends Failure> {
+  /** Runs the schedule, and resolves to undefined if it does not show the violation. `step` describes the change. */
+  readonly attempt: (schedule: Schedule, step: string) => Promise<F | undefined>;
+  /** Whether the stage may start another run. */
+  readonly hasBudget: (stage: Stage) => boolean;
+}
+
+export interface Minimized<F> {
+  readonly smallest: F;
+  /** The smallest run that still has all clients and keys. It is the more likely one to fail with other seeds. */
+  readonly withFullLoad: F;
+}
+
+/** Time left after the violation while faults are removed, since a removal can delay it. */
+const slackMs = 1_000;
+/** A run that is shorter by less than this is not worth a rerun. */
+const minSavingMs = 250;
+/** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */
+const faultRounds = 3;
+
+export async function minimizeRun<F extends Failure>(
+  original: F,
+  options: MinimizeOptions<F>,
+): Promise<Minimized<F>> {
+  const search = new Search(original, options);
+  await search.cut();
+  await search.removeFaults();
+  const withFullLoad = search.best;
+  await search.trim();
+  await search.removeLoad();
+  return { smallest: search.best, withFullLoad };
+}
+
+class Search<F extends Failure> {
+  best: F;
+  readonly #options: MinimizeOptions<F>;
+  readonly #tried = new Set<string>();
+
+  constructor(original: F, options: MinimizeOptions<F>) {
+    this.best = original;
+    this.#options = options;
+    this.#tried.add(JSON.stringify(original.schedule));
+  }
+
+  /** Bisects for the end if the violation has no time, or shows only after the main phase, as in the final reads. */
+  async cut(): Promise<void> {
+    const { atMs = Infinity, fromMs = 0, schedule } = this.best;
+    if (atMs < schedule.endMs) {
+      if (atMs + slackMs >= schedule.endMs || (await this.#endAt(atMs + slackMs))) return;
+    }
+    let validMs = atMs < schedule.endMs ? atMs + slackMs : Math.min(fromMs, schedule.endMs / 2);
+    for (;;) {
+      const { endMs } = this.best.schedule;
+      if (endMs - validMs <= Math.max(slackMs, endMs / 8) || !this.#options.hasBudget('cut')) return;
+      const middleMs = (validMs + endMs) / 2;
+      if (!(await this.#endAt(middleMs))) validMs = middleMs;
+    }
+  }
+
+  async removeFaults(): Promise<void> {
+    for (let round = 0; round < faultRounds; round++) {
+      await this.#keepFaults(() => false, round);
+      await this.#keepLatestFaults(round);
+      for (const kind of new Set(this.best.schedule.injections.map(([first]) => first?.f)))
+        await this.#keepFaults(([first]) => first?.f !== kind, round);
+      for (let size = this.best.schedule.injections.length >> 1; size >= 1; size >>= 1) {
+        const starts = this.best.schedule.injections.map(startOf);
+        for (let end = starts.length; end > 0; end -= size) {
+          const removed = starts.slice(Math.max(0, end - size), end);
+          await this.#keepFaults((injection) => !removed.includes(startOf(injection)), round);
+        }
+      }
+    }
+  }
+
+  /** Removes the slack after the violation. */
+  async trim(): Promise<void> {
+    const { atMs = Infinity, schedule } = this.best;
+    if (atMs + minSavingMs < schedule.endMs) await this.#endAt(atMs + 1, 'load');
+  }
+
+  /** Stops the clients and keys that the violation does not involve: from the start, or else from its first operation. */
+  async removeLoad(): Promise<void> {
+    for (const [setting, member, noun] of [
+      ['stopKeys', 'keys', 'key'],
+      ['stopClients', 'threads', 'client'],
+    ] as const) {
+      const { schedule, bystanders, fromMs = 0 } = this.best;
+      const stopped: readonly (string | number)[] = bystanders[member];
+      for (const ms of stopped.length === 0 ? [] : [0, fromMs]) {
+        const entries = [...new Set([...schedule[setting], ...stopped.map((each) => fromTime(each, ms))])];
+        const step = `without ${plural(stopped.length, noun)}${ms === 0 ? '' : ` from ${timeText(ms)}`}`;
+        if (await this.#try({ ...schedule, [setting]: entries }, step, 'load')) break;
+      }
+    }
+  }
+
+  /** Tries only the faults that overlap the violation, or the last one before it. */
+  async #keepLatestFaults(round: number): Promise<void> {
+    const { schedule, atMs = Infinity, fromMs = atMs } = this.best;
+    const earlier = schedule.injections.filter((injection) => startOf(injection) <= atMs);
+    const overlapping = earlier.filter((calls) => (calls[1]?.atMs ?? Infinity) >= fromMs);
+    const kept = overlapping.length > 0 ? overlapping : earlier.slice(-1);
+    await this.#keepFaults((injection) => kept.includes(injection), round);
+  }
+
+  /** Later rounds try the same faults with another seed, from the first fault that is removed. */
+  async #keepFaults(isKept: (injection: Injection) => boolean, round: number): Promise<void> {
+    const { schedule, atMs = Infinity } = this.best;
+    const removed = schedule.injections.find((injection) => !isKept(injection));
+    if (removed === undefined) return;
+    const fewer = cutAt({ ...schedule, injections: schedule.injections.filter(isKept) }, atMs + slackMs);
+    const { length } = fewer.injections;
+    const step = `${length === 0 ? 'no fault' : plural(length, 'fault')}${round === 0 ? '' : ', new seed'}`;
+    await this.#try(round === 0 ? fewer : reseededAt(fewer, startOf(removed), round), step, 'faults');
+  }
+
+  #endAt(ms: number, stage: Stage = 'cut'): Promise<boolean> {
+    return this.#try(cutAt(this.best.schedule, ms), `cut at ${timeText(ms)}`, stage);
+  }
+
+  async #try(schedule: Schedule, step: string, stage: Stage): Promise<boolean> {
+    const name = JSON.stringify(schedule);
+    if (this.#tried.has(name) || !this.#options.hasBudget(stage)) return false;
+    this.#tried.add(name);
+    const failure = await this.#options.attempt(schedule, step);
+    this.best = failure ?? this.best;
+    return failure !== undefined;
+  }
+}
+
+function timeText(ms: number): string {
+  return momentText(ms * nanosPerMs, 2);
+}

@@ -1,0 +1,155 @@
+// Runs variations of a deterministic test, and measures their cost in trials: multiples of the first run's CPU time.
+
+import { existsSync } from 'node:fs';
+import { readdir, rm } from 'node:fs/promises';
+import { join, relative, sep } from 'node:path';
+import { EnvironmentError } from '../../../core/errors.ts';
+import { treeCpuMs } from '../../../core/process/cpu-time.ts';
+import type { SavedConfig } from '../../../plan/config/saved-config.ts';
+import { toArgv } from '../../../plan/flags/config-command.ts';
+import { exitCodes } from '../../../run/exit-codes.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+import { TestRunner } from '../../runner/test-runner.ts';
+import { simulateStore } from '../../simulation/simulate-store.ts';
+import { readCheckedRun } from '../read-checked-run.ts';
+
+export type Rerun =
+  | { readonly outcome: 'violation'; readonly directory: string; readonly run: TestRun }
+  | { readonly outcome: 'no violation'; readonly directory?: string }
+  | { readonly outcome: 'canceled' }
+  | { readonly outcome: 'error'; readonly reason: string };
+
+export interface RerunnerOptions {
+  /** Each run gets a subdirectory. */
+  readonly directory: string;
+  readonly plan: TestPlan;
+  readonly signal: AbortSignal;
+  /** When the time budget ends, by `performance.now()`. */
+  readonly deadline: number;
+}
+
+/** Limits the number of runs if they cost almost nothing. */
+const minTrialsPerRun = 0.2;
+
+export class Rerunner implements AsyncDisposable {
+  runs = 0;
+  readonly #options: RerunnerOptions;
+  readonly #runner = new TestRunner();
+  readonly #startCost = costMs();
+  #trialCost: number | undefined;
+  /** The cost in trials and the duration of a recent run. */
+  #recent = { trials: 1, ms: 0 };
+  #active = 0;
+
+  constructor(options: RerunnerOptions) {
+    this.#options = options;
+  }
+
+  /** The cost of all runs so far. */
+  get trials(): number {
+    return this.#trialCost === undefined ? 0 : (costMs() - this.#startCost) / this.#trialCost;
+  }
+
+  /** How many more runs fit into this total number of trials, and into the time budget. */
+  runsLeft(maxTrials: number): number {
+    const { signal, deadline } = this.#options;
+    if (signal.aborted) return 0;
+    const spent = Math.max(this.trials, this.runs * minTrialsPerRun);
+    const byCpu = (maxTrials - spent) / Math.max(minTrialsPerRun, this.#recent.trials);
+    // One run's time is left for the report.
+    return Math.min(byCpu, (deadline - performance.now()) / this.#recent.ms - 1);
+  }
+
+  async run(config: SavedConfig): Promise<Rerun> {
+    const name = `run-${++this.runs}`;
+    const [cost, began, runs] = [costMs(), performance.now(), this.runs];
+    const others = this.#active++;
+    try {
+      const rerun = await this.#execute(config, name);
+      // The first run is kept, because it tells why the original did not replay.
+      if (rerun.outcome === 'no violation' && runs > 1) await this.#remove(name);
+      return rerun.outcome !== 'violation' && this.#options.signal.aborted ? { outcome: 'canceled' } : rerun;
+    } finally {
+      this.#active--;
+      const used = Math.max(1, costMs() - cost);
+      this.#trialCost ??= used;
+      if (others === 0 && runs === this.runs)
+        this.#recent = { trials: used / this.#trialCost, ms: performance.now() - began };
+    }
+  }
+
+  /** Deletes a run that is no longer needed. */
+  discard(directory: string): Promise<void> {
+    return this.#remove(this.#nameOf(directory));
+  }
+
+  async discardAllBut(directory: string): Promise<void> {
+    for (const name of await readdir(this.#options.directory))
+      if (name !== this.#nameOf(directory)) await this.#remove(name);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#runner[Symbol.asyncDispose]();
+  }
+
+  #nameOf(directory: string): string {
+    return relative(this.#options.directory, directory).split(sep)[0] ?? '';
+  }
+
+  #remove(name: string): Promise<void> {
+    return rm(join(this.#options.directory, name), { recursive: true, force: true });
+  }
+
+  async #execute(config: SavedConfig, name: string): Promise<Rerun> {
+    const { directory: out, plan, signal } = this.#options;
+    const { summary, environment } = plan;
+    if (environment.simulatesController !== true) {
+      const test = {
+        name,
+        system: summary.system.name,
+        environment: environment.name,
+        words: toArgv(config),
+      };
+      const { conclusion, sentence, folder } = await this.#runner.run(test, out, signal);
+      if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
+      if (conclusion !== 'violation' || folder === undefined) return { outcome: 'no violation' };
+      return this.#checked(join(out, folder));
+    }
+    // Without a worker process or reports, a run costs little more than a fuzz trial.
+    let lastLine = 'the simulator recorded nothing';
+    try {
+      const { folder, exitCode } = await simulateStore({
+        plan: { name, seed: summary.seed, config },
+        out,
+        directory: process.cwd(),
+        signal,
+        onLine: (text) => {
+          lastLine = text;
+        },
+      });
+      if (folder === undefined) return { outcome: 'error', reason: lastLine };
+      if (exitCode === exitCodes.valid) return { outcome: 'no violation', directory: folder };
+      return await this.#checked(join(out, relative(out, folder)));
+    } catch (error) {
+      if (error instanceof EnvironmentError) return { outcome: 'error', reason: error.message };
+      throw error;
+    }
+  }
+
+  async #checked(directory: string): Promise<Rerun> {
+    // An interrupted run does not replay.
+    if (this.#options.signal.aborted) return { outcome: 'canceled' };
+    const run = await readCheckedRun(directory);
+    const { conclusion, sentence } = run.verdict;
+    if (conclusion === 'harness-failure') return { outcome: 'error', reason: sentence };
+    return conclusion === 'violation'
+      ? { outcome: 'violation', directory, run }
+      : { outcome: 'no violation', directory };
+  }
+}
+
+/** The CPU time of this process and its children, or the elapsed time where there is no /proc. */
+function costMs(): number {
+  return existsSync('/proc/self/stat') ? treeCpuMs(process.pid) : performance.now();
+}

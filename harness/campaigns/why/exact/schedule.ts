@@ -1,0 +1,102 @@
+// The parts of a deterministic run that `why` varies, and the test config for each variation. Pure.
+
+import { phases } from '../../../../checkers/faults/fault-spans.ts';
+import { nanosPerMs } from '../../../core/time/clock.ts';
+import { type SavedConfig, without } from '../../../plan/config/saved-config.ts';
+import {
+  faultRecording,
+  nemesisValues,
+  type RecordedCall,
+  recordedInjections,
+} from '../../../plan/faults/fault-recording.ts';
+import {
+  endingAt,
+  fromTime,
+  invokedFaultCalls,
+  timed,
+  withFaultCalls,
+} from '../../../plan/faults/variations.ts';
+import type { TestRun } from '../../../run/finished-run.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
+
+/** The call that injects a fault, followed by those that heal it. */
+export type Injection = readonly RecordedCall[];
+
+/** Times are milliseconds in the history. */
+export interface Schedule {
+  readonly injections: readonly Injection[];
+  /** The end of the main phase. Recovery and final reads follow. */
+  readonly endMs: number;
+  readonly stopClients: readonly string[];
+  readonly stopKeys: readonly string[];
+  readonly reseed: readonly string[];
+}
+
+/** The resolution of timers in the built-in register's simulator. */
+const nanosPerUs = 1_000;
+
+export function startOf([first]: Injection): number {
+  return first?.atMs ?? 0;
+}
+
+/** The schedule that repeats the run. */
+export function scheduleOf(run: TestRun, config: SavedConfig, { environment }: TestPlan): Schedule {
+  const calls = invokedFaultCalls(run.history, environment.simulatesController ? nanosPerMs : nanosPerUs);
+  const { stopClients = [], stopKeys = [], reseed = [] } = config;
+  // Recorded faults end the main phase themselves.
+  const endMs = config.faults === undefined ? undefined : phaseStartMs(run, 'recovery');
+  return {
+    injections: recordedInjections({ ...faultRecording(run.plan, run.history), calls }),
+    endMs: endMs ?? run.plan.timeLimitMs,
+    stopClients,
+    stopKeys,
+    reseed,
+  };
+}
+
+function phaseStartMs({ history }: TestRun, phase: string): number | undefined {
+  const time = phases(history).find(({ name }) => name === phase)?.time;
+  return time === undefined ? undefined : time / nanosPerMs;
+}
+
+/** Spells out the settings that default to a share of the time limit or come from `--faults`, so that a schedule changes nothing else. */
+export function pinnedConfig(config: SavedConfig, plan: TestPlan): SavedConfig {
+  const faults = nemesisValues(plan.summary);
+  return {
+    ...without(config, 'faults', 'faultCalls', 'stopClients', 'stopKeys', 'reseed'),
+    ...(config.faults !== undefined && {
+      nemesis: faults.length === 0 ? ['none'] : faults,
+      nodes: plan.summary.nodes,
+    }),
+    ...(plan.faults.length > 0 && !plan.intervalGrows && { nemesisIntervalMs: plan.nemesisIntervalMs }),
+    warmUpMs: plan.warmUpMs,
+  };
+}
+
+/** `pinned` comes from {@link pinnedConfig}. */
+export function configOf(pinned: SavedConfig, schedule: Schedule): SavedConfig {
+  const { injections, endMs, stopClients, stopKeys, reseed } = schedule;
+  const calls = injections.flat().toSorted((a, b) => a.atMs - b.atMs);
+  const warmUpMs = Math.min(pinned.warmUpMs ?? 0, Math.max(0, Math.ceil(endMs) - 1));
+  return {
+    ...endingAt(withFaultCalls({ ...pinned, warmUpMs }, calls), endMs),
+    ...(stopClients.length > 0 && { stopClients }),
+    ...(stopKeys.length > 0 && { stopKeys }),
+    ...(reseed.length > 0 && { reseed }),
+  };
+}
+
+/** Ends the main phase at this time, unless it ends earlier. The recovery phase heals the faults that are still active. */
+export function cutAt(schedule: Schedule, ms: number): Schedule {
+  const endMs = Math.min(schedule.endMs, Math.ceil(ms));
+  const injections = schedule.injections
+    .map((calls) => calls.filter(({ atMs }) => atMs < endMs))
+    .filter((calls) => calls.length > 0);
+  return { ...schedule, endMs, injections };
+}
+
+/** The same run up to this time, and fresh randomness from then on. */
+export function reseededAt(schedule: Schedule, atMs: number, seed: number): Schedule {
+  const earlier = timed('reseed', schedule.reseed).filter(([, ms]) => ms < Math.floor(atMs));
+  return { ...schedule, reseed: [...earlier.map(([old, ms]) => fromTime(old, ms)), fromTime(seed, atMs)] };
+}

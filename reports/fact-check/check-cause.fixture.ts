@@ -1,0 +1,134 @@
+// Parses the sentence that `faultline why` prints, and checks each step, their order and the violation's name against the history.
+
+import type { Counterexample } from '../../checkers/counterexample.ts';
+import type { TestRun } from '../../harness/run/finished-run.ts';
+import { pairCalls, type RecordedCall } from './recorded-calls.fixture.ts';
+
+interface Outcome {
+  readonly status?: string;
+  readonly evidence?: {
+    readonly nodes?: Readonly<Record<string, { readonly status: string }>>;
+    readonly grudge?: Readonly<Record<string, readonly string[]>>;
+    readonly replaces?: boolean;
+    readonly nothingLeft?: boolean;
+  };
+}
+
+const outcomeOf = ({ reply }: RecordedCall): Outcome => (reply?.value ?? {}) as Outcome;
+const namesIn = (text = ''): string[] => (text.match(/n\d+/g) ?? []).toSorted();
+
+/** The nemesis's calls that each verb can mean. */
+const faultVerbs: Readonly<Record<string, readonly string[]>> = {
+  kill: ['kill'],
+  pause: ['pause'],
+  'cut the power of': ['power-off'],
+  'clock on': ['bump-clock'],
+};
+const healVerbs: Readonly<Record<string, readonly string[]>> = {
+  restart: ['start', 'power-on'],
+  resume: ['resume'],
+  'end clock': ['reset-clock'],
+  'heal the network': ['stop-partition'],
+};
+
+/** What the checker's own sentence must begin with, for the names that the sentence of `why` rewords. */
+const meanings: Readonly<Record<string, RegExp>> = {
+  'a stale read': /^stale read(?!.*may be lost)/,
+  'a stale read or a lost write': /^stale read.*may be lost/,
+  'an acknowledged write is lost': /^lost write/,
+  'an acknowledged element is lost': /^lost element/,
+  'an acknowledged append is lost': /^lost append/,
+  'a read returns a value that was never written': /^value never written/,
+  'an operation that was reported as failed took effect': /^failed operation took effect/,
+  'a later read returns an older value': /^reads going backwards/,
+  'two cas operations from the same value both succeed': /^two successful cas from one value/,
+  'a cas fails although the value matches': /^spurious cas failure/,
+  'two clients hold the lock': /^two holders of one lock/,
+  'answers that fit no order of the operations': /^(?:no valid order|wrong in every order)/,
+};
+
+/** The false claims of the sentence. */
+export function checkCause(run: TestRun, found: Counterexample, sentence: string): string[] {
+  const ops = [...run.history];
+  const nemesis = pairCalls(ops.filter(({ process }) => process === 'nemesis'));
+  const calls = pairCalls(ops.filter(({ process }) => process !== 'nemesis'));
+  const [, stepsText = '', name = ''] = /^(.*): ([^:]*)$/.exec(sentence) ?? [];
+  const problems = namesViolation(name, found) ? [] : [`The checker found no "${name}"`];
+  const shown = calls.filter(({ start }) => found.operations.some(({ id }) => id === start));
+  const isObserved = ({ f, key, argument }: RecordedCall): boolean =>
+    (found.key === undefined || key === found.key) &&
+    shown.some(
+      ({ result }) => JSON.stringify(result) === JSON.stringify(f === 'cas' ? Object(argument)[1] : argument),
+    );
+  const involved = calls.filter((call) => shown.includes(call) || (call.f !== 'read' && isObserved(call)));
+  const steps = stepsText.split(/, (?!n\d)/).flatMap(expanded);
+  let earliest = 0;
+  for (const step of steps.filter((each) => !/^\d+ other /.test(each))) {
+    const matches = [
+      ...involved.filter(({ f, node }) => step === `${f} at ${node}`),
+      ...nemesis.filter((call) => call.startTime <= found.to && describes(step, call, run)),
+    ];
+    // A call takes effect at some time between its invocation and its completion.
+    const next = matches.filter(({ endTime }) => endTime >= earliest).map(({ startTime }) => startTime);
+    if (next.length === 0) problems.push(`${matches.length === 0 ? 'False' : 'Out of order'}: ${step}`);
+    else earliest = Math.max(earliest, Math.min(...next));
+  }
+  const culprit = calls.find(({ start }) => start === found.culprit);
+  if (!steps.includes(`${culprit?.f} at ${culprit?.node}`) && !/\d+ other operations/.test(stepsText))
+    problems.push('The operation that shows the violation is missing');
+  const injections = nemesis.filter(
+    (call) =>
+      [...Object.values(faultVerbs).flat(), 'start-partition'].includes(call.f) &&
+      outcomeOf(call).status === 'applied' &&
+      call.startTime <= found.to,
+  );
+  const unnamed = injections.filter((call) => !steps.some((step) => describes(step, call, run)));
+  const others = Number(/(\d+) other faults/.exec(stepsText)?.[1] ?? 0);
+  if (unnamed.length > others || others >= Math.max(1, injections.length))
+    problems.push(
+      `${unnamed.length} of ${injections.length} faults are not named, but the sentence says ${others}`,
+    );
+  return problems.map((problem) => `${problem}\n\n${sentence}\n${found.sentence}`);
+}
+
+function namesViolation(name: string, { sentence, evidence }: Counterexample): boolean {
+  const [, anomaly] = /^the transactions contradict each other \((.*)\)$/.exec(name) ?? [];
+  if (anomaly !== undefined) return evidence?.kind === 'cycle' && evidence.anomaly === anomaly;
+  return meanings[name]?.test(sentence) ?? [':', ' on key '].some((end) => sentence.startsWith(name + end));
+}
+
+/** `A and B (2 times)` is A, B, A, B. */
+function expanded(step: string): string[] {
+  const [, first, second, times] = /^(.*?) and (?!n\d|from )(.*) \((\d+) times\)$/.exec(step) ?? [];
+  if (first === undefined || second === undefined) return [step];
+  return Array.from({ length: Number(times) }, () => [first, second]).flat();
+}
+
+function describes(step: string, call: RecordedCall, run: TestRun): boolean {
+  const { status, evidence: { nodes = {}, grudge = {}, replaces, nothingLeft } = {} } = outcomeOf(call);
+  const [, action = '', instead, leader] = /^(.*?)( instead)?(?: while (\w+) leads)?$/.exec(step) ?? [];
+  const [, verb = '', targets] = /^(.*?)(?: (n\d.*))?$/.exec(action) ?? [];
+  const affected = Object.keys(nodes).filter((node) => nodes[node]?.status === 'applied');
+  if (healVerbs[verb]?.includes(call.f))
+    return (
+      (status === 'applied' || nothingLeft === true) &&
+      namesIn(targets).every((node) => affected.includes(node))
+    );
+  if (status !== 'applied' || (instead !== undefined && replaces !== true)) return false;
+  if (leader !== undefined) {
+    const node = leader === 'it' ? targets : leader;
+    const claim = run.watched?.leaders.findLast((line) => line.node === node && line.time <= call.startTime);
+    if (claim?.term === undefined) return false;
+  }
+  if (faultVerbs[verb]?.includes(call.f)) return namesIn(targets).join() === affected.toSorted().join();
+  const blocked = Object.entries(grudge).flatMap(([to, senders]) => senders.map((from) => `${from}>${to}`));
+  return call.f === 'start-partition' && linksIn(action).toSorted().join() === blocked.toSorted().join();
+}
+
+function linksIn(action: string): string[] {
+  const links = (from?: string, to?: string): string[] =>
+    namesIn(from).flatMap((sender) => namesIn(to).map((receiver) => `${sender}>${receiver}`));
+  const [, one, other] = /^cut (n\d.*) from (.*)$/.exec(action) ?? [];
+  if (one !== undefined) return [...links(one, other), ...links(other, one)];
+  return [...action.matchAll(/from (n\d.*?) to (n\d+)/g)].flatMap(([, from, to]) => links(from, to));
+}
