@@ -3,6 +3,7 @@
 import type { Ledger } from '../harness/core/clean-up/ledger.ts';
 import type { Capability, Environment } from '../harness/core/environment.ts';
 import { EnvironmentError } from '../harness/core/errors.ts';
+import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import type { FirewallNet } from '../harness/network/links/firewall-net.ts';
 import type { DockerNode } from './docker-node.ts';
 import type { Engine } from './engine/engine.ts';
@@ -57,7 +58,9 @@ export class DockerEnvironment implements Environment {
   }
 
   lacks(capability: Capability): string | undefined {
-    return isOfMachines(capability) ? undefined : this.net.lacks(capability);
+    return isOfMachines(capability)
+      ? undefined
+      : (whyNoSyscallFault(capability) ?? this.net.lacks(capability));
   }
 
   /** A helper ended unexpectedly: the engine was restarted, or the container was removed. */

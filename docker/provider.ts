@@ -18,6 +18,7 @@ import type {
 import { errorText } from '../harness/core/error-text.ts';
 import { EnvironmentError, ImpossibleFaultError, throwIfAborted } from '../harness/core/errors.ts';
 import type { SignalLimits } from '../harness/core/process/running-node.ts';
+import { whyNoSyscallFault } from '../harness/core/syscall-faults.ts';
 import { awaitReachable } from '../harness/network/links/client-probe.ts';
 import { FirewallNet } from '../harness/network/links/firewall-net.ts';
 import { DockerEnvironment, type UsedEngine } from './docker-environment.ts';
@@ -66,7 +67,8 @@ const firstPort = 7_000;
 export function dockerEnvironment(options: DockerOptions = {}): EnvironmentProvider {
   return {
     name: 'docker',
-    never: (capability, software) => whyNoClock(clockRequest([capability]), software),
+    never: (capability, software) =>
+      whyNoSyscallFault(capability) ?? whyNoClock(clockRequest([capability]), software),
     up: (wanted) => up(wanted, options),
   };
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { Capability, Environment, EnvironmentProvider } from '../../harness/core/environment.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import type { HttpTransport } from '../../harness/core/http-transport.ts';
+import { whyNoSyscallFault } from '../../harness/core/syscall-faults.ts';
 import type { RunTime } from '../../harness/core/time/run-time.ts';
 import { runMutant } from '../mutants/run-mutant.ts';
 import { primaryBackupFlag, runPrimaryBackup } from '../primary-backup/run-primary-backup.ts';
@@ -55,7 +56,7 @@ export function simEnvironment(options: SimOptions): EnvironmentProvider {
 function unsupportedReason(capability: Capability): string | undefined {
   return capability === 'cpu'
     ? 'simulated processes use no CPU time; use --env docker to limit it'
-    : undefined;
+    : whyNoSyscallFault(capability);
 }
 
 type UpOptions = Parameters<EnvironmentProvider['up']>[0];

@@ -6,6 +6,7 @@ import type { Capability, Environment, NodeName } from '../../harness/core/envir
 import { errorText } from '../../harness/core/error-text.ts';
 import { EnvironmentError } from '../../harness/core/errors.ts';
 import { all } from '../../harness/core/settle-all.ts';
+import { whyNoSyscallFault } from '../../harness/core/syscall-faults.ts';
 import { FirewallNet } from '../../harness/network/links/firewall-net.ts';
 import type { Engine } from '../engine/engine.ts';
 import { nodeLabel, roleLabel } from '../engine/labels.ts';
@@ -179,5 +180,5 @@ export function neverAttached(capability: Capability): string | undefined {
     return 'the disk belongs to a container that Faultline did not create';
   if (capability === 'clock-monotonic')
     return 'Faultline can only change the monotonic clocks of processes that it starts';
-  return undefined;
+  return whyNoSyscallFault(capability);
 }

@@ -4,6 +4,7 @@
 import type { Json } from '../../checkers/json.ts';
 import type { EnvironmentError } from './errors.ts';
 import type { HttpTransport } from './http-transport.ts';
+import type { SyscallFault, SyscallFaults } from './syscall-faults.ts';
 import type { RunTime } from './time/run-time.ts';
 
 export type NodeName = string;
@@ -22,6 +23,7 @@ export interface Address {
  */
 export type Capability =
   | LinkRule['kind']
+  | SyscallFault['kind']
   | 'cut-clients'
   | 'power'
   | 'freeze'
@@ -252,6 +254,7 @@ export interface Node {
     /** Only allowed while the process is not running, as after a reboot with a damaged disk. */
     setReadOnly(readOnly: boolean): Promise<Json>;
   };
+  readonly syscallFaults?: SyscallFaults;
   /** If absent, files are accessed through `run`, where that is available. */
   readonly files?: NodeFiles;
   readonly clock?: NodeClock | undefined;

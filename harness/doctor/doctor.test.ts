@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { whyNoLocalSkew } from '../core/clock-skew/clock-binary.ts';
 import type { Environment, EnvironmentProvider, Evidence, Node } from '../core/environment.ts';
 import { EnvironmentError } from '../core/errors.ts';
+import { whyNoSyscallFault } from '../core/syscall-faults.ts';
 import { localEnvironment } from '../environments/local/provider.ts';
 import { faultDescriptions } from '../run/nemesis/registry.ts';
 import { capabilityFixes, engineFindings } from './engine-checks.ts';
@@ -74,7 +75,8 @@ describe('the Docker engine', () => {
 
   it('lists a fix for each capability that a fault may need', () => {
     for (const need of needsOf(faultDescriptions)) {
-      if (need !== 'disk-read-only') expect(capabilityFixes[need], need).toBeDefined();
+      if (need !== 'disk-read-only' && whyNoSyscallFault(need) === undefined)
+        expect(capabilityFixes[need], need).toBeDefined();
     }
   });
 });

@@ -11,6 +11,7 @@ import type {
   LinkRule,
   Node,
 } from '../core/environment.ts';
+import type { SyscallFault } from '../core/syscall-faults.ts';
 import { oneLine } from './doctor-check.ts';
 
 /** `basics` covers processes, signals and link cuts, which every fault needs. */
@@ -152,12 +153,22 @@ const steps: Readonly<Record<Exclude<Capability, OfLinks>, readonly ((node: Node
     ({ disk }) => offered(disk).setReadOnly(false),
     startProcess,
   ],
+  'slow-disk': syscallFaultSteps({ kind: 'slow-disk', maxSyncMs: 10 }),
+  'disk-error': syscallFaultSteps({ kind: 'disk-error', failing: 'syncs' }),
+  'slow-thread': syscallFaultSteps({ kind: 'slow-thread', activity: 'thread', delayMs: 10 }),
   clock: [tryClock],
   'clock-monotonic': [
     ({ clock }) => offered(clock?.setMonotonicRate?.bind(clock))(1.1),
     ({ clock }) => offered(clock).reset(),
   ],
 };
+
+function syscallFaultSteps(fault: SyscallFault): readonly ((node: Node) => Promise<unknown>)[] {
+  return [
+    ({ syscallFaults }) => offered(syscallFaults).inject(fault),
+    ({ syscallFaults }) => offered(syscallFaults).heal(fault.kind),
+  ];
+}
 
 async function tryCapability({ nodes, net }: Environment, capability: Capability): Promise<void> {
   const [one, two] = pair(nodes);

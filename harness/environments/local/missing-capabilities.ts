@@ -2,6 +2,7 @@
 
 import { whyNoLocalSkew } from '../../core/clock-skew/clock-binary.ts';
 import type { Capability, LinkRule } from '../../core/environment.ts';
+import { type SyscallFault, whyNoSyscallFault } from '../../core/syscall-faults.ts';
 import type { ProxyRule } from './agent-protocol.ts';
 
 const packets = 'its proxies carry byte streams, not packets; use --env docker';
@@ -9,7 +10,9 @@ const machine =
   'its nodes are processes on the controller’s machine, not separate machines; use --env docker';
 const disk = 'its nodes share the controller’s disk; use --env docker';
 
-const reasons: Readonly<Record<Exclude<Capability, ProxyRule['kind'] | 'power' | 'clock'>, string>> = {
+const reasons: Readonly<
+  Record<Exclude<Capability, ProxyRule['kind'] | SyscallFault['kind'] | 'power' | 'clock'>, string>
+> = {
   loss: packets,
   duplicate: packets,
   reorder: packets,
@@ -26,7 +29,9 @@ export function missingLocally(capability: Capability): string | undefined {
     const problem = whyNoLocalSkew();
     return problem && `${problem}; use --env docker or --env sim`;
   }
-  return (reasons as Readonly<Partial<Record<Capability, string>>>)[capability];
+  return (
+    (reasons as Readonly<Partial<Record<Capability, string>>>)[capability] ?? whyNoSyscallFault(capability)
+  );
 }
 
 export function isProxyRule(rule: LinkRule): rule is ProxyRule {

@@ -8,12 +8,14 @@ import { EnvironmentError, throwIfAborted } from '../../core/errors.ts';
 import { nanosPerMs } from '../../core/time/clock.ts';
 import { type RunTime, realTime } from '../../core/time/run-time.ts';
 import { insidePlace, mappingsVariable, order } from './commands.ts';
+import { SharedMoment } from './crash-moments.ts';
 import { takeImages } from './images/image-view.ts';
 import type { PathMapping } from './project-view.ts';
 import { leadersByTraffic, simulatedLinks } from './simulated-links.ts';
-import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
+import { SimulatedMachine } from './simulated-machine.ts';
 
 const firstPort = 7000;
+const diskCapabilities: readonly Capability[] = ['power', 'slow-disk', 'disk-full', 'disk-error'];
 
 /** Node's clock and timers, which the simulator drives. No time passes while the controller computes, so it is never late. */
 const time: RunTime = {
@@ -52,7 +54,7 @@ async function up({
       .map((line) => line.split(' ') as [string, string]),
   );
   // Disks note what was not synced, which takes time.
-  const hasDisk = needs?.includes('power') === true;
+  const hasDisk = needs?.some((need) => diskCapabilities.includes(need)) === true;
   if (hasDisk) order('disk', ...names);
   const place = (name: string, port: string): Address => ({
     host: hosts.get(name) ?? '',
@@ -98,14 +100,12 @@ function takeMappings(): readonly PathMapping[] {
 
 const streams = 'the simulator carries byte streams, not packets; use --env docker';
 const noCpuLimit = 'simulated processes use no CPU time; use --env docker to limit it';
-const disk = 'simulated disks never fill up; use --env docker';
 
 const reasons: Readonly<Partial<Record<Capability, string>>> = {
   duplicate: streams,
   reorder: streams,
   cpu: noCpuLimit,
-  'disk-full': disk,
-  'disk-read-only': disk,
+  'disk-read-only': 'simulated disks cannot be mounted read-only; use --env docker',
 };
 
 function missingInSimulation(capability: Capability): string | undefined {

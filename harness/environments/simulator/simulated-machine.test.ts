@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { UnexpectedExit } from '../../core/environment.ts';
 import { order } from './commands.ts';
-import { SharedMoment, SimulatedMachine } from './simulated-machine.ts';
+import { SharedMoment } from './crash-moments.ts';
+import { SimulatedMachine } from './simulated-machine.ts';
 
 vi.mock('./commands.ts', () => ({ order: vi.fn(), randomBelow: () => 1 }));
 
@@ -26,7 +27,7 @@ async function killInterruptedBy(signal: NodeJS.Signals) {
   vi.mocked(order).mockImplementation((...argv: unknown[]) => {
     commands.push(argv.map(String));
     if (String(argv[0]).startsWith('at ')) process.kill(machine.pid() as number, signal);
-    return '';
+    return argv[0] === 'counters' ? '{}' : '';
   });
   await machine.start({ argv: ['sleep', '600'] });
   await machine.signal('SIGKILL');

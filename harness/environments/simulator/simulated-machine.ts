@@ -22,57 +22,22 @@ import { crashLog } from '../../core/process/process-log.ts';
 import { scriptPath } from '../../core/process/script-path.ts';
 import { type GroupLeader, spawnGroup } from '../../core/process/spawn-group.ts';
 import { signalProcesses } from '../local/agent/signal-processes.ts';
-import { order, randomBelow } from './commands.ts';
+import { order } from './commands.ts';
+import { drawMomentAfterStart, type Moment, type SharedMoment } from './crash-moments.ts';
 import type { ShownImages } from './images/image-view.ts';
 import { SimulatedImage } from './images/simulated-image.ts';
 import { rejectLostProcess } from './kept-directories.ts';
 import { describeLosses } from './power-losses.ts';
 import { mapPaths, type PathMapping } from './project-view.ts';
 import { simulatedClock } from './simulated-clock.ts';
+import { SimulatedSyscallFaults } from './simulated-syscall-faults.ts';
 
 /** The environment variable that tells the simulator which machine a process and its children run on. */
 const machineVariable = 'SIM_MACHINE';
 /** etcd waits 7 s for another leader before it ends. */
 const signalTimeoutMs = 20_000;
-/** An event of the simulator and how many of them may pass; undefined: any moment. */
-type Moment = readonly [event: string, maxEvents: number] | undefined;
-/** As a reply leaves, between a write and its sync, or among messages to other nodes. */
-const killMoments: readonly Moment[] = [
-  ['replies', 3],
-  ['writes', 5],
-  ['syncs', 2],
-  ['sends', 20],
-  undefined,
-  undefined,
-];
-/** Also during a write that can be torn, and as a reply leaves while nothing syncs the unsynced data. */
-const powerMoments: readonly Moment[] = [...killMoments, ['multi-sector-writes', 1], ['unsynced-replies', 1]];
-/** The timeout for such a moment, since idle processes have none. */
-const momentTimeoutMs = 300;
-/** Small records rarely cross a sector boundary. */
-const multiSectorWriteTimeoutMs = 1000;
-/**
- * A process that started less than this long ago is often killed just as it sends its first message, which may be a vote.
- */
-const youthMs = 300;
-
-/** Makes nodes that are killed together die at the same instant. Only then is data lost that none of them had synced. */
-export class SharedMoment {
-  #drawn: { readonly event?: string } | undefined;
-
-  /** Such as `n1 replies 2`; undefined: at once. */
-  draw(name: NodeName, moments: readonly Moment[]): string | undefined {
-    if (this.#drawn === undefined) {
-      const [event, max] = moments[randomBelow(moments.length)] ?? [];
-      this.#drawn =
-        event === undefined || max === undefined ? {} : { event: `${name} ${event} ${1 + randomBelow(max)}` };
-      setImmediate(() => {
-        this.#drawn = undefined;
-      });
-    }
-    return this.#drawn.event;
-  }
-}
+/** For this long after its start, a process is killed at other moments than later. */
+const startupMs = 300;
 
 interface MachineParts {
   readonly name: NodeName;
@@ -93,6 +58,8 @@ export class SimulatedMachine implements Node {
   readonly logFiles: readonly string[];
   readonly clock: NodeClock;
   readonly image: SimulatedImage | undefined;
+  readonly syscallFaults: SimulatedSyscallFaults;
+  readonly disk: NonNullable<Node['disk']>;
   readonly #parts: MachineParts;
   #program: GroupLeader | undefined;
   #startedAt = 0;
@@ -110,6 +77,8 @@ export class SimulatedMachine implements Node {
     this.clock = simulatedClock(parts.name);
     const { images, name, directory } = parts;
     this.image = images && new SimulatedImage(images, { name, directory, dataDirectory: this.dataDirectory });
+    this.syscallFaults = new SimulatedSyscallFaults(parts.name);
+    this.disk = this.syscallFaults.disk;
   }
 
   listen(port: PortName): Address {
@@ -160,7 +129,8 @@ export class SimulatedMachine implements Node {
     this.#program = undefined;
     // A kill that is still armed would hit the next process, on this node and on those that share the moment.
     if (this.#expectedExit === 'SIGKILL' && signal !== 'SIGKILL') order('kill', this.name);
-    if (this.#expectedExit === 'any' || this.#expectedExit === signal || this.#exitsAreExcused) return;
+    if (this.#expectedExit === 'any' || this.#expectedExit === signal) return;
+    if (this.#exitsAreExcused || this.syscallFaults.explainsExit(this.#startedAt)) return;
     this.#parts.onUnexpectedExit({ node: this.name, code, signal, lastWords: crashLog(logFile, logStart) });
   }
 
@@ -227,7 +197,7 @@ export class SimulatedMachine implements Node {
     off: async (): Promise<{ readonly lost: readonly string[] }> => {
       this.#expectedExit = 'SIGKILL';
       this.#isOff = true;
-      await this.#endAt(this.#parts.moment.draw(this.name, powerMoments), `power ${this.name} off`);
+      await this.#endAt(this.#drawMoment({ losesPower: true }), `power ${this.name} off`);
       if (!(await eventually(() => this.#program === undefined, signalTimeoutMs)))
         throw this.#error('its process is still running after the power loss');
       // The process may have exited before the drawn moment came.
@@ -248,18 +218,25 @@ export class SimulatedMachine implements Node {
   /**
    * Executes a command that kills all of the machine's processes, often timed to expose the loss of acknowledged writes.
    */
-  async #endAt(moment: string | undefined, ending: string): Promise<void> {
-    if (moment !== undefined) {
-      order(`at ${moment}: ${ending}`);
-      const timeoutMs = moment.includes('multi-sector-writes') ? multiSectorWriteTimeoutMs : momentTimeoutMs;
+  async #endAt(moment: Moment, ending: string): Promise<void> {
+    for (const { event, timeoutMs } of moment) {
+      order(`at ${event}: ${ending}`);
       if (await eventually(() => this.#program === undefined, timeoutMs)) return;
     }
     order(ending);
   }
 
-  #momentToKill(): string | undefined {
-    if (Date.now() - this.#startedAt >= youthMs) return this.#parts.moment.draw(this.name, killMoments);
-    return randomBelow(4) > 0 ? `${this.name} sends 1` : undefined;
+  #momentToKill(): Moment {
+    const isStarting = Date.now() - this.#startedAt < startupMs;
+    return isStarting ? drawMomentAfterStart(this.name) : this.#drawMoment({ losesPower: false });
+  }
+
+  #drawMoment({ losesPower }: { readonly losesPower: boolean }): Moment {
+    return this.#parts.moment.draw({
+      node: this.name,
+      losesPower,
+      hasUsedDisk: this.syscallFaults.hasUsedDisk(),
+    });
   }
 
   /** The simulator knows them. In a container, /proc also has processes from outside, and a search there would differ from run to run. */

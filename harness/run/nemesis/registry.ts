@@ -12,6 +12,7 @@ import type { FaultContext, FaultType } from './fault-context.ts';
 import { type FaultTraits } from './fault-traits.ts';
 import { corrupt } from './files/corrupt.ts';
 import { diskFull, diskReadOnly, freeze, power, slowCpu } from './machine/machine-faults.ts';
+import { diskError, slowDisk, slowThread } from './machine/syscall-faults.ts';
 import type { Fault, FaultBand, FaultDescription } from './nemesis.ts';
 import { linkFaults } from './network/link-faults.ts';
 import { partition } from './network/partition.ts';
@@ -30,7 +31,10 @@ const faults: readonly FaultType[] = [
   pause,
   freeze,
   slowCpu,
+  slowThread,
+  slowDisk,
   diskFull,
+  diskError,
   diskReadOnly,
   kill,
   power,

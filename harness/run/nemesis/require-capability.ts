@@ -1,6 +1,6 @@
 import type { Node } from '../../core/environment.ts';
 
-type Part = 'power' | 'freezer' | 'cpu' | 'disk' | 'clock';
+type Part = 'power' | 'freezer' | 'cpu' | 'disk' | 'clock' | 'syscallFaults';
 
 /**
  * Returns an optional part of a node. Throws if it is missing, which is a bug in the environment, since capabilities were

@@ -2,6 +2,7 @@
 
 import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
 import { all } from '../../../core/settle-all.ts';
+import { whyNoSyscallFault } from '../../../core/syscall-faults.ts';
 import { joinCluster } from './guarded-cluster.ts';
 import { describeHost, refuseHosts } from './host-facts.ts';
 import { queuesAreLeftAlone } from './host-firewall.ts';
@@ -35,7 +36,7 @@ export function sshHosts(options: HostsOptions): EnvironmentProvider {
   const lacks = (capability: Capability) =>
     capability === 'power' && program.service === undefined && program.stopCommand === undefined
       ? 'there is no command to stop the process; pass --service or --stop-command'
-      : never[capability];
+      : (never[capability] ?? whyNoSyscallFault(capability));
   return {
     name: 'ssh',
     attached: {

@@ -1,6 +1,7 @@
 // The environment for existing pods, reached through the user's kubectl.
 
 import type { Capability, EnvironmentProvider } from '../../../core/environment.ts';
+import { whyNoSyscallFault } from '../../../core/syscall-faults.ts';
 import { joinCluster } from '../hosts/guarded-cluster.ts';
 import type { HelperSettings } from './helper-pod.ts';
 import { podAccess } from './pod-access.ts';
@@ -45,13 +46,16 @@ export function kubernetesPods({ clientPort, ...settings }: PodsOptions): Enviro
         };
       },
     },
-    never: (capability) => never[capability],
+    never: (capability) => never[capability] ?? whyNoSyscallFault(capability),
     async up(wanted) {
       const pods = choosePods(await podsOf(settings), wanted.nodes);
       return joinCluster(wanted, {
         name: 'kubernetes',
         program: 'its pod',
-        lacks: (capability) => (capability === 'power' ? whyIrreplaceable(pods) : never[capability]),
+        lacks: (capability) =>
+          capability === 'power'
+            ? whyIrreplaceable(pods)
+            : (never[capability] ?? whyNoSyscallFault(capability)),
         refuse: () => undefined,
         openAccess: async (_nodes, run, signal) =>
           podAccess(pods, run, settings, {

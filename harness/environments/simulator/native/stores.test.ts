@@ -1,4 +1,4 @@
-// Correct and broken stores under power losses: the correct ones never lose data, and the broken ones are found.
+// Correct and broken stores under power losses and disk faults: the correct ones never lose data, and the broken ones are found.
 
 import { copyFile, mkdtemp, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -32,6 +32,12 @@ const patterns = [
   'mmap',
   'mmap-range',
   'write-order',
+  'sync-error',
+  'sync-retry',
+  'write-error',
+  'short-write',
+  'sync-timeout',
+  'early-reply',
 ];
 
 describe.skipIf(!canSimulate()).each(builds)('25 power losses in a row%s', (build) => {

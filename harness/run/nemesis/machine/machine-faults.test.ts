@@ -22,6 +22,19 @@ const faults = [
     heal: 'make-writable',
     activeFaults: ['n2: read-only', 'n2: excused'],
   },
+  {
+    name: 'slow-thread',
+    inject: 'slow-down-thread',
+    heal: 'speed-up-thread',
+    activeFaults: ['n2: slow-thread'],
+  },
+  { name: 'slow-disk', inject: 'slow-down-disk', heal: 'speed-up-disk', activeFaults: ['n2: slow-disk'] },
+  {
+    name: 'disk-error',
+    inject: 'break-disk',
+    heal: 'fix-disk',
+    activeFaults: ['n2: excused', 'n2: disk-error'],
+  },
 ] as const;
 
 describe.each(faults)('the $name fault', ({ name, inject, heal, activeFaults }) => {

@@ -1,12 +1,11 @@
 // Machine-level faults.
 
-import type { Node } from '../../../core/environment.ts';
 import { type FaultContext, reasonOf } from '../fault-context.ts';
 import { anySystem } from '../fault-traits.ts';
 import { restoreOrder } from '../nemesis.ts';
 import { intactNodes } from '../process/await-replication.ts';
 import { nodeFault } from '../process/node-fault.ts';
-import { restartIfDead, startProcess } from '../process/start-process.ts';
+import { killIfAlive, restartIfDead, startProcess } from '../process/start-process.ts';
 import { requireCapability } from '../require-capability.ts';
 import { verifyCpuShare, verifyDisk } from './verify-machine.ts';
 
@@ -94,6 +93,8 @@ export const slowCpu = nodeFault({
   },
 });
 
+const SHUTDOWN_MS = 1000;
+
 /**
  * A process may exit because its disk is full. Exits are expected from the injection until the process is running again
  * after the heal.
@@ -120,7 +121,12 @@ export const diskFull = nodeFault({
   heal: {
     action: 'free-disk',
     async act(node, context, signal) {
-      const seen = verifyDisk('writable', await requireCapability(node, 'disk').free());
+      const freed = await requireCapability(node, 'disk').free();
+      const seen = verifyDisk('writable', freed);
+      // A process that got an error may still be shutting down.
+      const { affectedCalls = 0 } = Object(freed) as { affectedCalls?: number };
+      if (affectedCalls > 0 && (await node.state()) === 'running')
+        await context.timer.sleep(SHUTDOWN_MS, signal);
       return { ...seen, ...(await restartIfDead(node, context, signal)) };
     },
   },
@@ -161,12 +167,3 @@ export const diskReadOnly = nodeFault({
     },
   },
 });
-
-async function killIfAlive(node: Node): Promise<void> {
-  try {
-    if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
-  } catch (error) {
-    // The process may exit just before the signal.
-    if ((await node.state()) !== 'dead') throw error;
-  }
-}

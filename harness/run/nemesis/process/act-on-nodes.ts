@@ -112,4 +112,4 @@ async function actOnNode(
 const needsRunning: ReadonlySet<NodeAction> = new Set(['kill', 'terminate', 'pause', 'freeze']);
 
 /** Conditions that can make a process exit. */
-const fatalConditions = ['disk-full', 'disk-read-only', 'damaged'] as const;
+const fatalConditions = ['disk-full', 'disk-error', 'disk-read-only', 'damaged'] as const;

@@ -10,7 +10,10 @@ export type Condition =
   | 'frozen'
   | 'off'
   | 'slow-cpu'
+  | 'slow-thread'
+  | 'slow-disk'
   | 'disk-full'
+  | 'disk-error'
   | 'disk-read-only'
   | 'damaged'
   /** The node's disk may lack writes that it has acknowledged; see await-replication.ts. */
@@ -71,13 +74,15 @@ const fromPaused: Rule['from'] = { running, paused: 'running', dead };
 const fromDead: Rule['from'] = { running, paused, dead: 'running' };
 const unchanged: Rule['from'] = { running: 'running', paused: 'paused', dead: 'dead' };
 
-const brokenDisk = ['disk-full', 'disk-read-only'] as const;
+const brokenDisk = ['disk-full', 'disk-error', 'disk-read-only'] as const;
+/** A graceful shutdown could exceed its timeout. */
+const stalled = ['slow-thread', 'slow-disk'] as const;
 /** The machine cannot run commands. */
 const outOfReach = ['frozen', 'off'] as const;
 
 const rules = {
   kill: { from: fromRunning('dead') },
-  terminate: { from: fromRunning('dead') },
+  terminate: { from: fromRunning('dead'), unless: stalled },
   'crash-loop': { from: fromRunning('dead'), unless: brokenDisk },
   start: { from: fromDead, unless: brokenDisk },
   // CPU and disk faults are healed before dead nodes are started, which is impossible on a machine that is off.
@@ -90,6 +95,17 @@ const rules = {
   // Changing the disk may recreate the machine (a container), without its limit.
   'limit-cpu': { from: fromRunning('running'), unless: ['slow-cpu', 'disk-read-only'], begins: 'slow-cpu' },
   'unlimit-cpu': { from: unchanged, unless: outOfReach, onlyIf: 'slow-cpu', ends: 'slow-cpu' },
+  'slow-down-thread': { from: fromRunning('running'), unless: ['slow-thread'], begins: 'slow-thread' },
+  'speed-up-thread': { from: unchanged, onlyIf: 'slow-thread', ends: 'slow-thread' },
+  'slow-down-disk': { from: fromRunning('running'), unless: ['slow-disk'], begins: 'slow-disk' },
+  'speed-up-disk': { from: unchanged, onlyIf: 'slow-disk', ends: 'slow-disk' },
+  'break-disk': { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'disk-error' },
+  'fix-disk': {
+    from: { running: ['running', 'dead'], paused, dead: ['running', 'dead'] },
+    unless: outOfReach,
+    onlyIf: 'disk-error',
+    ends: 'disk-error',
+  },
   'fill-disk': { from: fromRunning(['running', 'dead']), unless: brokenDisk, begins: 'disk-full' },
   'free-disk': {
     from: { running: 'running', paused: 'paused', dead: 'running' },
@@ -117,7 +133,10 @@ const conditionTexts: Readonly<Record<Condition, string>> = {
   frozen: 'its machine is frozen',
   off: 'its machine is powered off',
   'slow-cpu': 'its CPU is limited',
+  'slow-thread': 'one of its threads is delayed',
+  'slow-disk': 'its disk is slow',
   'disk-full': 'its disk is full',
+  'disk-error': 'its disk is failing',
   'disk-read-only': 'its disk is read-only',
   damaged: 'its data is corrupted',
   behind: 'its data is outdated',
@@ -184,13 +203,15 @@ export function nodeStates(nodes: readonly NodeName[]) {
     /** For nodes with several processes: the ones that are paused while the others run. */
     pausedProcesses: (name: NodeName): Set<string> => entryOf(name).pausedProcesses,
     /** `behind` is set while the process is down. */
-    set: (name: NodeName, condition: 'behind' | 'removed', holds: boolean) =>
+    set: (name: NodeName, condition: 'behind' | 'removed' | 'damaged', holds: boolean) =>
       void (holds ? entryOf(name).conditions.add(condition) : entryOf(name).conditions.delete(condition)),
     /** What keeps a node from following the others; undefined if nothing does. */
     trouble(name: NodeName): string | undefined {
       const { state, conditions } = entryOf(name);
       if (state !== 'running') return `it is ${state}`;
-      const obstacle = (['removed', 'slow-cpu', ...brokenDisk] as const).find((each) => conditions.has(each));
+      const obstacle = (['removed', 'slow-cpu', ...stalled, ...brokenDisk] as const).find((each) =>
+        conditions.has(each),
+      );
       return obstacle && conditionTexts[obstacle];
     },
     /** Why the machine cannot run commands; undefined if it can. */

@@ -40,3 +40,12 @@ export async function restartIfDead(
   node.excuseExits(context.nodeStates.has(node.name, 'damaged'));
   return seen;
 }
+
+export async function killIfAlive(node: Node): Promise<void> {
+  try {
+    if ((await node.state()) !== 'dead') await node.signal('SIGKILL');
+  } catch (error) {
+    // The process may exit just before the signal.
+    if ((await node.state()) !== 'dead') throw error;
+  }
+}

@@ -17,6 +17,7 @@ import type {
   ProcessState,
   Signal,
 } from '../../../core/environment.ts';
+import type { SyscallFaults } from '../../../core/syscall-faults.ts';
 import { linkName, linksOf, refusedLinks } from '../../../core/links.ts';
 import { Stream } from '../../../core/random.ts';
 import type { LeaderClaim, System } from '../../../core/system.ts';
@@ -194,6 +195,20 @@ export class FakeNode implements Node {
     },
   };
 
+  readonly #syscallFaults = new Set<string>();
+  readonly syscallFaults: SyscallFaults = {
+    hasUsedDisk: () => this.data.length > 0,
+    inject: async ({ kind }) => {
+      await this.act(kind, () => void this.#syscallFaults.add(kind));
+      if (!this.#syscallFaults.has(kind)) throw new Error(`${kind} was rejected`);
+    },
+    heal: async (kind) => {
+      await this.act(`end-${kind}`, () => void this.#syscallFaults.delete(kind));
+      if (this.#syscallFaults.has(kind)) throw new Error(`the end of ${kind} was rejected`);
+      return 1;
+    },
+  };
+
   readonly files = wholeFiles({
     paths: () => ['log'],
     read: () => Buffer.from(this.data),
@@ -262,6 +277,7 @@ export class FakeNode implements Node {
       this.excused && !this.wasDamaged && 'excused',
       this.#isDamaged && 'damaged',
       (Math.abs(this.clock.aheadMs) >= 1 || this.clock.rate !== 1) && 'wrong time',
+      ...this.#syscallFaults,
     ].flatMap((trouble) => (trouble === false ? [] : [`${this.name}: ${trouble}`]));
   }
 

@@ -6,12 +6,14 @@
 
 #include "cluster/serving.h"
 #include "cluster/triggers.h"
+#include "disk/disk-faults.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/image-mounts.h"
 #include "sandbox/mounts.h"
 #include "sandbox/pids.h"
 #include "scheduler/pauses.h"
+#include "scheduler/slow-activity.h"
 #include "support/per-run.h"
 #include "support/trace.h"
 #include "syscalls/timers.h"
@@ -231,6 +233,40 @@ static int losses(Command *command) {
   return snprintf(command->answer, (size_t)command->size, "%s", lines == NULL ? "" : lines);
 }
 
+/** Parses `NODE KIND AMOUNT`. */
+static bool readNodeFault(const Command *command, Machine **machine, u64 *amount) {
+  double number;
+  if (command->count != 3 || !readMachine(command->words[0], machine) || isControllerMachine(*machine)) return false;
+  if (!readNumber(command->words[2], &number) || number < 0 || number > 1e9) return false;
+  *amount = (u64)number;
+  return true;
+}
+
+static int diskFault(Command *command) {
+  Machine *machine;
+  u64 amount;
+  if (!readNodeFault(command, &machine, &amount) || machine->disk == NULL) return INVALID;
+  return setDiskFault(machine->disk, command->words[1], amount) ? DONE : INVALID;
+}
+
+static int slowActivity(Command *command) {
+  Machine *machine;
+  u64 ms;
+  if (!readNodeFault(command, &machine, &ms)) return INVALID;
+  return setSlowActivity(machine, command->words[1], ms * MILLISECONDS) ? DONE : INVALID;
+}
+
+/** Reports, as JSON, how many disk calls a machine has made, and how many of its calls faults have affected. */
+static int counters(Command *command) {
+  Machine *machine;
+  if (command->count != 1 || !readMachine(command->words[0], &machine)) return INVALID;
+  const DiskFaults faults = machine->disk == NULL ? (DiskFaults){0} : machine->disk->faults;
+  return snprintf(command->answer, (size_t)command->size,
+                  "{\"diskCalls\":%llu,\"slowSyncs\":%llu,\"failedCalls\":%llu,\"delayedCalls\":%llu}\n",
+                  (unsigned long long)diskCallCount(machine), (unsigned long long)faults.slowSyncs,
+                  (unsigned long long)faults.failedCalls, (unsigned long long)delayedCallCount(machine));
+}
+
 static int drawNumber(Command *command) {
   static PER_RUN MomentCounter counter;
   Stream stream = streamOfMoment(COMMANDS, &counter);
@@ -292,6 +328,9 @@ static const struct {
     {"power", power},
     {"losses", losses},
     {"image", mountImage},
+    {"disk-fault", diskFault},
+    {"slow", slowActivity},
+    {"counters", counters},
     {"random", drawNumber},
     {"reseed", reseed},
     {"spawn", spawn},
@@ -312,7 +351,8 @@ static int addTriggerCommand(const char *text) {
 
 /** Nodes cannot observe a command that only asks for something. */
 static bool isQuery(const char *text) {
-  static const char *const queries[] = {"traffic", "processes ", "losses ", "random", "start-run", "finish-run"};
+  static const char *const queries[] = {"traffic", "processes ", "losses ", "counters ", "random",
+                                        "start-run", "finish-run"};
   for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
     if (strncmp(text, queries[i], strlen(queries[i])) == 0) return true;
   return strncmp(text, "clock ", 6) == 0 && strchr(text + 6, ' ') == NULL;

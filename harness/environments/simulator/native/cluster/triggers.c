@@ -12,20 +12,22 @@
 typedef struct Trigger {
   Machine *machine;
   EventKind kind;
-  unsigned left;
+  unsigned left; // 0: it is due
+  u64 firesAt;   // 0: not scheduled yet
   char *command;
   struct Trigger *next;
 } Trigger;
 
-static const char *const names[EVENT_KINDS] = {"sends",           "replies", "writes", "syncs", "multi-sector-writes",
-                                               "unsynced-replies"};
+static const char *const names[EVENT_KINDS] = {
+    "sends", "replies", "writes", "syncs", "multi-sector-writes", "unsynced-replies", "disk-calls", "rare-disk-calls",
+};
 static PER_RUN Trigger *triggers;
 
 bool addTrigger(Machine *machine, const char *event, unsigned count, const char *command) {
   for (int kind = 0; kind < EVENT_KINDS; kind++) {
     if (strcmp(event, names[kind]) != 0 || count == 0) continue;
     Trigger *trigger = allocate(sizeof *trigger);
-    *trigger = (Trigger){machine, (EventKind)kind, count, strdup(command), triggers};
+    *trigger = (Trigger){machine, (EventKind)kind, count, 0, strdup(command), triggers};
     triggers = trigger;
     return true;
   }
@@ -59,11 +61,11 @@ static void execute(void *command, u64 detail) {
   free(command);
 }
 
-// The command runs before any thread continues, but not inside the triggering call, since it may kill the caller.
-void noticeEvent(Machine *machine, EventKind kind) {
+/** Takes all of them off the list first, because a command that kills the machine discards its triggers. */
+static void fireDueTriggers(void *machine, u64 time) {
   for (Trigger **place = &triggers; *place != NULL;) {
     Trigger *trigger = *place;
-    if (trigger->machine != machine || trigger->kind != kind || --trigger->left > 0) {
+    if (trigger->machine != machine || trigger->left > 0 || trigger->firesAt != time) {
       place = &trigger->next;
       continue;
     }
@@ -71,4 +73,25 @@ void noticeEvent(Machine *machine, EventKind kind) {
     scheduleEvent(now(), execute, trigger->command, 0);
     free(trigger);
   }
+}
+
+bool countEvent(const Machine *machine, EventKind kind) {
+  bool isDue = false;
+  for (Trigger *trigger = triggers; trigger != NULL; trigger = trigger->next)
+    if (trigger->machine == machine && trigger->kind == kind && trigger->left > 0) isDue |= --trigger->left == 0;
+  return isDue;
+}
+
+void fireTriggersAt(Machine *machine, u64 time) {
+  for (Trigger *trigger = triggers; trigger != NULL; trigger = trigger->next)
+    if (trigger->machine == machine && trigger->left == 0 && trigger->firesAt == 0) trigger->firesAt = time;
+  if (time == now())
+    fireDueTriggers(machine, time);
+  else
+    scheduleEvent(time, fireDueTriggers, machine, time);
+}
+
+// The command runs before any thread continues, but not inside the triggering call, since it may kill the caller.
+void noticeEvent(Machine *machine, EventKind kind) {
+  if (countEvent(machine, kind)) fireTriggersAt(machine, now());
 }

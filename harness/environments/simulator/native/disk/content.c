@@ -7,6 +7,7 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "disk/failed-writeback.h"
 #include "support/fail.h"
 #include "support/trace.h"
 
@@ -61,6 +62,7 @@ static void keepChange(File *file, Change change) {
 static void addChange(File *file, Change change) {
   change.sequence = nextSequence(file->disk);
   change.time = now();
+  noteRewrite(file, &change);
   keepChange(file, change);
 }
 

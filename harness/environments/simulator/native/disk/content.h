@@ -31,6 +31,7 @@ typedef struct File {
   bool isUntracked; // too large to compare, so it loses nothing until the next reboot
   Change *changes;  // the oldest first
   int changeCount;
+  struct FailedWriteback *failure; // NULL: the cache has no pages whose writeback failed
 } File;
 
 /** A process of the machine has opened this file for writing. Files that it only inherited (its log) lose nothing. */

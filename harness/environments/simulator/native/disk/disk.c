@@ -6,6 +6,7 @@
 
 #include "disk/content-loss.h"
 #include "disk/content.h"
+#include "disk/failed-writeback.h"
 #include "disk/names.h"
 #include "scheduler/events.h"
 #include "support/fail.h"
@@ -94,6 +95,7 @@ void loseUnsynced(Disk *disk) {
   static char buffer[MAX_REPORT];
   Text report = {buffer, sizeof buffer, 0};
   buffer[0] = 0;
+  evictFailedPages(disk);
   for (int i = 0; i < disk->fileCount; i++) {
     File *file = disk->files[i];
     findMappedWrites(file, WHOLE_FILE);

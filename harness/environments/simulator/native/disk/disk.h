@@ -7,6 +7,16 @@
 
 #include "cluster/machine.h"
 
+typedef enum { HAS_SPACE, NO_NEW_BLOCKS, NO_WRITES } Space;
+
+/** See disk-faults.h. */
+typedef struct {
+  u64 maxSyncTime; // 0: the disk is not slow
+  Space space;
+  u64 writeErrors, syncErrors; // still to come
+  u64 slowSyncs, failedCalls;  // so far
+} DiskFaults;
+
 typedef struct Disk {
   Machine *machine;
   struct File **files; // those that have unsynced changes or a writable mapping
@@ -16,6 +26,8 @@ typedef struct Disk {
   u64 lastSequence; // numbers the changes of content and of names
   bool isWritebackScheduled;
   char *losses; // what the last power loss discarded, one JSON object per line
+  DiskFaults faults;
+  struct FailedWriteback *failures;
 } Disk;
 
 /** Only files below this directory belong to disks. */

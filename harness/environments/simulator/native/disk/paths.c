@@ -20,11 +20,12 @@ bool resolvePath(const Thread *thread, int directory, u64 address, Path *path) {
   CLOSED_AT_END parent = open(full, O_PATH | O_DIRECTORY | O_CLOEXEC);
   *lastSlash = '/';
   if (parent < 0 || fstat(parent, &path->parent) != 0) return false;
-  path->isOnDisk = false;
-  if (thread->process->machine->disk == NULL || path->parent.st_dev != diskDevice()) return true;
+  path->isOnDisk = path->isBelowDiskRoot = false;
+  if (isOnController(thread) || path->parent.st_dev != diskDevice()) return true;
   snprintf(link, sizeof link, "/proc/self/fd/%d", parent);
   if (!readLink(link, path->canonical, PATH_SIZE - strlen(lastSlash))) return false;
   strcat(path->canonical, lastSlash);
-  path->isOnDisk = isDiskPath(path->canonical);
+  path->isBelowDiskRoot = isDiskPath(path->canonical);
+  path->isOnDisk = path->isBelowDiskRoot && thread->process->machine->disk != NULL;
   return true;
 }

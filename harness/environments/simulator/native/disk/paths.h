@@ -9,10 +9,11 @@
 enum { PATH_SIZE = 4352 };
 
 typedef struct {
-  char canonical[PATH_SIZE]; // only with `isOnDisk`; its last component may be a symbolic link
+  char canonical[PATH_SIZE]; // only with `isBelowDiskRoot`; its last component may be a symbolic link
   char viaProc[PATH_SIZE];   // leads the simulator to the same entry, also in the machine's own mounts
   struct stat parent;
-  bool isOnDisk; // of the thread's machine
+  bool isBelowDiskRoot;
+  bool isOnDisk; // and the thread's machine has a disk
 } Path;
 
 /**

@@ -1,10 +1,12 @@
 #include "disk/sync-calls.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 
 #include "cluster/triggers.h"
+#include "disk/failed-writeback.h"
 #include "disk/names.h"
 #include "support/fail.h"
 #include "tracing/tracee.h"
@@ -48,11 +50,43 @@ static void completeSync(Disk *disk, const Sync *sync) {
   }
 }
 
-/** The kernel still executes the call, and so checks its arguments. */
+static bool failsSync(const Thread *thread, const Disk *disk) {
+  const Sync *sync = thread->sync;
+  bool fails = false;
+  for (int i = 0; i < sync->targetCount; i++) {
+    File *file = sync->targets[i].inode->file;
+    if (file != NULL && file->disk == disk) fails |= failWriteback(thread, file, sync->sequence, sync->targets[i].range);
+  }
+  return fails;
+}
+
+/** Unless the sync fails, the kernel still executes the call, and so checks its arguments. */
 static void finishSync(Thread *thread) {
   Disk *disk = thread->process->machine->disk;
+  if (disk != NULL && failsSync(thread, disk)) answerCall(thread, -EIO);
   if (disk != NULL) completeSync(disk, thread->sync);
   thread->state = RUNNABLE;
+}
+
+static bool isInSync(const Thread *thread, const Machine *machine) {
+  return thread->state == ON_DISK && thread->atDeadline == finishSync && thread->process->machine == machine;
+}
+
+static u64 drawSyncTime(Machine *machine) {
+  const u64 drawn = drawFrom(&machine->diskStream);
+  const u64 max = machine->disk == NULL ? 0 : machine->disk->faults.maxSyncTime;
+  if (max == 0) return MIN_SYNC_TIME + drawn % MORE_SYNC_TIME;
+  machine->disk->faults.slowSyncs++;
+  return max - drawn % (max / 2);
+}
+
+void hurrySyncs(const Machine *machine) {
+  const u64 soon = now() + MIN_SYNC_TIME;
+  for (int i = 0; i < threadCount; i++) {
+    if (!isInSync(threads[i], machine) || threads[i]->deadline <= soon) continue;
+    threads[i]->deadline = soon;
+    expectDeadline(threads[i], soon);
+  }
 }
 
 static void waitForSync(Thread *thread, Sync sync) {
@@ -62,7 +96,7 @@ static void waitForSync(Thread *thread, Sync sync) {
   if (thread->sync == NULL) thread->sync = allocate(sizeof sync);
   *thread->sync = sync;
   noticeEvent(machine, SYNCS);
-  park(thread, ON_DISK, now() + MIN_SYNC_TIME + drawFrom(&machine->diskStream) % MORE_SYNC_TIME, finishSync);
+  park(thread, ON_DISK, now() + drawSyncTime(machine), finishSync);
 }
 
 /** The kernel writes back whole pages. */
@@ -129,9 +163,7 @@ static bool includes(const Sync *sync, const Inode *inode) {
 }
 
 bool isSyncing(const Machine *machine, const Inode *inode) {
-  for (int i = 0; i < threadCount; i++) {
-    const Thread *thread = threads[i];
-    if (thread->state == ON_DISK && thread->process->machine == machine && includes(thread->sync, inode)) return true;
-  }
+  for (int i = 0; i < threadCount; i++)
+    if (isInSync(threads[i], machine) && includes(threads[i]->sync, inode)) return true;
   return false;
 }

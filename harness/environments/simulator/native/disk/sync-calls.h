@@ -15,6 +15,8 @@ void callMsync(Thread *thread);
 void syncAfterWrite(Thread *thread, Inode *inode, Range written);
 /** Syncs the pages that hold `range` without taking time. */
 void syncAtOnce(Inode *inode, Range range);
+/** Lets the syncs that a slow disk is delaying finish. */
+void hurrySyncs(const Machine *machine);
 /** Whether a thread of the machine waits for a sync that includes this file; NULL: for any sync. */
 bool isSyncing(const Machine *machine, const Inode *inode);
 

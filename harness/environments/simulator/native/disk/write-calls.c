@@ -67,6 +67,16 @@ static Range rangeOf(const Write *write, int borrowed, int openFlags, const stru
   return (Range){offset, minOffset(offset, INT64_MAX - size) + size};
 }
 
+bool findWrittenRange(const Thread *thread, Range *range, off_t *fileSize) {
+  const Write write = describeWrite(thread);
+  struct stat status;
+  CLOSED_AT_END borrowed = borrowDescriptor(thread, write.descriptor);
+  if (fstat(borrowed, &status) != 0 || !S_ISREG(status.st_mode) || inodeFor(&status)->file == NULL) return false;
+  *range = rangeOf(&write, borrowed, fcntl(borrowed, F_GETFL), &status);
+  *fileSize = status.st_size;
+  return true;
+}
+
 static bool isSynchronous(int openFlags, u64 writeFlags) {
   return (openFlags & O_DSYNC) != 0 || (writeFlags & (RWF_DSYNC | RWF_SYNC)) != 0;
 }

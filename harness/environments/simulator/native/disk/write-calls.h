@@ -6,6 +6,7 @@
 #include <linux/aio_abi.h>
 #include <sys/stat.h>
 
+#include "disk/content.h"
 #include "scheduler/thread.h"
 
 /** `pwrite64`, `pwritev`, `pwritev2` and `copy_file_range`. */
@@ -14,6 +15,8 @@ void callWriteAt(Thread *thread);
 void callTruncate(Thread *thread);
 void callFallocate(Thread *thread);
 
+/** The bytes that a write would change. Returns false unless it writes to a file that the node's disk tracks. */
+bool findWrittenRange(const Thread *thread, Range *range, off_t *fileSize);
 /** For any call that writes to a regular file, which the simulator has borrowed. */
 void trackWrite(Thread *thread, int borrowed, const struct stat *status);
 /** Right before the kernel executes a request of `io_submit`. */

@@ -12,6 +12,7 @@ typedef enum {
   LATENCY,
   DISK,
   COMMANDS, // random numbers that the controller asks for
+  SLOW_ACTIVITIES,
 } StreamKind;
 
 /** A position in a stream. The numbers at that position depend on the current seed. */

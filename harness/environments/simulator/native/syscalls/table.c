@@ -15,6 +15,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "disk/disk-calls.h"
 #include "disk/name-calls.h"
 #include "disk/sync-calls.h"
 #include "disk/write-calls.h"
@@ -25,6 +26,7 @@
 #include "sandbox/image-mounts.h"
 #include "scheduler/busy-threads.h"
 #include "scheduler/controller.h"
+#include "scheduler/slow-activity.h"
 #include "support/fail.h"
 #include "support/per-run.h"
 #include "support/trace.h"
@@ -323,6 +325,8 @@ void handleCall(Thread *thread) {
     callCount++;
     paceThread(thread);
     traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
+    delayIfSlow(thread);
+    if (interceptDiskCall(thread)) return;
   }
   if (call != NULL)
     call->handle(thread);

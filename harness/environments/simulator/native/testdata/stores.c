@@ -63,14 +63,14 @@ static void appendLast(void) {
 /** Wrong: does not sync. */
 static void saveAppend(void) {
   appendLast();
-  if (isRight) fdatasync(file);
+  if (isRight) require(fdatasync(file) == 0);
 }
 
 /** Wrong: syncs another file. */
 static void saveOtherFile(void) {
   appendLast();
   const int other = open("other", O_WRONLY | O_CREAT, 0600);
-  fsync(isRight ? file : other);
+  require(fsync(isRight ? file : other) == 0);
   close(other);
 }
 
@@ -91,7 +91,7 @@ static void recoverTornTail(void) {
 
 static void saveAtEnd(void) {
   writeRecords(file, count - 1, 1, lseek(file, 0, SEEK_END));
-  fsync(file);
+  require(fsync(file) == 0);
 }
 
 /** Wrong: counts records as durable that were written while the sync ran. */
@@ -100,7 +100,7 @@ static void *syncGroups(void *unused) {
     while (durable == count) pthread_cond_wait(&changed, &lock);
     const int covered = count;
     pthread_mutex_unlock(&lock);
-    fsync(file);
+    require(fsync(file) == 0);
     pthread_mutex_lock(&lock);
     durable = isRight ? covered : count;
   }
@@ -123,9 +123,9 @@ static void saveInGroup(void) {
 static void replace(bool syncsFile, int syncedAfterwards) {
   const int temporary = open("data.new", O_WRONLY | O_CREAT | O_TRUNC, 0600);
   writeRecords(temporary, 0, count, 0);
-  if (syncsFile) fsync(temporary);
+  if (syncsFile) require(fsync(temporary) == 0);
   require(close(temporary) == 0 && rename("data.new", "data") == 0);
-  fsync(syncedAfterwards);
+  require(fsync(syncedAfterwards) == 0);
 }
 
 /** Wrong: syncs the replaced file instead of the directory. */
@@ -146,7 +146,7 @@ static void saveRewrite(void) {
   }
   require(ftruncate(file, 0) == 0);
   writeRecords(file, 0, count, 0);
-  fsync(file);
+  require(fsync(file) == 0);
 }
 
 /** Wrong: does not sync what `sendfile` wrote. */
@@ -155,7 +155,7 @@ static void saveSendfile(void) {
   writeRecords(source, count - 1, 1, 0);
   lseek(file, (count - 1) * RECORD, SEEK_SET);
   require(sendfile(file, source, NULL, RECORD) == RECORD && close(source) == 0);
-  if (isRight) fsync(file);
+  if (isRight) require(fsync(file) == 0);
 }
 
 static void recoverMapping(void) {
@@ -167,14 +167,14 @@ static void recoverMapping(void) {
 /** Wrong: MS_ASYNC. */
 static void saveMapping(void) {
   memcpy(mapped + (count - 1) * RECORD, recordAt(count - 1), RECORD);
-  msync(mapped, (size_t)count * RECORD, isRight ? MS_SYNC : MS_ASYNC);
+  require(msync(mapped, (size_t)count * RECORD, isRight ? MS_SYNC : MS_ASYNC) == 0);
 }
 
 /** Wrong: syncs only the first page. */
 static void saveMappedRange(void) {
   const int offset = (count - 1) * RECORD, page = isRight ? offset / 4096 * 4096 : 0;
   memcpy(mapped + offset, recordAt(count - 1), RECORD);
-  msync(mapped + page, isRight ? (size_t)(offset + RECORD - page) : 1, MS_SYNC);
+  require(msync(mapped + page, isRight ? (size_t)(offset + RECORD - page) : 1, MS_SYNC) == 0);
 }
 
 /** The first sector has the number of records. A store whose header points to a damaged record is lost. */
@@ -188,9 +188,9 @@ static void recoverHeader(void) {
 /** Wrong: relies on the order of two writes without a sync between them. */
 static void saveHeader(void) {
   writeRecords(file, count - 1, 1, SECTOR + (count - 1) * RECORD);
-  if (isRight) fdatasync(file);
+  if (isRight) require(fdatasync(file) == 0);
   require(pwrite(file, &count, sizeof count, 0) == sizeof count);
-  fdatasync(file);
+  require(fdatasync(file) == 0);
 }
 
 /** Wrong: expects the header's O_DSYNC write to sync the record too, which holds only within the first page. */
@@ -209,9 +209,60 @@ static void saveSynchronousTrailer(void) {
   close(synchronous);
 }
 
+/** Wrong: acknowledges after a failed sync. */
+static void saveDespiteSyncError(void) {
+  appendLast();
+  require(fdatasync(file) == 0 || !isRight);
+}
+
+/** Wrong: retries a failed sync without writing the record again. */
+static void saveWithRetry(void) {
+  appendLast();
+  while (fdatasync(file) != 0)
+    if (isRight) appendLast();
+}
+
+/** Wrong: acknowledges after a failed write. */
+static void saveDespiteWriteError(void) {
+  require(pwrite(file, recordAt(count - 1), RECORD, (count - 1) * RECORD) == RECORD || !isRight);
+  require(fdatasync(file) == 0);
+}
+
+/** Wrong: takes a short write for a complete one. */
+static void saveDespiteShortWrite(void) {
+  const ssize_t size = pwrite(file, recordAt(count - 1), RECORD, (count - 1) * RECORD);
+  require((isRight ? size == RECORD : size > 0) && fdatasync(file) == 0);
+}
+
+static void *saveRecord(void *index) {
+  writeRecords(file, (int)(long)index, 1, (long)index * RECORD);
+  require(fdatasync(file) == 0);
+  return NULL;
+}
+
+/** Wrong: waits only this long for the thread that saves the record. */
+static void saveWithTimeout(long timeoutMs) {
+  pthread_t writer;
+  struct timespec deadline;
+  clock_gettime(CLOCK_REALTIME, &deadline);
+  const long nanoseconds = deadline.tv_nsec + timeoutMs * 1000000;
+  deadline = (struct timespec){deadline.tv_sec + nanoseconds / 1000000000, nanoseconds % 1000000000};
+  pthread_create(&writer, NULL, saveRecord, (void *)(long)(count - 1));
+  if (pthread_timedjoin_np(writer, NULL, isRight ? NULL : &deadline) != 0) pthread_detach(writer);
+}
+
+static void saveWithShortTimeout(void) {
+  saveWithTimeout(4); // longer than a sync on a healthy disk
+}
+
+static void saveWithLongTimeout(void) {
+  saveWithTimeout(45); // longer than a stall before a crash
+}
+
 static const struct {
   const char *name;
   void (*recover)(void), (*save)(void);
+  const char *fault; // the command that exposes the bug, if power losses alone do not
 } patterns[] = {
     {"append", recoverLog, saveAppend},
     {"other-file", recoverLog, saveOtherFile},
@@ -227,6 +278,12 @@ static const struct {
     {"mmap", recoverMapping, saveMapping},
     {"mmap-range", recoverMapping, saveMappedRange},
     {"write-order", recoverHeader, saveHeader},
+    {"sync-error", recoverLog, saveDespiteSyncError, "disk-fault n1 sync-errors 1000"},
+    {"sync-retry", recoverLog, saveWithRetry, "disk-fault n1 sync-errors 8"},
+    {"write-error", recoverLog, saveDespiteWriteError, "disk-fault n1 write-errors 1"},
+    {"short-write", recoverLog, saveDespiteShortWrite, "at n1 writes 1: disk-fault n1 full 1"},
+    {"sync-timeout", recoverLog, saveWithLongTimeout, "disk-fault n1 slow 200"},
+    {"early-reply", recoverLog, saveWithShortTimeout, "at n1 disk-calls 5: kill n1"},
 };
 static void (*save)(void);
 
@@ -320,6 +377,11 @@ static bool hasLostNumbers(void) {
 static bool losesNumbers(char *self, char *pattern, char *form) {
   static const char *const moments[] = {"replies 9", "writes 12", "syncs 7", "multi-sector-writes 1",
                                         "unsynced-replies 1"};
+  static const char *const heals[] = {"disk-fault n1 sync-errors 0", "disk-fault n1 write-errors 0",
+                                      "disk-fault n1 full 0", "disk-fault n1 slow 0"};
+  const char *fault = NULL;
+  for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+    if (strcmp(pattern, patterns[i].name) == 0) fault = patterns[i].fault;
   command("machines n1");
   command("disk n1");
   for (int round = 0; round < ROUNDS; round++) {
@@ -332,11 +394,12 @@ static bool losesNumbers(char *self, char *pattern, char *form) {
     if (hasLostNumbers()) return true;
     for (int i = 0; i < CLIENTS; i++) connections[i] = connectToServer();
     snprintf(trigger, sizeof trigger, "at n1 %s: power n1 off", moments[round % 5]);
-    command(trigger);
+    command(fault == NULL ? trigger : fault);
     for (int i = 0; i < CLIENTS; i++) pthread_create(&clients[i], NULL, addNumbers, (void *)(long)connections[i]);
     usleep(60000);
     command("power n1 off");
     command("power n1 on");
+    for (size_t i = 0; i < sizeof heals / sizeof *heals; i++) command(heals[i]);
     waitpid(server, NULL, 0);
     for (int i = 0; i < CLIENTS; i++) pthread_join(clients[i], NULL);
   }

@@ -1,0 +1,14 @@
+// Recognizes the system calls with which a node changes its disk, so that faults can stall them or make them fail.
+#ifndef DISK_DISK_CALLS_H
+#define DISK_DISK_CALLS_H
+
+#include "scheduler/thread.h"
+
+typedef enum { NO_DISK_CALL, WRITE, SYNC, TRUNCATE, ALLOCATE, CREATE, MAKE_DIRECTORY, RENAME, REMOVE } DiskCallKind;
+
+/** Call this before a node's call is handled. Returns true if a fault has stalled or answered it. */
+bool interceptDiskCall(Thread *thread);
+/** How many calls the machine's processes have made that change its disk. */
+u64 diskCallCount(const Machine *machine);
+
+#endif

@@ -1,0 +1,97 @@
+// The faults that the simulator injects into one machine's system calls.
+
+import type { Json } from '../../../checkers/json.ts';
+import type { Node, NodeName } from '../../core/environment.ts';
+import { EnvironmentError } from '../../core/errors.ts';
+import type { SyscallFault, SyscallFaults } from '../../core/syscall-faults.ts';
+import { order, randomBelow } from './commands.ts';
+
+/** The simulator's answer to `counters`. Each counts from the start of the run. */
+type Counters = Readonly<Record<'diskCalls' | 'slowSyncs' | 'failedCalls' | 'delayedCalls', number>>;
+
+type Kind = SyscallFault['kind'] | 'disk-full';
+
+const counterOf: Readonly<Record<Kind, keyof Counters>> = {
+  'slow-disk': 'slowSyncs',
+  'disk-error': 'failedCalls',
+  'disk-full': 'failedCalls',
+  'slow-thread': 'delayedCalls',
+};
+
+/** More calls than any run makes. */
+const unlimited = 1e9;
+/** How long a process may take to shut down after a disk error. */
+const maxShutdownMs = 10_000;
+
+export class SimulatedSyscallFaults implements SyscallFaults {
+  readonly #node: NodeName;
+  /** For each active fault, its counter's value at the injection. */
+  readonly #active = new Map<Kind, number>();
+  #errorsEndedAtMs = 0;
+
+  constructor(node: NodeName) {
+    this.#node = node;
+  }
+
+  /** Whether a disk error may be why the process that started at this time has just exited. */
+  explainsExit(startedAtMs: number): boolean {
+    if (this.#active.has('disk-error') || this.#active.has('disk-full')) return true;
+    return startedAtMs < this.#errorsEndedAtMs && Date.now() < this.#errorsEndedAtMs + maxShutdownMs;
+  }
+
+  hasUsedDisk(): boolean {
+    return this.#counters().diskCalls > 0;
+  }
+
+  inject(fault: SyscallFault): Promise<void> {
+    this.#begin(fault.kind);
+    if (fault.kind === 'slow-thread') order('slow', this.#node, fault.activity, fault.delayMs);
+    else if (fault.kind === 'slow-disk') this.#setDisk('slow', fault.maxSyncMs);
+    else this.#setDisk(fault.failing === 'writes' ? 'write-errors' : 'sync-errors', fault.count ?? unlimited);
+    return Promise.resolve();
+  }
+
+  heal(kind: SyscallFault['kind']): Promise<number> {
+    if (kind === 'slow-thread') order('slow', this.#node, 'thread', 0);
+    else
+      for (const each of kind === 'slow-disk' ? ['slow'] : ['write-errors', 'sync-errors'])
+        this.#setDisk(each, 0);
+    return Promise.resolve(this.#end(kind));
+  }
+
+  readonly disk: NonNullable<Node['disk']> = {
+    fill: (): Promise<Json> => {
+      // A copy-on-write file system needs space for overwrites too, so preallocating a log does not help there.
+      const copyOnWrite = randomBelow(2) === 0;
+      this.#begin('disk-full');
+      this.#setDisk('full', copyOnWrite ? 2 : 1);
+      return Promise.resolve({ writable: false, copyOnWrite });
+    },
+    free: (): Promise<Json> => {
+      this.#setDisk('full', 0);
+      return Promise.resolve({ writable: true, affectedCalls: this.#end('disk-full') });
+    },
+    setReadOnly: () => Promise.reject(new EnvironmentError('simulated disks cannot be made read-only')),
+  };
+
+  #begin(kind: Kind): void {
+    this.#active.set(kind, this.#counters()[counterOf[kind]]);
+  }
+
+  /** Returns how many calls the fault has affected. */
+  #end(kind: Kind): number {
+    const count = this.#counters()[counterOf[kind]];
+    const atInjection = this.#active.get(kind) ?? count;
+    this.#active.delete(kind);
+    if (kind === 'disk-full' && count > atInjection) this.#errorsEndedAtMs = Date.now();
+    return count - atInjection;
+  }
+
+  #setDisk(fault: string, amount: number): void {
+    order('disk-fault', this.#node, fault, amount);
+  }
+
+  #counters(): Counters {
+    return JSON.parse(order('counters', this.#node)) as Counters;
+  }
+}
