@@ -38,7 +38,10 @@ const shapeNames: Partial<Record<ViolationShape, string>> = {
 };
 
 /** `Stale read on key k17`. */
-export function counterexampleTitle({ key, shape }: Counterexample): string {
+export function counterexampleTitle({ key, shape, sentence, evidence }: Counterexample): string {
+  // The names of the shapes are about registers and collections, and would be wrong for an event or a rejection.
+  if (evidence?.kind === 'elements' && evidence.isDescribed === true)
+    return capitalized(sentence.split(':', 1)[0] ?? '');
   const name = shapeNames[shape] ?? capitalized(shape.replaceAll('-', ' '));
   return `${name}${key === undefined ? '' : ` on key ${keyText(key)}`}`;
 }

@@ -304,3 +304,55 @@ it.each<[string, Witness, RegExp | undefined]>([
   const kv = readKvHistory(historyOf([x1, put('x', 2, 'lost'), get('x', 2), watch(11, e1, e2)]));
   expect(verifyKvWitness(kv, witness)).toEqual(expected && expect.stringMatching(expected));
 });
+
+describe('the verifier alone rejects', () => {
+  /** Replays the calls in their own order, with the revisions and versions that they returned. */
+  function replay(calls: readonly Call[], ...allow: string[]): string | undefined {
+    const kv = readKvHistory(historyOf(calls));
+    const witness = kv.calls.map(({ revision, version }, call) => ({ call, revision, versions: [version] }));
+    return verifyKvWitness(kv, witness, allow);
+  }
+  const batch: Call = ['batch', '', { x: 1, y: 1 }, { revision: 11 }];
+  const versioned = (value: number, version: Json): Call => put('x', value, { version });
+
+  it.each<[Call[], string]>([
+    [[['delete', 'x', undefined, true]], 'a key that was absent'],
+    [[x1, ['delete', 'x', undefined, false]], 'found nothing to delete'],
+    [[x1, update(2, 10, { revision: 12 })], 'condition was false'],
+    [[x1, ['create', 'x', 2, { revision: 12 }]], 'condition was false'],
+    [[x1, update(2, 11, false)], 'condition was true'],
+    [[x1, put('x', 2, null)], 'new revision'],
+    [[x1, get('x', { value: 1, revision: 20 }), x2], 'new revision'],
+    [[x1, get('x', { value: 1, revision: 10 })], 'old revision'],
+    [[x1, get('x', {})], 'wrong state'],
+    [[x1, get('x', { value: 1, version: 10 })], 'wrong state'],
+    [[versioned(1, 'a'), get('x', { value: 1, version: 'b' })], 'wrong state'],
+    [[versioned(1, 2), versioned(1, 2)], 'illegal version'],
+    [[versioned(1, 2), versioned(2, 1)], 'illegal version'],
+    [[versioned(1, 'a'), versioned(2, 'b'), versioned(3, 'a')], 'illegal version'],
+    [[x1, list([])], 'left out x'],
+    [[x1, list(['x', 'x'])], 'must not list x'],
+    [[x1, list(['x'], { after: 'x' })], 'must not list x'],
+    [[x1, ['list', 'y', undefined, ['x']]], 'must not list x'],
+    [[x1, list([{ key: 'x', value: 2 }])], 'wrong state'],
+    [[watch(11, e1), x1], 'had not happened'],
+    [[x1, watch(11, event('x', 11, 2))], 'had not happened'],
+    [[x1, watch(11, event('x', 11))], 'had not happened'],
+  ])('%j', (calls, reason) => expect(replay(calls)).toContain(reason));
+
+  it.each<[string, Call[]]>([
+    ['unordered', [x1, x2, watch(11, e2, e1)]],
+    ['unordered', [x1, watch(11, e1, { progress: 10 })]],
+    ['unordered', [x1, watch(11, e1, { progress: 20 }, { progress: 19 })]],
+    ['duplicated', [x1, watch(11, e1, e1)]],
+    ['missed', [x1, x2, watch(11, e2)]],
+    ['split', [batch, watch(11, e1, event('y', 11, 1))]],
+    ['split', [batch, watch(11, e1)]],
+    ['early', [x1, x2, watch(12, e1, e2)]],
+    ['overtaken', [x1, watch(11, { progress: 11 }, e1)]],
+    ['overtaken', [x1, watch(11, { progress: 11 })]],
+  ])('a watch that is %s, unless that is allowed: %j', (kind, calls) => {
+    expect(replay(calls)).toContain(`(${kind})`);
+    expect(replay(calls, kind)).toBeUndefined();
+  });
+});

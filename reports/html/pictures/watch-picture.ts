@@ -13,13 +13,13 @@ const boxHeight = 38;
 const characterWidth = 6.4;
 
 const deliveryProblems: Readonly<Record<WatchEvidence['problem'], string>> = {
-  unexpected: 'outside the prefix',
+  unexpected: 'wrong prefix',
   unordered: 'out of order',
-  duplicated: 'delivered twice',
+  duplicated: 'duplicate',
   missed: 'skipped',
-  split: 'in a later response',
-  early: 'before the start',
-  overtaken: 'after the progress',
+  split: 'split off',
+  early: 'before start',
+  overtaken: 'too late',
   unseen: 'never delivered',
 };
 
