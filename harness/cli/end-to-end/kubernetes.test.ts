@@ -104,7 +104,7 @@ describe.skipIf(prefix === undefined)('a Kubernetes cluster', { timeout: 1_200_0
     const job = documented('Job')
       .replace('image: faultline', `image: ${cluster.images.faultline}`)
       .replaceAll(/\b8\b/g, '2')
-      .replace('--for 1h', '--for 5s')
+      .replace('--for 1h', '--for 20s')
       .replace(/persistentVolumeClaim: .*/, `hostPath: { path: ${results} }`);
     await cluster.kubectl('apply --filename=-', job);
     const conditions = () =>
@@ -112,6 +112,6 @@ describe.skipIf(prefix === undefined)('a Kubernetes cluster', { timeout: 1_200_0
     await expect.poll(conditions, { ...slowly, timeout: 300_000 }).toMatch(/Complete|Failed/);
     const logs = await cluster.kubectl('logs --selector=job-name=faultline-fuzz --tail=20');
     expect(await conditions(), logs).toContain('Complete');
-    expect(await readdir(join(results, 'report', 'latest')), logs).toContain('report.html');
+    expect(await readdir(join(results, 'report', 'fuzz', 'latest')), logs).toContain('report.html');
   });
 });
