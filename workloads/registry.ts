@@ -28,6 +28,8 @@ export interface WorkloadSize {
   readonly stream: Stream;
   /** The calls that the system supports; all by default. */
   readonly calls?: readonly string[];
+  /** The values of `--skip-calls`. Skipped calls are also missing from `calls`. */
+  readonly skipCalls?: readonly string[];
 }
 
 /** For making a workload only to inspect it. */
@@ -52,13 +54,15 @@ export interface WorkloadEntry {
   readonly defaultOpsPerKey: number | undefined;
   /** The calls that `--skip-calls` accepts, each followed by the calls that depend on it. */
   readonly optionalCalls: readonly (readonly string[])[];
+  /** Requests within a call that `--skip-calls` also accepts, each with that call. */
+  readonly optionalRequests: Readonly<Record<string, string>>;
 }
 
 export const defaultOpsPerKey = 200;
 const replacesKeys = { opsPerKey: defaultOpsPerKey };
 const replacesFullKeys = { opsPerKey: defaultWritesPerKey };
 
-interface EntryOptions extends Partial<Pick<WorkloadEntry, 'object' | 'optionalCalls'>> {
+interface EntryOptions extends Partial<Pick<WorkloadEntry, 'object' | 'optionalCalls' | 'optionalRequests'>> {
   readonly reads?: readonly string[];
   readonly opsPerKey?: number | undefined;
 }
@@ -67,7 +71,13 @@ function entry(
   name: string,
   about: string,
   make: (size: WorkloadSize) => WorkloadParts,
-  { object = name, opsPerKey, optionalCalls = [], reads = ['read'] }: EntryOptions = {},
+  {
+    object = name,
+    opsPerKey,
+    optionalCalls = [],
+    optionalRequests = {},
+    reads = ['read'],
+  }: EntryOptions = {},
 ): WorkloadEntry {
   return {
     name,
@@ -75,6 +85,7 @@ function entry(
     object,
     defaultOpsPerKey: opsPerKey,
     optionalCalls,
+    optionalRequests,
     make: (size) => ({ reads, ...make(size), name, object }),
   };
 }
@@ -135,6 +146,7 @@ export const workloads: readonly WorkloadEntry[] = [
         ['watch', 'poll'],
         ['compact'],
       ],
+      optionalRequests: { progress: 'watch' },
     },
   ),
   entry(

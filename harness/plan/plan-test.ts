@@ -209,7 +209,7 @@ function workloadOf(
   const entry = entryNamed('workload', workload, allWorkloads);
   const calls = withoutCalls(entry, servedObjects(system)[entry.object], skipCalls);
   const perKey = opsPerKey ?? entry.defaultOpsPerKey ?? defaultOpsPerKey;
-  return entry.make({ ...sizes, opsPerKey: perKey, ...(calls && { calls }) });
+  return entry.make({ ...sizes, opsPerKey: perKey, skipCalls, ...(calls && { calls }) });
 }
 
 function safeName(name: string): string {

@@ -16,8 +16,13 @@ describe('--skip-calls', () => {
       seed: 1,
       skipCalls,
     });
-    const ops = invocations(simulate(plan.workload.generator, { maxOps: 500, threads: 10 }));
-    return { made: new Set(ops.map(({ f }) => f)), required: plan.summary.required };
+    const reply = () => ({ afterNanos: 0.1e9, outcome: { type: 'info' } as const });
+    const ops = invocations(simulate(plan.workload.generator, { maxOps: 500, threads: 10, reply }));
+    return {
+      made: new Set(ops.map(({ f }) => f)),
+      asksForProgress: ops.some(({ value }) => Object(value).progress === true),
+      required: plan.summary.required,
+    };
   };
 
   it.each([
@@ -32,10 +37,20 @@ describe('--skip-calls', () => {
     expect([...made]).toEqual(expect.arrayContaining([...required]));
   });
 
+  it('keeps watches but not their progress requests', () => {
+    expect(callsMade('kv', []).asksForProgress).toBe(true);
+    const { made, asksForProgress } = callsMade('kv', ['progress']);
+    expect({ watches: made.has('watch'), asksForProgress }).toEqual({
+      watches: true,
+      asksForProgress: false,
+    });
+  });
+
   it('keeps the only write and the only read of a store', () => {
     expect(skippableCalls(named('kv'), ['create', 'list', 'delete', 'watch', 'poll'])).toEqual([
       'delete',
       'watch',
+      'progress',
     ]);
     expect(skippableCalls(named('lin-kv'), undefined)).toEqual(['cas']);
     expect(skippableCalls(named('log'), ['send', 'poll', 'commit', 'committed'])).toEqual(['commit']);

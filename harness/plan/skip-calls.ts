@@ -12,7 +12,7 @@ type Served = readonly string[] | undefined;
 export function skippableCalls(entry: WorkloadEntry, served: Served): readonly string[] {
   const whole = inspect(entry, served);
   const calls = callsOf(whole);
-  return entry.optionalCalls.flatMap((group) => {
+  const wholeCalls = entry.optionalCalls.flatMap((group) => {
     const [name = ''] = group;
     if (!calls.includes(name)) return [];
     const others = calls.filter((f) => !group.includes(f));
@@ -20,6 +20,8 @@ export function skippableCalls(entry: WorkloadEntry, served: Served): readonly s
     const isNeeded = inspect(entry, others).required.some((f) => !whole.required.includes(f));
     return isNeeded ? [] : [name];
   });
+  const requests = Object.entries(entry.optionalRequests).filter(([, f]) => calls.includes(f));
+  return [...wholeCalls, ...requests.map(([name]) => name)];
 }
 
 /** The calls that are left for the workload. Throws UsageError if it cannot skip one. */

@@ -71,7 +71,7 @@ function trafficFrom(state: State, plan: KvPlan): OpGenerator {
       }
       const open = state.observed.watches.get(processOf(thread));
       const isKept = open !== undefined && (time < keptUntil(open, plan) || random.next() >= reopenShare);
-      const call = isKept ? { f: 'poll', key: open.lane, value: open.id } : watchCall(state, random);
+      const call = isKept ? { f: 'poll', key: open.lane, value: open.id } : watchCall(state, plan, random);
       const pause = random.next() < stallShare ? random.next() * maxStallNanos : pollNanos;
       const rest = trafficFrom({ ...counted, dueAt: new Map(state.dueAt).set(thread, time + pause) }, plan);
       return { kind: 'op', op: { time, thread, call }, rest };
@@ -133,7 +133,7 @@ function keyCall({ observed, count, keyCalls }: State, plan: KvPlan, random: Ran
   return f === plan.write ? write : { f, key, value };
 }
 
-function watchCall({ observed, count }: State, random: Random): Call {
+function watchCall({ observed, count }: State, { skipCalls = [] }: KvPlan, random: Random): Call {
   const { revision, compacted, delivered } = observed;
   const key = oneOf(lanes, random);
   const starts = [
@@ -148,7 +148,7 @@ function watchCall({ observed, count }: State, random: Random): Call {
   const from = oneOf(starts, random);
   const options = {
     ...(from !== undefined && { from: recorded(highest(1n, from)) }),
-    ...(random.next() < 0.25 && { progress: true }),
+    ...(random.next() < 0.25 && !skipCalls.includes('progress') && { progress: true }),
   };
   return { f: 'watch', key, value: { id: count, ...options } };
 }
