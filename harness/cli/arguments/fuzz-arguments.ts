@@ -10,7 +10,7 @@ export const fuzzSyntax = {
   positionals: {},
   flags: {
     seeds: text('seeds to run, such as 7, 1..1000, 500.. for an open range, or random [default: 1..]'),
-    for: text('how long to run, such as 10m [default: 60s, or until all --seeds have run]'),
+    for: text('how long to run, such as 10m [default: 5m with --system, else 60s; with a last seed, none]'),
     system: {
       ...text(
         'system to fuzz, such as ./store.mjs or redis [default: as in the config file, or the built-in register]',
