@@ -21,8 +21,9 @@ export function rememberStore(file: string): void {
 
 /** The adapter of a simulated run, if it has already run on this machine. Throws UsageError, with what to type. */
 export async function knownAdapter(runDirectory: string, system: string): Promise<string> {
-  const { directory = '.' } = (await readSimulationFacts(runDirectory)) ?? {};
-  const known = [resolve(String(directory), system), resolve(system)].find(
+  const recorded = (await readSimulationFacts(runDirectory))?.directory;
+  const directory = typeof recorded === 'string' ? recorded : '.';
+  const known = [resolve(directory, system), resolve(system)].find(
     (file) => existsSync(file) && wasStartedHere(['simulated store', file]),
   );
   if (known !== undefined) return known === resolve(system) ? system : pathFrom('.', known);

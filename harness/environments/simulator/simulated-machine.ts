@@ -4,6 +4,7 @@ import { statSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { defined } from '../../core/defined.ts';
 import type {
   Address,
   Command,
@@ -248,11 +249,12 @@ export class SimulatedMachine implements Node {
 
   /** The next process that the controller starts must be this command. */
   #prepareSpawn({ argv, env = {} }: Command) {
-    const shown = (text: string): string => mapPaths(text, this.#parts.mappings);
-    const variables = Object.entries(env).map(([name, value]) => [name, shown(String(value))] as const);
+    // JavaScript adapters may pass numbers.
+    const shown = (text: string | number): string => mapPaths(String(text), this.#parts.mappings);
+    const variables = Object.entries(defined(env)).map(([name, value]) => [name, shown(value)] as const);
     order('spawn');
     return {
-      argv: argv.map((word) => shown(String(word))),
+      argv: argv.map((word) => shown(word)),
       env: { ...Object.fromEntries(variables), [machineVariable]: this.name },
       workingDirectory: this.#parts.directory,
     };

@@ -65,14 +65,11 @@ export async function recordedFaults(path: string): Promise<RecordedFaults> {
 }
 
 /** The result names no other run, so it stays valid when that one is moved or deleted. */
-function withExactFaults(
-  { faults: _, ...config }: TestConfig,
-  plan: PlanSummary,
-  history: History,
-): TestConfig | undefined {
+function withExactFaults(given: TestConfig, plan: PlanSummary, history: History): TestConfig | undefined {
+  const { faults: _faults, ...config } = given;
   const { seed = plan.seed, nemesis, timeLimitMs, nodes = plan.nodes } = config;
   const hasSameNodes =
-    typeof nodes === 'number' ? nodes === plan.nodes.length : `${nodes}` === `${plan.nodes}`;
+    typeof nodes === 'number' ? nodes === plan.nodes.length : nodes.join() === plan.nodes.join();
   const isSame = seed === plan.seed && hasSameNodes && nemesis === undefined && timeLimitMs === undefined;
   if (!isSame || !simulatesStore(config)) return undefined;
   const recorded = withFaultCalls(parseSavedConfig(plan.config), invokedFaultCalls(history));

@@ -56,6 +56,8 @@ export function fromTime(what: string | number, atMs: number): string {
 /** Adds the variations that the config has. Throws UsageError. */
 export function withVariations(plan: TestPlan, config: TestConfig): TestPlan {
   const { faultCalls, stopClients = [], stopKeys = [], reseed = [] } = config;
+  if (faultCalls !== undefined && config.faults !== undefined)
+    throw new UsageError('--fault-calls and --faults both set the faults; remove one of them');
   if (reseed.length > 0 && !traitsOf(plan.environment.name).isDeterministic)
     throw new UsageError('--reseed needs --env sim');
   const threads = timed('stop-clients', stopClients).map(
