@@ -2,9 +2,11 @@
 
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { readSimulationFacts } from '../../environments/simulator/launch.ts';
+import { parseSavedConfig, type SavedConfig } from '../../plan/config/saved-config.ts';
 import { readSavedPlan } from '../../run/run-directory/read-run.ts';
+import { configFromHere } from '../gate/system-from-here.ts';
 import { saveCalls } from '../simulation/saved-calls.ts';
 import { simulateStore } from '../simulation/simulate-store.ts';
 
@@ -12,7 +14,8 @@ import { simulateStore } from '../simulation/simulate-store.ts';
 export async function traceRun(directory: string, signal: AbortSignal): Promise<boolean> {
   const before = await readSimulationFacts(directory);
   if (before === undefined || signal.aborted) return false;
-  const plan = await readSavedPlan(directory);
+  const saved = await readSavedPlan(directory);
+  const plan = { ...saved, config: seenFromHere(parseSavedConfig(saved.config), before.directory ?? '.') };
   const place = await mkdtemp(join(tmpdir(), 'faultline-trace-'));
   const trace = join(place, 'calls.txt');
   try {
@@ -21,7 +24,7 @@ export async function traceRun(directory: string, signal: AbortSignal): Promise<
       signal,
       out: place,
       plan,
-      directory: before.directory ?? process.cwd(),
+      directory: process.cwd(),
       onLine: () => {},
     });
     const isSame = facts?.hash === before.hash;
@@ -30,4 +33,13 @@ export async function traceRun(directory: string, signal: AbortSignal): Promise<
   } finally {
     await rm(place, { recursive: true, force: true });
   }
+}
+
+/** A run from another directory is repeated there, so the paths in its config are relative to that directory. */
+function seenFromHere(config: SavedConfig, directory: string): SavedConfig {
+  const { faults } = config;
+  return {
+    ...configFromHere(config, directory),
+    ...(faults !== undefined && { faults: resolve(directory, faults) }),
+  };
 }

@@ -5,7 +5,7 @@ import { plural } from '../../../../checkers/plural.ts';
 import { momentText } from '../../../../reports/text/time-text.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { fromTime } from '../../../plan/faults/variations.ts';
-import { cutAt, type Injection, reseededAt, type Schedule, startOf } from './schedule.ts';
+import { cutAt, type Injection, reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 import type { Bystanders } from './violation.ts';
 
 /** A run with the violation. */
@@ -32,8 +32,6 @@ export interface Minimized<F> {
   readonly withFullLoad: F;
 }
 
-/** Time left after the violation while faults are removed, since a removal can delay it. */
-const slackMs = 1_000;
 /** A run that is shorter by less than this is not worth a rerun. */
 const minSavingMs = 250;
 /** Removing a fault changes the rest of the run, so one valid rerun does not show that the fault is needed. */

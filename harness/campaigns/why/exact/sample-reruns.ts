@@ -3,7 +3,7 @@
 
 import { isCertain, isUnlikely, splitSamples } from '../../../../reports/model/point-of-no-return.ts';
 import type { RerunSample, Reruns } from '../../../run/observers/point-of-no-return.ts';
-import { reseededAt, type Schedule, startOf } from './schedule.ts';
+import { reseededAt, type Schedule, slackMs, startOf } from './schedule.ts';
 
 export interface SamplingOptions {
   readonly schedule: Schedule;
@@ -34,9 +34,12 @@ export async function sampleReruns(options: SamplingOptions): Promise<Reruns> {
   const samples = new Map<number, RerunSample>();
   let withAllFaults: RerunSample | undefined;
   let seed = firstSeed;
+  // The run ends right after its violation, but with another seed, the same damage may take longer to show.
+  const longerEndMs = Math.max(schedule.endMs, Math.ceil(Math.min(provenMs, schedule.endMs) + slackMs));
   const rerun = async (atMs: number): Promise<void> => {
     const injections = schedule.injections.filter((each) => !withAllFaults || startOf(each) <= atMs);
-    const hasFailed = await options.fails(reseededAt({ ...schedule, injections }, atMs, seed++));
+    const endMs = atMs < schedule.endMs ? longerEndMs : schedule.endMs;
+    const hasFailed = await options.fails(reseededAt({ ...schedule, injections, endMs }, atMs, seed++));
     if (hasFailed === undefined) return;
     const { runs = 0, failures = 0 } = samples.get(atMs) ?? {};
     const sample = { atMs, runs: runs + 1, failures: failures + Number(hasFailed) };
@@ -58,7 +61,7 @@ export async function sampleReruns(options: SamplingOptions): Promise<Reruns> {
   const reserve = Math.min(2 * edgeRuns, Math.max(edgeRuns, 0.4 * runsLeft()));
   for (;;) {
     const left = Math.floor(runsLeft());
-    const times = nextTimes(sorted(), provenMs, hintsMs, left > reserve).slice(
+    const times = nextTimes([...samples.values()], provenMs, hintsMs, left > reserve).slice(
       0,
       Math.max(0, Math.min(jobs, left)),
     );
@@ -71,13 +74,14 @@ function passes(sample: RerunSample | undefined): number {
   return sample === undefined ? 0 : sample.runs - sample.failures;
 }
 
-/** The times to rerun from, most useful first. Empty when the search is complete. */
+/** The times to rerun from, most useful first. Empty when the search is complete. `taken`: the samples, oldest first. */
 function nextTimes(
-  samples: readonly RerunSample[],
+  taken: readonly RerunSample[],
   provenMs: number,
   hintsMs: readonly number[],
   mayNarrow: boolean,
 ): readonly number[] {
+  const samples = taken.toSorted((a, b) => a.atMs - b.atMs);
   const [first] = samples;
   if (first === undefined) return [0];
   const { before, after } = splitSamples(samples);
@@ -97,6 +101,8 @@ function nextTimes(
   // A failure may be chance, so it counts only when it is repeated.
   const wanted = before.some(({ failures }) => failures > 0) ? 3 : 2;
   if (high !== undefined && high.runs < wanted) return runsUpTo(high, wanted).map(({ atMs }) => atMs);
+  // If the search keeps closing in on a single pass, that pass may have been chance.
+  if (low.runs === 1 && taken.length - taken.indexOf(low) > 2) return [low.atMs];
   const middle = between(low.atMs, high?.atMs ?? provenMs, hintsMs);
   if (middle.length > 0) return middle;
   // If the probability is intermediate before the last step, look for where it began to rise.

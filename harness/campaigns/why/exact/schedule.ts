@@ -32,6 +32,9 @@ export interface Schedule {
   readonly reseed: readonly string[];
 }
 
+/** Time to leave after the violation in a changed run, which may show it later. */
+export const slackMs = 1_000;
+
 /** The resolution of timers in the built-in register's simulator. */
 const nanosPerUs = 1_000;
 
