@@ -34,7 +34,10 @@ export async function buildWithClient(engine: Engine, build: ClientBuild): Promi
   const pairs = (flag: string, values: Readonly<Record<string, string>>) =>
     Object.entries(values).flatMap(([name, value]) => [flag, `${name}=${value}`]);
   const args = [
-    ...['build', '--file', dockerfile, '--iidfile', idFile, '--network', 'host'],
+    'build',
+    `--file=${dockerfile}`,
+    `--iidfile=${idFile}`,
+    '--network=host',
     ...pairs('--build-arg', buildArguments),
     ...pairs('--label', labels),
     context,

@@ -21,6 +21,7 @@ import { resolveInRoot } from '../../harness/core/images/resolve-in-root.ts';
 import type { SizeLimit } from './size-limit.ts';
 import { type EntrySink, readTar, type TarEntry } from './tar-entries.ts';
 
+const fileTypes = ['File', 'OldFile', 'ContiguousFile'];
 const whiteoutPrefix = '.wh.';
 const opaqueWhiteout = '.wh..wh..opq';
 /** Without the setuid and setgid bits. */
@@ -83,32 +84,24 @@ class Layer {
       this.#own.add(each);
     // Removing the old entry first ensures that nothing is written through a link.
     if (type !== 'Directory' || !isDirectory(path)) rmSync(path, { recursive: true, force: true });
-    switch (type) {
-      case 'Directory':
-        mkdirSync(path, { recursive: true });
-        setAttributes(path, entry, 0o700);
-        return undefined;
-      case 'SymbolicLink':
-        symlinkSync(linkpath, path);
-        setAttributes(path, entry);
-        return undefined;
-      case 'Link': {
-        const { dir, base } = posix.parse(posix.resolve('/', linkpath));
-        const target = join(resolveInRoot(this.#root, dir), base);
-        if (lstatSync(target, { throwIfNoEntry: false }) === undefined)
-          throw new Error(`${entry.path} is a hard link to ${linkpath}, which is not in the image`);
-        linkSync(target, path);
-        return undefined;
-      }
-      case 'File':
-      case 'OldFile':
-      case 'ContiguousFile':
-        return createFile(path, entry);
-      case 'SparseFile':
-        throw new Error(`${entry.path} is a sparse file, which is not supported`);
-      default:
-        return undefined;
-    }
+    if (fileTypes.includes(type)) return createFile(path, entry);
+    if (type === 'SparseFile') throw new Error(`${entry.path} is a sparse file, which is not supported`);
+    if (type === 'Directory') {
+      mkdirSync(path, { recursive: true });
+      setAttributes(path, entry, 0o700);
+    } else if (type === 'SymbolicLink') {
+      symlinkSync(linkpath, path);
+      setAttributes(path, entry);
+    } else if (type === 'Link') linkSync(this.#hardLinkTarget(entry), path);
+    return undefined;
+  }
+
+  #hardLinkTarget({ path, linkpath = '' }: TarEntry): string {
+    const { dir, base } = posix.parse(posix.resolve('/', linkpath));
+    const target = join(resolveInRoot(this.#root, dir), base);
+    if (lstatSync(target, { throwIfNoEntry: false }) === undefined)
+      throw new Error(`${path} is a hard link to ${linkpath}, which is not in the image`);
+    return target;
   }
 }
 

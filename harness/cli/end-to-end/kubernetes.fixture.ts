@@ -38,11 +38,11 @@ export async function startCluster(prefix: string): Promise<TestCluster> {
   const cluster = execa(engineScript('isolate.sh'), [engineScript('kubernetes.sh'), prefix, pause, archive]);
   const dispose = async () => {
     cluster.stdin.end();
-    await cluster.finally(() => place[Symbol.asyncDispose]());
+    await using _ = place;
+    await cluster;
   };
-  const { value: kubeconfig } = await createInterface({ input: cluster.stdout })
-    [Symbol.asyncIterator]()
-    .next();
+  const lines = createInterface({ input: cluster.stdout });
+  const { value: kubeconfig } = await lines[Symbol.asyncIterator]().next();
   if (typeof kubeconfig !== 'string') await dispose();
   const inside = (await readFile(`/proc/${cluster.pid}/task/${cluster.pid}/children`, 'utf8')).trim();
   const enter = ['--target', inside, '--net'];

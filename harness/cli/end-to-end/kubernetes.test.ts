@@ -57,9 +57,11 @@ describe.skipIf(prefix === undefined)('a Kubernetes cluster', { timeout: 1_200_0
     );
     await cluster.kubectl('apply --filename=-', documented('Role'));
     await cluster.kubectl('label namespace default pod-security.kubernetes.io/enforce=baseline');
-    await expectRefusal(/enforces the Pod Security level baseline/).finally(() =>
-      cluster.kubectl('label namespace default pod-security.kubernetes.io/enforce-'),
-    );
+    try {
+      await expectRefusal(/enforces the Pod Security level baseline/);
+    } finally {
+      await cluster.kubectl('label namespace default pod-security.kubernetes.io/enforce-');
+    }
   });
 
   it('reports a helper image that cannot be pulled', async () => {

@@ -8,8 +8,19 @@ import { describeDocker } from '../../../docker/engine.fixture.ts';
 import { exitCodes } from '../../run/exit-codes.ts';
 import { decided } from './compiled-tool.fixture.ts';
 import { type StoreImages, scratchDockerfile, storeImages } from './store-images.fixture.ts';
+import { commandDirectory } from './tool-in-process.fixture.ts';
 
 const withData = 'start: ({ listen, data }) => [listen.client, data]';
+
+it('init --image writes an adapter whose gate runs in Docker, and gate --image reaches its tests and its fuzzing', async () => {
+  await using project = await commandDirectory();
+  expect((await project.start('init', '--image', 'my-store:1.4')).exitCode).toBe(exitCodes.valid);
+  const { stdout } = await project.start('gate', '--image', 'my-store:candidate', '--dry-run');
+  const commands = stdout.split('\n').filter((line) => line.includes('faultline '));
+  expect(commands.filter((line) => !line.includes('--image my-store:candidate'))).toEqual([]);
+  expect(commands[0]).toContain('test register --env docker');
+  expect(commands.at(-1)).toContain('faultline fuzz');
+});
 
 await describeDocker("a store's own image", (engine) => {
   let images: StoreImages;
