@@ -66,7 +66,8 @@ export function fuzzPlan(options: FuzzOptions): FuzzPlan {
   if (maxCpu !== undefined && !hasVirtualTime)
     throw new UsageError(`--trial-cpu limits simulated trials; remove it for --env ${env}`);
   const [firstSeed, lastSeed] = seedsOf(options.seeds ?? '1..');
-  const defaultLimit = defaultTimeLimits[options.system === undefined && env === 'sim' ? 'builtIn' : 'store'];
+  const defaultLimit =
+    defaultTimeLimits[options.system === undefined && hasVirtualTime ? 'builtIn' : 'store'];
   const limit = options.for ?? (Number.isFinite(lastSeed) ? undefined : defaultLimit);
   const defaultJobs = runsLocally ? jobsForAllCores() : 1;
   return {
