@@ -147,7 +147,7 @@ function watchSentence(
       const isOwn =
         opened?.key === prefix &&
         actorOf(evidence.culprit) === actor &&
-        String(Object(opened.argument).from ?? from) === String(from);
+        [undefined, Number(from)].includes(Object(opened.argument).from);
       return isOwn && isTrue(items, groups as unknown as Groups, evidence, Number(from));
     },
   );

@@ -85,9 +85,7 @@ export function withSkippedWrites(kv: KvHistory, found: Findings, writes = new W
       const entries = [{ key, value, version: call.version, modRevision: call.revision }];
       calls[index] = { ...call, f: 'get', changes: [], condition: undefined, revision: undefined, entries };
       const writer = calls[first.index] as KvCall;
-      const condition = sameValue(writer.condition as never, call.condition as never)
-        ? writer.condition
-        : undefined;
+      const condition = sameValue(writer.condition, call.condition) ? writer.condition : undefined;
       calls[first.index] = { ...writer, condition, invokedAt: Math.min(writer.invokedAt, call.invokedAt) };
     }
   }

@@ -96,7 +96,7 @@ export class Facts {
         });
       if (revision === undefined || revision === this.revisions[source.index]) return;
       if (Number.isNaN(this.revisions[source.index])) return this.#assign(revision, source.index, by, key);
-      const first = seenAs(source, this.revisions[source.index] as number, this.#shownBy(source));
+      const first = seenAs(source, this.revisions[source.index], this.#shownBy(source));
       return void this.contradictions.push({ kind: 'two-revisions', first, seen: { ...seen, by } });
     }
     if (revision === undefined) return;

@@ -106,10 +106,7 @@ export class Shape {
       const role = roleOf(name);
       if (role === 'nested' && isJsonObject(member)) this.#translate(member, members, onUnchecked);
       else if (role === undefined || !this.#roles.has(role)) onUnchecked(name, role === 'metadata');
-      else if (
-        members[role] === undefined ||
-        String(JSON.stringify(members[role])) === JSON.stringify(member)
-      )
+      else if (members[role] === undefined || JSON.stringify(members[role]) === JSON.stringify(member))
         members[role] = member;
       else throw new FormError(`its member ${name} contradicts another member with the same meaning`);
     }

@@ -25,7 +25,8 @@ export function checkSnapshot(read: KvCall, facts: Facts, log: ChangeLog, found:
     const source = entry?.value === undefined ? undefined : facts.writes.first(key, entry.value);
     const writtenAt =
       entry?.modRevision ??
-      (source?.isUnique === true ? (facts.revisions[source.index] as number) : Number.NaN);
+      (source?.isUnique === true ? facts.revisions[source.index] : undefined) ??
+      Number.NaN;
     if (writtenAt > revision)
       return found.add('inconsistent', () => fromTheFuture(read, seen, writtenAt, facts, found));
     const [latest] = log.around(key, revision);

@@ -126,7 +126,7 @@ export class KvStore {
     key.log.push(entry);
     if (isDelete) key.versions = undefined;
     else if (this.#dialect.versions === 'opaque')
-      (key.versions ??= new Map()).set(entry.version as Version, entry.value);
+      (key.versions ??= new Map()).set(entry.version, entry.value);
     for (const { present, log } of key.ranges) {
       log.push(entry);
       if (isDelete) present.delete(entry.key);
