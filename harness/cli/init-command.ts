@@ -93,7 +93,7 @@ async function initAdapter(args: InitArguments): Promise<void> {
     adapter,
     ...(image === undefined ? [{ path: 'example-node.mjs', text: exampleNode(object) }] : []),
     ...(client === undefined ? [] : [client]),
-    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, object, image && 'docker') },
+    { path: 'faultline.config.mjs', text: configFile(`./${adapter.path}`, image && 'docker') },
     ...(args.ci === undefined ? [] : [workflowFile(args.ci, { ...project, build })]),
   ];
   const existing = files.filter(({ path }) => existsSync(path)).map(({ path }) => path);

@@ -1,7 +1,7 @@
 // The config file that `faultline init` writes.
 
 /** `system`: the path of an adapter. The file imports nothing, so that it also works in projects without npm packages. */
-export function configFile(system: string | undefined, workload = 'register', environment = 'local'): string {
+export function configFile(system: string | undefined, environment = 'local'): string {
   const tested =
     system === undefined
       ? `    // The built-in register. To test your own system, set system: './store.mjs', environment: 'local'
@@ -9,7 +9,7 @@ export function configFile(system: string | undefined, workload = 'register', en
       workload: 'register',
       environment: ['sim', 'local'],`
       : `    store: {
-      workload: '${workload}',
+      // Without \`workload\`, it runs every workload that the adapter supports.
       system: ${JSON.stringify(system)},
       environment: '${environment}',`;
   return `/** @type {import('faultline').GateConfig} */

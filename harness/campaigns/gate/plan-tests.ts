@@ -32,7 +32,7 @@ export async function planTests(matrices: readonly Matrix[], rounds: number): Pr
 }
 
 /** The workloads that every system in the matrix supports. */
-async function servedWorkloads(matrix: Matrix): Promise<readonly string[]> {
+export async function servedWorkloads(matrix: Matrix): Promise<readonly string[]> {
   const served: string[] = [];
   let refusal: unknown;
   for (const { name } of workloads) {

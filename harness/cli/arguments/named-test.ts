@@ -5,6 +5,7 @@ import { allWorkloads } from '../../../workloads/registry.ts';
 import { matrixOf } from '../../campaigns/gate/gate-config.ts';
 import { findConfig, loadConfig } from '../../campaigns/gate/load-config.ts';
 import { type Matrix } from '../../campaigns/gate/matrix.ts';
+import { servedWorkloads } from '../../campaigns/gate/plan-tests.ts';
 import { systemFromHere } from '../../campaigns/gate/system-from-here.ts';
 import { UsageError } from '../../core/errors.ts';
 import { unknownName } from '../../core/unknown-name.ts';
@@ -27,7 +28,7 @@ export async function resolveNamedTest(args: TestArguments, argv: readonly strin
   if (test === undefined) throw unknownName('workload', name, [...Object.keys(tests), ...workloadNames]);
   process.stderr.write(`Configuration: ${path}\n`);
   const matrix = matrixOf(name, test, (system) => systemFromHere(system, dirname(path)));
-  const [workload, ...others] = matrix.workloads ?? [];
+  const [workload, ...others] = matrix.workloads ?? (await servedWorkloads(matrix));
   if (workload === undefined || others.length > 0)
     throw new UsageError(`test ${name}: has several workloads; run them with: faultline gate ${name}`);
   const [seed] = test.seeds === undefined || matrix.hasRandomSeeds ? [] : matrix.seeds;
