@@ -50,7 +50,8 @@ async function savedTrials({ corpus, mutant }: FuzzPlan): Promise<readonly Saved
   return saved.filter((each) => mutantOf(each) === mutant);
 }
 
-function featuresOf({ trial: { seed: _, ...drawn }, scenario }: TrialTask): readonly string[] {
+function featuresOf({ trial, scenario }: TrialTask): readonly string[] {
+  const { seed: _seed, ...drawn } = trial;
   const features = Object.entries(drawn).flatMap(([name, value]) =>
     [value].flat().map((each) => `${name}=${JSON.stringify(each)}`),
   );
