@@ -356,3 +356,13 @@ describe('the verifier alone rejects', () => {
     expect(replay(calls, kind)).toBeUndefined();
   });
 });
+
+it.each<[Call[], Witness, string]>([
+  [[x1], [{ call: 0, revision: 12 }], 'another revision'],
+  [[put('x', 1, null)], [{ call: 0, revision: 12 }], 'it got a revision'],
+  [[put('x', 1, { version: 1 })], [{ call: 0, versions: [2] }], 'another version'],
+  [[put('x', 1, 'lost'), put('x', 2, { version: 0 })], [{ call: 0, versions: [-1] }], 'illegal version'],
+  [[['delete', 'x', undefined, 'lost'], x1], [{ call: 0, revision: 5 }], 'the key was absent'],
+])('the verifier rejects a witness that invents a number: %j', (calls, witness, reason) => {
+  expect(verifyKvWitness(readKvHistory(historyOf(calls)), witness)).toContain(reason);
+});
