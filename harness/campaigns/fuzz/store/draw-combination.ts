@@ -3,7 +3,6 @@
 
 import { type Random, Stream } from '../../../core/random.ts';
 import { pickWeighted } from '../../../run/generator/parallel.ts';
-import { anySystem } from '../../../run/nemesis/fault-traits.ts';
 import { faultNames, faultTraits } from '../../../run/nemesis/registry.ts';
 import { type Feature, PairCoverage } from './pair-coverage.ts';
 import type { SearchedWorkload, StoreSearch } from './search-space.ts';
@@ -66,7 +65,8 @@ const faultWeights: Readonly<Record<string, number>> = {
 /** Faults that an adapter implements reach code that nothing else does. */
 function faultWeight(fault: string): number {
   if (Object.hasOwn(faultWeights, fault)) return faultWeights[fault] as number;
-  return faultTraits(fault).whyUnsupported === anySystem && faultNames.includes(fault) ? 2 : 4;
+  const isAdministrative = ['none', 'versions'].includes(faultTraits(fault).targets);
+  return isAdministrative || !faultNames.includes(fault) ? 4 : 2;
 }
 
 /** A workload with many different calls has more to exercise. */
