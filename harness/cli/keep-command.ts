@@ -152,8 +152,8 @@ async function findingIn(run: string, system: string | undefined): Promise<KeptF
   const file = join(run, causeFile);
   if (!existsSync(file)) return findingOfRun(checked, faultsOfViolation(checked), config);
   const cause = parseFinding(await readFile(file, 'utf8'), file);
-  // Only the run's config was checked for foreign code. The cause's test differs from it in the load, which `why` may have reduced.
-  const { concurrency, rate } = configOfFinding(cause);
-  const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate }) };
+  // Only the run's config was checked for foreign code. The cause's test differs from it in the load and the warm-up, which `why` chose.
+  const { concurrency, rate, warmUpMs } = configOfFinding(cause);
+  const test = { ...without(config, 'concurrency', 'rate'), ...defined({ concurrency, rate, warmUpMs }) };
   return { ...cause, test: toCommand(test) };
 }

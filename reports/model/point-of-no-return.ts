@@ -12,8 +12,8 @@ const sharpMs = 250;
 const sharpShare = 0.1;
 /** A smaller rise of the failure rate is too often chance. */
 const minRise = 0.7;
-/** A random choice takes effect a little later, and a log line without a timestamp is noticed up to this late. */
-const aftermathMs = 100;
+/** A random choice takes effect a little later. */
+const aftermathMs = 10;
 
 export function isUnlikely({ runs, failures }: RerunSample): boolean {
   return 3 * failures <= runs;

@@ -45,6 +45,8 @@ it('a violation is explained, saved, and rerun by the gate until it is fixed', {
 
   const file = join(place.path, 'faultline-findings', 'old-leader.json');
   const text = await readFile(file, 'utf8');
+  // Its faults count from the end of the warm-up.
+  expect(text).toContain('--warm-up 1666ms');
   await writeFile(file, text.replace(' --mutant stale-read', ''));
   const passing = await place.start(...gate);
   expect(passing.stdout.replaceAll('\n', ' ')).toMatch(

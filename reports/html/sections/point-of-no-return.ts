@@ -3,7 +3,7 @@
 import { plural } from '../../../checkers/plural.ts';
 import type { PointOfNoReturn } from '../../../harness/run/observers/point-of-no-return.ts';
 import { operationNumber } from '../../model/operation-numbers.ts';
-import { pointOfNoReturnText, riseWindow, shownPeriod } from '../../model/point-of-no-return.ts';
+import { pointOfNoReturnText, shownPeriod } from '../../model/point-of-no-return.ts';
 import { callText, keyText } from '../../text/operation-text.ts';
 import { countText, shortened } from '../../text/safe-text.ts';
 import { momentText } from '../../text/time-text.ts';
@@ -14,6 +14,8 @@ import type { RunView } from '../run-view.ts';
 import { folded, numbers, table } from '../table.ts';
 
 const maxOperationRows = 60;
+/** A longer table starts collapsed. */
+const maxOpenRows = 40;
 
 interface Row {
   /** Nanoseconds since the start of the history. */
@@ -60,18 +62,17 @@ function windowEvents(view: RunView, point: PointOfNoReturn): Html | undefined {
   const title = `${plural(rows.length, 'event')} from ${momentText(from)} to ${momentText(to)}`;
   const cells = rows.map(({ time, kind, node, what }) => [
     momentText(time, 4),
-    html`<span class="whole">${prose(shortened(node, 40))}</span> <span class="quiet">${kind}</span>`,
-    what,
+    html`<strong class="whole">${prose(shortened(node, 40))}</strong> <span class="quiet">${kind}</span> ${what}`,
   ]);
   return folded(
     title,
-    html`${table(title, [...numbers('Time'), 'Source', 'Event'], cells, { captioned: false })}
+    html`${table(title, [...numbers('Time'), 'Event'], cells, { captioned: false, narrow: true })}
 <p class="quiet">${omitted > 0 ? `${countText(omitted)} more events are not shown. ` : ''}${
       point.isTraced
-        ? 'Disk calls are syncs, positioned writes, truncations, renames and removals.'
+        ? 'Log lines may be up to 0.1 s late. Disk calls are syncs, positioned writes, truncations, renames and removals.'
         : 'Messages and disk calls were not recorded in this run.'
     }</p>`,
-    riseWindow(point)?.isSharp === true,
+    rows.length <= maxOpenRows,
   );
 }
 
@@ -79,12 +80,13 @@ function windowEvents(view: RunView, point: PointOfNoReturn): Html | undefined {
 function faultRows({ actions, spans }: RunView, from: number, to: number): Row[] {
   const isActive = (time: number): boolean => spans.some((span) => span.from === time && span.to >= from);
   return actions
+    .filter(({ status }) => status !== 'skipped')
     .filter(({ from: time, kind }) => kind !== undefined && time <= to && (time >= from || isActive(time)))
     .map(({ from: time, f, target, status, band }) => ({
       time,
       kind: '',
       node: 'nemesis',
-      what: html`${band && swatch(band.colour)} <strong>${prose(shortened(f, 60))}</strong> ${prose(shortened(target, 200))}${status === 'applied' ? '' : ` (${status})`}${time < from ? ' (still active)' : ''}`,
+      what: html`${band && swatch(band.colour)} ${prose(shortened(f, 60))} ${prose(shortened(target, 200))}${status === 'applied' ? '' : ` (${status})`}${time < from ? ' (still active)' : ''}`,
     }));
 }
 

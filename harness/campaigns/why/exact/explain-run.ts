@@ -13,9 +13,11 @@ import { rememberStart } from '../../../core/started-here.ts';
 import { nanosPerMs } from '../../../core/time/clock.ts';
 import { parseSavedConfig, type SavedConfig, withoutSchedule } from '../../../plan/config/saved-config.ts';
 import { identityOf } from '../../../plan/config/test-of-run.ts';
+import type { KeptFinding } from '../../../plan/faults/saved-finding.ts';
 import type { TestRun } from '../../../run/finished-run.ts';
 import { pointOfNoReturnFile, type Reruns } from '../../../run/observers/point-of-no-return.ts';
 import { countInvocations } from '../../../run/run-state.ts';
+import type { TestPlan } from '../../../run/test-plan.ts';
 import { defaultJobs } from '../../runner/test-runner.ts';
 import { faultsOfViolation, findingOfRun } from '../finding-of-run.ts';
 import { savedMessages } from '../messages-of-run.ts';
@@ -97,11 +99,7 @@ export async function explainRun(original: TestRun, options: ExplainOptions): Pr
     );
   const { counterexample } = violation;
   const messages = counterexample === undefined ? [] : await savedMessages(directory, run, counterexample);
-  const finding = findingOfRun(
-    withFullLoad.run,
-    faultsOfViolation(withFullLoad.run),
-    withoutSchedule(config),
-  );
+  const finding = findingOf(withFullLoad.run, config, plan);
   await writeCause(directory, run, { sentence, messages }, { ...finding, violation: sentence });
   const runs = plural(rerunner.runs + Number(isTraced), 'rerun');
   const cost = `${runs} took ${Math.round(rerunner.trials)} times the CPU time of the original`;
@@ -111,6 +109,17 @@ export async function explainRun(original: TestRun, options: ExplainOptions): Pr
   if (options.signal.aborted)
     details.push('The search was stopped early, so this is the best result so far.');
   return { outcome: 'explained', directory, sentence, details, messages };
+}
+
+/** The finding for `keep`, whose tries have other seeds. */
+function findingOf(run: TestRun, config: SavedConfig, original: TestPlan): KeptFinding {
+  const recording = faultsOfViolation(run);
+  // Recorded faults count from the end of the warm-up, so its length is a part of their timing.
+  const warmUpMs = Math.floor(parseSavedConfig(run.plan.config).warmUpMs ?? original.warmUpMs);
+  // Without faults, only its length gives a try the chance to fail.
+  const minLengthMs = recording.calls.length === 0 ? original.summary.timeLimitMs - warmUpMs : 0;
+  const lengthMs = Math.max(recording.lengthMs, minLengthMs);
+  return findingOfRun(run, { ...recording, lengthMs }, { ...withoutSchedule(config), warmUpMs });
 }
 
 function failureOf(rerun: Rerun, kind: string, schedule: Schedule): FailingRun | undefined {

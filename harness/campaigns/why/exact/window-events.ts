@@ -13,6 +13,8 @@ import { savedCalls } from '../../simulation/saved-calls.ts';
 
 const maxEventsPerKind = 60;
 const maxText = 300;
+/** A log line without a timestamp is noticed up to this late. */
+const logDelayMs = 100;
 
 /** The trace does not say which file a call uses, so `write` is left out: it also serves sockets and logs. */
 const diskCall =
@@ -34,7 +36,7 @@ export async function windowEvents(
   const kept: Record<NodeEvent['kind'], NodeEvent[]> = { message: [], disk: [], log: [] };
   let omittedEvents = 0;
   const offer = (event: NodeEvent): void => {
-    if (!(event.atMs >= fromMs && event.atMs <= toMs)) return;
+    if (!(event.atMs >= fromMs && event.atMs <= toMs + (event.kind === 'log' ? logDelayMs : 0))) return;
     if (kept[event.kind].push({ ...event, text: shortened(event.text, maxText) }) <= maxEventsPerKind) return;
     kept[event.kind].shift();
     omittedEvents++;
@@ -55,7 +57,7 @@ export async function windowEvents(
     if (ms !== undefined) offer({ atMs: Number(ms) - beganMs, kind: 'disk', node, text: call });
   }
   const logs = await readLogs(run, leaders, directory, [
-    { from: fromMs * nanosPerMs, to: toMs * nanosPerMs },
+    { from: fromMs * nanosPerMs, to: (toMs + logDelayMs) * nanosPerMs },
   ]);
   const lines = logs.flatMap(({ node, lines }) =>
     lines.map(({ time, text }) => ({ atMs: time / nanosPerMs, kind: 'log' as const, node, text })),
