@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { defined } from '../../core/defined.ts';
 import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
 import { runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
+import { type FunctionCoverage, mergeCoverage } from './coverage/function-coverage.ts';
 import type { FinishedTrial } from './fuzz-target.ts';
 import { Tally } from './tally.ts';
 import { type CampaignPlan, type TrialLine, type TrialViolation, violationsOf } from './trial-line.ts';
@@ -25,6 +26,7 @@ export class CampaignRecorder {
   readonly #runs = new Set<string>();
   /** By signature: what the corpus has of it. */
   readonly #saved = new Map<string, { trials: number; readonly causes: Set<string> }>();
+  #functions: FunctionCoverage = [];
   #writtenMs = 0;
   #isFirst = true;
 
@@ -56,6 +58,7 @@ export class CampaignRecorder {
       ...defined({ kept, run, campaign: this.#isFirst ? this.#plan : undefined }),
     };
     this.#isFirst = false;
+    this.#functions = mergeCoverage([...this.#functions, ...(trial.functions ?? [])]);
     const fresh = this.#tally.add(line);
     appendFileSync(join(this.#directory, trialsFile), `${JSON.stringify(line)}\n`);
     if (run !== undefined || atMs - this.#writtenMs > writeIntervalMs)
@@ -74,6 +77,7 @@ export class CampaignRecorder {
       notes: [...this.#notes()],
       elapsedMs: this.#elapsedMs,
       ...this.#tally.totals(this.#plan.space),
+      ...(this.#functions.length > 0 && { functions: this.#functions }),
     });
   }
 

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { plural } from '../../../checkers/plural.ts';
 import { conclusions } from '../../run/exit-codes.ts';
 import type { Conclusion } from '../../run/finished-run.ts';
+import { functionCoverageShape } from './coverage/function-coverage.ts';
 import { campaignPlanShape } from './trial-line.ts';
 
 export const campaignFormat = 1;
@@ -70,6 +71,8 @@ export const campaignShape = v.object({
   withoutVerdict: v.array(missingVerdictShape),
   /** By dimension and name: the number of trials with a verdict that exercised it. */
   exercised: v.record(v.string(), v.record(v.string(), v.number())),
+  /** Which of the store's functions any trial entered. Absent if that was not measured. */
+  functions: optional(functionCoverageShape),
 });
 
 export type Campaign = Readonly<v.InferOutput<typeof campaignShape>>;

@@ -1,5 +1,6 @@
 // What a campaign needs from the system that it fuzzes: the built-in register, or any store.
 
+import type { FunctionCoverage } from './coverage/function-coverage.ts';
 import type { CampaignPlan, TrialLine } from './trial-line.ts';
 
 export interface FuzzTarget extends AsyncDisposable {
@@ -24,6 +25,8 @@ export interface PlannedTrial {
 /** Holds the trial's temporary files until it is disposed of. */
 export interface FinishedTrial extends AsyncDisposable {
   readonly line: TrialLine;
+  /** Which of the store's functions ran. Only the simulator measures it. */
+  readonly functions?: FunctionCoverage;
   /** Resolves to the path in the corpus. Absent if there is nothing to save. */
   readonly addToCorpus?: () => Promise<string>;
   /** Writes the run and its reports to a new directory. Absent if the trial left no run. */

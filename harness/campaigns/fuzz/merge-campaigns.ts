@@ -7,6 +7,7 @@ import { realPathIn } from '../../run/run-directory/file-in-directory.ts';
 import { type Campaign, campaignFormat, concludeCampaign, examplesOf } from './campaign.ts';
 import { copyRun, runNamer, trialsFile, writeCampaign } from './campaign-directory.ts';
 import { readTrial } from './corpus.ts';
+import { mergeCoverage } from './coverage/function-coverage.ts';
 import { originalOf, type ShardResult, trialLines, whatIsMissing } from './shard-results.ts';
 import { Tally } from './tally.ts';
 import { TrialRunner } from './trial/trial-runner.ts';
@@ -49,6 +50,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
   const totals = tally.totals(plan.space);
   await collectRuns(new Set(examplesOf(totals).flatMap(({ run }) => run ?? [])), sources, directory);
   const unverified = shards.filter((each) => each.plan === undefined && each.flaw === undefined);
+  const functions = mergeCoverage(shards.flatMap((each) => each.campaign?.functions ?? []));
   const campaign = concludeCampaign({
     format: campaignFormat,
     startedAt: new Date().toISOString(),
@@ -63,6 +65,7 @@ export async function mergeCampaigns(shards: readonly ShardResult[], directory: 
     ],
     elapsedMs,
     ...totals,
+    ...(functions.length > 0 && { functions }),
   });
   writeCampaign(directory, campaign);
   return campaign;

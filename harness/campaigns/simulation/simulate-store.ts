@@ -30,7 +30,10 @@ import { pathFrom, rememberStore, replayedFaultsFile } from './store-of-run.ts';
 import { unsupportedCallsNote, withUnsupportedCalls } from './unsupported-calls.ts';
 
 export interface StoreSimulation
-  extends Pick<Simulation, 'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm'> {
+  extends Pick<
+    Simulation,
+    'directory' | 'trace' | 'signal' | 'onLine' | 'onSpawn' | 'isWarm' | 'recordsCoverage'
+  > {
   readonly plan: Pick<PlanSummary, 'name' | 'seed' | 'config'>;
   /** Root of the run directories. */
   readonly out: string;
@@ -72,6 +75,7 @@ export async function simulateStore(simulation: StoreSimulation): Promise<Record
     ...(trace !== undefined && { trace }),
     ...(onSpawn && { onSpawn }),
     ...(simulation.isWarm && { isWarm: true }),
+    ...(simulation.recordsCoverage && { recordsCoverage: true }),
     signal,
     onLine(text) {
       const [, own] = /^faultline-simulator: (.*)$/.exec(text) ?? [];

@@ -36,6 +36,8 @@ export interface Simulation {
   readonly trace?: string;
   /** Reuses the controller of an earlier run where possible. Call `stopWarmSimulators` after the last run. */
   readonly isWarm?: boolean;
+  /** Records which functions the nodes enter. That does not change the run. */
+  readonly recordsCoverage?: boolean;
   readonly signal: AbortSignal;
   readonly onLine: (text: string) => void;
   /** Receives the simulator's process, and a function that kills it. */
@@ -90,6 +92,8 @@ export interface EndedSimulation {
   readonly facts?: SimulationFacts;
   /** Set if its controller had made other runs before. */
   readonly wasWarm?: boolean;
+  /** The simulator's coverage file, if one was requested. After a warm run, it includes that simulator's earlier runs. */
+  readonly coverage?: string;
 }
 
 /** Only one thread runs at a time, so V8's background work would only add switches between threads. */
@@ -146,6 +150,7 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
       ...links,
       ...shownImages.flags,
       ...isolation,
+      ...(simulation.recordsCoverage === true ? ['--coverage'] : []),
       '--',
       process.execPath,
       ...v8Flags,
@@ -162,7 +167,12 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
   // The mounts of images last as long as the simulator.
   const isWarm = simulation.isWarm === true && simulation.trace === undefined && images.length === 0;
   const { exitCode, wasWarm } =
-    (isWarm && (await runWarm(command, JSON.stringify([flags, project, command.env]), request))) ||
+    (isWarm &&
+      (await runWarm(
+        command,
+        JSON.stringify([flags, project, command.env, simulation.recordsCoverage]),
+        request,
+      ))) ||
     (await runCold(command, request));
   const measured = await readSimulationFacts(runDirectory);
   if (exitCode === rootIsBusy && measured === undefined) return undefined;
@@ -175,7 +185,15 @@ async function launchIn(root: string, simulation: Simulation): Promise<EndedSimu
     binaries: (measured.binaries ?? []).map((file) => mapPaths(file, reversed(view.mappings))),
   };
   if (facts !== undefined) replaceJson(join(runDirectory, factsFile), facts);
-  return { exitCode, ...(facts && { facts }), ...(wasWarm && { wasWarm }) };
+  const coverage = await takeFile(`${request.summary}.coverage`);
+  return { exitCode, ...(facts && { facts }), ...(wasWarm && { wasWarm }), ...(coverage && { coverage }) };
+}
+
+/** Reads the file and removes it; undefined if it does not exist. */
+async function takeFile(path: string): Promise<string | undefined> {
+  const text = await readFile(path, 'utf8').catch(() => undefined);
+  await rm(path, { force: true });
+  return text;
 }
 
 /** The last directory of the PATH, for commands that a recorded PATH lacks on this machine. */

@@ -28,6 +28,7 @@ import {
   subjectText,
   testText,
 } from './campaign-facts.ts';
+import { coverageSection, coverageStyle } from './coverage-section.ts';
 import { discoveryPicture } from './discovery-picture.ts';
 
 export const campaignStyle = `.finding+.finding{border-top:1px solid var(--border);margin-top:14px}
@@ -61,12 +62,13 @@ export function campaignPage(campaign: Campaign, directory: string): string {
     { id: 'known', title: 'Known findings', body: () => findingList(known, campaign, place) },
     { id: 'no-verdict', title: 'Trials without a verdict', body: () => reasonTable(campaign, place) },
     { id: 'exercised', title: 'What was exercised', body: () => exercised(campaign) },
+    { id: 'functions', title: 'Function coverage', body: () => coverageSection(campaign) },
     { id: 'over-time', title: 'Findings over time', body: () => discoveryPicture(campaign) },
   ].flatMap((section) => renderSection(section)?.markup ?? []);
   return summaryPage({
     title: sentence,
     look: conclusionLooks[conclusion],
-    addedStyle: campaignStyle,
+    addedStyle: campaignStyle + coverageStyle,
     banner: banner(campaign),
     sections,
     footer: 'The linked reports are in runs/, next to this file.',

@@ -20,6 +20,7 @@ import {
   shownTrial,
   subjectText,
 } from './campaign-facts.ts';
+import { coverageLines } from './coverage-facts.ts';
 
 const maxShownFindings = 20;
 
@@ -64,6 +65,7 @@ export function campaignParagraphs(campaign: Campaign, directory: string): reado
     ...list('What was fuzzed', [
       subjectText(campaign),
       ...dimensionsOf(campaign).map(dimensionText),
+      ...coverageLines(campaign),
       ...notesOf(campaign),
     ]),
   ];

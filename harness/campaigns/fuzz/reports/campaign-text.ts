@@ -14,6 +14,7 @@ import {
   occurrenceText,
   shownTrial,
 } from './campaign-facts.ts';
+import { coverageLines } from './coverage-facts.ts';
 
 const width = 80;
 const maxShown = 5;
@@ -43,7 +44,9 @@ export function campaignDetails(campaign: Campaign, directory: string): readonly
       ? [`${plural(findings.length - maxShown, 'more finding')} in the report.`]
       : [],
     reasons.length === 0 ? [] : ['Without a verdict:', ...reasons],
-    dimensionsOf(campaign).map((dimension) => wrappedText(safeLine(dimensionText(dimension)), width)),
+    [...dimensionsOf(campaign).map(dimensionText), ...coverageLines(campaign)].map((line) =>
+      wrappedText(safeLine(line), width),
+    ),
     notesOf(campaign).map((note) => wrappedText(`Note: ${safeLine(note)}`, width)),
   ];
   return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));

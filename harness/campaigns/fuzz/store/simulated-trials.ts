@@ -9,6 +9,7 @@ import { CpuLimit, defaultCpuTimeoutMs } from '../../simulation/cpu-limit.ts';
 import { saveCalls } from '../../simulation/saved-calls.ts';
 import { simulateStore } from '../../simulation/simulate-store.ts';
 import { WarmRuns } from '../../simulation/warm-runs.ts';
+import { parseCoverage } from '../coverage/function-coverage.ts';
 import type { Execution, TrialExecutor } from './store-trial.ts';
 
 export class SimulatedTrials implements TrialExecutor {
@@ -41,9 +42,11 @@ export class SimulatedTrials implements TrialExecutor {
       folder: directory,
       exitCode,
       facts,
+      coverage,
     } = await this.#warm.simulate({
       ...simulation,
       out: scratch,
+      recordsCoverage: true,
       signal: AbortSignal.any([signal, limit.signal]),
       onSpawn: limit.watch,
     });
@@ -78,6 +81,7 @@ export class SimulatedTrials implements TrialExecutor {
       simulatedMs: facts?.simulatedMs ?? 0,
       events: facts?.calls ?? 0,
       ...(isOverLimit && { stopped }),
+      ...(coverage !== undefined && { functions: parseCoverage(coverage) }),
       repeat,
     };
   }

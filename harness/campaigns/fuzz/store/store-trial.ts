@@ -17,6 +17,7 @@ import type { TestPlan } from '../../../run/test-plan.ts';
 import { onePerSignature, testedImage, violationsOf } from '../../runner/attempt.ts';
 import { checkSimulation } from '../../simulation/simulate-store.ts';
 import { copyRun } from '../campaign-directory.ts';
+import type { FunctionCoverage } from '../coverage/function-coverage.ts';
 import type { FinishedTrial } from '../fuzz-target.ts';
 import type { TrialLine } from '../trial-line.ts';
 import type { SeededTest } from './kept-seeds.ts';
@@ -32,6 +33,7 @@ export interface Execution extends Pick<TrialLine, 'digest' | 'simulatedMs' | 'e
   /** The run directory. */
   readonly directory: string;
   readonly isValid: boolean;
+  readonly functions?: FunctionCoverage;
   /** Why the executor stopped the test. */
   readonly stopped?: string;
   /** Reruns a test with these violations. Resolves to whether the rerun was identical, or to undefined if there was none. */
@@ -66,7 +68,8 @@ export async function runStoreTrial(
       ...(await coverageOf(directory)),
       ...defined({ image: await imageOf(directory) }),
     };
-    if (execution.isValid) return { line, ...removal };
+    const functions = defined({ functions: execution.functions });
+    if (execution.isValid) return { line, ...functions, ...removal };
     const run = await checkSimulation(directory, plan);
     const saveRun = async (to: string): Promise<void> => {
       await copyRun(directory, to);
@@ -78,7 +81,13 @@ export async function runStoreTrial(
       await saveRun(to);
       return to;
     };
-    return { line: { ...line, ...(await outcomeOf(run, execution)) }, saveRun, addToCorpus, ...removal };
+    return {
+      line: { ...line, ...(await outcomeOf(run, execution)) },
+      saveRun,
+      addToCorpus,
+      ...functions,
+      ...removal,
+    };
   } catch (error) {
     await removal[Symbol.asyncDispose]();
     if (!(error instanceof EnvironmentError)) throw error;

@@ -15,6 +15,7 @@ import { type Campaign, newFindings } from '../../fuzz/campaign.ts';
 import { campaignKind } from '../../fuzz/campaign-directory.ts';
 import { dimensionsOf, dimensionText, subjectText } from '../../fuzz/reports/campaign-facts.ts';
 import { campaignFacts, campaignStyle, findingList } from '../../fuzz/reports/campaign-page.ts';
+import { coverageLines } from '../../fuzz/reports/coverage-facts.ts';
 import { entryLines } from '../../runner/expected-violations.ts';
 import {
   type GateVerdict,
@@ -114,6 +115,7 @@ function campaignOverview(campaign: Campaign): Html {
     subjectText(campaign),
     ...known.map(({ signature, accepted }) => `known finding ${signature}, ${accepted}`),
     ...dimensionsOf(campaign).map(dimensionText),
+    ...coverageLines(campaign),
   ];
   return html`${campaignFacts(campaign)}
 <ul>${lines.map((line) => html`<li>${prose(shortened(line, 600))}</li>`)}</ul>

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "cluster/serving.h"
+#include "coverage/coverage.h"
 #include "disk/disk.h"
 #include "network/tcp.h"
 #include "sandbox/cpu-affinity.h"
@@ -42,7 +43,7 @@ static struct {
 
 static const char usage[] =
     "usage: faultline-simulator (--seed N --out DIR | --serve) [--root DIR] [--directory DIR] [--keep PATH]... "
-    "[--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] "
+    "[--mount SOURCE TARGET]... [--link SOURCE TARGET]... [--trace FILE] [--summary FILE] [--coverage] "
     "[--processors N] [--longest-loop SECONDS] [--no-namespaces] -- PROGRAM ARGUMENTS...";
 
 static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
@@ -56,7 +57,7 @@ static u64 readNumber(const char *flag, const char *text, u64 least, u64 most) {
 }
 
 static void readArguments(int count, char **arguments) {
-  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, CHECK, SERVE };
+  enum { SEED = 256, ROOT, OUT, DIRECTORY, KEEP, MOUNT, LINK, TRACE, SUMMARY, PROCESSORS, LOOP, IN_PLACE, COVERAGE, CHECK, SERVE };
   static const struct option flags[] = {
       {"seed", required_argument, NULL, SEED},
       {"root", required_argument, NULL, ROOT},
@@ -70,6 +71,7 @@ static void readArguments(int count, char **arguments) {
       {"processors", required_argument, NULL, PROCESSORS},
       {"longest-loop", required_argument, NULL, LOOP},
       {"no-namespaces", no_argument, NULL, IN_PLACE},
+      {"coverage", no_argument, NULL, COVERAGE},
       {"check", no_argument, NULL, CHECK},
       {"serve", no_argument, NULL, SERVE},
       {NULL, 0, NULL, 0},
@@ -93,6 +95,7 @@ static void readArguments(int count, char **arguments) {
       case LOOP: maxLoopSeconds = (int)readNumber("--longest-loop", optarg, 1, 3600); break;
       case IN_PLACE: options.hasNamespaces = false; break;
       case SERVE: options.serves = true; break;
+      case COVERAGE: enableCoverage(); break;
       case CHECK: options.isCheck = true; break;
       default: fail("%s: unknown, or its value is missing. %s", arguments[optind - 1], usage);
     }

@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "coverage/coverage.h"
 #include "network/tcp.h"
 #include "sandbox/pids.h"
 #include "scheduler/busy-threads.h"
@@ -257,7 +258,9 @@ static void letRun(Thread *thread) {
   if (ptrace((int)how, thread->tid, 0, thread->signal) != 0 && errno != ESRCH) failCall("resume a process");
   thread->signal = 0;
   if (thread->state == LEAVING) return; // its exit is reported after all other threads have exited
-  const int status = awaitThread(thread);
+  int status = awaitThread(thread);
+  for (; passBreakpoint(thread, status); status = awaitThread(thread))
+    if (ptrace((int)how, thread->tid, 0, 0) != 0 && errno != ESRCH) failCall("resume after a breakpoint");
   if (isFree) endControllerTurn(thread, virtualTime[3] - 1);
   if (WIFSTOPPED(status)) {
     handleStop(thread, status);

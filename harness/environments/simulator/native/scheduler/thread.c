@@ -44,6 +44,7 @@ Process *addProcess(pid_t pid, Machine *machine, Process *parent) {
     process->handled = parent->handled;
     process->restarting = parent->restarting;
     process->usesSignalfd = parent->usesSignalfd;
+    process->executable = parent->executable;
   }
   processes = grow(processes, processCount, sizeof *processes);
   return processes[processCount++] = process;

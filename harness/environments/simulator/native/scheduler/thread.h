@@ -38,6 +38,7 @@ typedef struct Process {
   bool knownStreams[KNOWN_STREAMS];
   Stream ownEntropy; // on the controller
   Allowance allowance;
+  struct LoadedExecutable *executable; // NULL: its coverage is not recorded
 } Process;
 
 typedef enum {

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "coverage/coverage.h"
 #include "sandbox/sandbox.h"
 #include "scheduler/scheduler.h"
 #include "support/binaries.h"
@@ -50,4 +51,5 @@ void writeSummary(const char *path, const char *seed, int exitCode) {
   writeBinaries(file);
   fputs("}\n", file);
   if (fclose(file) != 0) failCall(path);
+  writeCoverage(path);
 }

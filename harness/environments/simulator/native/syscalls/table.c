@@ -15,6 +15,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "coverage/coverage.h"
 #include "disk/disk-calls.h"
 #include "disk/name-calls.h"
 #include "disk/sync-calls.h"
@@ -325,6 +326,7 @@ void handleCall(Thread *thread) {
     callCount++;
     paceThread(thread);
     traceCall(thread, (int)number, call == NULL ? callName(number) : call->name);
+    countCallOfExecutable(thread);
     delayIfSlow(thread);
     if (interceptDiskCall(thread)) return;
   }

@@ -17,6 +17,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "coverage/coverage.h"
 #include "sandbox/mounts.h"
 #include "sandbox/sandbox.h"
 #include "support/binaries.h"
@@ -217,4 +218,5 @@ void startProgram(Thread *thread) {
   endInjection(&injection);
   changeAuxiliaryVector(thread);
   patchProgram(thread);
+  setBreakpoints(thread);
 }

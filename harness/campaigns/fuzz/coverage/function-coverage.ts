@@ -1,0 +1,108 @@
+// Which of a store's functions a campaign entered: parsed from the simulator's output, and merged across trials and shards. Pure.
+
+import * as v from 'valibot';
+import { type FunctionName, goFunctionName, nativeFunctionName } from './function-names.ts';
+
+/** Where the function names came from, or why there are none. */
+const sources = ['go', 'symbols', 'exports', 'none', 'self-checking', 'interpreter'] as const;
+
+/** A package, module, namespace or source file. */
+const groupShape = v.object({ name: v.string(), entered: v.array(v.string()), missed: v.array(v.string()) });
+
+const executableShape = v.object({
+  name: v.string(),
+  source: v.picklist(sources),
+  groups: v.array(groupShape),
+});
+
+export const functionCoverageShape = v.array(executableShape);
+
+export type FunctionGroup = v.InferOutput<typeof groupShape>;
+export type ExecutableCoverage = v.InferOutput<typeof executableShape>;
+export type FunctionCoverage = ExecutableCoverage[];
+
+/** The group of C functions whose source file the symbols do not reveal. */
+const unknownFile = '(file unknown)';
+/** Executables with a smaller share of the nodes' system calls are tools that start the store, such as `env`. */
+const minCallShare = 0.02;
+
+interface Entry extends Required<FunctionName> {
+  readonly wasEntered: boolean;
+}
+
+/** Reads the file that `faultline-simulator --coverage` writes. */
+export function parseCoverage(text: string): FunctionCoverage {
+  const executables = text
+    .split(/^executable\t/m)
+    .slice(1)
+    .map((section) => {
+      const [[name = '', source, calls] = [], ...rows] = section
+        .trimEnd()
+        .split('\n')
+        .map((line) => line.split('\t'));
+      return { name, source: sources.find((each) => each === source) ?? 'none', calls: Number(calls), rows };
+    });
+  const totalCalls = executables.reduce((sum, { calls }) => sum + calls, 0);
+  return mergeCoverage(
+    executables
+      .filter(({ calls }) => calls >= totalCalls * minCallShare)
+      .map(({ name, source, rows }) => ({ name, source, groups: groupsOf(entriesOf(source, rows)) })),
+  );
+}
+
+function entriesOf(
+  source: ExecutableCoverage['source'],
+  rows: readonly (readonly string[])[],
+): readonly Entry[] {
+  const files = inferFiles(rows.map(([, file = '']) => file));
+  return rows.flatMap(([entered, , symbol = ''], index) => {
+    const parsed = source === 'go' ? goFunctionName(symbol) : nativeFunctionName(symbol);
+    if (parsed === undefined) return [];
+    return [
+      { group: parsed.group ?? files[index] ?? unknownFile, name: parsed.name, wasEntered: entered === '1' },
+    ];
+  });
+}
+
+/** Only static functions have a file. The linker keeps a file's code together, so a function between two of them is from there too. */
+function inferFiles(files: readonly string[]): readonly (string | undefined)[] {
+  const inferred = files.map((file) => (file === '' ? undefined : file));
+  let previous = -1;
+  for (const [index, file] of files.entries()) {
+    if (file === '') continue;
+    if (files[previous] === file) inferred.fill(file, previous, index);
+    previous = index;
+  }
+  return inferred;
+}
+
+/** A name counts as entered if any function with that name was. */
+function groupsOf(entries: readonly Entry[]): FunctionGroup[] {
+  const groups = new Map<string, Map<string, boolean>>();
+  for (const { group, name, wasEntered } of entries) {
+    const functions = groups.get(group) ?? new Map<string, boolean>();
+    groups.set(group, functions.set(name, wasEntered || functions.get(name) === true));
+  }
+  return [...groups.keys()].toSorted().map((name) => {
+    const functions = groups.get(name);
+    const names = [...(functions?.keys() ?? [])].toSorted();
+    const wasEntered = (each: string): boolean => functions?.get(each) === true;
+    return { name, entered: names.filter(wasEntered), missed: names.filter((each) => !wasEntered(each)) };
+  });
+}
+
+/** Executables with the same name, such as two versions of a store, become one. */
+export function mergeCoverage(executables: FunctionCoverage): FunctionCoverage {
+  const keyOf = ({ name, source }: ExecutableCoverage): string => `${name} ${source}`;
+  const distinct = new Map(executables.map((each) => [keyOf(each), each]));
+  return [...distinct]
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, executable]) => {
+      const groups = executables.filter((each) => keyOf(each) === key).flatMap((each) => each.groups);
+      const entries = groups.flatMap(({ name: group, entered, missed }) => [
+        ...entered.map((name) => ({ group, name, wasEntered: true })),
+        ...missed.map((name) => ({ group, name, wasEntered: false })),
+      ]);
+      return { ...executable, groups: groupsOf(entries) };
+    });
+}

@@ -1,0 +1,86 @@
+// Function coverage of real executables: it lists exactly what ran, and does not change the run.
+
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { testsNeed } from '../../../../cluster/scenarios/process-node.fixture.ts';
+import type { SimulationFacts } from '../launch.ts';
+import {
+  buildTimeoutMs,
+  canSimulate,
+  compileTestBinary,
+  simulator,
+  type TestBinary,
+} from './simulator.fixture.ts';
+
+const cSource = `#include <pthread.h>
+#include <sys/wait.h>
+#include <unistd.h>
+static void *inThread(void *unused) { usleep(10); return unused; }
+void inChild(void) { usleep(10); }
+void neverCalled(void) { usleep(10); }
+int main(void) {
+  pthread_t thread;
+  pthread_create(&thread, 0, inThread, 0);
+  pthread_join(thread, 0);
+  if (fork() == 0) inChild(); else if (wait(0) > 0) inChild(), write(1, "done", 4);
+}`;
+
+const goSource = `package main
+//go:noinline
+func inThread(done chan int) { done <- 1 }
+//go:noinline
+func neverCalled() { println() }
+var never bool
+func main() {
+  done := make(chan int)
+  go inThread(done)
+  <-done
+  if never { neverCalled() }
+}`;
+
+describe.runIf(canSimulate() && testsNeed(['go'], 'golang-go'))(
+  'function coverage',
+  { timeout: buildTimeoutMs },
+  () => {
+    let scratch: TestBinary;
+    beforeAll(async () => {
+      scratch = await compileTestBinary('faults');
+      await writeFile(join(scratch.directory, 'store.c'), cSource);
+      await writeFile(join(scratch.directory, 'store.go'), goSource);
+    }, buildTimeoutMs);
+    afterAll(() => scratch[Symbol.asyncDispose]());
+
+    let runs = 0;
+    async function simulate(flags: readonly string[]) {
+      const out = join(scratch.directory, `run-${++runs}`);
+      const common = ['--seed', '1', '--out', out, '--summary', `${out}.json`, '--keep', scratch.directory];
+      const onNode = ['/usr/bin/env', 'SIM_MACHINE=n1', join(scratch.directory, 'store')];
+      await execa(simulator, [...common, ...flags, '--', ...onNode], { extendEnv: false });
+      return { out, hash: (JSON.parse(await readFile(`${out}.json`, 'utf8')) as SimulationFacts).hash };
+    }
+
+    const ofC = ['0 neverCalled', '1 inChild', '1 inThread', '1 main'];
+    const ofGo = ['0 main.neverCalled', '1 main.inThread', '1 main.main'];
+    it.each<readonly [command: string, source: string, expected: readonly string[]]>([
+      ['cc -fPIE -pie -pthread -o store store.c', 'symbols', ofC],
+      ['cc -static -pthread -o store store.c', 'symbols', ofC],
+      ['cc -s -rdynamic -pthread -o store store.c', 'exports', ['0 neverCalled', '1 inChild', '1 main']],
+      ['cc -s -pthread -o store store.c', 'none', []],
+      ['go build -ldflags=-s -o store store.go', 'go', ofGo],
+      ...(process.env['FAULTLINE_LONG'] === '1'
+        ? [['go build -buildmode=pie -o store store.go', 'go', ofGo] as const]
+        : []),
+    ])('%s', async (command, source, expected) => {
+      const [compiler = '', ...args] = command.split(' ');
+      await execa(compiler, args, { cwd: scratch.directory });
+      const { out, hash } = await simulate(['--coverage']);
+      const [header, ...lines] = (await readFile(`${out}.json.coverage`, 'utf8')).trimEnd().split('\n');
+      expect(header).toMatch(new RegExp(`^executable\tstore\t${source}\t[1-9]`));
+      const own = lines.filter((line) => /\t(main\.)?(main|inThread|inChild|neverCalled)$/.test(line));
+      expect(own.map((line) => line.replace(/\t.*\t/, ' ')).toSorted()).toEqual(expected);
+      expect((await simulate([])).hash).toBe(hash);
+    });
+  },
+);

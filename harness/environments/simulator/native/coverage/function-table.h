@@ -1,0 +1,29 @@
+// Reads the functions of an executable from Go's function table or from its ELF symbols.
+#ifndef COVERAGE_FUNCTION_TABLE_H
+#define COVERAGE_FUNCTION_TABLE_H
+
+#include <stdbool.h>
+
+#include "support/random.h"
+
+typedef struct {
+  u64 address;      // before relocation
+  const char *name; // mangled
+  const char *file; // the source file; empty if unknown
+  bool wasEntered;
+} Function;
+
+typedef struct {
+  /** `go`, `symbols`, `exports` (a stripped binary's dynamic symbols), `none`, or `self-checking`. */
+  const char *source;
+  u64 entryPoint;      // before relocation
+  Function *functions; // sorted by address, without those of the language's runtime
+  int count;
+} FunctionTable;
+
+/** A file that is unreadable or malformed has no functions. */
+FunctionTable readFunctionTable(const char *path);
+/** The function that starts at this address; NULL if there is none. */
+Function *functionAt(const FunctionTable *table, u64 address);
+
+#endif
