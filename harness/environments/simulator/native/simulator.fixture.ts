@@ -39,7 +39,7 @@ export const buildTimeoutMs = 600_000;
 /** Test files that run at the same time compile it only once. */
 export async function ensureBuild(build: string): Promise<void> {
   if (build !== '')
-    await execa('flock', [built, process.execPath, `${built}/native/build-program.js`, '--sanitize']);
+    await execa('flock', [built, process.execPath, `${built}/native/build-binary.js`, '--sanitize']);
 }
 
 /** A C program of `testdata/`, compiled into a temporary directory. */
