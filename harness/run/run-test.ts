@@ -4,7 +4,7 @@
 import { budget } from '../../checkers/checker.ts';
 import { ImpossibleFaultError, UsageError } from '../core/errors.ts';
 import type { HarnessMeasures, TestRun } from './finished-run.ts';
-import { damagedNodes } from './nemesis/files/damaged-nodes.ts';
+import { nodesAllowedToPanic } from './nemesis/files/damaged-nodes.ts';
 import { recordHistory } from './record-history.ts';
 import { readLeaders } from './run-directory/read-leaders.ts';
 import { makeRunDirectory, RunDirectory, type RunKeeper } from './run-directory/run-directory.ts';
@@ -62,8 +62,8 @@ export async function runAndKeep<Keeper extends RunKeeper>(
   const history = state.history();
   const never = plan.system.logs?.never;
   if (never !== undefined && state.directory.path !== undefined) {
-    const damaged = damagedNodes(history);
-    const sound = plan.summary.nodes.filter((node) => !damaged.has(node));
+    const excused = nodesAllowedToPanic(history);
+    const sound = plan.summary.nodes.filter((node) => !excused.has(node));
     state.seen.forbiddenLines = await findForbiddenLines(state.directory.path, sound, never);
   }
   for (const problem of faultProblems(history)) state.problems.push(problem);

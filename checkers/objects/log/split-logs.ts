@@ -43,6 +43,7 @@ const delayingFaults: ReadonlySet<string> = new Set([
   'rate-clock',
   'rate-monotonic',
   'fill-disk',
+  'break-disk',
   'make-read-only',
 ]);
 

@@ -73,7 +73,7 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
   });
   afterAll(() => program[Symbol.asyncDispose]());
 
-  async function fuzz(pattern: string, form: string, seeds: string) {
+  async function fuzz(pattern: string, form: string, seeds: string, moreFlags: readonly string[] = []) {
     const system = join(program.directory, `${pattern}-${form}.mjs`);
     await writeFile(
       system,
@@ -92,7 +92,7 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
       '-j',
       '1',
     ];
-    return execa(process.execPath, [scriptPath('harness/cli/main.ts'), 'fuzz', ...flags], {
+    return execa(process.execPath, [scriptPath('harness/cli/main.ts'), 'fuzz', ...flags, ...moreFlags], {
       cwd: await mkdtemp(join(program.directory, 'fuzz-')),
       reject: false,
       all: true,
@@ -103,6 +103,12 @@ describe.skipIf(!canSimulate())('faultline fuzz', { timeout: 1_800_000 }, () => 
     const { exitCode, all } = await fuzz(pattern, 'wrong', '1..60');
     expect(all).toMatch(/seed \d+: .*lost element.*\[repeats\]/);
     expect(exitCode).toBe(1);
+  });
+
+  it('lets a store stop and log a panic after a disk error, and reports its coverage', async () => {
+    const { exitCode, all } = await fuzz('sync-error', 'right', '1..1', ['--nemesis', 'disk-error']);
+    expect(all).toMatch(/functions: \d+ of \d+ entered in stores/);
+    expect({ exitCode, all }).toMatchObject({ exitCode: 0 });
   });
 
   it.each(isLong ? patterns : ['group-commit'])('does not blame the correct store: %s', async (pattern) => {

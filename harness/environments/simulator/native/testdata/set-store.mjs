@@ -17,6 +17,7 @@ async function request({ socket, lines }, text) {
 
 export default (pattern, form) => ({
   name: `${pattern}-${form}`,
+  neverLogged: [/^panic/],
   start: ({ listen, data }) => [
     'env',
     '-C',

@@ -30,7 +30,9 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 
 static void require(bool condition) {
-  if (!condition) abort();
+  if (condition) return;
+  perror("panic");
+  abort();
 }
 
 static char *recordAt(int index) {
