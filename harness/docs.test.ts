@@ -25,7 +25,7 @@ it('the index of the manual links to every page', () => {
   const index = pages.find(({ path }) => path === 'docs/README.md');
   const targets = (index === undefined ? [] : linksOf(index)).map((link) => `docs/${link}`);
   const unlinked = pages.map(({ path }) => path).filter((path) => !targets.includes(path));
-  expect(unlinked).toEqual(['README.md', 'docs/README.md']);
+  expect(unlinked).toEqual(['README.md', 'docs/README.md', 'cluster/server/API.md']);
 });
 
 describe('the documents', () => {

@@ -6,6 +6,7 @@ import type { TestConfig } from '../config/test-config.ts';
 import { defaultText } from '../flags/test-options.ts';
 import { planTest } from '../plan-test.ts';
 import { configFromFlags, flagsFromConfig } from './config-flags.ts';
+import { allTests } from './scopes.ts';
 import type { Setting } from './setting.ts';
 import { runningSettings, settingGroups } from './settings.ts';
 
@@ -19,7 +20,7 @@ function referenceRow(name: string, setting: Setting): string {
     `\`${name in runningSettings ? 'running.' : ''}${name}\``,
     type.choices === undefined ? help : `${help}: ${type.choices.join(', ')}`,
     defaultText(setting) ?? '',
-    usedBy.map(({ text }) => text).join(', '),
+    usedBy.flatMap((scope) => (scope === allTests ? [] : scope.text)).join(', '),
   ];
   return `| ${cells.join(' | ')} |\n`;
 }
