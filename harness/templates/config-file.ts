@@ -12,6 +12,15 @@ export function configFile(system: string | undefined, environment = 'local'): s
       // Without \`workload\`, it runs every workload that the adapter supports.
       system: ${JSON.stringify(system)},
       environment: '${environment}',`;
+  const fuzz =
+    system === undefined
+      ? "  fuzz: { for: '5m', minTrials: 10 },"
+      : `  fuzz: {
+    for: '5m',
+    minTrials: 10,
+    // Remove this line once your store handles failed disk writes.
+    except: ['disk-error', 'disk-full'],
+  },`;
   return `/** @type {import('faultline').GateConfig} */
 export default {
   tests: {
@@ -23,7 +32,7 @@ ${tested}
     },
   },
   // After these tests, the gate searches for bugs with randomized ones, as \`faultline fuzz\` does.
-  fuzz: { for: '5m', minTrials: 10 },
+${fuzz}
   requiredFaults: ['partition', 'kill', 'pause'],
 };
 `;

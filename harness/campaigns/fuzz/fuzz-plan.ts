@@ -19,6 +19,7 @@ export interface FuzzOptions {
   readonly env?: string | undefined;
   readonly workload?: string | undefined;
   readonly nemesis?: string | undefined;
+  readonly except?: string | undefined;
   readonly nodes?: number | undefined;
   readonly settings?: string | undefined;
   readonly consistency?: string | undefined;

@@ -34,6 +34,7 @@ export interface CampaignRun {
 const storeFlags = [
   'workload',
   'nemesis',
+  'except',
   'nodes',
   'settings',
   'consistency',

@@ -26,6 +26,8 @@ export interface FuzzConfig
   readonly workload?: string;
   /** The faults to draw from. */
   readonly nemesis?: readonly string[];
+  /** Faults to leave out of the default ones. */
+  readonly except?: readonly string[];
   readonly nodes?: number;
   /** CPU time limit per trial, such as `1m`. */
   readonly trialCpu?: string;
@@ -43,6 +45,7 @@ export const fuzzShape = {
   environment: ['text'],
   workload: ['text'],
   nemesis: ['an array'],
+  except: ['an array'],
   nodes: ['a number'],
   trialCpu: ['text'],
   jobs: ['a number'],
@@ -86,6 +89,7 @@ export function fuzzOptionsOf(config: GateConfig, path: string, system?: string)
     env: fuzz.environment,
     workload: fuzz.workload,
     nemesis: fuzz.nemesis && (fuzz.nemesis.join(',') || 'none'),
+    except: fuzz.except?.join(',') || undefined,
     nodes: fuzz.nodes,
     'trial-cpu': fuzz.trialCpu,
     jobs: fuzz.jobs,

@@ -25,6 +25,10 @@ export const fuzzSyntax = {
     nemesis: text(
       'with --system: faults to draw from, such as partition,pause [default: all that the system supports]',
     ),
+    except: {
+      ...text('with --system: faults to leave out of the default ones, such as kill,power'),
+      placeholder: 'A,B',
+    },
     nodes: number('with --system: number of nodes [default: 3, or 5 in some trials]'),
     settings: text(
       'with --system: adapter settings to pin, such as snapshotEntries=10 [default: all are randomized]',

@@ -42,9 +42,13 @@ export function gateFuzzOptions(
   const configured = loaded === undefined ? {} : fuzzOptionsOf(loaded.config, loaded.path, args.system);
   const options = mergedOptions(configured, optionsOfFlags(args));
   // The built-in register's own trials cannot be restricted, but ordinary tests of it can.
-  const isRestricted = [options.nemesis, options.nodes, options.consistency, options.allow].some(
-    (each) => each !== undefined,
-  );
+  const isRestricted = [
+    options.nemesis,
+    options.except,
+    options.nodes,
+    options.consistency,
+    options.allow,
+  ].some((each) => each !== undefined);
   const drawn = withDrawnSeed({ ...options, shard: args.shard }, (text) => process.stderr.write(`${text}\n`));
   const { firstSeed, lastSeed } = fuzzPlan(drawn);
   const defaults = {

@@ -34,9 +34,10 @@ export async function storeSearch(args: SearchOptions): Promise<StoreSearch> {
   const system = entry?.make({}) ?? (await systemFromFile(args.system, args.env));
   const nodes = args.nodes ?? (entry?.nodes.max === 1 ? 1 : undefined);
   const own = Object.keys(system.faults ?? {});
+  const excepted = args.except === undefined ? [] : parseFaultNames(args.except, { flag: '--except', own });
   const faults =
     args.nemesis === undefined
-      ? [...supportedFaults(system, args, nodes), ...own]
+      ? [...supportedFaults(system, args, nodes), ...own].filter((fault) => !excepted.includes(fault))
       : parseFaultNames(args.nemesis, { own });
   const search: StoreSearch = {
     system: args.system,
