@@ -98,7 +98,9 @@ export async function whyCommand(
     readRun: readCheckedRun,
     onStep,
   });
-  if (cause === undefined) return notSeenAgain(run, trials.runs, interruption.by() !== undefined);
+  // The exact rerun counts too.
+  if (cause === undefined)
+    return notSeenAgain(run, trials.runs + Number(isExact), interruption.by() !== undefined);
   await printCause(cause, trials, signal, isExact);
   return exitCodes.violation;
 }
