@@ -266,7 +266,7 @@ describe("the nodes of a user's store", () => {
       return undefined;
     };
     const calls = ['write', 'write', 'read', 'write', 'write', 'write', 'write'];
-    expect(await callsUntilClosed(storeSystem(store).openClient, calls)).toBe(1);
+    expect(await callsUntilClosed((...args) => storeSystem(store).openClient(...args), calls)).toBe(1);
     expect(await callsUntilClosed(storeSystem(store).openKeptClient, calls)).toBe(7);
     expect(await callsUntilClosed(storeSystem({ ...store, definite: [] }).openKeptClient, calls)).toBe(1);
     expect(storeSystem({ ...store, alwaysReconnect: true }).openKeptClient).toBeUndefined();

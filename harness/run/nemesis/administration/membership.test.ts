@@ -220,7 +220,7 @@ describe('the membership fault', () => {
   it('overlaps two removals, and then two joins, if three voters remain', async () => {
     const cluster = new Administered(5);
     const context = cluster.context();
-    const { voters, remove, join } = cluster.administration() as Membership;
+    const members = cluster.administration() as Membership;
     let active = 0;
     const peaks: number[] = [];
     const slowly = async (change: () => Promise<unknown>): Promise<void> => {
@@ -230,9 +230,9 @@ describe('the membership fault', () => {
       active--;
     };
     const administration: Membership = {
-      voters,
-      remove: (...args) => slowly(() => remove(...args)),
-      join: (...args) => slowly(() => join(...args)),
+      ...members,
+      remove: (...args) => slowly(() => members.remove(...args)),
+      join: (...args) => slowly(() => members.join(...args)),
     };
     const { nemesis } = makeFault('membership', {
       ...context,
